@@ -293,8 +293,7 @@ final class CallPool {
     if (!waiting.isEmpty()) {
       return PATIENCE;
     }
-    boolean busy = helpers.all().anyMatch(helper -> !helper.calls.isEmpty());
-    return busy ? Helper.RENEWAL / 2 : Long.MAX_VALUE;
+    return helpers.haveCalls() ? Helper.RENEWAL / 2 : Long.MAX_VALUE;
   }
 
   private static ProblemException notLeading() {

@@ -55,15 +55,38 @@ final class Helpers {
     return Stream.concat(asking.values().stream(), replaced.stream());
   }
 
+  /// Whether any of them has a call. Like [#removeGone] it runs in every step of the dispatcher,
+  /// where a stream would cost more than the work.
+  boolean haveCalls() {
+    return haveCalls(asking.values()) || haveCalls(replaced);
+  }
+
+  private static boolean haveCalls(Collection<Helper> helpers) {
+    for (Helper helper : helpers) {
+      if (!helper.calls.isEmpty()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /// Removes those that won't be heard of any more, and returns them.
   List<Helper> removeGone(long now) {
-    List<Helper> gone =
-        Stream.concat(
-                asking.values().stream().filter(helper -> helper.isGone(now)),
-                replaced.stream().filter(helper -> !helper.mayStart(now)))
-            .toList();
-    asking.values().removeAll(gone);
-    replaced.removeAll(gone);
+    List<Helper> gone = new ArrayList<>();
+    for (Helper helper : asking.values()) {
+      if (helper.isGone(now)) {
+        gone.add(helper);
+      }
+    }
+    for (Helper helper : replaced) {
+      if (!helper.mayStart(now)) {
+        gone.add(helper);
+      }
+    }
+    for (Helper helper : gone) {
+      asking.remove(helper.node, helper);
+      replaced.remove(helper);
+    }
     return gone;
   }
 
