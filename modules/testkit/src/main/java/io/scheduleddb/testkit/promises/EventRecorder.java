@@ -26,7 +26,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -267,8 +266,9 @@ public final class EventRecorder implements SimulationObserver {
   /// To be called when all has been quiet for long.
   public void end(SimulatedNode leader) {
     all(promise -> promise.recovered(leader, histories()));
-    BiConsumer<Promise, JobHistory> tell =
-        (promise, history) -> promise.ended(FinalJobState.of(history, leader), history);
-    histories.values().forEach(history -> all(promise -> tell.accept(promise, history)));
+    for (JobHistory history : histories.values()) {
+      FinalJobState ending = FinalJobState.of(history, leader);
+      all(promise -> promise.ended(ending, history));
+    }
   }
 }

@@ -8,8 +8,10 @@ import io.scheduleddb.testkit.model.FinalJobState;
 import io.scheduleddb.testkit.model.JobHistory;
 import io.scheduleddb.testkit.model.SeenCall;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 
 /// Every due occurrence gets exactly one recorded outcome, for good, after which nothing of it is
 /// sent any more.
@@ -25,7 +27,9 @@ final class OneOutcomeEach extends Promise {
   @Override
   void recorded(Job job, List<Execution> newest, JobHistory history) {
     Instant since = newest.isEmpty() ? Instant.MAX : newest.getLast().due();
+    Set<Instant> listed = new HashSet<>();
     for (Execution execution : newest) {
+      listed.add(execution.due());
       Outcome known = history.attempts().outcomes().get(execution.due());
       boolean same = known == null || known == execution.outcome();
       check(same, "another outcome than before", known, execution, history);
@@ -34,8 +38,7 @@ final class OneOutcomeEach extends Promise {
         .attempts()
         .outcomes()
         .forEach((due, outcome) -> {
-          boolean kept =
-              due.isBefore(since) || newest.stream().anyMatch(each -> each.due().equals(due));
+          boolean kept = due.isBefore(since) || listed.contains(due);
           check(kept, "its outcome is gone", due, outcome, history);
         });
   }

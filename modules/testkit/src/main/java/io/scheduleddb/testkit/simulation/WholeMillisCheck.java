@@ -20,7 +20,10 @@ final class WholeMillisCheck {
       new ClassValue<>() {
         @Override
         protected List<Method> computeValue(Class<?> type) {
-          return Stream.of(type.getRecordComponents()).map(RecordComponent::getAccessor).toList();
+          return Stream.of(type.getRecordComponents())
+              .filter(component -> mayHoldTime(component.getType()))
+              .map(RecordComponent::getAccessor)
+              .toList();
         }
       };
 
@@ -34,6 +37,10 @@ final class WholeMillisCheck {
       case Record whole -> PARTS.get(whole.getClass()).forEach(each -> check(part(whole, each)));
       case null, default -> {}
     }
+  }
+
+  private static boolean mayHoldTime(Class<?> type) {
+    return !type.isPrimitive() && !type.isEnum() && type != String.class;
   }
 
   private static void check(int nanos, Object what) {
