@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeoutException;
 
-/// `creates|deliveries|lateness|recurring|fairness|compare|courier|chart|all [--name number ...]`:
-/// measures and prints. `sink` is for [CourierBenchmark].
+/// `creates|batches|deliveries|lateness|recurring|fairness|compare|courier|chart|all`, then
+/// `[--name number ...]`: measures and prints. `sink` is for [CourierBenchmark].
 public final class BenchMain {
   private static final List<String> NODE =
-      List.of("creates", "deliveries", "lateness", "recurring");
+      List.of("creates", "batches", "deliveries", "lateness", "recurring");
 
   private BenchMain() {}
 
@@ -33,6 +33,7 @@ public final class BenchMain {
     BenchScenarios scenarios = new BenchScenarios(options);
     return switch (scenario) {
       case "creates" -> scenarios.creates().toString();
+      case "batches" -> scenarios.batches().toString();
       case "deliveries" -> scenarios.deliveries().toString();
       case "lateness" -> scenarios.lateness().toString();
       case "recurring" -> scenarios.recurring();

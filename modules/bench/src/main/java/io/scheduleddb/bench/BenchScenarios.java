@@ -41,6 +41,21 @@ final class BenchScenarios {
     }
   }
 
+  /// One batch after the other: `--jobs --warmup` (jobs before).
+  BatchesResult batches() throws IOException, InterruptedException, TimeoutException {
+    int jobs = options.number("jobs", 200_000);
+    String json =
+        BenchCluster.job("", Instant.now().plus(1, ChronoUnit.DAYS), "http://127.0.0.1:9/");
+    try (BenchCluster nodes = BenchCluster.start(options)) {
+      nodes.create(options.number("warmup", 200_000), _ -> json);
+      nodes.limited();
+      CpuTime server = nodes.cpu();
+      long begin = System.nanoTime();
+      nodes.create(jobs, _ -> json);
+      return new BatchesResult(jobs, (System.nanoTime() - begin) / 1e9, server.seconds());
+    }
+  }
+
   /// Many jobs due at one instant: `--jobs --ahead` (seconds) `--warmup` (deliveries before).
   BurstResult deliveries() throws IOException, InterruptedException, TimeoutException {
     int jobs = options.number("jobs", 20_000);

@@ -22,13 +22,18 @@ final class ComparisonScenario {
   private static final Duration SETTLING = Duration.ofSeconds(60);
   private static final Duration IDLE = Duration.ofSeconds(60);
 
+  /// In each round. Single starts differ by a fifth.
+  private static final int STARTS = 5;
+
   /// What can be measured of one image; each gives some figures, by their names.
   private static final Map<String, Measurement> ALL = new LinkedHashMap<>();
 
   static {
     ALL.put("creates", ComparisonScenario::creates);
+    ALL.put("batches", ComparisonScenario::batches);
     ALL.put("deliveries", ComparisonScenario::deliveries);
     ALL.put("lateness", ComparisonScenario::lateness);
+    ALL.put("start", ComparisonScenario::start);
     ALL.put("idle", ComparisonScenario::idle);
     ALL.put("size", ComparisonScenario::size);
   }
@@ -75,7 +80,8 @@ final class ComparisonScenario {
   }
 
   private static double median(List<Double> values) {
-    return values.stream().sorted().toList().get(values.size() / 2);
+    List<Double> sorted = values.stream().sorted().toList();
+    return (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;
   }
 
   private static String line(String figure, double before, double now) {
@@ -95,6 +101,16 @@ final class ComparisonScenario {
         result.perSecond(),
         "CPU of a create, µs",
         result.serverCpu() / result.requests().accepted() * MICROS);
+  }
+
+  private static Map<String, Double> batches(BenchOptions options)
+      throws IOException, InterruptedException, TimeoutException {
+    BatchesResult result = new BenchScenarios(options).batches();
+    return figures(
+        "jobs per second in batches",
+        result.perSecond(),
+        "CPU of a job in a batch, µs",
+        result.serverCpu() / result.jobs() * MICROS);
   }
 
   private static Map<String, Double> deliveries(BenchOptions options)
@@ -117,23 +133,30 @@ final class ComparisonScenario {
         result.memory() / MEGABYTE);
   }
 
+  private static Map<String, Double> start(BenchOptions options)
+      throws IOException, InterruptedException, TimeoutException {
+    List<Double> seconds = new ArrayList<>();
+    for (int i = 0; i < STARTS; i++) {
+      long begin = System.nanoTime();
+      try (BenchCluster _ = BenchCluster.start(options)) {
+        seconds.add((System.nanoTime() - begin) / 1e9);
+      }
+    }
+    return Map.of("start of an empty node, s", median(seconds));
+  }
+
   private static Map<String, Double> idle(BenchOptions options)
       throws IOException, InterruptedException, TimeoutException {
-    long start = System.nanoTime();
     try (BenchCluster nodes = BenchCluster.start(options)) {
-      double seconds = (System.nanoTime() - start) / 1e9;
       CountDownLatch never = new CountDownLatch(1);
       never.await(SETTLING.toMillis(), TimeUnit.MILLISECONDS);
       CpuTime cpu = nodes.cpu();
       never.await(IDLE.toMillis(), TimeUnit.MILLISECONDS);
-      Map<String, Double> figures =
-          figures(
-              "CPU of an idle node, %",
-              cpu.seconds() / IDLE.toSeconds() * 100,
-              "memory of an idle node, MB",
-              nodes.leaderMemory() / MEGABYTE);
-      figures.put("start of an empty node, s", seconds);
-      return figures;
+      return figures(
+          "CPU of an idle node, %",
+          cpu.seconds() / IDLE.toSeconds() * 100,
+          "memory of an idle node, MB",
+          nodes.leaderMemory() / MEGABYTE);
     }
   }
 
