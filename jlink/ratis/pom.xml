@@ -52,8 +52,8 @@
               <outputDirectory>${project.build.outputDirectory}</outputDirectory>
               <!--
                 Natives: NIO only. versions/** carries descriptors of guava and netty by mistake. services/** becomes
-                `provides`. google/**, android/** and **/*.proto are sources of code generators. The rest, from kqueue
-                on, is what nothing that stays refers to (jdeps): a megabyte of the image.
+                `provides`. google/**, android/** and **/*.proto are sources of code generators. The rest is code that
+                a node never reaches, as LinkedClassesIT checks: 2.5 MB of the image.
               -->
               <excludes>
                 META-INF/native/**,
@@ -72,12 +72,29 @@
                 android/**,
                 org/jspecify/**,
                 **/*.proto,
+                org/apache/ratis/thirdparty/com/codahale/**,
+                org/apache/ratis/thirdparty/com/google/common/escape/**,
+                org/apache/ratis/thirdparty/com/google/common/eventbus/**,
+                org/apache/ratis/thirdparty/com/google/common/graph/**,
+                org/apache/ratis/thirdparty/com/google/common/html/**,
+                org/apache/ratis/thirdparty/com/google/common/reflect/**,
+                org/apache/ratis/thirdparty/com/google/common/xml/**,
+                org/apache/ratis/thirdparty/com/google/protobuf/compiler/**,
+                org/apache/ratis/thirdparty/com/google/protobuf/util/**,
+                org/apache/ratis/thirdparty/com/google/thirdparty/**,
+                org/apache/ratis/thirdparty/io/netty/channel/embedded/**,
                 org/apache/ratis/thirdparty/io/netty/channel/kqueue/**,
+                org/apache/ratis/thirdparty/io/netty/channel/local/**,
                 org/apache/ratis/thirdparty/io/netty/channel/oio/**,
+                org/apache/ratis/thirdparty/io/netty/channel/pool/**,
                 org/apache/ratis/thirdparty/io/netty/channel/socket/oio/**,
-                org/apache/ratis/thirdparty/io/netty/resolver/dns/**,
                 org/apache/ratis/thirdparty/io/netty/handler/codec/bytes/**,
+                org/apache/ratis/thirdparty/io/netty/handler/codec/compression/**,
                 org/apache/ratis/thirdparty/io/netty/handler/codec/dns/**,
+                org/apache/ratis/thirdparty/io/netty/handler/codec/http/cookie/**,
+                org/apache/ratis/thirdparty/io/netty/handler/codec/http/cors/**,
+                org/apache/ratis/thirdparty/io/netty/handler/codec/http/multipart/**,
+                org/apache/ratis/thirdparty/io/netty/handler/codec/http/websocketx/**,
                 org/apache/ratis/thirdparty/io/netty/handler/codec/json/**,
                 org/apache/ratis/thirdparty/io/netty/handler/codec/marshalling/**,
                 org/apache/ratis/thirdparty/io/netty/handler/codec/protobuf/**,
@@ -88,12 +105,20 @@
                 org/apache/ratis/thirdparty/io/netty/handler/codec/xml/**,
                 org/apache/ratis/thirdparty/io/netty/handler/ipfilter/**,
                 org/apache/ratis/thirdparty/io/netty/handler/pcap/**,
+                org/apache/ratis/thirdparty/io/netty/handler/stream/**,
+                org/apache/ratis/thirdparty/io/netty/handler/timeout/**,
                 org/apache/ratis/thirdparty/io/netty/handler/traffic/**,
-                org/apache/ratis/thirdparty/com/codahale/**,
-                org/apache/ratis/thirdparty/com/google/common/eventbus/**,
-                org/apache/ratis/thirdparty/com/google/common/html/**,
-                org/apache/ratis/thirdparty/com/google/common/xml/**,
-                org/apache/ratis/thirdparty/com/google/protobuf/compiler/**,
+                org/apache/ratis/thirdparty/io/netty/resolver/dns/**,
+                org/apache/ratis/thirdparty/io/netty/util/collection/Byte*,
+                org/apache/ratis/thirdparty/io/netty/util/collection/Long*,
+                org/apache/ratis/thirdparty/io/netty/util/collection/Short*,
+                %regex[.*/protobuf/(Api|Enum|Field|FieldMask|Method|Mixin|Option|Type)(OrBuilder|Proto|[$].*)?[.]class],
+                %regex[.*/protobuf/(Duration|Empty|SourceContext|Struct|Timestamp)(OrBuilder|Proto|[$].*)?[.]class],
+                %regex[.*/protobuf/(Bool|Bytes|Double|Enum|Float|List|String|U?Int..)?Value(OrBuilder|Proto|[$].*)?[.]class],
+                %regex[.*/protobuf/BinaryWriter.*],
+                %regex[.*/common/collect/[A-Za-z]+Table.*],
+                %regex[.*/common/collect/(HashBiMap|Linked(Hash|List)Multimap|TreeMultiset|TreeRangeMap).*],
+                %regex[.*/common/util/concurrent/(Abstract(Scheduled)?Service|ClosingFuture|ServiceManager).*],
                 org/apache/ratis/proto/netty/**,
                 org/apache/ratis/test/**
               </excludes>
