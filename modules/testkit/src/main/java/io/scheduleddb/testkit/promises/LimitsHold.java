@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -66,17 +67,19 @@ final class LimitsHold extends Promise {
   @Override
   void setsOut(SimulatedNode node, SeenCall call, JobHistory history) {
     Job job = node.reader().job(history.id());
-    Queue queue = job == null ? null : node.reader().queues().queue(job.spec().placement().name());
-    if (queue != null) {
-      // One that took over what another node has applied knows it from there.
-      settings.compute(
-          node + " " + queue.name(),
-          (_, known) ->
-              known != null && known.queue.equals(queue) ? known : new Setting(queue, node.now()));
+    if (job == null) {
+      return;
     }
-    check(queue == null || !queue.paused(), "starts although its queue is paused", queue, call);
-    Instant held =
-        job == null ? null : node.reader().queues().load(job.spec().placement().name()).heldUntil();
+    String name = job.spec().placement().name();
+    Queue queue =
+        Objects.requireNonNullElse(node.reader().queues().queue(name), Queue.unlimited(name));
+    // One that took over what another node has applied knows it from there, also that it is gone.
+    settings.compute(
+        node + " " + name,
+        (_, known) ->
+            known != null && known.queue.equals(queue) ? known : new Setting(queue, node.now()));
+    check(!queue.paused(), "starts although its queue is paused", queue, call);
+    Instant held = node.reader().queues().load(name).heldUntil();
     boolean early = held != null && call.clock().isBefore(held);
     check(!early, "starts although a receiver has put its queue off", held, call);
   }
