@@ -422,6 +422,28 @@ class ReplaceTest {
     assertEquals(List.of(in(11), in(21)), simulation.arrivals("r"));
   }
 
+  /// Several are moved, because a call that ends offers its place more than once.
+  @Test
+  void jobsThatMoveToAnotherHostPassOnThePlaceTheyWaitedFor(@TempDir Path other) {
+    simulation.close();
+    simulation = new Simulation(other, 1, 1024, 1);
+    simulation.receiver = _ -> new SimulatedCourier.Answer(200, seconds(4));
+    simulation.advance(seconds(1));
+    simulation.apply(JobSamples.once("first", in(2)));
+    List<String> moved = List.of("a", "b", "c");
+    moved.forEach(id -> simulation.apply(JobSamples.once(id, in(3))));
+    simulation.apply(JobSamples.once("last", in(4)));
+    simulation.advance(seconds(4));
+    for (String id : moved) {
+      Command.CreateJob elsewhere = JobSamples.once(id, in(3), "http://" + id + ".test/");
+      simulation.apply(new Command.ReplaceJob(elsewhere, in(5), List.of(), List.of(), List.of()));
+    }
+    simulation.advance(seconds(20));
+    assertEquals(
+        List.of("http://a.test/", "http://b.test/", "http://c.test/"), urls().subList(1, 4));
+    assertEquals(List.of(in(6)), simulation.arrivals("last"));
+  }
+
   @Test
   void aPreviewChangesNothing() {
     every(10, Misfire.FIRE_LAST);
