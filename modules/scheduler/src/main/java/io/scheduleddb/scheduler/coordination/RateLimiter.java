@@ -50,7 +50,8 @@ public final class RateLimiter {
     }
   }
 
-  /// The last calls of a queue, the oldest first.
+  /// The last calls of a queue, in the order of their starts. That needn't be the order of their
+  /// instants: one may have taken longer to connect than the next.
   private static final class Course {
     private final Queue.Rate rate;
 
@@ -83,7 +84,7 @@ public final class RateLimiter {
     }
 
     private boolean isQuiet(Instant now) {
-      return newest.isEmpty() || newest.getLast().at.plus(apart).isBefore(now);
+      return newest.reversed().stream().allMatch(start -> start.at.plus(apart).isBefore(now));
     }
   }
 
@@ -120,7 +121,7 @@ public final class RateLimiter {
     Instant start = waited ? next : course.start(course.waiting, now);
     course.waiting++;
     waiting.put(entry, course);
-    return start;
+    return start.isBefore(next) ? next : start;
   }
 
   private boolean stopsWaiting(SlotEntry entry) {
