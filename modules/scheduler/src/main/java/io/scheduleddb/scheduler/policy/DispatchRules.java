@@ -166,6 +166,11 @@ public final class DispatchRules {
     if (entry.cause().origin().isRepair()) {
       return overlaps.judge(entry, job, now);
     }
+    if (entry.cause().origin() == Origin.TRIGGERED
+        && !(overlaps.judge(entry, job, now) instanceof DispatchDecision.Deliver)) {
+      // An earlier one has come since, at the end of a pause.
+      return new DispatchDecision.Wait();
+    }
     Duration late = Duration.between(job.spec().startOf(entry.due()), now);
     boolean behind = entry.cause().origin() == Origin.SCHEDULED && MisfireRules.isLeftBehind(late);
     return behind ? new DispatchDecision.CatchUp() : new DispatchDecision.Deliver();
