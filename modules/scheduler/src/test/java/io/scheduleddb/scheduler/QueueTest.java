@@ -423,6 +423,56 @@ class QueueTest {
   }
 
   @Test
+  void aPausedJobGetsAnotherOccurrenceForOneThatWasMissedInLine() {
+    set(concurrency(1));
+    simulation.receiver = _ -> new Answer(200, Duration.ofSeconds(25));
+    Policies policies =
+        new Policies(Misfire.SKIP, Overlap.ALLOW, Guarantee.AT_LEAST_ONCE, Duration.ofSeconds(12));
+    Bounds twice = new Bounds(null, null, 2);
+    JobId id = new JobId("r");
+    simulation.apply(
+        JobSamples.in(
+            mail(), JobSamples.every("r", Duration.ofSeconds(10), in(0), policies, twice)));
+    advanceTo(21);
+    simulation.apply(new Command.TriggerJob(id, in(21), null, null, null, List.of()));
+    advanceTo(34);
+    // The pause comes right behind the end of the first call, when the second is too old.
+    simulation.fate = () -> new Simulation.LogFate(true, true, Duration.ofSeconds(2));
+    advanceTo(36);
+    simulation.post(new Command.PauseJob(id, null, List.of()));
+    simulation.settle();
+    simulation.fate = () -> Simulation.LogFate.SMOOTH;
+    advanceTo(100);
+    assertEquals(
+        List.of(Outcome.COMPLETED, Outcome.MISSED, Outcome.COMPLETED), simulation.outcomes("r"));
+    assertEquals(JobStatus.PAUSED, simulation.job("r").status());
+    simulation.apply(new Command.EndPause(id, null, null, null));
+    advanceTo(200);
+    assertEquals(3, simulation.arrivals("r").size(), "two of the schedule, and the triggered one");
+    assertEquals(JobStatus.COMPLETED, simulation.job("r").status());
+  }
+
+  @Test
+  void aTriggeredOccurrenceWaitsForAnEarlierOneThatCameAfterItHadLinedUp() {
+    Policies skip = new Policies(Misfire.FIRE_ALL, Overlap.SKIP, Guarantee.AT_LEAST_ONCE);
+    Command.CreateJob job = JobSamples.every("r", Duration.ofSeconds(10), in(0), skip, Bounds.NONE);
+    JobId id = new JobId("r");
+    simulation.apply(JobSamples.in(mail(), job));
+    simulation.apply(new Command.PauseJob(id, null, List.of()));
+    pause(true);
+    advanceTo(11);
+    simulation.apply(new Command.TriggerJob(id, in(11), null, null, null, List.of()));
+    advanceTo(12);
+    simulation.apply(new Command.EndPause(id, null, Misfire.FIRE_ALL, null));
+    advanceTo(13);
+    pause(false);
+    advanceTo(19);
+    List<Instant> arrivals = simulation.arrivals("r");
+    assertEquals(2, arrivals.size());
+    assertEquals(SECOND, Duration.between(arrivals.getFirst(), arrivals.getLast()));
+  }
+
+  @Test
   void linesUpWhenATriggerOfItsJobIsApplied() {
     set(concurrency(5));
     Policies skip = new Policies(Misfire.FIRE_LAST, Overlap.SKIP, Guarantee.AT_LEAST_ONCE);

@@ -48,13 +48,17 @@ final class ReschedulingTransitions {
     return switch (job.status()) {
       case PENDING, IN_PROGRESS -> true;
       case COMPLETED -> job.spec().schedule().recurring();
-      case PAUSED ->
-          next != null
-              && job.nextDue() != null
-              && job.nextDue().isAfter(context.now())
-              && context.writer().entry(job.number(), job.nextDue()) == null;
+      case PAUSED -> next != null && followsWhilePaused(job, context);
       case FAILED, CANCELLED, TIMEOUT -> false;
     };
+  }
+
+  private static boolean followsWhilePaused(Job job, ApplyContext context) {
+    Instant due = job.nextDue();
+    // Without a next instant it would be over as soon as nothing of it is open.
+    return due == null
+        ? context.isSince(16) && job.spec().schedule().recurring()
+        : due.isAfter(context.now()) && context.writer().entry(job.number(), due) == null;
   }
 
   private static boolean isAhead(Job job, Command.RescheduleJob command, ApplyContext context) {
