@@ -1,6 +1,7 @@
 package io.scheduleddb.testkit.model;
 
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.Pause;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.log.Command;
@@ -38,6 +39,13 @@ public record LateCancellation(Job job, List<Instant> passed, Instant earliest, 
       return passed.isEmpty() ? null : new LateCancellation(job, passed, earliest, latest);
     }
     return null;
+  }
+
+  /// The same, of a job that has had a pause; null: none.
+  public LateCancellation after(@Nullable Pause pause) {
+    return job.pause() != null
+        ? this
+        : new LateCancellation(job.with(pause), passed, earliest, latest);
   }
 
   /// Those of the `recorded` instants of the job that count for `max_occurrences`.

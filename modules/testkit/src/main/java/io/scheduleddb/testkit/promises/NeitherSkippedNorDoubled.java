@@ -3,6 +3,7 @@ package io.scheduleddb.testkit.promises;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.job.Pause;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.testkit.model.FinalJobState;
@@ -24,11 +25,19 @@ import org.jspecify.annotations.Nullable;
 final class NeitherSkippedNorDoubled extends Promise {
   private final Map<Long, LateCancellation> cancelled = new HashMap<>();
 
+  /// The last pause of each job. The job forgets it when it has gone past it, which may be after a
+  /// cancel was reckoned and before that is logged.
+  private final Map<Long, Pause> pauses = new HashMap<>();
+
   @Override
   void logged(LoggedCommand logged, JobHistory history) {
     LateCancellation late = LateCancellation.of(logged, history.requests().cancelAsked());
     if (late != null) {
-      cancelled.put(late.job().number(), late);
+      cancelled.put(late.job().number(), late.after(pauses.get(late.job().number())));
+    }
+    if (logged.reply() instanceof Reply.Changed(Job changed)) {
+      boolean over = changed.status() != JobStatus.PAUSED;
+      pauses.compute(changed.number(), (_, _) -> over ? changed.pause() : null);
     }
     Job job = logged.created(history.id());
     if (job != null && history.recurring()) {
