@@ -8,10 +8,14 @@ import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.scheduler.Simulation.LogFate;
+import io.scheduleddb.testkit.simulation.SimulatedCourier.Answer;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +38,26 @@ class CancelTest {
       assertEquals(Problem.Kind.NOT_FOUND, refusal.problem().kind());
       simulation.applyLog();
       assertEquals(JobStatus.PENDING, simulation.job("r").status());
+    }
+  }
+
+  /// The leader takes the cancel while the end of the call is still on its way into the log, and so
+  /// names the occurrence as under way.
+  @Test
+  void endsARedeliveryThatWaitsThoughItsCallBeforeHasOnlyJustEnded() {
+    try (Simulation simulation = new Simulation(directory, 1)) {
+      JobId id = new JobId("r");
+      simulation.receiver = _ -> new Answer(410, Duration.ofSeconds(2));
+      simulation.advance(Duration.ofSeconds(1));
+      simulation.apply(JobSamples.every("r", Duration.ofSeconds(10), in(0)));
+      simulation.advance(Duration.ofSeconds(10));
+      simulation.fate = () -> new LogFate(true, true, Duration.ofSeconds(3));
+      simulation.advance(Duration.ofSeconds(2));
+      simulation.post(new Command.RedeliverOccurrence(id, in(10), null, null));
+      simulation.post(new Command.CancelJob(id, null, List.of(), List.of()));
+      simulation.advance(Duration.ofSeconds(30));
+      assertEquals(Outcome.CANCELLED, simulation.ledger("r").getFirst().outcome());
+      assertEquals(List.of(in(10)), simulation.arrivals("r"));
     }
   }
 

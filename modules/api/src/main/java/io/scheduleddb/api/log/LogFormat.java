@@ -31,7 +31,7 @@ import io.scheduleddb.api.secret.SecretText;
 /// | 13 | namespaces, and API keys for some of them |
 /// | 14 | a job that a receiver pauses goes on with an occurrence that has been tried |
 /// | 15 | a job that is replaced goes on though its next occurrence had been waiting already; `max_occurrences` doesn't count what was missed, also when the job had gone on from it |
-/// | 16 | a job that is rescheduled on a condition is reckoned anew when one of its calendars has changed meanwhile; a paused job that had no next occurrence gets one when it may have one again |
+/// | 16 | a job that is rescheduled on a condition is reckoned anew when one of its calendars has changed meanwhile; a paused job that had no next occurrence gets one when it may have one again; a cancel ends a redelivery that waits, also right after the call before it |
 ///
 /// This is the place where it is decided for whatever is added to `log.proto`, and for whatever a
 /// command does differently from now on. A format that is on the main branch is closed: what comes

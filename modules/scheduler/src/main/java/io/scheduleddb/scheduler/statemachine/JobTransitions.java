@@ -119,7 +119,10 @@ final class JobTransitions {
       Job job, List<Instant> inFlight, @Nullable String reason, ApplyContext context) {
     boolean open = false;
     for (SlotEntry entry : context.writer().entries(job.number())) {
-      if (inFlight.contains(entry.due()) || GrantTransitions.mayHaveStarted(entry, context)) {
+      // The call that was in flight has ended since, and its occurrence was opened again.
+      boolean waits = context.isSince(16) && entry.isParked() && entry.cause().origin().isRepair();
+      boolean underWay = inFlight.contains(entry.due()) && !waits;
+      if (underWay || GrantTransitions.mayHaveStarted(entry, context)) {
         open = true;
         context.changed(entry);
       } else {
