@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -104,11 +106,22 @@ final class BenchScenarios {
       checkInTime(start);
       nodes.limited();
       CpuTime server = nodes.cpu();
+      long memory = medianMemory(nodes, start, due.apply(jobs));
       sink.await(jobs, due.apply(jobs));
       double cpu = server.seconds();
-      return new LatenessResult(
-          new Arrivals(sink, jobs, due), jobs, rate, pending, cpu, nodes.leaderMemory());
+      return new LatenessResult(new Arrivals(sink, jobs, due), jobs, rate, pending, cpu, memory);
     }
+  }
+
+  /// What the leader holds in RAM, in bytes, read once a second: single readings differ by a tenth.
+  private static long medianMemory(BenchCluster nodes, Instant from, Instant until)
+      throws IOException, InterruptedException {
+    List<Long> readings = new ArrayList<>();
+    for (Instant at = from; !at.isAfter(until); at = at.plusSeconds(1)) {
+      awaitInstant(at);
+      readings.add(nodes.leaderMemory());
+    }
+    return readings.stream().sorted().toList().get(readings.size() / 2);
   }
 
   /// Recurring jobs that come due one after the other, again and again, from the moment that they

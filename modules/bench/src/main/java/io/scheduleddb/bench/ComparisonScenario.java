@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /// a table of Markdown with the median of all rounds.
 final class ComparisonScenario {
   private static final double MICROS = 1e6;
-  private static final double MEGABYTE = 1 << 20;
+  private static final double MEBIBYTE = 1 << 20;
   private static final Duration SETTLING = Duration.ofSeconds(60);
   private static final Duration IDLE = Duration.ofSeconds(60);
 
@@ -129,8 +129,8 @@ final class ComparisonScenario {
     return figures(
         "lateness with a million jobs, p99, ms",
         result.arrivals().lateness().at(99) / 1e3,
-        "memory with a million jobs, MB",
-        result.memory() / MEGABYTE);
+        "memory with a million jobs, MiB",
+        result.memory() / MEBIBYTE);
   }
 
   private static Map<String, Double> start(BenchOptions options)
@@ -155,8 +155,8 @@ final class ComparisonScenario {
       return figures(
           "CPU of an idle node, %",
           cpu.seconds() / IDLE.toSeconds() * 100,
-          "memory of an idle node, MB",
-          nodes.leaderMemory() / MEGABYTE);
+          "memory of an idle node, MiB",
+          nodes.leaderMemory() / MEBIBYTE);
     }
   }
 
@@ -168,7 +168,7 @@ final class ComparisonScenario {
         bytes += Files.size(file);
       }
     }
-    return new LinkedHashMap<>(Map.of("size of the image, MB", bytes / MEGABYTE));
+    return new LinkedHashMap<>(Map.of("size of the image, MiB", bytes / MEBIBYTE));
   }
 
   private static Map<String, Double> figures(

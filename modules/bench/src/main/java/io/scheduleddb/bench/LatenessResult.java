@@ -7,7 +7,7 @@ import java.util.Locale;
 /// @param rate jobs in a second
 /// @param pending how many others were stored
 /// @param serverCpu the processor time of all nodes, in seconds
-/// @param memory what the leader holds in RAM in the end, in bytes
+/// @param memory what the leader holds in RAM while it makes the calls, in bytes
 record LatenessResult(
     Arrivals arrivals, int jobs, int rate, int pending, double serverCpu, long memory) {
 
