@@ -1,5 +1,6 @@
 package io.scheduleddb.bench;
 
+import io.scheduleddb.bench.chart.Median;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,8 +28,7 @@ final class BenchScenarios {
   /// Single creates, one after the other on each connection: `--connections --seconds --warmup`.
   CreatesResult creates() throws IOException, InterruptedException, TimeoutException {
     int connections = options.number("connections", 64);
-    String json =
-        BenchCluster.job("", Instant.now().plus(1, ChronoUnit.DAYS), "http://127.0.0.1:9/");
+    String json = jobDueTomorrow();
     try (BenchCluster nodes = BenchCluster.start(options)) {
       // On few connections it would take minutes until all code is compiled.
       RequestLoop.postFor(nodes, json, Math.max(64, connections), options.number("warmup", 5));
@@ -46,8 +46,7 @@ final class BenchScenarios {
   /// One batch after the other: `--jobs --warmup` (jobs before).
   BatchesResult batches() throws IOException, InterruptedException, TimeoutException {
     int jobs = options.number("jobs", 200_000);
-    String json =
-        BenchCluster.job("", Instant.now().plus(1, ChronoUnit.DAYS), "http://127.0.0.1:9/");
+    String json = jobDueTomorrow();
     try (BenchCluster nodes = BenchCluster.start(options)) {
       nodes.create(options.number("warmup", 200_000), _ -> json);
       nodes.limited();
@@ -56,6 +55,10 @@ final class BenchScenarios {
       nodes.create(jobs, _ -> json);
       return new BatchesResult(jobs, (System.nanoTime() - begin) / 1e9, server.seconds());
     }
+  }
+
+  private static String jobDueTomorrow() {
+    return BenchCluster.job("", Instant.now().plus(1, ChronoUnit.DAYS), "http://127.0.0.1:9/");
   }
 
   /// Many jobs due at one instant: `--jobs --ahead` (seconds) `--warmup` (deliveries before).
@@ -116,12 +119,12 @@ final class BenchScenarios {
   /// What the leader holds in RAM, in bytes, read once a second: single readings differ by a tenth.
   private static long medianMemory(BenchCluster nodes, Instant from, Instant until)
       throws IOException, InterruptedException {
-    List<Long> readings = new ArrayList<>();
+    List<Double> readings = new ArrayList<>();
     for (Instant at = from; !at.isAfter(until); at = at.plusSeconds(1)) {
       awaitInstant(at);
-      readings.add(nodes.leaderMemory());
+      readings.add((double) nodes.leaderMemory());
     }
-    return readings.stream().sorted().toList().get(readings.size() / 2);
+    return Math.round(Median.of(readings));
   }
 
   /// Recurring jobs that come due one after the other, again and again, from the moment that they

@@ -1,5 +1,6 @@
 package io.scheduleddb.bench;
 
+import io.scheduleddb.bench.chart.Median;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,18 +71,14 @@ final class ComparisonScenario {
         add(measurement.of(options), now);
       }
       now.forEach((figure, values) ->
-          table.append(line(figure, median(before.getOrDefault(figure, values)), median(values))));
+          table.append(
+              line(figure, Median.of(before.getOrDefault(figure, values)), Median.of(values))));
     }
     return table.toString();
   }
 
   private static void add(Map<String, Double> figures, Map<String, List<Double>> to) {
     figures.forEach((name, value) -> to.computeIfAbsent(name, _ -> new ArrayList<>()).add(value));
-  }
-
-  private static double median(List<Double> values) {
-    List<Double> sorted = values.stream().sorted().toList();
-    return (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;
   }
 
   private static String line(String figure, double before, double now) {
@@ -142,7 +139,7 @@ final class ComparisonScenario {
         seconds.add((System.nanoTime() - begin) / 1e9);
       }
     }
-    return Map.of("start of an empty node, s", median(seconds));
+    return Map.of("start of an empty node, s", Median.of(seconds));
   }
 
   private static Map<String, Double> idle(BenchOptions options)

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -57,18 +56,10 @@ final class CurveTable {
     Map<String, NavigableMap<Double, Double>> medians = new LinkedHashMap<>();
     curves.forEach((name, runs) -> {
       NavigableMap<Double, Double> points = new TreeMap<>();
-      runs.forEach((x, values) -> points.put(x, median(values)));
+      runs.forEach((x, values) -> points.put(x, Median.of(values)));
       medians.put(name, points);
     });
     return medians;
-  }
-
-  private static double median(List<Double> values) {
-    double[] sorted = values.stream().mapToDouble(each -> each).sorted().toArray();
-    int middle = sorted.length / 2;
-    return sorted.length % 2 == 1
-        ? sorted[middle]
-        : Arrays.stream(sorted, middle - 1, middle + 1).sum() / 2;
   }
 
   void write(Path file) throws IOException {

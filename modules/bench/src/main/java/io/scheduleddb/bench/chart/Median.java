@@ -1,0 +1,14 @@
+package io.scheduleddb.bench.chart;
+
+import java.util.List;
+
+/// The figure that stands for repeated measurements in charts and tables.
+public final class Median {
+  private Median() {}
+
+  /// Returns the middle value, or the mean of the two in the middle. There must be at least one.
+  public static double of(List<Double> values) {
+    List<Double> sorted = values.stream().sorted().toList();
+    return (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;
+  }
+}
