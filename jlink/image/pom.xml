@@ -489,7 +489,7 @@
                 <argument>--exclude-resources</argument>
                 <!--
                   Also without the JDK's messages in other languages than English, a megabyte, and without Micrometer's
-                  meters for libraries that aren't here.
+                  ready-made meters, which nothing here uses.
                 -->
                 <argument>glob:/org.xerial.sqlitejdbc/org/sqlite/native/**,regex:/(java|jdk)[.].*_(de|es|fr|it|ja|ko|pt_BR|sv|zh_CN|zh_HK|zh_TW)[.](class|properties),regex:/micrometer.core/io/micrometer/core/(aop|instrument/dropwizard|instrument/binder/[a-z0-9]+)/.*</argument>
                 <argument>--output</argument>

@@ -53,7 +53,7 @@
               <!--
                 Natives: NIO only. versions/** carries descriptors of guava and netty by mistake. services/** becomes
                 `provides`. google/**, android/** and **/*.proto are sources of code generators. The rest is code that
-                a node never reaches, as LinkedClassesIT checks: 2.5 MB of the image.
+                a node never reaches, as LinkedClassesIT checks.
               -->
               <excludes>
                 META-INF/native/**,
@@ -114,7 +114,8 @@
                 org/apache/ratis/thirdparty/io/netty/util/collection/Short*,
                 %regex[.*/protobuf/(Api|Enum|Field|FieldMask|Method|Mixin|Option|Type)(OrBuilder|Proto|[$].*)?[.]class],
                 %regex[.*/protobuf/(Duration|Empty|SourceContext|Struct|Timestamp)(OrBuilder|Proto|[$].*)?[.]class],
-                %regex[.*/protobuf/(Bool|Bytes|Double|Enum|Float|List|String|U?Int..)?Value(OrBuilder|Proto|[$].*)?[.]class],
+                %regex[.*/protobuf/(Bool|Bytes|Double|Enum|Float)Value(OrBuilder|Proto|[$].*)?[.]class],
+                %regex[.*/protobuf/(List|String|U?Int..)?Value(OrBuilder|Proto|[$].*)?[.]class],
                 %regex[.*/protobuf/BinaryWriter.*],
                 %regex[.*/common/collect/[A-Za-z]+Table.*],
                 %regex[.*/common/collect/(HashBiMap|Linked(Hash|List)Multimap|TreeMultiset|TreeRangeMap).*],

@@ -149,7 +149,7 @@ class ImageIT {
   }
 
   /// What is linked into the image, as a file system.
-  private static FileSystem modules() throws IOException {
+  static FileSystem modules() throws IOException {
     return FileSystems.newFileSystem(URI.create("jrt:/"), Map.of("java.home", IMAGE.toString()));
   }
 

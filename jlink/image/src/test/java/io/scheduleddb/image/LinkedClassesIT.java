@@ -3,14 +3,11 @@ package io.scheduleddb.image;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.scheduleddb.testkit.cluster.ServerProcess;
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.constantpool.PoolEntry;
 import java.lang.classfile.constantpool.Utf8Entry;
-import java.net.URI;
 import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -37,10 +34,9 @@ class LinkedClassesIT {
 
   @Test
   void everyClassThatCanBeReachedIsLinked() throws IOException {
-    Map<String, String> image = Map.of("java.home", System.getProperty(ServerProcess.IMAGE));
     Set<String> reached = new HashSet<>();
     Map<String, Path> missing = new TreeMap<>();
-    try (FileSystem modules = FileSystems.newFileSystem(URI.create("jrt:/"), image)) {
+    try (FileSystem modules = ImageIT.modules()) {
       Deque<Path> unread = new ArrayDeque<>(roots(modules));
       for (Path user = unread.poll(); user != null; user = unread.poll()) {
         for (String name : references(user)) {
