@@ -33,16 +33,17 @@ import io.scheduleddb.api.secret.SecretText;
 /// | 15 | a job that is replaced goes on though its next occurrence had been waiting already; `max_occurrences` doesn't count what was missed, also when the job had gone on from it |
 /// | 16 | a job that is rescheduled on a condition is reckoned anew when one of its calendars has changed meanwhile; a paused job that had no next occurrence gets one when it may have one again; a cancel ends a redelivery that waits, also right after the call before it |
 /// | 17 | an occurrence that is open again gets no outcome when its schedule passes over it |
+/// | 18 | release 1.1 |
 ///
-/// This is the place where it is decided for whatever is added to `log.proto`, and for whatever a
-/// command does differently from now on. A format that is on the main branch is closed: what comes
-/// next gets the next number, here and as `since` in `log.proto`. Tests compare the two.
+/// Every addition to `log.proto`, and every change to the effect of a command, needs a format. A
+/// release closes the newest format; until then, all changes share it. The number appears here and
+/// as `since` in `log.proto`, and tests compare the two.
 public final class LogFormat {
   /// That of nodes which don't tell theirs.
   public static final int FIRST = 2;
 
   /// The newest that this version reads.
-  public static final int NEWEST = 17;
+  public static final int NEWEST = 18;
 
   private LogFormat() {}
 
