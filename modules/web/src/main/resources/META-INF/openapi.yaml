@@ -219,11 +219,15 @@ paths:
     post:
       tags: [jobs]
       operationId: changeJobs
-      summary: Do one thing to all jobs that a filter finds
+      summary: Apply one action to many jobs
       description: |
-        At least one of `status`, `type`, `label`, `queue`, `q` and `last_outcome` is needed. Each job is changed for itself: what can't be done to one is
-        told, and the others go on.
+        Select the jobs with at least one filter parameter, or list them as `ids` in the body. Each job is changed independently: a job
+        that can't be changed is reported in `refusals` and doesn't affect the others. The node logs a `bulk-action` event.
       parameters:
+        - name: dry_run
+          in: query
+          description: Return the result that the request would have now, without changing any job
+          schema: {type: boolean, default: false}
         - name: status
           in: query
           schema: {type: array, items: {$ref: '#/components/schemas/Status'}}
@@ -627,8 +631,14 @@ paths:
       summary: Try what such a list shows once more, a page at a time
       description: |
         Each as if it were asked for by itself. Going on with `next_cursor` comes to nothing that failed anew meanwhile. Asking again with
-        the same parameters is safe: what is open isn't taken twice.
+        the same parameters is safe: what is open isn't taken twice. The node logs a `bulk-action` event.
       parameters:
+        - name: dry_run
+          in: query
+          description: |
+            Count the executions that would be redelivered now, without redelivering any. The count ignores the limit of 10,000 pending
+            redeliveries per job
+          schema: {type: boolean, default: false}
         - {$ref: '#/components/parameters/outcomes'}
         - {$ref: '#/components/parameters/ofJob'}
         - {$ref: '#/components/parameters/ofLabel'}
@@ -640,6 +650,13 @@ paths:
           schema: {type: integer, format: int32, minimum: 1, maximum: 1000, default: 1000}
       requestBody: {$ref: '#/components/requestBodies/Reason'}
       responses:
+        '200':
+          description: The result of a dry run
+          headers:
+            Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Redelivered'}
         '202':
           description: How many were taken
           headers:
@@ -2400,6 +2417,7 @@ components:
       properties:
         taken: {type: integer, format: int64, description: How many are tried again}
         left: {type: integer, format: int64, description: 'How many aren''t, because of what has become of them or of their job meanwhile'}
+        dry_run: {type: boolean, description: Present and true if nothing was redelivered because the request was a dry run}
         next_cursor: {type: string, description: Where the next request goes on; missing at the end of the list}
     Backfilled:
       type: object
@@ -2648,6 +2666,11 @@ components:
         action: {type: string, enum: [pause, resume, trigger, cancel, delete, move]}
         reason: {type: string, maxLength: 500}
         by: {type: string, description: 'With `move`, for one-time jobs: how much later, or earlier with a minus sign', example: 1h}
+        ids:
+          type: array
+          maxItems: 1000
+          description: The jobs to change. Can't be combined with a filter, `cursor` or `limit`
+          items: {type: string}
     Refusal:
       type: object
       additionalProperties: true
@@ -2667,6 +2690,8 @@ components:
           type: array
           description: The first 20
           items: {$ref: '#/components/schemas/Refusal'}
+        dry_run: {type: boolean, description: Present and true if no job was changed because the request was a dry run}
+        job_ids: {type: array, items: {type: string}, description: 'In a dry run: the first 20 jobs that the action would apply to'}
         next_cursor: {type: string, description: 'There are more: ask again with it'}
     SigningKey:
       type: object

@@ -41,4 +41,14 @@ public final class AsyncExecutions {
         request.with(options).repeatable(),
         response -> new BulkResult(response.json(), "taken", "left"));
   }
+
+  /** See {@link Executions#previewRedeliverAll}. */
+  public CompletableFuture<BulkResult> previewRedeliverAll(
+      ExecutionFilter filter, RequestOption... options) {
+    ApiRequest request = ApiRequest.post("/executions/redeliver");
+    filter.apply(request);
+    return requests.sendLong(
+        request.with(options).parameter("dry_run", true).repeatable(),
+        response -> new BulkResult(response.json(), "taken", "left"));
+  }
 }

@@ -174,6 +174,16 @@ public final class AsyncJobs {
         request.with(options), response -> new BulkResult(response.json(), "done", "refused"));
   }
 
+  /** See {@link Jobs#previewChangeAll}. */
+  public CompletableFuture<BulkResult> previewChangeAll(
+      JobFilter filter, BulkAction action, RequestOption... options) {
+    ApiRequest request = ApiRequest.post("/jobs/bulk").field("action", Words.of(action));
+    filter.apply(request);
+    return requests.sendLong(
+        request.with(options).parameter("dry_run", true).repeatable(),
+        response -> new BulkResult(response.json(), "done", "refused"));
+  }
+
   private static Job job(ApiResponse response) {
     return new Job(response.json());
   }

@@ -44,4 +44,12 @@ public final class Executions {
   public BulkResult redeliverAll(ExecutionFilter filter, RequestOption... options) {
     return Requests.await(async.redeliverAll(filter, options));
   }
+
+  /**
+   * Returns the result that {@link #redeliverAll} would have now, without redelivering anything.
+   * Requires a server of release 1.1 or later.
+   */
+  public BulkResult previewRedeliverAll(ExecutionFilter filter, RequestOption... options) {
+    return Requests.await(async.previewRedeliverAll(filter, options));
+  }
 }

@@ -131,4 +131,13 @@ public final class Jobs {
   public BulkResult changeAll(JobFilter filter, BulkAction action, RequestOption... options) {
     return Requests.await(async.changeAll(filter, action, options));
   }
+
+  /**
+   * Returns the result that {@link #changeAll} would have now, without changing any job. Requires a
+   * server of release 1.1 or later.
+   */
+  public BulkResult previewChangeAll(
+      JobFilter filter, BulkAction action, RequestOption... options) {
+    return Requests.await(async.previewChangeAll(filter, action, options));
+  }
 }

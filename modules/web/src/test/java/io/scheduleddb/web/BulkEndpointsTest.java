@@ -39,6 +39,39 @@ final class BulkEndpointsTest {
   }
 
   @Test
+  void aDryRunReportsTheJobsAndChangesNothing() {
+    create("a", "mail");
+    create("b", "mail");
+    create("c", "print");
+    assertEquals(
+        "{\"done\":2,\"refused\":0,\"refusals\":[],\"dry_run\":true,\"job_ids\":[\"a\",\"b\"]}",
+        server.post("/jobs/bulk?label=kind:mail&dry_run", "{\"action\":\"delete\"}").body());
+    assertEquals(200, server.get("/jobs/a").statusCode());
+    assertEquals(400, server.post("/jobs/bulk?dry_run", "{\"action\":\"delete\"}").statusCode());
+  }
+
+  @Test
+  void listedJobsAreChangedOnceAndCannotBeCombinedWithAFilter() {
+    create("a", "mail");
+    create("b", "mail");
+    String delete = "{\"action\":\"delete\",\"ids\":[\"a\",\"a\",\"missing\"]}";
+    assertEquals(400, server.post("/jobs/bulk?label=kind:mail", delete).statusCode());
+    String result = server.post("/jobs/bulk", delete).body();
+    assertTrue(result.startsWith("{\"done\":1,\"refused\":1,"), result);
+    assertEquals(404, server.get("/jobs/a").statusCode());
+    assertEquals(200, server.get("/jobs/b").statusCode());
+  }
+
+  @Test
+  void aDryRunOfARedeliveryCountsExecutionsWithoutRedeliveringThem() {
+    create("a", "mail");
+    var response = server.post("/executions/redeliver?dry_run", "{}");
+    assertEquals(200, response.statusCode());
+    assertTrue(response.body().startsWith("{\"taken\":1,\"left\":0,"), response.body());
+    assertEquals("first 1000", server.redeliveries.last());
+  }
+
+  @Test
   void withoutAFilterNothingIsDone() {
     create("a", "mail");
     assertEquals(400, server.post("/jobs/bulk", "{\"action\":\"delete\"}").statusCode());

@@ -26,6 +26,7 @@ public final class FailureCommands {
             .asks(FailureCommands::list),
         filtered(CommandBuilder.named("redeliver", "Make the calls of runs that failed again."))
             .flag("--all", "all that failed")
+            .flag("--dry-run", "show how many executions would be redelivered")
             .option("--reason", "TEXT", "why; it is kept")
             .examples("scheduled-db failures redeliver -l customer=42 --since 7d")
             .asks(FailureCommands::redeliver));
@@ -72,23 +73,28 @@ public final class FailureCommands {
       body.add("reason", invocation.option("--reason", ""));
     }
     JsonObject reason = body.build();
+    boolean dryRun = invocation.has("--dry-run");
     long taken = 0;
     long left = 0;
     String cursor = "";
     do {
       RequestUrl url =
           url(invocation, "executions", "redeliver")
+              .with("dry_run", dryRun ? true : null)
               .with("cursor", cursor.isEmpty() ? null : cursor);
       JsonObject answer = invocation.server().send("POST", url, reason).body();
       taken += JsonFields.number(answer, "taken");
       left += JsonFields.number(answer, "left");
       cursor = JsonFields.text(answer, "next_cursor");
     } while (!cursor.isEmpty());
-    invocation.terminal().out().println(CountText.of(taken, "run") + " called again");
+    String summary =
+        dryRun
+            ? CountText.of(taken, "execution") + " would be redelivered"
+            : CountText.of(taken, "run") + " called again";
+    invocation.terminal().out().println(summary);
     if (left > 0) {
-      invocation
-          .terminal()
-          .say(left + " left alone: under way again, or their jobs have changed since");
+      String skipped = left + (dryRun ? " would be skipped" : " skipped");
+      invocation.terminal().say(skipped + ": already in progress, or the job was cancelled");
     }
     return 0;
   }

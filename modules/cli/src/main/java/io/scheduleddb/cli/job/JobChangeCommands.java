@@ -15,12 +15,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 
 /// Commands that do one thing to some jobs: those that are named, or all that a filter finds.
 public final class JobChangeCommands {
+  private static final int MAX_BULK_IDS = 1_000;
+
   private JobChangeCommands() {}
 
   private enum Change {
@@ -70,7 +71,7 @@ public final class JobChangeCommands {
             CommandBuilder.named(change.verb, description)
                 .arguments("ID...", "the jobs; or choose them by a filter", 0, Integer.MAX_VALUE))
         .option("--reason", "TEXT", "why; it is kept")
-        .flag("--dry-run", "only tell how many jobs it would be");
+        .flag("--dry-run", "show how many jobs would change, without changing them");
   }
 
   private static int run(Change change, Invocation invocation) {
@@ -91,7 +92,7 @@ public final class JobChangeCommands {
     if (filtered && invocation.has("--until")) {
       return each(change, matching(invocation), invocation);
     }
-    return filtered ? bulk(change, invocation) : each(change, ids, invocation);
+    return filtered ? bulk(change, ids, invocation) : each(change, ids, invocation);
   }
 
   private static List<String> matching(Invocation invocation) {
@@ -104,8 +105,16 @@ public final class JobChangeCommands {
   }
 
   private static int count(Change change, List<String> ids, Invocation invocation) {
-    long count = ids.isEmpty() ? matching(invocation).size() : ids.size();
-    invocation.terminal().out().println(CountText.of(count, "job") + " would be " + change.done);
+    try {
+      bulk(change, ids, invocation);
+    } catch (RefusedException e) {
+      // Release 1.0 has no dry run for bulk actions, so only the matches can be counted.
+      if (!e.detail().contains("dry_run")) {
+        throw e;
+      }
+      long count = ids.isEmpty() ? matching(invocation).size() : ids.size();
+      invocation.terminal().out().println(CountText.of(count, "job") + " would be " + change.done);
+    }
     return 0;
   }
 
@@ -149,38 +158,45 @@ public final class JobChangeCommands {
     }
   }
 
-  /// All that match, a thousand at a time.
-  private static int bulk(Change change, Invocation invocation) {
-    JsonObjectBuilder action = JsonDocuments.JSON.createObjectBuilder().add("action", change.verb);
-    add(action, "reason", invocation.option("--reason"));
-    add(action, "by", invocation.option("--by"));
-    JsonObject body = action.build();
+  /// Sends bulk requests, page by page, for the listed jobs or, if there are none, for the filter.
+  private static int bulk(Change change, List<String> ids, Invocation invocation) {
+    boolean dryRun = invocation.has("--dry-run");
     long done = 0;
     long refused = 0;
+    int sentIds = 0;
     String cursor = "";
-    Consumer<JsonObject> refusal =
-        each ->
-            invocation
-                .terminal()
-                .say(
-                    "job/"
-                        + JsonFields.text(each, "job_id")
-                        + ": "
-                        + JsonFields.text(each, "detail"));
     do {
+      List<String> page = ids.subList(sentIds, Math.min(ids.size(), sentIds + MAX_BULK_IDS));
+      sentIds += page.size();
       RequestUrl url =
           JobFilters.add(invocation, RequestUrl.of("jobs", "bulk"))
+              .with("dry_run", dryRun ? true : null)
               .with("cursor", cursor.isEmpty() ? null : cursor);
-      JsonObject answer = invocation.server().send("POST", url, body).body();
-      done += JsonFields.number(answer, "done");
-      refused += JsonFields.number(answer, "refused");
-      JsonFields.objects(answer, "refusals").forEach(refusal);
-      cursor = JsonFields.text(answer, "next_cursor");
-    } while (!cursor.isEmpty());
-    invocation.terminal().out().println(CountText.of(done, "job") + " " + change.done);
+      JsonObject result =
+          invocation.server().send("POST", url, bulkBody(change, page, invocation)).body();
+      done += JsonFields.number(result, "done");
+      refused += JsonFields.number(result, "refused");
+      for (JsonObject refusal : JsonFields.objects(result, "refusals")) {
+        String id = JsonFields.text(refusal, "job_id");
+        invocation.terminal().say("job/" + id + ": " + JsonFields.text(refusal, "detail"));
+      }
+      cursor = JsonFields.text(result, "next_cursor");
+    } while (!cursor.isEmpty() || sentIds < ids.size());
+    String tense = dryRun ? " would be " : " ";
+    invocation.terminal().out().println(CountText.of(done, "job") + tense + change.done);
     if (refused > 0) {
-      invocation.terminal().say(CountText.of(refused, "job") + " refused");
+      invocation.terminal().say(CountText.of(refused, "job") + tense + "refused");
     }
     return refused > 0 ? CliException.REFUSED : 0;
+  }
+
+  private static JsonObject bulkBody(Change change, List<String> ids, Invocation invocation) {
+    JsonObjectBuilder body = JsonDocuments.JSON.createObjectBuilder().add("action", change.verb);
+    add(body, "reason", invocation.option("--reason"));
+    add(body, "by", invocation.option("--by"));
+    if (!ids.isEmpty()) {
+      body.add("ids", JsonDocuments.JSON.createArrayBuilder(ids));
+    }
+    return body.build();
   }
 }

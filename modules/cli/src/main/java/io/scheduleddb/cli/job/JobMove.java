@@ -7,6 +7,7 @@ import io.scheduleddb.cli.invocation.Invocation;
 import io.scheduleddb.cli.terminal.CliException;
 import io.scheduleddb.cli.terminal.JsonDocuments;
 import io.scheduleddb.cli.terminal.JsonFields;
+import jakarta.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -22,10 +23,10 @@ final class JobMove {
     }
     ServerAnswer job = invocation.server().get(RequestUrl.of("jobs", id));
     Instant due = JsonFields.instant(job.body(), "next_due");
-    if (due == null || !JsonFields.text(job.body(), "type").equals("one_time")) {
+    if (due == null || !isMovable(job.body(), due, invocation)) {
       throw new CliException(
           CliException.REFUSED,
-          "job/" + id + ": only a one-time job that is still to come can be moved");
+          "job/" + id + ": only a one-time job that isn't due yet can be moved");
     }
     Instant moved = earlier ? due.minus(by) : due.plus(by);
     invocation
@@ -36,5 +37,17 @@ final class JobMove {
             JsonDocuments.JSON.createObjectBuilder().add("timestamp", moved.toString()).build(),
             "If-Match",
             job.revision());
+  }
+
+  /// An execution that is already due survives the move, so the job would be delivered twice.
+  private static boolean isMovable(JsonObject job, Instant due, Invocation invocation) {
+    if (!JsonFields.text(job, "type").equals("one_time") || JsonFields.truth(job, "retrying")) {
+      return false;
+    }
+    return switch (JsonFields.text(job, "status")) {
+      case "paused" -> true;
+      case "pending" -> due.isAfter(invocation.terminal().now());
+      default -> false;
+    };
   }
 }

@@ -7,9 +7,7 @@ import io.scheduleddb.api.audit.AuditedRequest;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobId;
-import io.scheduleddb.api.log.Precondition;
-import io.scheduleddb.api.service.JobService;
-import io.scheduleddb.api.service.PauseService;
+import io.scheduleddb.api.service.NodeServices;
 import io.scheduleddb.web.access.Permission;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
@@ -17,123 +15,143 @@ import io.scheduleddb.web.http.Cursor;
 import io.scheduleddb.web.http.QueryParameters;
 import io.scheduleddb.web.job.BulkForm;
 import io.scheduleddb.web.json.JsonBuffer;
-import java.time.Duration;
+import io.scheduleddb.web.json.Scalars;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/// `POST /jobs/bulk`: does one thing to all jobs that a filter finds.
+/// `POST /jobs/bulk`: applies one action to the jobs that match a filter, or to a list of jobs.
 public final class BulkEndpoints {
+  private static final List<String> FILTER =
+      List.of("status", "type", "label", "queue", "q", "last_outcome");
+
   public static final Set<String> QUERY =
-      Set.of("status", "type", "label", "queue", "q", "last_outcome", "cursor", "limit");
+      Stream.concat(FILTER.stream(), Stream.of("cursor", "limit", "dry_run"))
+          .collect(Collectors.toUnmodifiableSet());
 
-  private static final Set<String> FILTER =
-      Set.of("status", "type", "label", "queue", "q", "last_outcome");
+  /// Concurrent changes are batched into shared log entries.
+  private static final int MAX_CONCURRENT_JOBS = 64;
 
-  /// Jobs that are changed at once: they share entries of the log.
-  private static final int AT_ONCE = 64;
-
-  /// Refusals that are told one by one; more of them say the same.
-  private static final int TOLD = 20;
+  /// The response lists this many refusals and, for a dry run, this many affected jobs.
+  private static final int MAX_LISTED_JOBS = 20;
 
   private BulkEndpoints() {}
 
-  private record Refusal(JobId id, String detail) {}
+  /// @param next the position of the next page, or null on the last page
+  private record Selection(List<JobId> ids, @Nullable Long next) {}
 
-  public static ApiResponse run(ApiRequest exchange) {
-    QueryParameters query = exchange.query();
+  public static ApiResponse run(ApiRequest request) {
+    boolean dryRun = request.query().truth("dry_run");
+    BulkForm form = BulkForm.read(request.content().requiredText());
+    if (form.action() == BulkForm.Action.TRIGGER) {
+      request.rights().require(Permission.TRIGGER);
+    }
+    Selection selection = form.ids() == null ? matching(request) : listed(form.ids(), request);
+    NodeServices node = request.parts();
+    BulkChange change = new BulkChange(form, node.scheduling(), node.pauses(), node.clock());
+    Map<JobId, String> refusals = new ConcurrentHashMap<>();
+    if (dryRun) {
+      selection.ids.forEach(id -> attempt(id, change::check, refusals));
+    } else {
+      applyConcurrently(selection.ids, change, refusals);
+      int done = selection.ids.size() - refusals.size();
+      BulkLog.write(request, Scalars.word(form.action()), done, refusals.size(), form.reason());
+    }
+    return ApiResponse.ok(result(selection, refusals, dryRun));
+  }
+
+  private static Selection matching(ApiRequest request) {
+    QueryParameters query = request.query();
     if (query.names().stream().noneMatch(FILTER::contains)) {
       throw new ProblemException(
           Problem.Kind.INVALID_REQUEST,
-          "say which jobs: by status, type, label, queue, q or last_outcome, as in GET /jobs");
+          "no jobs are selected: set ids in the body, or at least one of the query parameters "
+              + String.join(", ", FILTER));
     }
-    BulkForm form = BulkForm.read(exchange.content().requiredText());
-    if (form.action() == BulkForm.Action.TRIGGER) {
-      exchange.rights().require(Permission.TRIGGER);
-    }
-    JobFilter filter = JobListEndpoints.filter(exchange);
+    JobFilter filter = JobListEndpoints.filter(request);
     int limit = query.count("limit", ListResponse.MAX_LIMIT, ListResponse.MAX_LIMIT);
     ResultPage<Job, Long> page =
-        exchange
-            .parts()
-            .scheduling()
-            .jobs(filter, Cursor.number(query), limit, exchange.caughtUp());
+        request.parts().scheduling().jobs(filter, Cursor.number(query), limit, request.caughtUp());
     List<JobId> ids = new ArrayList<>();
     page.items().forEachRemaining(job -> ids.add(job.id()));
-    List<Refusal> refused = all(ids, exchange, form);
-    JsonBuffer out = new JsonBuffer().open('{').name("done").number(ids.size() - refused.size());
-    out.name("refused").number(refused.size()).name("refusals").open('[');
-    refused.stream()
-        .limit(TOLD)
-        .forEach(each -> {
-          out.open('{').name("job_id").text(each.id.name());
-          out.name("detail").text(each.detail).close('}');
-        });
-    out.close(']');
-    if (page.next() != null) {
-      out.name("next_cursor").text(Cursor.of(page.next()));
-    }
-    return ApiResponse.ok(out.close('}'));
+    return new Selection(ids, page.next());
   }
 
-  private static List<Refusal> all(List<JobId> ids, ApiRequest exchange, BulkForm form) {
-    ConcurrentLinkedQueue<Refusal> refused = new ConcurrentLinkedQueue<>();
-    Semaphore free = new Semaphore(AT_ONCE);
-    JobService jobs = exchange.parts().scheduling();
-    PauseService pauses = exchange.parts().pauses();
+  private static Selection listed(List<String> ids, ApiRequest request) {
+    for (String parameter : request.query().names()) {
+      if (!parameter.equals("dry_run")) {
+        throw QueryParameters.bad(parameter, "can't be combined with ids in the body");
+      }
+    }
+    var _ = request.caughtUp();
+    return new Selection(
+        ids.stream().distinct().map(id -> new JobId(request.namespace().qualify(id))).toList(),
+        null);
+  }
+
+  private static void applyConcurrently(
+      List<JobId> ids, BulkChange change, Map<JobId, String> refusals) {
+    Semaphore permits = new Semaphore(MAX_CONCURRENT_JOBS);
     AuditedRequest audited = AuditedRequest.CURRENT.isBound() ? AuditedRequest.CURRENT.get() : null;
+    Consumer<JobId> apply =
+        audited == null
+            ? change::apply
+            : id -> ScopedValue.where(AuditedRequest.CURRENT, audited).run(() -> change.apply(id));
     try (ExecutorService workers = Executors.newVirtualThreadPerTaskExecutor()) {
       for (JobId id : ids) {
-        free.acquireUninterruptibly();
+        permits.acquireUninterruptibly();
         workers.execute(() -> {
           try {
-            if (audited == null) {
-              change(id, form, jobs, pauses);
-            } else {
-              ScopedValue.where(AuditedRequest.CURRENT, audited)
-                  .run(() -> change(id, form, jobs, pauses));
-            }
-          } catch (ProblemException refusal) {
-            refused.add(new Refusal(id, refusal.problem().detail()));
+            attempt(id, apply, refusals);
           } finally {
-            free.release();
+            permits.release();
           }
         });
       }
     }
-    return List.copyOf(refused);
   }
 
-  private static void change(JobId id, BulkForm form, JobService jobs, PauseService pauses) {
-    Precondition any = Precondition.none();
-    switch (form.action()) {
-      case PAUSE -> pauses.pause(id, null, null, form.reason(), any);
-      case RESUME -> pauses.resume(id, null, form.reason(), any);
-      case TRIGGER -> jobs.trigger(id, null, form.reason(), null, any);
-      case CANCEL -> jobs.cancel(id, form.reason(), any);
-      case DELETE -> jobs.delete(id, any);
-      case MOVE -> move(id, Objects.requireNonNull(form.by()), jobs);
+  private static void attempt(JobId id, Consumer<JobId> action, Map<JobId, String> refusals) {
+    try {
+      action.accept(id);
+    } catch (ProblemException refusal) {
+      refusals.put(id, refusal.problem().detail());
     }
   }
 
-  private static void move(JobId id, Duration by, JobService jobs) {
-    var _ =
-        JobReplaceEndpoints.patched(
-            jobs,
-            id,
-            Precondition.none(),
-            job -> {
-              if (job.spec().schedule().recurring() || job.nextDue() == null) {
-                throw new ProblemException(
-                    Problem.Kind.CONFLICT,
-                    "only a one-time job that is still to come can be moved");
-              }
-              return "{\"timestamp\":\"" + job.nextDue().plus(by) + "\"}";
-            });
+  private static JsonBuffer result(
+      Selection selection, Map<JobId, String> refusals, boolean dryRun) {
+    JsonBuffer out = new JsonBuffer().open('{');
+    out.name("done").number(selection.ids.size() - refusals.size());
+    out.name("refused").number(refusals.size()).name("refusals").open('[');
+    for (JobId id : first(selection, refusals::containsKey)) {
+      out.open('{').name("job_id").text(id.name());
+      out.name("detail").text(Objects.requireNonNull(refusals.get(id))).close('}');
+    }
+    out.close(']');
+    if (dryRun) {
+      out.name("dry_run").truth(true).name("job_ids").open('[');
+      first(selection, id -> !refusals.containsKey(id)).forEach(id -> out.text(id.name()));
+      out.close(']');
+    }
+    if (selection.next != null) {
+      out.name("next_cursor").text(Cursor.of(selection.next));
+    }
+    return out.close('}');
+  }
+
+  private static List<JobId> first(Selection selection, Predicate<JobId> condition) {
+    return selection.ids.stream().filter(condition).limit(MAX_LISTED_JOBS).toList();
   }
 }

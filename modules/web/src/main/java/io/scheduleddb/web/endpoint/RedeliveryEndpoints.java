@@ -4,9 +4,12 @@ import io.helidon.http.Status;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.ResourceName;
+import io.scheduleddb.api.ResultPage;
 import io.scheduleddb.api.delivery.LedgerEntry;
 import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.api.service.RedeliveryService;
 import io.scheduleddb.web.http.ApiRequest;
@@ -19,14 +22,17 @@ import io.scheduleddb.web.json.InvalidFieldException;
 import io.scheduleddb.web.json.JsonBuffer;
 import io.scheduleddb.web.json.TimeParser;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /// What is over, over all jobs, and trying it again.
 public final class RedeliveryEndpoints {
-  /// What says which executions a request is about.
+  /// The query parameters of a bulk redelivery.
   public static final Set<String> FILTER =
-      Set.of("status", "job", "label", "from", "to", "cursor", "limit");
+      Set.of("status", "job", "label", "from", "to", "cursor", "limit", "dry_run");
 
   public static final Set<String> QUERY =
       Set.of(
@@ -91,17 +97,63 @@ public final class RedeliveryEndpoints {
     QueryParameters query = exchange.query();
     String reason = ControlForm.read(exchange.content().text(), "reason").reason;
     int limit = query.count("limit", ListResponse.MAX_LIMIT, ListResponse.MAX_LIMIT);
+    if (query.truth("dry_run")) {
+      return ApiResponse.ok(
+          counts(preview(exchange, limit)).name("dry_run").truth(true).close('}'));
+    }
     RedeliveryService.Redelivered redelivered =
         exchange
             .parts()
             .redeliveries()
             .redeliver(filter(exchange), Cursor.place(query), limit, reason);
+    BulkLog.write(exchange, "redeliver", redelivered.taken(), redelivered.left(), reason);
+    return ApiResponse.json(Status.ACCEPTED_202, counts(redelivered).close('}'));
+  }
+
+  /// Returns an unclosed JSON object with the counts and the cursor.
+  private static JsonBuffer counts(RedeliveryService.Redelivered redelivered) {
     JsonBuffer out = new JsonBuffer().open('{');
     out.name("taken").number(redelivered.taken()).name("left").number(redelivered.left());
     if (redelivered.next() != null) {
       out.name("next_cursor").text(Cursor.of(redelivered.next()));
     }
-    return ApiResponse.json(Status.ACCEPTED_202, out.close('}'));
+    return out;
+  }
+
+  /// Counts the executions that a bulk redelivery would take. Like the state machine, it skips
+  /// executions of cancelled jobs and executions whose scheduled time is in the future.
+  private static RedeliveryService.Redelivered preview(ApiRequest exchange, int limit) {
+    ResultPage<LedgerEntry, LedgerEntry.Place> page =
+        exchange
+            .parts()
+            .redeliveries()
+            .settled(filter(exchange), Cursor.place(exchange.query()), limit, exchange.caughtUp());
+    JobService jobs = exchange.parts().scheduling();
+    Instant now = exchange.parts().clock().instant();
+    Map<JobId, Boolean> accepting = new HashMap<>();
+    int taken = 0;
+    int left = 0;
+    for (Iterator<LedgerEntry> entries = page.items(); entries.hasNext(); ) {
+      LedgerEntry entry = entries.next();
+      if (!entry.execution().due().isAfter(now)
+          && accepting.computeIfAbsent(entry.id(), id -> acceptsRedelivery(id, jobs))) {
+        taken++;
+      } else {
+        left++;
+      }
+    }
+    return new RedeliveryService.Redelivered(taken, left, page.next());
+  }
+
+  private static boolean acceptsRedelivery(JobId id, JobService jobs) {
+    try {
+      return jobs.job(id, Consistency.LOCAL).status() != JobStatus.CANCELLED;
+    } catch (ProblemException refusal) {
+      if (refusal.problem().kind() == Problem.Kind.NOT_FOUND) {
+        return false;
+      }
+      throw refusal;
+    }
   }
 
   private static LedgerEntry.Filter filter(ApiRequest exchange) {

@@ -11,6 +11,7 @@ import io.scheduleddb.web.json.ObjectReader.FieldReader;
 import io.scheduleddb.web.json.Scalars;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -19,8 +20,11 @@ import org.jspecify.annotations.Nullable;
 
 /// The body of `POST /jobs/bulk`.
 ///
-/// @param by how much later jobs are to be due, or earlier; null unless they are moved
-public record BulkForm(Action action, @Nullable String reason, @Nullable Duration by) {
+/// @param by the offset of a move, negative for earlier; null for other actions
+/// @param ids the jobs to change; null if the query selects them with a filter
+public record BulkForm(
+    Action action, @Nullable String reason, @Nullable Duration by, @Nullable List<String> ids) {
+  private static final int MAX_IDS = 1_000;
   private static final Duration LONGEST = Duration.ofDays(3650);
 
   /// What is done to each job.
@@ -48,12 +52,15 @@ public record BulkForm(Action action, @Nullable String reason, @Nullable Duratio
           "reason",
           field(in -> Scalars.text(in, ControlForm.MAX_REASON), (form, v) -> form.reason = v),
           "by",
-          field(BulkForm::by, (form, v) -> form.by = v));
+          field(BulkForm::by, (form, v) -> form.by = v),
+          "ids",
+          field(in -> Scalars.list(in, MAX_IDS, Scalars::name), (form, v) -> form.ids = v));
 
   private static final class Draft {
     private @Nullable Action action;
     private @Nullable String reason;
     private @Nullable Duration by;
+    private @Nullable List<String> ids;
   }
 
   /// A duration, with a minus sign or without.
@@ -78,6 +85,6 @@ public record BulkForm(Action action, @Nullable String reason, @Nullable Duratio
       errors.add("/by", "is for the action move only");
     }
     errors.refuse();
-    return new BulkForm(Objects.requireNonNull(form.action), form.reason, form.by);
+    return new BulkForm(Objects.requireNonNull(form.action), form.reason, form.by, form.ids);
   }
 }

@@ -1,0 +1,86 @@
+package io.scheduleddb.web.endpoint;
+
+import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.delivery.Execution;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.log.Precondition;
+import io.scheduleddb.api.log.Replicator.Consistency;
+import io.scheduleddb.api.service.JobService;
+import io.scheduleddb.api.service.PauseService;
+import io.scheduleddb.web.job.BulkForm;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Iterator;
+import java.util.Objects;
+
+/// Applies a bulk action to one job, or predicts the result for a dry run. Both throw a
+/// [ProblemException] if the job's state doesn't allow the action.
+record BulkChange(BulkForm form, JobService jobs, PauseService pauses, InstantSource clock) {
+
+  void apply(JobId id) {
+    Precondition any = Precondition.none();
+    switch (form.action()) {
+      case PAUSE -> pauses.pause(id, null, null, form.reason(), any);
+      case RESUME -> pauses.resume(id, null, form.reason(), any);
+      case TRIGGER -> jobs.trigger(id, null, form.reason(), null, any);
+      case CANCEL -> jobs.cancel(id, form.reason(), any);
+      case DELETE -> jobs.delete(id, any);
+      case MOVE -> JobReplaceEndpoints.patched(jobs, id, any, this::movePatch);
+    }
+  }
+
+  /// Mirrors the status checks of the state machine; `BulkActionsIT` verifies that they agree. The
+  /// caller has already waited for this node to catch up.
+  void check(JobId id) {
+    Job job = jobs.job(id, Consistency.LOCAL);
+    JobStatus status = job.status();
+    boolean allowed =
+        switch (form.action()) {
+          case RESUME, DELETE -> true;
+          case PAUSE -> !status.isFinal();
+          case TRIGGER -> status != JobStatus.CANCELLED;
+          case CANCEL -> status == JobStatus.CANCELLED || !status.isFinal();
+          case MOVE -> isMovable(job);
+        };
+    if (!allowed) {
+      throw form.action() == BulkForm.Action.MOVE
+          ? notMovable()
+          : new ProblemException(
+              Problem.Kind.CONFLICT, "job \"" + id.name() + "\" is already " + status.text());
+    }
+  }
+
+  private String movePatch(Job job) {
+    if (!isMovable(job)) {
+      throw notMovable();
+    }
+    Duration by = Objects.requireNonNull(form.by());
+    return "{\"timestamp\":\"" + Objects.requireNonNull(job.nextDue()).plus(by) + "\"}";
+  }
+
+  /// An execution that is already due survives a change of schedule, so moving a job that is
+  /// running, retrying or waiting in a queue would deliver it twice. A job that was paused before
+  /// its scheduled time has no such execution.
+  private boolean isMovable(Job job) {
+    Instant due = job.nextDue();
+    if (job.spec().schedule().recurring() || due == null || job.status() == JobStatus.IN_PROGRESS) {
+      return false;
+    }
+    return due.isAfter(clock.instant())
+        || (job.status() == JobStatus.PAUSED && !hasOpenExecution(job));
+  }
+
+  private boolean hasOpenExecution(Job job) {
+    Iterator<Execution> latest = jobs.executions(job.id(), null, 1, Consistency.LOCAL).items();
+    return latest.hasNext() && latest.next().outcome() == null;
+  }
+
+  private static ProblemException notMovable() {
+    return new ProblemException(
+        Problem.Kind.CONFLICT, "only a one-time job that isn't due yet can be moved");
+  }
+}
