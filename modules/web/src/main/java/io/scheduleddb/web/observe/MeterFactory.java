@@ -1,6 +1,7 @@
 package io.scheduleddb.web.observe;
 
 import io.helidon.metrics.api.Counter;
+import io.helidon.metrics.api.FunctionalCounter;
 import io.helidon.metrics.api.Gauge;
 import io.helidon.metrics.api.MeterRegistry;
 import io.helidon.metrics.api.Tag;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.DoubleSupplier;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 
 /// Makes meters in one registry. Every meter exists from the start, so that a rate can be taken
 /// from its first event on.
@@ -25,6 +27,17 @@ public record MeterFactory(MeterRegistry registry) {
   public Counter counter(String name, String description, String label, String value) {
     return registry.getOrCreate(
         Counter.builder(name).description(description).tags(tags(label, value)));
+  }
+
+  /// Registers a counter whose value is read from `value` at each scrape.
+  ///
+  /// Micrometer holds the state object of such a counter weakly, and freezes the counter once that
+  /// object is collected. It holds the function strongly, so the function owns `value`, and the
+  /// state object is one that is never collected.
+  void counter(String name, String description, LongSupplier value) {
+    registry.getOrCreate(
+        FunctionalCounter.builder(name, MeterFactory.class, _ -> value.getAsLong())
+            .description(description));
   }
 
   /// One counter for each constant, so that counting is one look-up.

@@ -1,12 +1,10 @@
 package io.scheduleddb.web.observe;
 
-import io.helidon.metrics.api.FunctionalCounter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// The process as Linux sees it, under the names that Prometheus' own clients use where they have
@@ -17,24 +15,22 @@ public final class ProcessMeters {
   private ProcessMeters() {}
 
   public static void register(MeterFactory maker) {
+    register(maker, CpuWait.ofThis());
+  }
+
+  static void register(MeterFactory maker, CpuWait wait) {
     ProcessHandle process = ProcessHandle.current();
     double start = process.info().startInstant().map(Instant::toEpochMilli).orElse(0L) / 1000.0;
     maker.gauge("process_start_time_seconds", "When the process began, since 1970", () -> start);
-    // Helidon's counters are whole numbers. It holds on to the process weakly.
-    Function<ProcessHandle, Long> seconds =
-        it -> it.info().totalCpuDuration().map(Duration::toSeconds).orElse(0L);
-    maker
-        .registry()
-        .getOrCreate(
-            FunctionalCounter.builder("process_cpu_seconds", process, seconds)
-                .description("CPU time of the process, in whole seconds"));
-    CpuWait wait = CpuWait.ofThis();
+    maker.counter(
+        "process_cpu_seconds",
+        "CPU time of the process, in whole seconds",
+        () -> process.info().totalCpuDuration().map(Duration::toSeconds).orElse(0L));
     if (wait.isKnown()) {
-      maker
-          .registry()
-          .getOrCreate(
-              FunctionalCounter.builder("process_cpu_wait_seconds", wait, CpuWait::seconds)
-                  .description("How long threads have waited for a processor, in whole seconds"));
+      maker.counter(
+          "process_cpu_wait_seconds",
+          "How long threads have waited for a processor, in whole seconds",
+          wait::seconds);
     }
     maker.gauge(
         "process_resident_memory_bytes",
