@@ -11,6 +11,7 @@ import io.scheduleddb.web.access.AccessControl;
 import io.scheduleddb.web.access.Authenticator;
 import io.scheduleddb.web.access.KeylessRequests;
 import io.scheduleddb.web.body.BodyLimits;
+import io.scheduleddb.web.connection.ConnectionDrain;
 import io.scheduleddb.web.connection.StallWatch;
 import io.scheduleddb.web.endpoint.HealthEndpoints;
 import io.scheduleddb.web.endpoint.MetricsEndpoint;
@@ -49,6 +50,7 @@ public final class RestServer implements AutoCloseable {
   private final MeterRegistry registry;
   private final Telemetry telemetry;
   private final StallWatch stalls;
+  private final ConnectionDrain drain = new ConnectionDrain(System::nanoTime);
   private final WebServer server;
 
   /// @param more what is answered beside the endpoints that every node has
@@ -83,7 +85,7 @@ public final class RestServer implements AutoCloseable {
             RequestMemory.ofHeap(),
             options.folder(),
             new PublicLinks(options.publicUrl()));
-    server = WebServerFactory.server(options, handler, stalls);
+    server = WebServerFactory.server(options, handler, stalls, drain);
   }
 
   private AccessControl control(WebOptions options, MeterFactory maker) {
@@ -136,9 +138,11 @@ public final class RestServer implements AutoCloseable {
     standing.serves(parts);
   }
 
-  /// A stop was asked for: the node isn't ready any more, but still answers.
+  /// Begins the shutdown: the node isn't ready any more, but still serves requests, and tells
+  /// clients to close their connections.
   public void stopping() {
     standing.stops();
+    drain.begin();
   }
 
   /// The checks of `/health/ready` that don't hold, by name; none when the node is ready.
@@ -159,6 +163,7 @@ public final class RestServer implements AutoCloseable {
   /// Stops accepting, lets requests under way finish within the stop timeout, and ends the rest.
   @Override
   public void close() {
+    drain.await();
     server.stop();
     stalls.close();
     List.copyOf(registry.meters(meter -> meter.id().name().startsWith("scheduled_db_")))

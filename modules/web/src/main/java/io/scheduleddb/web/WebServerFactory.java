@@ -10,6 +10,7 @@ import io.helidon.webserver.WebServer;
 import io.helidon.webserver.http.DirectHandlers;
 import io.helidon.webserver.http.HttpRouting;
 import io.helidon.webserver.http1.Http1Config;
+import io.scheduleddb.web.connection.ConnectionDrain;
 import io.scheduleddb.web.connection.ConnectionSelector;
 import io.scheduleddb.web.connection.StallWatch;
 import io.scheduleddb.web.http.ApiResponse;
@@ -33,7 +34,8 @@ final class WebServerFactory {
 
   private WebServerFactory() {}
 
-  static WebServer server(WebOptions options, RequestHandler handler, StallWatch stalls) {
+  static WebServer server(
+      WebOptions options, RequestHandler handler, StallWatch stalls, ConnectionDrain drain) {
     WebOptions.Limits limits = options.limits();
     return WebServer.builder()
         .tls(tls(options.tls()))
@@ -42,7 +44,7 @@ final class WebServerFactory {
         .shutdownHook(false)
         .featuresDiscoverServices(false)
         .protocolsDiscoverServices(false)
-        .addConnectionSelector(new ConnectionSelector(http1(limits), stalls))
+        .addConnectionSelector(new ConnectionSelector(http1(limits), stalls, drain))
         .contentEncoding(new UndecodedBodies())
         .maxPayloadSize(Math.max(handler.bodies().batch() + 8L * limits.bodyBytes(), MESSAGE_BYTES))
         .maxTcpConnections(limits.connections())

@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// A server on a port of its own, with a client to ask it.
 public final class RunningServer implements AutoCloseable {
@@ -59,15 +60,30 @@ public final class RunningServer implements AutoCloseable {
   /// What time it is on the node.
   volatile Instant clock = InMemoryScheduling.NOW;
 
+  private boolean streamsPages;
+
   private RunningServer(WebOptions.Access access, WebOptions.Limits limits, Tracing tracing) {
-    rest =
-        RestServer.start(
-            new WebOptions("127.0.0.1", 0, "n1", "1.2.3", access, Path.of("target"), null, limits),
-            tracing);
+    this(options(access, limits), tracing);
+  }
+
+  private RunningServer(WebOptions options, Tracing tracing) {
+    rest = RestServer.start(options, tracing);
+  }
+
+  private static WebOptions options(WebOptions.Access access, WebOptions.Limits limits) {
+    return new WebOptions("127.0.0.1", 0, "n1", "1.2.3", access, Path.of("target"), null, limits);
   }
 
   private RunningServer(WebOptions.Limits limits) {
     this(WebOptions.Access.open(TOKEN), limits, Tracing.NONE);
+  }
+
+  /// Returns a server that streams every page, over TLS unless `tls` is null.
+  static RunningServer streaming(WebOptions.@Nullable Tls tls) {
+    WebOptions options = options(WebOptions.Access.open(TOKEN), WebOptions.Limits.DEFAULT);
+    RunningServer server = new RunningServer(options.over(tls), Tracing.NONE);
+    server.streamsPages = true;
+    return server.serve();
   }
 
   /// One that serves whoever may.
@@ -128,20 +144,22 @@ public final class RunningServer implements AutoCloseable {
 
   RunningServer serve() {
     rest.introduce(cluster);
+    Services services =
+        new Services(
+            scheduling,
+            insight,
+            scheduling,
+            redeliveries,
+            calendars,
+            new InMemoryQueues(),
+            keys,
+            new InMemorySecrets(),
+            new InMemoryAudit(),
+            new InMemoryOverview(scheduling),
+            new InMemoryNamespaces(scheduling));
     rest.serve(
         new NodeServices(
-            new Services(
-                scheduling,
-                insight,
-                scheduling,
-                redeliveries,
-                calendars,
-                new InMemoryQueues(),
-                keys,
-                new InMemorySecrets(),
-                new InMemoryAudit(),
-                new InMemoryOverview(scheduling),
-                new InMemoryNamespaces(scheduling)),
+            streamsPages ? StreamedPages.of(services) : services,
             replicator,
             () -> STORAGE,
             (topic, message) -> cluster.answer(topic, message),

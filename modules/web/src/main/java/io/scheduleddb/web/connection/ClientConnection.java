@@ -17,6 +17,8 @@ import java.time.Duration;
 /// - HTTP/1.0 is answered ([Http10Request], [Http10Response]). It is what nginx speaks to its
 ///   upstreams unless told otherwise, and the checks of many load balancers.
 /// - Blank lines before a request are skipped (RFC 9112, 2.2).
+/// - The connection is closed after a response with `Connection: close`; Helidon 4.5 would wait for
+///   the next request.
 public final class ClientConnection implements ServerConnection, InterruptableTask<Void> {
   private static final System.Logger LOG = System.getLogger(ClientConnection.class.getName());
 
@@ -25,6 +27,7 @@ public final class ClientConnection implements ServerConnection, InterruptableTa
 
   private final ConnectionContext socket;
   private final StallWatch stalls;
+  private final ConnectionDrain drain;
   private final RequestSource source;
   private final ResponseSink sink;
   private final DataReader reader;
@@ -34,9 +37,11 @@ public final class ClientConnection implements ServerConnection, InterruptableTa
       ConnectionContext socket,
       ServerConnectionSelector selector,
       Http1Config limits,
-      StallWatch stalls) {
+      StallWatch stalls,
+      ConnectionDrain drain) {
     this.socket = socket;
     this.stalls = stalls;
+    this.drain = drain;
     sink = new ResponseSink(socket.dataWriter(), stalls.pace());
     source = new RequestSource(socket.dataReader(), stalls.pace(), sink, limits, this::isAtStart);
     reader = DataReader.create(source);
@@ -58,6 +63,22 @@ public final class ClientConnection implements ServerConnection, InterruptableTa
     }
   }
 
+  /// Returns whether the current thread's connection may stay open after its next response, which
+  /// it may not during shutdown ([ConnectionDrain]).
+  public static boolean keepAlive() {
+    ClientConnection connection = CURRENT.get();
+    return connection == null || connection.drain.keepAlive(connection);
+  }
+
+  /// Closes the current thread's connection once its response is complete. Helidon writes the final
+  /// chunk only after the handler has returned, so the handler must not close it by throwing.
+  public static void closeAfterResponse() {
+    ClientConnection connection = CURRENT.get();
+    if (connection != null) {
+      connection.close(false);
+    }
+  }
+
   private void skipBlankLines() {
     while (reader.available() > 1 && reader.startsWithNewLine()) {
       reader.skip(2);
@@ -72,6 +93,7 @@ public final class ClientConnection implements ServerConnection, InterruptableTa
       http1.handle(limit);
     } finally {
       stalls.remove(this);
+      drain.closed(this);
       CURRENT.remove();
     }
   }

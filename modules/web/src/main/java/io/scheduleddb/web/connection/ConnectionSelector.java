@@ -13,11 +13,13 @@ public final class ConnectionSelector implements ServerConnectionSelector {
   private final ServerConnectionSelector http1;
   private final Http1Config config;
   private final StallWatch stalls;
+  private final ConnectionDrain drain;
 
-  public ConnectionSelector(Http1Config config, StallWatch stalls) {
+  public ConnectionSelector(Http1Config config, StallWatch stalls, ConnectionDrain drain) {
     http1 = Http1ConnectionSelector.builder().config(config).build();
     this.config = config;
     this.stalls = stalls;
+    this.drain = drain;
   }
 
   @Override
@@ -37,6 +39,6 @@ public final class ConnectionSelector implements ServerConnectionSelector {
 
   @Override
   public ServerConnection connection(ConnectionContext context) {
-    return new ClientConnection(context, http1, config, stalls);
+    return new ClientConnection(context, http1, config, stalls, drain);
   }
 }

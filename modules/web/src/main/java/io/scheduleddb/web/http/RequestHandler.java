@@ -56,6 +56,9 @@ public record RequestHandler(
   /// Where other nodes wait until the leader has calls for them: these requests aren't slow.
   private static final String WAITING = "/cluster/link/calls";
 
+  /// The prefix of messages between nodes, which keep their connections until the server stops.
+  private static final String LINK = "/cluster/link/";
+
   private static final Header NO_SNIFF =
       HeaderValues.createCached("X-Content-Type-Options", "nosniff");
   private static final Header NO_STORE =
@@ -69,6 +72,7 @@ public record RequestHandler(
     Match match = routes.match(path);
     Endpoint endpoint = match == null ? null : match.endpoint(method);
     Tracing.Request trace = traces.begin(request, path, endpoint);
+    boolean keepAlive;
     try (MemoryPool.Part part = memory.working().part();
         MemoryPool.Part sending = memory.sending().part()) {
       TraceContext context = trace.context();
@@ -79,6 +83,10 @@ public record RequestHandler(
                   .call(() -> answer(request, path, match, endpoint, part));
       ApiResponse answer = RequestMemory.pass(made, part, sending, path);
       meters.decided(answer);
+      keepAlive = keepsAlive(request, path);
+      if (!keepAlive) {
+        response.header(HeaderValues.CONNECTION_CLOSE);
+      }
       send(request, response, answer);
       if (!path.equals(WAITING)) {
         meters.answered(endpoint, answer.status(), System.nanoTime() - start);
@@ -88,21 +96,21 @@ public record RequestHandler(
       trace.broken(e);
       throw e;
     }
-    closeIfAsked(request);
-    if (request.content().consumed()) {
+    if (!keepAlive) {
+      // Closing a socket with unread input sends a reset, which can overtake the response.
+      request.content().consume();
+      ClientConnection.closeAfterResponse();
+    } else if (request.content().consumed()) {
       ClientConnection.answered();
     }
   }
 
-  /// Ends a connection that the client wants closed: Helidon 4.5 says `Connection: close` and then
-  /// waits for the next request. What is left of the body is read first, so that no reset overtakes
-  /// the reply.
-  private static void closeIfAsked(ServerRequest request) {
+  private static boolean keepsAlive(ServerRequest request, String path) {
     if (request.headers().contains(HeaderNames.CONNECTION)
         && request.headers().containsToken(HeaderValues.CONNECTION_CLOSE)) {
-      request.content().consume();
-      throw new CloseConnectionException("the client asked for it");
+      return false;
     }
+    return path.startsWith(LINK) || ClientConnection.keepAlive();
   }
 
   private ApiResponse answer(
