@@ -1,19 +1,16 @@
 package io.scheduleddb.image;
 
 import io.scheduleddb.testkit.cluster.Await;
-import java.io.File;
+import io.scheduleddb.testkit.cluster.ExternalProgram;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.logging.Level;
-import java.util.stream.Stream;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.StaleElementReferenceException;
@@ -26,7 +23,6 @@ import org.openqa.selenium.logging.LoggingPreferences;
 
 /// Chromium, used as a person does: by what stands on the page.
 final class Browser implements AutoCloseable {
-  private static final String DRIVER = "chromedriver";
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
   /// Whatever can be clicked and says `%s`, or is called so.
@@ -43,10 +39,10 @@ final class Browser implements AutoCloseable {
 
   /// @param url of a node
   Browser(String url) {
-    ListeningProgram.require(DRIVER, "Debian's package chromium-driver");
+    requireInstalled();
     this.url = url;
     ChromeOptions options = new ChromeOptions();
-    options.setBinary(program("chromium").toFile());
+    options.setBinary(ExternalProgram.CHROMIUM.find().orElseThrow().toFile());
     options.addArguments(
         "--headless=new",
         "--disable-quic",
@@ -65,16 +61,15 @@ final class Browser implements AutoCloseable {
     logs.enable(LogType.BROWSER, Level.WARNING);
     options.setCapability("goog:loggingPrefs", logs);
     ChromeDriverService service =
-        new ChromeDriverService.Builder().usingDriverExecutable(program(DRIVER).toFile()).build();
+        new ChromeDriverService.Builder()
+            .usingDriverExecutable(ExternalProgram.CHROMEDRIVER.find().orElseThrow().toFile())
+            .build();
     driver = new ChromeDriver(service, options);
   }
 
-  private static Path program(String name) {
-    return Stream.of(System.getenv("PATH").split(File.pathSeparator))
-        .map(folder -> Path.of(folder, name))
-        .filter(Files::isExecutable)
-        .findFirst()
-        .orElseThrow();
+  /// Skips the test if Chromium or its driver is missing.
+  static void requireInstalled() {
+    Prerequisites.require(ExternalProgram.CHROMIUM, ExternalProgram.CHROMEDRIVER);
   }
 
   /// Opens a page, such as `jobs?status=failed`.

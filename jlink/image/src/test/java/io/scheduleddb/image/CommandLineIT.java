@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.testkit.cluster.Await;
+import io.scheduleddb.testkit.cluster.ExternalProgram;
 import io.scheduleddb.testkit.cluster.NodePlace;
 import io.scheduleddb.testkit.cluster.ServerProcess;
 import java.io.IOException;
@@ -123,6 +124,7 @@ class CommandLineIT {
 
   @Test
   void aCrontabGoesOnWhereItRan() throws Exception {
+    Prerequisites.require(ExternalProgram.CURL);
     int port = NodePlace.freePort();
     write(
         "crontab",

@@ -40,6 +40,7 @@ class DashboardIT {
 
   @BeforeAll
   static void start() throws Exception {
+    Browser.requireInstalled();
     receiver = new Receiver().on("/broken", Behaviour.status(500));
     node = ServerProcess.started(IMAGE, folder, Map.of("SLOT_GAP", "1s"));
     api = node.awaitHealthy(PATIENCE).api();
@@ -60,9 +61,10 @@ class DashboardIT {
 
   @AfterAll
   static void stop() {
-    browser.close();
-    node.close();
-    receiver.close();
+    // Closes only those that were started.
+    try (Receiver _ = receiver;
+        ServerProcess _ = node;
+        Browser _ = browser) {}
   }
 
   private static void create(String json) throws Exception {

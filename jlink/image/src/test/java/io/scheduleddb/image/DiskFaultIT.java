@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.scheduleddb.testkit.cluster.ExternalProgram;
 import io.scheduleddb.testkit.receiver.Received;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -115,13 +116,8 @@ class DiskFaultIT {
             "inject=" + call + ":error=" + error + ":when=1+",
             "-p",
             Long.toString(pid));
-    Process strace;
-    try {
-      strace = new ProcessBuilder(command).redirectErrorStream(true).start();
-    } catch (IOException e) {
-      assumeTrue(false, "strace isn't installed: disk faults are not tested here");
-      throw e;
-    }
+    Prerequisites.require(ExternalProgram.STRACE);
+    Process strace = new ProcessBuilder(command).redirectErrorStream(true).start();
     BufferedReader says = strace.inputReader();
     String line = String.valueOf(says.readLine());
     while (line.contains("Requested path")) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.scheduleddb.client.ScheduledDbClient;
 import io.scheduleddb.image.MarkdownPage.Block;
+import io.scheduleddb.testkit.cluster.ExternalProgram;
 import io.scheduleddb.testkit.cluster.NodePlace;
 import io.scheduleddb.testkit.cluster.ServerProcess;
 import java.io.IOException;
@@ -64,8 +65,11 @@ class ExamplesIT {
 
   @BeforeAll
   static void start() throws Exception {
-    ListeningProgram.require("python3", "Debian's package python3");
-    ListeningProgram.require("node", "Debian's package nodejs");
+    Prerequisites.require(
+        ExternalProgram.CURL,
+        ExternalProgram.NODE,
+        ExternalProgram.OPENSSL,
+        ExternalProgram.PYTHON3);
     Path key = Files.writeString(folder.resolve("secrets.key"), "0123456789abcdef".repeat(4));
     Map<String, String> settings = Map.of("SECRETS_KEY_FILE", key.toString(), "SLOT_GAP", "1s");
     node = ServerProcess.started(IMAGE, folder, settings).awaitHealthy(PATIENCE);
@@ -81,7 +85,9 @@ class ExamplesIT {
       run.process().descendants().forEach(ProcessHandle::destroyForcibly);
       run.process().destroyForcibly();
     }
-    node.close();
+    if (node != null) {
+      node.close();
+    }
   }
 
   /// Does what the examples have in common, and returns the secret that signs their calls.

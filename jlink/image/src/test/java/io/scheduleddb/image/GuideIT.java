@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.scheduleddb.image.MarkdownPage.Block;
+import io.scheduleddb.testkit.cluster.ExternalProgram;
 import io.scheduleddb.testkit.cluster.NodePlace;
 import java.net.URI;
 import java.nio.file.Files;
@@ -57,6 +58,10 @@ class GuideIT {
       })
   @Timeout(180)
   void printsWhatThePageShows(String page) throws Exception {
+    Prerequisites.require(ExternalProgram.CURL);
+    if (page.equals("README.md")) {
+      Prerequisites.require(ExternalProgram.PYTHON3);
+    }
     List<Block> blocks = MarkdownPage.blocks(page);
     // The README starts a receiver of its own.
     int port =

@@ -2,13 +2,11 @@ package io.scheduleddb.image;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.scheduleddb.monitoring.ExternalProgram;
 import io.scheduleddb.monitoring.MonitoringFiles;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Assumptions;
 
 /// A program that the manual shows or configures, while it listens on a port.
 final class ListeningProgram implements AutoCloseable {
@@ -18,12 +16,6 @@ final class ListeningProgram implements AutoCloseable {
   private ListeningProgram(Process process, Path output) {
     this.process = process;
     this.output = output;
-  }
-
-  /// Skips the test without the program; on CI, where nothing may be missing, it fails.
-  static void require(String name, String origin) {
-    String missing = new ExternalProgram(name, origin).missing();
-    Assumptions.assumeTrue(missing == null, missing);
   }
 
   /// Returns when it takes connections.

@@ -3,16 +3,15 @@ package io.scheduleddb.image;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.testkit.cluster.ExternalProgram;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -24,10 +23,7 @@ class MakefileIT {
 
   @BeforeAll
   static void needsMake() {
-    boolean found =
-        List.of("/usr/bin/make", "/usr/local/bin/make", "/bin/make").stream()
-            .anyMatch(each -> Files.isExecutable(Path.of(each)));
-    Assumptions.assumeTrue(found, "make isn't installed");
+    Prerequisites.require(ExternalProgram.MAKE);
   }
 
   @Test

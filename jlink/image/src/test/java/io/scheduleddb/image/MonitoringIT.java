@@ -5,19 +5,18 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import io.scheduleddb.monitoring.AdapterRule;
 import io.scheduleddb.monitoring.Dashboard.Panel;
 import io.scheduleddb.monitoring.Dashboard.Query;
-import io.scheduleddb.monitoring.ExternalProgram;
 import io.scheduleddb.monitoring.MonitoringFiles;
 import io.scheduleddb.monitoring.PrometheusProcess;
 import io.scheduleddb.monitoring.PrometheusRule;
 import io.scheduleddb.monitoring.PromqlExpression;
 import io.scheduleddb.testkit.cluster.Await;
+import io.scheduleddb.testkit.cluster.ExternalProgram;
 import io.scheduleddb.testkit.cluster.ServerProcess;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,8 +44,7 @@ class MonitoringIT {
 
   @Test
   void showsWhatHappensAndAlertsOfIt() throws Exception {
-    String missing = ExternalProgram.PROMETHEUS.missing();
-    Assumptions.assumeTrue(missing == null, "monitoring is not tested here: " + missing);
+    Prerequisites.require(ExternalProgram.PROMETHEUS);
     try (Observed observed = new Observed(folder)) {
       observed.awaitScraped();
       observed.work();

@@ -3,6 +3,7 @@ package io.scheduleddb.image;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.testkit.cluster.ExternalProgram;
 import io.scheduleddb.testkit.cluster.NodePlace;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,14 +34,14 @@ class ReceiversIT {
 
   @ParameterizedTest
   @CsvSource({
-    "python,receiver.py,python3,python3",
-    "js,receiver.js,node,nodejs",
-    "go,receiver.go,go run,golang-go"
+    "python,receiver.py,python3,PYTHON3",
+    "js,receiver.js,node,NODE",
+    "go,receiver.go,go run,GO"
   })
   @Timeout(180)
   void doesTheWorkOnceWhenACallComesTwice(
-      String language, String file, String command, String debian) throws Exception {
-    ListeningProgram.require(command.split(" ")[0], "Debian's package " + debian);
+      String language, String file, String command, ExternalProgram program) throws Exception {
+    Prerequisites.require(program);
     doesTheWorkOnce(language, file, command);
   }
 

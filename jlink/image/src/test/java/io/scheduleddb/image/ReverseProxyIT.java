@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.testkit.cluster.ApiClient;
+import io.scheduleddb.testkit.cluster.ExternalProgram;
 import io.scheduleddb.testkit.cluster.NodePlace;
 import io.scheduleddb.testkit.cluster.ServerProcess;
 import java.net.URI;
@@ -30,7 +31,7 @@ class ReverseProxyIT {
 
   @Test
   void nginx() throws Exception {
-    ListeningProgram.require("nginx", "Debian's package nginx");
+    Prerequisites.require(ExternalProgram.NGINX);
     Path users = Files.writeString(folder.resolve("users"), "ada:{PLAIN}secret\n");
     // One process: the workers of a root's nginx have another user, to whom this folder is closed.
     String head =
@@ -53,7 +54,7 @@ class ReverseProxyIT {
 
   @Test
   void caddy() throws Exception {
-    ListeningProgram.require("caddy", "Debian's package caddy");
+    Prerequisites.require(ExternalProgram.CADDY);
     int port = NodePlace.freePort();
     String site =
         MarkdownPage.text(PAGE, "caddyfile")

@@ -1,6 +1,7 @@
 package io.scheduleddb.image;
 
 import io.scheduleddb.testkit.cluster.Await;
+import io.scheduleddb.testkit.cluster.ExternalProgram;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -47,10 +48,13 @@ final class ThrowAwayMachine implements AutoCloseable {
   /// @param folder an empty one, for its files
   /// @param shown what it sees as `/mnt`
   ThrowAwayMachine(Path folder, Path shown) throws Exception {
-    for (String tool : List.of("dpkg-deb", "systemd-nspawn", "nsenter", "unshare")) {
-      Assumptions.assumeTrue(Files.isExecutable(Path.of("/usr/bin", tool)), tool + " is missing");
-    }
-    Assumptions.assumeTrue(System.getProperty("user.name").equals("root"), "only root can boot");
+    Prerequisites.require(
+        ExternalProgram.CURL,
+        ExternalProgram.DPKG_DEB,
+        ExternalProgram.IP,
+        ExternalProgram.SYSTEMD_NSPAWN);
+    Assumptions.assumeTrue(
+        System.getProperty("user.name").equals("root"), "booting a machine needs root");
     log = folder.resolveSibling(folder.getFileName() + ".log");
     process =
         new ProcessBuilder("unshare", "--mount", "sh", "-ec", BOOT, "boot", shown.toString())

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.testkit.cluster.ApiClient;
 import io.scheduleddb.testkit.cluster.Await;
+import io.scheduleddb.testkit.cluster.ExternalProgram;
 import io.scheduleddb.testkit.cluster.Network;
 import io.scheduleddb.testkit.cluster.NodeStatus;
 import io.scheduleddb.testkit.cluster.ServerCluster;
@@ -27,6 +28,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,6 +37,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 class TlsIT {
   @TempDir private Path folder;
+
+  @BeforeEach
+  void requireOpenssl() {
+    Prerequisites.require(ExternalProgram.OPENSSL);
+  }
 
   @Test
   void onlyWhoHasACertificateIsANodeAndRenewedOnesNeedNoRestart() throws Exception {

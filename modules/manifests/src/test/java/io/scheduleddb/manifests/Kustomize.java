@@ -1,35 +1,31 @@
 package io.scheduleddb.manifests;
 
+import io.scheduleddb.testkit.cluster.ExternalProgram;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
 
 /// Renders kustomizations as users do, with kubectl.
 final class Kustomize {
   /// The manifests of this repository.
   static final Path K8S = Path.of("../../k8s").toAbsolutePath().normalize();
 
-  private static final String INSTALL =
-      "kubectl 1.27 or later is needed to render the manifests, see"
-          + " https://kubernetes.io/docs/tasks/tools/";
-
   private Kustomize() {}
 
   /// The documents that the kustomization in `folder` makes.
   static Rendering render(Path folder) {
+    require();
     return Rendering.of(Shell.run(folder, "kubectl", "kustomize", "."));
   }
 
-  /// Fails, with a sentence on what to do, where there is no kubectl.
+  /// Skips the test if kubectl is missing.
   static void require() {
-    try {
-      new ProcessBuilder("kubectl", "version", "--client").start().onExit().join();
-    } catch (IOException e) {
-      throw new IllegalStateException(INSTALL, e);
-    }
+    String missing = ExternalProgram.missing(ExternalProgram.KUBECTL);
+    Assumptions.assumeTrue(missing == null, missing);
   }
 
   /// An overlay with components besides its own, put in as a user would, in a copy of all.

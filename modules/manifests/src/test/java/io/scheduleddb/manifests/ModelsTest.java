@@ -22,7 +22,6 @@ class ModelsTest {
 
   @Test
   void theRootIsProduction() {
-    Kustomize.require();
     assertEquals(Renderings.of("production"), Kustomize.render(Kustomize.K8S));
   }
 

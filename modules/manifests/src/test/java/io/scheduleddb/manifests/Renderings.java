@@ -38,7 +38,6 @@ final class Renderings {
   }
 
   private static Rendering render(String name) {
-    Kustomize.require();
     List<String> parts = List.of(name.split("\\+"));
     if (parts.size() == 1) {
       return Kustomize.render(Kustomize.K8S.resolve("overlays").resolve(name));

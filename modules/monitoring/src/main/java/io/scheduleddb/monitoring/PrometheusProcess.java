@@ -3,6 +3,7 @@ package io.scheduleddb.monitoring;
 import io.scheduleddb.testkit.cluster.ApiClient;
 import io.scheduleddb.testkit.cluster.ApiClient.Answer;
 import io.scheduleddb.testkit.cluster.Await;
+import io.scheduleddb.testkit.cluster.ExternalProgram;
 import io.scheduleddb.testkit.cluster.Json;
 import io.scheduleddb.testkit.cluster.NodePlace;
 import java.io.IOException;
@@ -39,7 +40,7 @@ public final class PrometheusProcess implements AutoCloseable {
     Path log = folder.resolve("prometheus.log");
     ProcessBuilder builder =
         new ProcessBuilder(
-            ExternalProgram.PROMETHEUS.name(),
+            ExternalProgram.PROMETHEUS.command(),
             "--config.file=" + file,
             "--storage.tsdb.path=" + folder.resolve("data"),
             "--web.listen-address=" + place.httpAddress(),

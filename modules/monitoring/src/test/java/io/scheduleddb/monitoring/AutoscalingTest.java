@@ -2,6 +2,7 @@ package io.scheduleddb.monitoring;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.scheduleddb.testkit.cluster.ExternalProgram;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,8 +23,8 @@ class AutoscalingTest {
 
   @Test
   void followsWhatAnotherNodeWouldHelp() throws Exception {
-    String missing = ExternalProgram.PROMTOOL.missing();
-    Assumptions.assumeTrue(missing == null, "the queries are not tested here: " + missing);
+    String missing = ExternalProgram.missing(ExternalProgram.PROMTOOL);
+    Assumptions.assumeTrue(missing == null, missing);
     String cases = MonitoringFiles.text(Path.of("src/test/autoscaling/cases.yaml"));
     List<AdapterRule> rules = MonitoringFiles.fromModule().adapterRules();
     assertEquals(PLACEHOLDERS.size(), rules.size());

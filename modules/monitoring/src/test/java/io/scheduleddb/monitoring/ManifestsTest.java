@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.testkit.cluster.ExternalProgram;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -20,8 +21,8 @@ class ManifestsTest {
 
   @BeforeAll
   static void render() throws Exception {
-    String missing = ExternalProgram.KUBECTL.missing();
-    Assumptions.assumeTrue(missing == null, "manifests are not rendered here: " + missing);
+    String missing = ExternalProgram.missing(ExternalProgram.KUBECTL);
+    Assumptions.assumeTrue(missing == null, missing);
     plain = Overlay.render(folder, "");
   }
 

@@ -2,6 +2,7 @@ package io.scheduleddb.monitoring;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.scheduleddb.testkit.cluster.ExternalProgram;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,6 +2,7 @@ package io.scheduleddb.monitoring;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.scheduleddb.testkit.cluster.ExternalProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,8 +27,8 @@ class PromtoolTest {
 
   @BeforeEach
   void isThere() {
-    String missing = ExternalProgram.PROMTOOL.missing();
-    Assumptions.assumeTrue(missing == null, "the rules are not tested here: " + missing);
+    String missing = ExternalProgram.missing(ExternalProgram.PROMTOOL);
+    Assumptions.assumeTrue(missing == null, missing);
   }
 
   private static void accepts(Path folder, String... arguments) throws Exception {

@@ -45,12 +45,13 @@ public final class NamespaceNetwork implements Network {
 
   /// Why there can be none on this machine; null when there can.
   public static @Nullable String missing() {
-    if (!CommandLine.succeeds("nft", "--version")) {
-      return "nft is missing";
+    String missing = ExternalProgram.missing(ExternalProgram.IP, ExternalProgram.NFT);
+    if (missing != null) {
+      return missing;
     }
     String probe = "sdb-probe-" + ProcessHandle.current().pid();
     if (!CommandLine.succeeds("ip", "netns", "add", probe)) {
-      return "network namespaces need root and ip";
+      return "network namespaces need root";
     }
     boolean filters = CommandLine.succeeds("ip", "netns", "exec", probe, "nft", "add table inet t");
     CommandLine.run("ip", "netns", "del", probe);
