@@ -1,7 +1,7 @@
 CREATE TABLE api_key (
   id   TEXT PRIMARY KEY,
   body BLOB NOT NULL
-) STRICT, WITHOUT ROWID;
+, namespace TEXT NOT NULL DEFAULT 'default') STRICT, WITHOUT ROWID;
 CREATE TABLE attempt (
   job           INTEGER NOT NULL,
   due           INTEGER NOT NULL,
@@ -105,6 +105,13 @@ CREATE TABLE namespace (
   deleting         INTEGER NOT NULL,
   created_at       INTEGER NOT NULL,
   updated_at       INTEGER NOT NULL
+, max_bytes INTEGER NOT NULL DEFAULT 0) STRICT, WITHOUT ROWID;
+CREATE TABLE namespace_usage (
+  namespace INTEGER NOT NULL,
+  kind      INTEGER NOT NULL,
+  items     INTEGER NOT NULL,
+  bytes     INTEGER NOT NULL,
+  PRIMARY KEY (namespace, kind)
 ) STRICT, WITHOUT ROWID;
 CREATE TABLE notice (
   url      TEXT NOT NULL,
@@ -189,6 +196,7 @@ CREATE TABLE zone_data (
   one     INTEGER PRIMARY KEY CHECK (one = 1),
   version TEXT
 ) STRICT;
+CREATE INDEX api_key_by_namespace ON api_key (namespace, id);
 CREATE INDEX audit_by_subject ON audit (subject) WHERE subject IS NOT NULL;
 CREATE INDEX calendar_by_revision ON calendar (revision);
 CREATE INDEX idempotency_key_by_age ON idempotency_key (used_at);

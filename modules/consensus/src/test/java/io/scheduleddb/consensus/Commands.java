@@ -149,7 +149,8 @@ public final class Commands {
       case 45 ->
           new Command.SendNotices(
               new Notice.Place(text(), random.nextBoolean(), number(), number(), time()),
-              list(this::create, 3));
+              list(this::create, 3),
+              random.nextBoolean());
       case 46 -> new Command.SetDefaultNotices(notices());
       case 47 ->
           new Command.PutNamespace(
@@ -158,7 +159,8 @@ public final class Commands {
                   random.nextLong(Quota.MOST_JOBS),
                   maybe(this::rate),
                   maybe(this::rate),
-                  random.nextInt(Queue.MAX_CONCURRENCY)));
+                  random.nextInt(Queue.MAX_CONCURRENCY),
+                  random.nextBoolean() ? 0 : random.nextLong(Quota.MAX_BYTES)));
       case 48 -> new Command.DeleteNamespace(namespace(), random.nextBoolean());
       default -> new Command.PurgeHistory(time(), time(), random.nextInt(), maybe(this::time));
     };

@@ -227,6 +227,9 @@ public final class LogSamples {
                 new Queue.Rate(100, Duration.ofSeconds(1)),
                 new Queue.Rate(600, Duration.ofMinutes(1)),
                 50)));
+    all.put(
+        "put-namespace-bytes",
+        new Command.PutNamespace(new NamespaceName("b"), new Quota(0, null, null, 0, 1L << 33)));
     all.put("put-namespace-least", new Command.PutNamespace(new NamespaceName("b"), Quota.NONE));
     all.put("delete-namespace", new Command.DeleteNamespace(new NamespaceName("billing"), true));
     all.put("rotate-key", new Command.RotateKey(full.id(), secret, TIME));
@@ -320,6 +323,12 @@ public final class LogSamples {
         new Command.SendNotices(
             new Notice.Place("https://example.com/alarms", true, 4_711, 42, TIME),
             List.of(create(new Schedule.Once(TIME)))));
+    all.put(
+        "send-notices-overflow",
+        new Command.SendNotices(
+            new Notice.Place("https://example.com/alarms", true, 4_711, 42, TIME),
+            List.of(create(new Schedule.Once(TIME))),
+            true));
     all.put("create-job-telling", telling(notices));
     all.put("put-queue-least", new Command.PutQueue(Queue.unlimited("mail"), false));
     all.put("delete-queue", new Command.DeleteQueue("mail"));

@@ -1,5 +1,6 @@
 package io.scheduleddb.storage;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.access.ApiKey;
 import io.scheduleddb.api.store.ApiKeyStore;
 import io.scheduleddb.storage.table.ApiKeyTable;
@@ -18,5 +19,11 @@ record ApiKeyReader(SqliteJobStore store) implements ApiKeyStore.Reader {
   public List<ApiKey> keys(String after, int limit) {
     return store.read(
         open -> open.readers().ask(session -> new ApiKeyTable(session).keys(after, limit)));
+  }
+
+  @Override
+  public List<ApiKey> keys(NamespaceName owner, String after, int limit) {
+    return store.read(
+        open -> open.readers().ask(session -> new ApiKeyTable(session).keys(owner, after, limit)));
   }
 }

@@ -4,6 +4,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.store.JobStore.Purged;
 import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Session;
+import io.scheduleddb.storage.table.HistoryRows;
 import io.scheduleddb.storage.table.IdempotencyKeyTable;
 import java.time.Instant;
 import java.util.List;
@@ -27,32 +28,18 @@ final class Purge {
       SELECT job, due FROM ledger INDEXED BY ledger_by_age
       WHERE recorded_at < ? ORDER BY recorded_at, job, due LIMIT ?\
       """;
-  private static final String JOB_ATTEMPTS =
-      """
-      DELETE FROM attempt WHERE job = ?1 AND (due, number) IN (
-        SELECT due, number FROM attempt WHERE job = ?1 ORDER BY due, number LIMIT ?2)\
-      """;
-  private static final String JOB_OUTCOMES =
-      """
-      DELETE FROM ledger WHERE job = ?1 AND due IN (
-        SELECT due FROM ledger WHERE job = ?1 ORDER BY due LIMIT ?2)\
-      """;
-  private static final String ATTEMPTS =
-      """
-      DELETE FROM attempt WHERE job = ?1 AND due = ?2 AND number IN (
-        SELECT number FROM attempt WHERE job = ?1 AND due = ?2 ORDER BY number LIMIT ?3)\
-      """;
-  private static final String OUTCOME = "DELETE FROM ledger WHERE job = ? AND due = ?";
 
   private final Session session;
   private final SqliteWriter writer;
   private final IdempotencyKeyTable keys;
+  private final HistoryRows rows;
   private int jobs;
 
-  Purge(Session session, SqliteWriter writer, IdempotencyKeyTable keys) {
+  Purge(Session session, SqliteWriter writer, IdempotencyKeyTable keys, HistoryRows rows) {
     this.session = session;
     this.writer = writer;
     this.keys = keys;
+    this.rows = rows;
   }
 
   Purged run(Instant before, Instant keysBefore, int limit) {
@@ -93,8 +80,8 @@ final class Purge {
   }
 
   private int history(long job, int budget) {
-    int attempts = session.sql(JOB_ATTEMPTS).number(job).number(budget).run();
-    return attempts + session.sql(JOB_OUTCOMES).number(job).number(budget - attempts).run();
+    int attempts = rows.attempts(job, budget);
+    return attempts + rows.outcomes(job, budget - attempts);
   }
 
   private int oldOccurrences(Instant before, int budget) {
@@ -106,11 +93,11 @@ final class Purge {
             .all(row -> new Occurrence(row.number(), row.instant()));
     int left = budget;
     for (Occurrence it : old) {
-      left -= session.sql(ATTEMPTS).number(it.job).instant(it.due).number(left).run();
+      left -= rows.attempts(it.job, it.due, left);
       if (left == 0) {
         break;
       }
-      left -= session.sql(OUTCOME).number(it.job).instant(it.due).run();
+      left -= rows.outcome(it.job, it.due);
     }
     return left;
   }

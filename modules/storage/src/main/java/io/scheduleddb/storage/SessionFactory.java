@@ -4,6 +4,7 @@ import io.scheduleddb.storage.sqlite.Schema;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.SqliteStorageException;
 import io.scheduleddb.storage.table.OldSpecMigration;
+import io.scheduleddb.storage.table.UsageMigration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +44,7 @@ final class SessionFactory {
     session.ask("PRAGMA wal_autocheckpoint = 0");
     session.ask("PRAGMA journal_size_limit = " + options.walPages() * 4096L);
     session.useTransactions();
-    schema.migrate(OldSpecMigration::run);
+    schema.migrate(OldSpecMigration::run, UsageMigration::run);
   }
 
   /// A session that can't change anything.

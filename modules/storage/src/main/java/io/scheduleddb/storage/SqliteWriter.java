@@ -18,12 +18,14 @@ import io.scheduleddb.api.store.NoticeStore;
 import io.scheduleddb.api.store.QueueStore;
 import io.scheduleddb.api.store.RedeliveryStore;
 import io.scheduleddb.api.store.SecretStore;
+import io.scheduleddb.api.store.StoredSize;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.Stopwatch;
 import io.scheduleddb.storage.table.ApiKeyTable;
 import io.scheduleddb.storage.table.AuditTable;
 import io.scheduleddb.storage.table.CalendarTable;
 import io.scheduleddb.storage.table.GrantTable;
+import io.scheduleddb.storage.table.HistoryRows;
 import io.scheduleddb.storage.table.IdempotencyKeyTable;
 import io.scheduleddb.storage.table.JobCache;
 import io.scheduleddb.storage.table.JobTable;
@@ -35,6 +37,7 @@ import io.scheduleddb.storage.table.RedeliveryTable;
 import io.scheduleddb.storage.table.SecretTable;
 import io.scheduleddb.storage.table.SlotTable;
 import io.scheduleddb.storage.table.StatusCountTable;
+import io.scheduleddb.storage.table.UsageTable;
 import io.scheduleddb.storage.table.ZoneDataTable;
 import java.time.Instant;
 import java.util.List;
@@ -64,6 +67,8 @@ final class SqliteWriter implements JobStore.Writer {
   private final NoticeTable notices;
   private final ZoneDataTable zones;
   private final StatusCountTable counts;
+  private final UsageTable usage;
+  private final HistoryRows history;
   private final NamespaceTable namespaces;
   private final QueueWriter queues;
   private final Purge purge;
@@ -79,7 +84,9 @@ final class SqliteWriter implements JobStore.Writer {
     slots = new SlotTable(session);
     grants = new GrantTable(session);
     ledger = new LedgerTable(session);
-    redeliveries = new RedeliveryTable(session);
+    usage = new UsageTable(session);
+    history = new HistoryRows(session, usage);
+    redeliveries = new RedeliveryTable(session, history);
     keys = new IdempotencyKeyTable(session);
     calendars = new CalendarTable(session);
     apiKeys = new ApiKeyTable(session);
@@ -88,14 +95,15 @@ final class SqliteWriter implements JobStore.Writer {
     notices = new NoticeTable(session);
     zones = new ZoneDataTable(session);
     counts = new StatusCountTable(session);
-    namespaces = new NamespaceTable(session, meta, counts);
+    namespaces = new NamespaceTable(session, meta, counts, usage);
     queues = new QueueWriter(session);
-    purge = new Purge(session, this, keys);
+    purge = new Purge(session, this, keys, history);
   }
 
   /// Ends the transaction; returns the position that is now applied.
   LogPosition commit() {
     counts.store();
+    usage.store();
     namespaces.store();
     meta.store();
     commits.time(session::commit);
@@ -117,6 +125,7 @@ final class SqliteWriter implements JobStore.Writer {
   void rollback() {
     namespaces.forget();
     counts.forget();
+    usage.forget();
     zones.forget();
     notices.forget();
     meta.forget();
@@ -191,6 +200,7 @@ final class SqliteWriter implements JobStore.Writer {
   @Override
   public void insert(Job job, @Nullable String fingerprint) {
     jobs.insert(job, fingerprint, zones.current());
+    usage.addJob(job);
     counts.add(job.number(), job.status(), 1);
   }
 
@@ -214,6 +224,8 @@ final class SqliteWriter implements JobStore.Writer {
     recent.forget(before.number());
     boolean stays = Objects.equals(before.nextDue(), after.nextDue());
     String zoneData = stays ? zones.of(before.number()) : zones.current();
+    usage.removeJob(before.number());
+    usage.addJob(after);
     jobs.delete(before);
     jobs.insert(after, fingerprint, zoneData);
     counts.add(before.number(), before.status(), -1);
@@ -231,6 +243,7 @@ final class SqliteWriter implements JobStore.Writer {
     recent.forget(job.number());
     slots.removeAll(job.number());
     queues.removeAll(job.number());
+    usage.removeJob(job.number());
     jobs.delete(job);
     counts.add(job.number(), job.status(), -1);
   }
@@ -282,7 +295,11 @@ final class SqliteWriter implements JobStore.Writer {
 
   @Override
   public void record(long job, Instant due, Attempt attempt) {
-    ledger.record(job, due, attempt);
+    if (!ledger.record(job, due, attempt)) {
+      history.attempt(job, due, attempt.number());
+      ledger.record(job, due, attempt);
+    }
+    usage.addHistory(job, 1, StoredSize.of(attempt));
   }
 
   @Override
@@ -294,7 +311,11 @@ final class SqliteWriter implements JobStore.Writer {
   @Override
   public boolean record(
       SlotEntry entry, Outcome outcome, Instant recordedAt, @Nullable String reason) {
-    return ledger.record(entry, outcome, recordedAt, reason);
+    boolean added = ledger.record(entry, outcome, recordedAt, reason);
+    if (added) {
+      usage.addHistory(entry.job(), 1, StoredSize.ofOutcome(reason));
+    }
+    return added;
   }
 
   @Override

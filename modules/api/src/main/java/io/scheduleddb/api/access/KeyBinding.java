@@ -49,6 +49,14 @@ public record KeyBinding(
     return new KeyBinding(all, labels, namespaces);
   }
 
+  /// Returns the namespace that a key with this binding belongs to: the only one that it names,
+  /// otherwise the default namespace.
+  public NamespaceName owner() {
+    return namespaces.size() == 1 && !namespaces.contains(ALL)
+        ? new NamespaceName(namespaces.first())
+        : NamespaceName.DEFAULT;
+  }
+
   /// Whether it names namespaces, and not all.
   public boolean isOfSomeNamespaces() {
     return !namespaces.isEmpty() && !namespaces.contains(ALL);

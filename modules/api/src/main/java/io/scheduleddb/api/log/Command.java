@@ -365,9 +365,16 @@ public sealed interface Command {
 
   /// Tell somebody what stands in the store for them up to `last`: store these jobs, whose calls
   /// tell it, in its place. Counts only while something of it is there.
-  record SendNotices(Notice.Place last, List<CreateJob> jobs) implements Command {
+  ///
+  /// @param overflow whether the job is the overflow job of its namespace, which no limit refuses
+  record SendNotices(Notice.Place last, List<CreateJob> jobs, boolean overflow) implements Command {
     public SendNotices {
       jobs = List.copyOf(jobs);
+    }
+
+    /// Stores the jobs within the quota of their namespace.
+    public SendNotices(Notice.Place last, List<CreateJob> jobs) {
+      this(last, jobs, false);
     }
   }
 

@@ -92,7 +92,8 @@ public final class LogFormat {
       case Command.Audited audited -> of(audited.command());
       case Command.NoteZoneData _ -> 7;
       case Command.HoldQueue _ -> 10;
-      case Command.PutNamespace _, Command.DeleteNamespace _ -> 13;
+      case Command.PutNamespace put -> put.quota().maxBytes() == 0 ? 13 : 18;
+      case Command.DeleteNamespace _ -> 13;
       case Command.CreateKey create -> create.key().binding().namespaces().isEmpty() ? 11 : 13;
       case Command.RotateKey _,
           Command.DeleteKey _,
@@ -101,7 +102,8 @@ public final class LogFormat {
           Command.PutSecret _,
           Command.DeleteSecret _ ->
           11;
-      case Command.SendNotices _, Command.SetDefaultNotices _ -> 12;
+      case Command.SendNotices send -> send.overflow() ? 18 : 12;
+      case Command.SetDefaultNotices _ -> 12;
     };
   }
 

@@ -1,5 +1,6 @@
 package io.scheduleddb.api.store;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.access.ApiKey;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +14,9 @@ public interface ApiKeyStore {
 
     /// In the order of their ids, those behind `after`.
     List<ApiKey> keys(String after, int limit);
+
+    /// Returns the keys that belong to a namespace, in the same order. Reads no others.
+    List<ApiKey> keys(NamespaceName owner, String after, int limit);
   }
 
   /// The writing side.

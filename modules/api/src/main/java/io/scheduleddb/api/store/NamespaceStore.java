@@ -3,6 +3,7 @@ package io.scheduleddb.api.store;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.namespace.Namespace;
+import io.scheduleddb.api.namespace.Usage;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,15 @@ public interface NamespaceStore {
 
     /// How many jobs of a namespace have each status. Kept, not counted: cheap.
     Map<JobStatus, Long> counts(NamespaceName name);
+
+    /// Returns how much a namespace stores. Reads counters, not the data.
+    Usage usage(NamespaceName name);
+
+    /// Returns the namespaces that store the most bytes of a kind, the largest first and ties by
+    /// name. Namespaces without such bytes are left out.
+    ///
+    /// @param kind null: all kinds together
+    List<NamespaceName> largest(Usage.@Nullable Kind kind, int limit);
   }
 
   /// The writing side, valid inside [JobStore#write] only.
@@ -43,6 +53,18 @@ public interface NamespaceStore {
 
     /// The numbers of its first jobs.
     List<Long> jobs(NamespaceName name, int limit);
+
+    /// As [Reader#usage], including the changes of this transaction.
+    Usage usage(NamespaceName name);
+
+    /// Returns how many items of a kind a namespace has. Reads a counter.
+    long items(NamespaceName name, Usage.Kind kind);
+
+    /// As [Reader#largest], including the changes of this transaction.
+    List<NamespaceName> largest(Usage.@Nullable Kind kind, int limit);
+
+    /// Returns the namespaces that have a byte quota, in the order of their names.
+    List<Namespace> withByteQuota();
 
     /// What else of it there is.
     List<Content> contents(NamespaceName name, int limit);

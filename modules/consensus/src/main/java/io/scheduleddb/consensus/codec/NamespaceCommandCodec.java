@@ -24,6 +24,7 @@ final class NamespaceCommandCodec {
       out.message(4, quota.callRate(), NamespaceCommandCodec::writeRate);
     }
     out.number(5, quota.concurrency());
+    out.number(6, quota.maxBytes());
   }
 
   private static void writeRate(ProtoWriter out, Rate rate) {
@@ -37,6 +38,7 @@ final class NamespaceCommandCodec {
     @Nullable Rate creates = null;
     @Nullable Rate calls = null;
     int concurrency = 0;
+    long maxBytes = 0;
     while (in.next()) {
       switch (in.field()) {
         case 1 -> name = in.text();
@@ -44,11 +46,12 @@ final class NamespaceCommandCodec {
         case 3 -> creates = in.message(NamespaceCommandCodec::readRate);
         case 4 -> calls = in.message(NamespaceCommandCodec::readRate);
         case 5 -> concurrency = in.small();
+        case 6 -> maxBytes = in.number();
         default -> in.skip();
       }
     }
     return new Command.PutNamespace(
-        new NamespaceName(name), new Quota(maxJobs, creates, calls, concurrency));
+        new NamespaceName(name), new Quota(maxJobs, creates, calls, concurrency, maxBytes));
   }
 
   private static Rate readRate(ProtoReader in) {

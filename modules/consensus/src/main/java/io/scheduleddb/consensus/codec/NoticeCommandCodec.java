@@ -23,11 +23,13 @@ final class NoticeCommandCodec {
     out.number(4, last.job());
     out.time(5, last.due());
     send.jobs().forEach(job -> out.message(6, job, JobCommandCodec::writeCreate));
+    out.flag(7, send.overflow());
   }
 
   static Command readSend(ProtoReader in) {
     String url = "";
     boolean alarm = false;
+    boolean overflow = false;
     long index = 0;
     long job = 0;
     Instant due = Instant.EPOCH;
@@ -40,10 +42,11 @@ final class NoticeCommandCodec {
         case 4 -> job = in.number();
         case 5 -> due = in.time();
         case 6 -> jobs.add(in.message(JobCommandCodec::readCreate));
+        case 7 -> overflow = in.flag();
         default -> in.skip();
       }
     }
-    return new Command.SendNotices(new Notice.Place(url, alarm, index, job, due), jobs);
+    return new Command.SendNotices(new Notice.Place(url, alarm, index, job, due), jobs, overflow);
   }
 
   static void writeDefaults(ProtoWriter out, Command.SetDefaultNotices set) {

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 /// Scripts that were released never change.
 public final class Schema {
   /// The schema that this code reads and writes.
-  public static final int CURRENT = 20;
+  public static final int CURRENT = 21;
 
   /// "SDB1", in the file's header: whose file it is.
   private static final int APPLICATION_ID = 0x53444231;
@@ -22,6 +22,9 @@ public final class Schema {
 
   /// The last one that may have specs in `old_spec`.
   private static final int MOVES_SPECS = 16;
+
+  /// The schema that added the usage counters.
+  private static final int COUNTS_USAGE = 21;
 
   private static final List<String> TABLES =
       List.of("meta", "job", "spec", "job_label", "slot_entry", "ledger", "attempt");
@@ -61,12 +64,16 @@ public final class Schema {
   /// Brings the schema up to date. Nothing is changed by halves: after a crash it goes on.
   ///
   /// @param specs moves them out of `old_spec`; commits as often as it wants to
-  public void migrate(Consumer<Session> specs) {
+  /// @param usage fills the usage counters; doesn't commit
+  public void migrate(Consumer<Session> specs, Consumer<Session> usage) {
     for (int version = version(session); version < CURRENT; version++) {
       if (version == MOVES_SPECS) {
         specs.accept(session);
       }
       session.run(script(version + 1));
+      if (version + 1 == COUNTS_USAGE) {
+        usage.accept(session);
+      }
       session.run("PRAGMA application_id = " + APPLICATION_ID);
       session.run("PRAGMA user_version = " + (version + 1));
     }

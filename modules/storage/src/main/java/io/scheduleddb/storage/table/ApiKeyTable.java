@@ -1,8 +1,11 @@
 package io.scheduleddb.storage.table;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.access.ApiKey;
 import io.scheduleddb.api.codec.ApiKeyCodec;
+import io.scheduleddb.api.namespace.Usage;
 import io.scheduleddb.api.store.ApiKeyStore;
+import io.scheduleddb.api.store.StoredSize;
 import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Session;
 import java.util.List;
@@ -13,8 +16,11 @@ import org.jspecify.annotations.Nullable;
 public final class ApiKeyTable implements ApiKeyStore.Reader, ApiKeyStore.Writer {
   private static final String BY_ID = "SELECT body FROM api_key WHERE id = ?";
   private static final String PAGE = "SELECT body FROM api_key WHERE id > ? ORDER BY id LIMIT ?";
+  private static final String PAGE_OF_NAMESPACE =
+      "SELECT body FROM api_key INDEXED BY api_key_by_namespace"
+          + " WHERE namespace = ? AND id > ? ORDER BY id LIMIT ?";
   private static final String COUNT = "SELECT count(*) FROM api_key";
-  private static final String PUT = "INSERT OR REPLACE INTO api_key (id, body) VALUES (?, ?)";
+  private static final String PUT = "INSERT INTO api_key (id, namespace, body) VALUES (?, ?, ?)";
   private static final String REMOVE = "DELETE FROM api_key WHERE id = ?";
 
   private final Session session;
@@ -33,6 +39,16 @@ public final class ApiKeyTable implements ApiKeyStore.Reader, ApiKeyStore.Writer
     return session.sql(PAGE).text(after).number(limit).all(ApiKeyTable::read);
   }
 
+  @Override
+  public List<ApiKey> keys(NamespaceName owner, String after, int limit) {
+    return session
+        .sql(PAGE_OF_NAMESPACE)
+        .text(owner.value())
+        .text(after)
+        .number(limit)
+        .all(ApiKeyTable::read);
+  }
+
   private static ApiKey read(Row row) {
     return ApiKeyCodec.read(row.bytes());
   }
@@ -44,11 +60,18 @@ public final class ApiKeyTable implements ApiKeyStore.Reader, ApiKeyStore.Writer
 
   @Override
   public void put(ApiKey key) {
-    session.sql(PUT).text(key.id()).bytes(ApiKeyCodec.toBytes(key)).run();
+    remove(key.id());
+    NamespaceName owner = key.binding().owner();
+    UsageTable.resized(session, owner, Usage.Kind.KEYS, 0, StoredSize.of(key));
+    session.sql(PUT).text(key.id()).text(owner.value()).bytes(ApiKeyCodec.toBytes(key)).run();
   }
 
   @Override
   public void remove(String id) {
-    session.sql(REMOVE).text(id).run();
+    ApiKey key = key(id);
+    if (key != null) {
+      UsageTable.resized(session, key.binding().owner(), Usage.Kind.KEYS, StoredSize.of(key), 0);
+      session.sql(REMOVE).text(id).run();
+    }
   }
 }

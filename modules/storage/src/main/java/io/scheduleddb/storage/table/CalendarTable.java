@@ -1,16 +1,20 @@
 package io.scheduleddb.storage.table;
 
 import io.scheduleddb.api.Invariant;
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.PartialPage;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.namespace.Usage;
 import io.scheduleddb.api.schedule.Calendar;
 import io.scheduleddb.api.schedule.Exclusions;
 import io.scheduleddb.api.store.CalendarStore;
 import io.scheduleddb.api.store.CalendarStore.Change;
+import io.scheduleddb.api.store.StoredSize;
 import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Session;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +27,14 @@ public final class CalendarTable implements CalendarStore.Reader, CalendarStore.
       "SELECT " + COLUMNS + " FROM calendar WHERE name > ? ORDER BY name LIMIT ?";
   private static final String NAMES =
       "SELECT name FROM calendar WHERE name > ? ORDER BY name LIMIT ?";
+
+  /// The [StoredSize] of a row, in SQL.
+  static final String BYTES =
+      StoredSize.RESOURCE
+          + " + octet_length(name) + octet_length(exclusions)"
+          + " + coalesce(octet_length(description), 0)";
+
+  private static final String SIZE = "SELECT " + BYTES + " FROM calendar WHERE name = ?";
   private static final String HAS = "SELECT 1 FROM calendar WHERE name = ?";
   private static final String NEWEST =
       "SELECT revision FROM calendar ORDER BY revision DESC LIMIT 1";
@@ -108,6 +120,7 @@ public final class CalendarTable implements CalendarStore.Reader, CalendarStore.
 
   @Override
   public void put(Calendar calendar) {
+    resize(calendar.name(), StoredSize.of(calendar));
     session
         .sql(PUT)
         .text(calendar.name())
@@ -122,6 +135,7 @@ public final class CalendarTable implements CalendarStore.Reader, CalendarStore.
   @Override
   public void remove(String name) {
     Invariant.check(users(name, 0, 1).isEmpty(), "removal of a calendar in use", name);
+    resize(name, 0);
     session.sql(REMOVE).text(name).run();
     followed(name);
   }
@@ -186,5 +200,11 @@ public final class CalendarTable implements CalendarStore.Reader, CalendarStore.
   @Override
   public void behind(long job, boolean behind) {
     session.sql(behind ? BEHIND : NOT_BEHIND).number(job).run();
+  }
+
+  /// Updates the usage before a row is written, or removed with a size of 0.
+  private void resize(String name, long bytes) {
+    long before = Objects.requireNonNullElse(session.sql(SIZE).text(name).first(Row::number), 0L);
+    UsageTable.resized(session, NamespaceName.of(name), Usage.Kind.CALENDARS, before, bytes);
   }
 }

@@ -30,6 +30,7 @@ public final class ContentHash {
           new Table("job_label", "key, value, job"),
           new Table("status_count", "namespace, status"),
           new Table("namespace", "name"),
+          new Table("namespace_usage", "namespace, kind"),
           new Table("slot_entry", "slot, at, job, due"),
           new Table("slot_grant", "slot"),
           new Table("ledger", "job, due"),

@@ -10,6 +10,7 @@ import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Target;
+import io.scheduleddb.api.namespace.Usage;
 import io.scheduleddb.api.schedule.DstRules;
 import io.scheduleddb.api.schedule.Schedule;
 import java.util.EnumMap;
@@ -73,6 +74,19 @@ final class EnumCodes<E extends Enum<E>> {
                 case MISSED -> 2;
                 case RECOVERED -> 3;
                 case PAUSED -> 4;
+              });
+
+  static final EnumCodes<Usage.Kind> USAGE =
+      new EnumCodes<>(
+          Usage.Kind.class,
+          kind ->
+              switch (kind) {
+                case JOBS -> 0;
+                case HISTORY -> 1;
+                case CALENDARS -> 2;
+                case SECRETS -> 3;
+                case QUEUES -> 4;
+                case KEYS -> 5;
               });
 
   static final EnumCodes<ErrorType> ERROR =

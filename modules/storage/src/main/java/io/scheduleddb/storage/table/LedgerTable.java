@@ -29,7 +29,7 @@ public final class LedgerTable {
   private static final String OUTCOME = "SELECT outcome FROM ledger WHERE job = ? AND due = ?";
   private static final String RECORD_ATTEMPT =
       """
-      INSERT OR REPLACE INTO attempt (job, due, number, node, fence, lateness_ms,
+      INSERT OR IGNORE INTO attempt (job, due, number, node, fence, lateness_ms,
         started_at, ended_at, http_status, excerpt, error_type, error_message, waited_ms,
         retry_after_ms)
       VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)\
@@ -90,7 +90,8 @@ public final class LedgerTable {
         .first(row -> EnumCodes.OUTCOME.word(row.code()));
   }
 
-  public void record(long job, Instant due, Attempt attempt) {
+  /// Stores an attempt; returns false, and changes nothing, if its number is taken.
+  public boolean record(long job, Instant due, Attempt attempt) {
     Attempt.Result result = attempt.result();
     SqlStatement insert =
         session
@@ -106,11 +107,12 @@ public final class LedgerTable {
             .number(result.httpStatus())
             .text(result.excerpt());
     ErrorType error = result.errorType();
-    (error == null ? insert.nothing() : insert.number(EnumCodes.ERROR.of(error)))
-        .text(result.errorMessage())
-        .millis(attempt.waited().isZero() ? null : attempt.waited())
-        .millis(result.retryAfter())
-        .run();
+    return (error == null ? insert.nothing() : insert.number(EnumCodes.ERROR.of(error)))
+            .text(result.errorMessage())
+            .millis(attempt.waited().isZero() ? null : attempt.waited())
+            .millis(result.retryAfter())
+            .run()
+        > 0;
   }
 
   /// As [io.scheduleddb.api.store.JobStore.Reader#executions].

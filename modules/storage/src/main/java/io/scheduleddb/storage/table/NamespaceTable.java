@@ -6,6 +6,7 @@ import io.scheduleddb.api.access.ApiKey;
 import io.scheduleddb.api.job.Queue.Rate;
 import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.namespace.Quota;
+import io.scheduleddb.api.namespace.Usage;
 import io.scheduleddb.api.store.NamespaceStore;
 import io.scheduleddb.api.store.NamespaceStore.Content.Kind;
 import io.scheduleddb.storage.sqlite.Row;
@@ -25,18 +26,20 @@ import org.jspecify.annotations.Nullable;
 public final class NamespaceTable implements NamespaceStore.Writer {
   private static final String COLUMNS =
       "name, max_jobs, create_starts, create_period_ms, call_starts, call_period_ms, concurrency,"
-          + " deleting, created_at, updated_at";
+          + " max_bytes, deleting, created_at, updated_at";
   private static final String SELECT = "SELECT " + COLUMNS + ", number, next_job, next_create";
   private static final String BY_NAME = SELECT + " FROM namespace WHERE name = ?";
   private static final String PAGE =
       SELECT + " FROM namespace WHERE name > ? ORDER BY name LIMIT ?";
   private static final String DELETING =
       SELECT + " FROM namespace WHERE deleting = 1 ORDER BY name LIMIT 1";
+  private static final String WITH_BYTE_QUOTA =
+      SELECT + " FROM namespace WHERE max_bytes > 0 ORDER BY name";
   private static final String COUNT = "SELECT count(*) FROM namespace";
   private static final String PUT =
       "INSERT OR REPLACE INTO namespace ("
           + COLUMNS
-          + ", number, next_job, next_create) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
+          + ", number, next_job, next_create) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
   private static final String COUNTERS =
       "UPDATE namespace SET next_job = ?, next_create = ? WHERE name = ?";
   private static final String REMOVE = "DELETE FROM namespace WHERE name = ?";
@@ -46,6 +49,7 @@ public final class NamespaceTable implements NamespaceStore.Writer {
   private final Session session;
   private final MetaTable meta;
   private final StatusCountTable counts;
+  private final UsageTable usage;
 
   /// Null: there is none of this name. Each new job asks, and mostly for the default one.
   private final Map<NamespaceName, @Nullable Line> known = new HashMap<>();
@@ -55,10 +59,12 @@ public final class NamespaceTable implements NamespaceStore.Writer {
   /// A row, as the present transaction has it.
   private record Line(Namespace namespace, long number, long nextJob, long nextCreate) {}
 
-  public NamespaceTable(Session session, MetaTable meta, StatusCountTable counts) {
+  public NamespaceTable(
+      Session session, MetaTable meta, StatusCountTable counts, UsageTable usage) {
     this.session = session;
     this.meta = meta;
     this.counts = counts;
+    this.usage = usage;
   }
 
   /// As [NamespaceStore.Reader#namespace].
@@ -114,6 +120,7 @@ public final class NamespaceTable implements NamespaceStore.Writer {
     rate(put, quota.createRate());
     rate(put, quota.callRate());
     put.number(quota.concurrency())
+        .number(quota.maxBytes())
         .flag(namespace.deleting())
         .instant(namespace.createdAt())
         .instant(namespace.updatedAt())
@@ -191,15 +198,38 @@ public final class NamespaceTable implements NamespaceStore.Writer {
   }
 
   @Override
+  public Usage usage(NamespaceName name) {
+    return usage.usage(storedNumber(name));
+  }
+
+  @Override
+  public long items(NamespaceName name, Usage.Kind kind) {
+    return usage.items(storedNumber(name), kind);
+  }
+
+  private long storedNumber(NamespaceName name) {
+    Line line = line(name);
+    return line == null ? number(session, name) : line.number;
+  }
+
+  @Override
+  public List<NamespaceName> largest(Usage.@Nullable Kind kind, int limit) {
+    return usage.largest(kind, limit);
+  }
+
+  @Override
+  public List<Namespace> withByteQuota() {
+    return session.sql(WITH_BYTE_QUOTA).all(row -> read(row).namespace);
+  }
+
+  @Override
   public List<NamespaceStore.Content> contents(NamespaceName name, int limit) {
     List<NamespaceStore.Content> found = new ArrayList<>();
     addNamed(Kind.QUEUE, "queue", name, limit, found);
     addNamed(Kind.CALENDAR, "calendar", name, limit, found);
     addNamed(Kind.SECRET, "secret", name, limit, found);
-    for (ApiKey key : new ApiKeyTable(session).keys("", Integer.MAX_VALUE)) {
-      if (found.size() < limit && key.binding().namespaces().equals(Set.of(name.value()))) {
-        found.add(new NamespaceStore.Content(Kind.API_KEY, key.id()));
-      }
+    for (ApiKey key : new ApiKeyTable(session).keys(name, "", limit - found.size())) {
+      found.add(new NamespaceStore.Content(Kind.API_KEY, key.id()));
     }
     return found;
   }
@@ -232,7 +262,7 @@ public final class NamespaceTable implements NamespaceStore.Writer {
 
   private static Line read(Row row) {
     NamespaceName name = new NamespaceName(row.text());
-    Quota quota = new Quota(row.number(), readRate(row), readRate(row), row.code());
+    Quota quota = new Quota(row.number(), readRate(row), readRate(row), row.code(), row.number());
     Namespace namespace = new Namespace(name, quota, row.flag(), row.instant(), row.instant());
     return new Line(namespace, row.number(), row.number(), row.number());
   }

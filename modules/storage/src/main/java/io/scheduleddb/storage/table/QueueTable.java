@@ -1,6 +1,9 @@
 package io.scheduleddb.storage.table;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.Queue;
+import io.scheduleddb.api.namespace.Usage;
+import io.scheduleddb.api.store.StoredSize;
 import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.SqlStatement;
@@ -80,6 +83,7 @@ public final class QueueTable {
   }
 
   public void put(Queue queue) {
+    resize(queue.name(), StoredSize.of(queue));
     SqlStatement put = session.sql(PUT).text(queue.name());
     Queue.Rate rate = queue.rate();
     if (rate == null) {
@@ -98,6 +102,7 @@ public final class QueueTable {
   }
 
   public boolean remove(String name) {
+    resize(name, 0);
     return session.sql(REMOVE).text(name).run() > 0;
   }
 
@@ -129,6 +134,13 @@ public final class QueueTable {
 
   public void forgetHolds(Instant now) {
     session.sql(FORGET_HOLDS).instant(now).run();
+  }
+
+  /// Updates the usage before a row is written, or removed with a size of 0.
+  private void resize(String name, long bytes) {
+    Queue stored = queue(name);
+    long before = stored == null ? 0 : StoredSize.of(stored);
+    UsageTable.resized(session, NamespaceName.of(name), Usage.Kind.QUEUES, before, bytes);
   }
 
   private static Queue read(Row row) {

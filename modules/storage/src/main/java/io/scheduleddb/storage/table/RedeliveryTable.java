@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 public final class RedeliveryTable implements RedeliveryStore {
   private static final String RECORDED_AT =
       "SELECT recorded_at FROM ledger WHERE job = ? AND due = ?";
-  private static final String FORGET = "DELETE FROM ledger WHERE job = ? AND due = ?";
   private static final String LAST_ATTEMPT =
       "SELECT number FROM attempt WHERE job = ? AND due = ? ORDER BY number DESC LIMIT 1";
   private static final String COUNT =
@@ -33,9 +32,11 @@ public final class RedeliveryTable implements RedeliveryStore {
           + " FROM slot_entry WHERE job = ? AND origin >= 2 AND at = ? ORDER BY due LIMIT 1";
 
   private final Session session;
+  private final HistoryRows history;
 
-  public RedeliveryTable(Session session) {
+  public RedeliveryTable(Session session, HistoryRows history) {
     this.session = session;
+    this.history = history;
   }
 
   @Override
@@ -45,7 +46,7 @@ public final class RedeliveryTable implements RedeliveryStore {
 
   @Override
   public int reopen(long job, Instant due) {
-    session.sql(FORGET).number(job).instant(due).run();
+    history.outcome(job, due);
     Integer last = session.sql(LAST_ATTEMPT).number(job).instant(due).first(Row::code);
     return last == null ? 0 : last;
   }

@@ -1,8 +1,11 @@
 package io.scheduleddb.storage.table;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.codec.SecretCodec;
+import io.scheduleddb.api.namespace.Usage;
 import io.scheduleddb.api.secret.Secret;
 import io.scheduleddb.api.store.SecretStore;
+import io.scheduleddb.api.store.StoredSize;
 import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Session;
 import java.util.List;
@@ -13,6 +16,11 @@ import org.jspecify.annotations.Nullable;
 public final class SecretTable implements SecretStore.Reader, SecretStore.Writer {
   private static final String BY_NAME = "SELECT body FROM secret WHERE name = ?";
   private static final String PAGE = "SELECT body FROM secret WHERE name > ? ORDER BY name LIMIT ?";
+
+  /// The [StoredSize] of a row, in SQL.
+  static final String BYTES = StoredSize.RESOURCE + " + length(body)";
+
+  private static final String SIZE = "SELECT " + BYTES + " FROM secret WHERE name = ?";
   private static final String COUNT = "SELECT count(*) FROM secret";
   private static final String PUT = "INSERT OR REPLACE INTO secret (name, body) VALUES (?, ?)";
   private static final String REMOVE = "DELETE FROM secret WHERE name = ?";
@@ -44,11 +52,19 @@ public final class SecretTable implements SecretStore.Reader, SecretStore.Writer
 
   @Override
   public void put(Secret secret) {
+    resize(secret.name(), StoredSize.of(secret));
     session.sql(PUT).text(secret.name()).bytes(SecretCodec.toBytes(secret)).run();
   }
 
   @Override
   public void remove(String name) {
+    resize(name, 0);
     session.sql(REMOVE).text(name).run();
+  }
+
+  /// Updates the usage before a row is written, or removed with a size of 0.
+  private void resize(String name, long bytes) {
+    long before = Objects.requireNonNullElse(session.sql(SIZE).text(name).first(Row::number), 0L);
+    UsageTable.resized(session, NamespaceName.of(name), Usage.Kind.SECRETS, before, bytes);
   }
 }

@@ -87,7 +87,7 @@ class OldSpecMigrationTest {
   private static void migrate(Path file, Consumer<Session> specs) {
     try (Session session = Session.writer(file)) {
       session.useTransactions();
-      new Schema(file, session).migrate(specs);
+      new Schema(file, session).migrate(specs, UsageMigration::run);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.scheduleddb.testkit.store;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.access.ApiKey;
 import io.scheduleddb.api.store.ApiKeyStore;
 import java.util.List;
@@ -19,6 +20,14 @@ record MemoryApiKeys(Tables tables, MemoryWriter writer) implements ApiKeyStore.
     public List<ApiKey> keys(String after, int limit) {
       return store.committed(
           tables -> tables.apiKeys.tailMap(after, false).values().stream().limit(limit).toList());
+    }
+
+    @Override
+    public List<ApiKey> keys(NamespaceName owner, String after, int limit) {
+      return keys(after, Integer.MAX_VALUE).stream()
+          .filter(key -> key.binding().owner().equals(owner))
+          .limit(limit)
+          .toList();
     }
   }
 

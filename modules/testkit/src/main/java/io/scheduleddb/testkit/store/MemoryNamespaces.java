@@ -4,6 +4,7 @@ import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.namespace.Namespace;
+import io.scheduleddb.api.namespace.Usage;
 import io.scheduleddb.api.store.NamespaceStore;
 import io.scheduleddb.api.store.NamespaceStore.Content;
 import java.util.ArrayList;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Namespaces, in a transaction.
 record MemoryNamespaces(Tables tables, MemoryWriter writer) implements NamespaceStore.Writer {
-  private static final int BITS = 40;
+  static final int BITS = 40;
 
   /// The number that the next namespace gets, under a name that none has.
   private static final String NEXT = "next namespace";
@@ -32,6 +33,16 @@ record MemoryNamespaces(Tables tables, MemoryWriter writer) implements Namespace
     public List<Namespace> namespaces(String after, int limit) {
       return store.committed(tables ->
           tables.namespaces.tailMap(after, false).values().stream().limit(limit).toList());
+    }
+
+    @Override
+    public Usage usage(NamespaceName name) {
+      return store.committed(tables -> new MemoryUsage(tables).usage(name));
+    }
+
+    @Override
+    public List<NamespaceName> largest(Usage.@Nullable Kind kind, int limit) {
+      return store.committed(tables -> new MemoryUsage(tables).largest(kind, limit));
     }
 
     @Override
@@ -92,6 +103,26 @@ record MemoryNamespaces(Tables tables, MemoryWriter writer) implements Namespace
   @Override
   public List<Long> jobs(NamespaceName name, int limit) {
     return of(tables, name).limit(limit).map(Job::number).toList();
+  }
+
+  @Override
+  public Usage usage(NamespaceName name) {
+    return new MemoryUsage(tables).usage(name);
+  }
+
+  @Override
+  public long items(NamespaceName name, Usage.Kind kind) {
+    return new MemoryUsage(tables).items(name, kind);
+  }
+
+  @Override
+  public List<NamespaceName> largest(Usage.@Nullable Kind kind, int limit) {
+    return new MemoryUsage(tables).largest(kind, limit);
+  }
+
+  @Override
+  public List<Namespace> withByteQuota() {
+    return tables.namespaces.values().stream().filter(each -> each.quota().maxBytes() > 0).toList();
   }
 
   @Override

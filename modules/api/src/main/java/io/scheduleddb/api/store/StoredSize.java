@@ -1,0 +1,83 @@
+package io.scheduleddb.api.store;
+
+import io.scheduleddb.api.access.ApiKey;
+import io.scheduleddb.api.codec.ApiKeyCodec;
+import io.scheduleddb.api.codec.SecretCodec;
+import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.job.NoticeRule;
+import io.scheduleddb.api.job.Queue;
+import io.scheduleddb.api.namespace.Usage;
+import io.scheduleddb.api.schedule.Calendar;
+import io.scheduleddb.api.schedule.Exclusions;
+import io.scheduleddb.api.schema.JobSpecCodec;
+import io.scheduleddb.api.secret.Secret;
+import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
+
+/// The logical size of stored data, in bytes: its encoded content plus a fixed amount for its row
+/// and index entries.
+///
+/// Sizes depend on the content alone, never on pages or files, so every replica computes the same
+/// [Usage] and makes the same quota decisions. Stores persist the sums: changing a size requires a
+/// new log format and a schema migration that recounts.
+public final class StoredSize {
+  /// The fixed size of a job.
+  public static final int JOB = 200;
+
+  /// The fixed size of an outcome.
+  public static final int OUTCOME = 50;
+
+  /// The fixed size of an attempt.
+  public static final int ATTEMPT = 70;
+
+  /// The fixed size of a calendar, secret, queue or API key.
+  public static final int RESOURCE = 100;
+
+  private StoredSize() {}
+
+  public static long of(JobSpec spec) {
+    return JOB + (long) JobSpecCodec.bytes(spec).length;
+  }
+
+  public static long of(Attempt attempt) {
+    return ATTEMPT + utf8(attempt.result().excerpt()) + utf8(attempt.result().errorMessage());
+  }
+
+  public static long of(Calendar calendar) {
+    return ofCalendar(calendar.name(), calendar.exclusions(), calendar.description());
+  }
+
+  public static long of(Secret secret) {
+    return RESOURCE + (long) SecretCodec.toBytes(secret).length;
+  }
+
+  /// Leaves out the pause and its reason, so that pausing a queue never needs room.
+  public static long of(Queue queue) {
+    return RESOURCE
+        + utf8(queue.name())
+        + utf8(queue.signingSecret())
+        + url(queue.notices().onFailure())
+        + url(queue.notices().onSuccess());
+  }
+
+  public static long of(ApiKey key) {
+    return RESOURCE + (long) ApiKeyCodec.toBytes(key).length;
+  }
+
+  public static long ofCalendar(String name, Exclusions exclusions, @Nullable String description) {
+    return RESOURCE + utf8(name) + utf8(exclusions.text()) + utf8(description);
+  }
+
+  public static long ofOutcome(@Nullable String reason) {
+    return OUTCOME + utf8(reason);
+  }
+
+  private static long url(@Nullable NoticeRule rule) {
+    return rule == null ? 0 : utf8(rule.url());
+  }
+
+  private static long utf8(@Nullable String text) {
+    return text == null ? 0 : text.getBytes(StandardCharsets.UTF_8).length;
+  }
+}

@@ -1,0 +1,85 @@
+package io.scheduleddb.storage.table;
+
+import io.scheduleddb.api.store.StoredSize;
+import io.scheduleddb.storage.sqlite.Row;
+import io.scheduleddb.storage.sqlite.Session;
+import io.scheduleddb.storage.sqlite.SqlStatement;
+import java.time.Instant;
+import java.util.List;
+
+/// Deletes outcomes and attempts. Every such deletion goes through this class, because it also
+/// subtracts the rows from the usage of their namespace. Each method returns how many it deleted.
+public final class HistoryRows {
+  /// [StoredSize#of(io.scheduleddb.api.delivery.Attempt)] in SQL.
+  static final String ATTEMPT_BYTES =
+      StoredSize.ATTEMPT
+          + " + coalesce(octet_length(excerpt), 0) + coalesce(octet_length(error_message), 0)";
+
+  /// [StoredSize#ofOutcome] in SQL.
+  static final String OUTCOME_BYTES = StoredSize.OUTCOME + " + coalesce(octet_length(reason), 0)";
+
+  private static final String JOB_ATTEMPTS =
+      """
+      DELETE FROM attempt WHERE job = ?1 AND (due, number) IN (
+        SELECT due, number FROM attempt WHERE job = ?1 ORDER BY due, number LIMIT ?2)
+      RETURNING
+      """
+          + ATTEMPT_BYTES;
+  private static final String JOB_OUTCOMES =
+      """
+      DELETE FROM ledger WHERE job = ?1 AND due IN (
+        SELECT due FROM ledger WHERE job = ?1 ORDER BY due LIMIT ?2)
+      RETURNING
+      """
+          + OUTCOME_BYTES;
+  private static final String ATTEMPTS =
+      """
+      DELETE FROM attempt WHERE job = ?1 AND due = ?2 AND number IN (
+        SELECT number FROM attempt WHERE job = ?1 AND due = ?2 ORDER BY number LIMIT ?3)
+      RETURNING
+      """
+          + ATTEMPT_BYTES;
+  private static final String ATTEMPT =
+      "DELETE FROM attempt WHERE job = ? AND due = ? AND number = ? RETURNING " + ATTEMPT_BYTES;
+  private static final String OUTCOME =
+      "DELETE FROM ledger WHERE job = ? AND due = ? RETURNING " + OUTCOME_BYTES;
+
+  private final Session session;
+  private final UsageTable usage;
+
+  public HistoryRows(Session session, UsageTable usage) {
+    this.session = session;
+    this.usage = usage;
+  }
+
+  /// Deletes the oldest attempts of a job.
+  public int attempts(long job, int limit) {
+    return delete(job, session.sql(JOB_ATTEMPTS).number(job).number(limit));
+  }
+
+  /// Deletes the first attempts of one execution.
+  public int attempts(long job, Instant due, int limit) {
+    return delete(job, session.sql(ATTEMPTS).number(job).instant(due).number(limit));
+  }
+
+  /// Deletes the attempt with this number.
+  public int attempt(long job, Instant due, int number) {
+    return delete(job, session.sql(ATTEMPT).number(job).instant(due).number(number));
+  }
+
+  /// Deletes the oldest outcomes of a job.
+  public int outcomes(long job, int limit) {
+    return delete(job, session.sql(JOB_OUTCOMES).number(job).number(limit));
+  }
+
+  /// Deletes the outcome of one execution.
+  public int outcome(long job, Instant due) {
+    return delete(job, session.sql(OUTCOME).number(job).instant(due));
+  }
+
+  private int delete(long job, SqlStatement statement) {
+    List<Long> sizes = statement.all(Row::number);
+    sizes.forEach(bytes -> usage.addHistory(job, -1, -bytes));
+    return sizes.size();
+  }
+}

@@ -1,0 +1,112 @@
+package io.scheduleddb.storage.table;
+
+import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.access.ApiKey;
+import io.scheduleddb.api.codec.ApiKeyCodec;
+import io.scheduleddb.api.job.Queue;
+import io.scheduleddb.api.namespace.Usage;
+import io.scheduleddb.api.store.StoredSize;
+import io.scheduleddb.storage.sqlite.Row;
+import io.scheduleddb.storage.sqlite.Session;
+import org.jspecify.annotations.Nullable;
+
+/// Counts the usage of every namespace from the stored rows, and assigns API keys to their
+/// namespaces. Usage depends on the content alone, so replicas that are upgraded at different log
+/// positions still agree afterwards. Runs in the caller's transaction, in constant memory.
+///
+/// It has its own queries, because those of the table classes may name columns of later schemas.
+public final class UsageMigration {
+  private final Session session;
+  private final UsageTable usage;
+
+  private UsageMigration(Session session) {
+    this.session = session;
+    this.usage = new UsageTable(session);
+  }
+
+  /// Enters the session, and doesn't commit.
+  public static void run(Session session) {
+    session.enter();
+    try {
+      new UsageMigration(session).count();
+    } finally {
+      session.leave();
+    }
+  }
+
+  private void count() {
+    session.run("DELETE FROM namespace_usage");
+    byNumber(Usage.Kind.JOBS, "spec", "number", StoredSize.JOB + " + length(body)");
+    byNumber(Usage.Kind.HISTORY, "ledger", "job", HistoryRows.OUTCOME_BYTES);
+    byNumber(Usage.Kind.HISTORY, "attempt", "job", HistoryRows.ATTEMPT_BYTES);
+    byName(Usage.Kind.CALENDARS, "calendar", CalendarTable.BYTES);
+    byName(Usage.Kind.SECRETS, "secret", SecretTable.BYTES);
+    queues();
+    keys();
+    usage.store();
+  }
+
+  /// Sums one namespace's range of job numbers at a time: `GROUP BY` would sort all rows in memory.
+  private void byNumber(Usage.Kind kind, String table, String column, String bytes) {
+    String next = "SELECT min(%2$s) FROM %1$s WHERE %2$s > ?".formatted(table, column);
+    String sum =
+        "SELECT count(*), sum(%s) FROM %s WHERE %s BETWEEN ? AND ?".formatted(bytes, table, column);
+    Long first = session.sql(next).number(0).first(Row::numberOrNull);
+    while (first != null) {
+      long namespace = JobNumbers.namespace(first);
+      long last = Math.max(first, JobNumbers.of(namespace).last());
+      session
+          .sql(sum)
+          .number(first)
+          .number(last)
+          .each(row -> {
+            usage.add(namespace, kind, row.number(), row.number());
+            return false;
+          });
+      first = session.sql(next).number(last).first(Row::numberOrNull);
+    }
+  }
+
+  private void byName(Usage.Kind kind, String table, String bytes) {
+    session
+        .sql("SELECT name, " + bytes + " FROM " + table)
+        .each(row -> add(NamespaceName.of(row.text()), kind, row.number()));
+  }
+
+  private void queues() {
+    session
+        .sql("SELECT name, signing_secret, on_failure, on_success FROM queue")
+        .each(row -> {
+          Queue queue =
+              new Queue(
+                  row.text(), null, 0, 1, false, null, row.textOrNull(), NoticeTable.read(row));
+          return add(NamespaceName.of(queue.name()), Usage.Kind.QUEUES, StoredSize.of(queue));
+        });
+  }
+
+  private void keys() {
+    ApiKey key = keyAfter("");
+    while (key != null) {
+      NamespaceName owner = key.binding().owner();
+      session
+          .sql("UPDATE api_key SET namespace = ? WHERE id = ?")
+          .text(owner.value())
+          .text(key.id())
+          .run();
+      add(owner, Usage.Kind.KEYS, StoredSize.of(key));
+      key = keyAfter(key.id());
+    }
+  }
+
+  private @Nullable ApiKey keyAfter(String id) {
+    return session
+        .sql("SELECT body FROM api_key WHERE id > ? ORDER BY id LIMIT 1")
+        .text(id)
+        .first(row -> ApiKeyCodec.read(row.bytes()));
+  }
+
+  private boolean add(NamespaceName owner, Usage.Kind kind, long bytes) {
+    usage.add(NamespaceTable.number(session, owner), kind, 1, bytes);
+    return true;
+  }
+}
