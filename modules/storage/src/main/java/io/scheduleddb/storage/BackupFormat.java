@@ -1,5 +1,6 @@
 package io.scheduleddb.storage;
 
+import io.scheduleddb.api.Invariant;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.store.BackupLabel;
@@ -12,19 +13,18 @@ import io.scheduleddb.storage.table.MetaTable;
 import io.scheduleddb.storage.table.StatusCountTable;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.function.Consumer;
 
-/// What makes a copy of the store a backup, and how one is read: it has one table more,
-/// `backup_label`, which says where it comes from, and has a digest of all content: a value that
-/// was damaged shows by nothing else, because pages of SQLite have no checksums. [SqliteSnapshots]
-/// makes backups, from copies of the [OnlineCopier].
+/// Turns a copy of the store into a backup, and reads one. A backup has a row in `backup_label`,
+/// which is empty in a node's own database. The row records where the backup comes from, and a
+/// digest of all content, because SQLite's pages have no checksums.
 public final class BackupFormat {
   private static final String MAKE =
       """
-      CREATE TABLE backup_label (
+      CREATE TABLE IF NOT EXISTS backup_label (
         cluster      TEXT NOT NULL,
         cluster_name TEXT NOT NULL,
         slot_gap     INTEGER NOT NULL,
@@ -32,6 +32,19 @@ public final class BackupFormat {
         created_at   INTEGER NOT NULL,
         digest       TEXT
       ) STRICT\
+      """;
+
+  private static final String DEFINITION =
+      "SELECT sql FROM sqlite_schema WHERE name = 'backup_label'";
+  private static final String ROOT_PAGE =
+      "SELECT rootpage FROM sqlite_schema WHERE name = 'backup_label'";
+
+  /// Builds a query that returns the label as literals, for a database that lacks the row.
+  private static final String AS_LITERALS =
+      """
+      SELECT concat('SELECT ', concat_ws(', ',
+        quote(cluster), quote(cluster_name), slot_gap, quote(node), created_at))
+      FROM backup_label\
       """;
 
   private static final String FILL = "INSERT INTO backup_label VALUES (?, ?, ?, ?, ?, NULL)";
@@ -69,26 +82,57 @@ public final class BackupFormat {
     }
   }
 
-  /// Makes a copy of the store a backup, once its every page was read.
-  static Consumer<Path> labelled(BackupLabel label) {
-    return copy -> {
-      try (Session session = privateWriter(copy)) {
-        session.use(_ -> {
-          DatabaseFiles.requireSound(copy, session);
-          session.run(MAKE);
-          session
-              .sql(FILL)
-              .text(label.cluster().toString())
-              .text(label.clusterName())
-              .number(label.slotGap().toMillis())
-              .text(label.node())
-              .instant(label.createdAt())
-              .run();
-          return session.sql(SIGN).text(ContentHash.of(session, LABEL)).run();
-        });
+  /// Turns a copy of the store into a backup, after reading every page of it.
+  static void label(StoreImage image, BackupLabel label) {
+    switch (image) {
+      case StagedImage staged -> label(staged.file(), label);
+      case PinnedImage pinned -> {
+        byte[] page = pinned.query(session -> labelPage(pinned.path(), session, label));
+        pinned.replace(Integer.parseInt(pinned.query(session -> session.ask(ROOT_PAGE))), page);
       }
-      DatabaseFiles.sync(copy);
-    };
+    }
+  }
+
+  private static void label(Path copy, BackupLabel label) {
+    try (Session session = privateWriter(copy)) {
+      session.use(_ -> {
+        DatabaseFiles.requireSound(copy, session);
+        session.run(MAKE);
+        fill(session, label);
+        return session.sql(SIGN).text(ContentHash.of(session, LABEL)).run();
+      });
+    }
+    DatabaseFiles.sync(copy);
+  }
+
+  /// Returns the only page of a `backup_label` table that holds the label for `content`. SQLite
+  /// builds it in memory, because the live database must not be changed.
+  private static byte[] labelPage(Path file, Session content, BackupLabel label) {
+    DatabaseFiles.requireSound(file, content);
+    int pageSize = PageUsage.of(content).pageSize();
+    try (Session memory = Session.writer(Path.of(":memory:"))) {
+      byte[] pages =
+          memory.use(_ -> {
+            memory.run("PRAGMA page_size = " + pageSize);
+            memory.run(content.ask(DEFINITION));
+            fill(memory, label);
+            memory.sql(SIGN).text(ContentHash.of(content, memory.ask(AS_LITERALS))).run();
+            return memory.serialize();
+          });
+      Invariant.check(pages.length == 2 * pageSize, "a label larger than a page", label);
+      return Arrays.copyOfRange(pages, pageSize, pages.length);
+    }
+  }
+
+  private static void fill(Session session, BackupLabel label) {
+    session
+        .sql(FILL)
+        .text(label.cluster().toString())
+        .text(label.clusterName())
+        .number(label.slotGap().toMillis())
+        .text(label.node())
+        .instant(label.createdAt())
+        .run();
   }
 
   /// Reads all of a file and returns what it holds; changes nothing. Throws a
@@ -101,7 +145,7 @@ public final class BackupFormat {
 
   private static Contents contents(Path file, Session session) {
     new Schema(file, session).check();
-    if (session.ask(HAS_LABEL).equals("0")) {
+    if (session.ask(HAS_LABEL).equals("0") || session.ask(LABEL).isEmpty()) {
       throw SqliteStorageException.unsuitable(
           file, "has no label: it is a node's own database, or a copy for another node, no backup");
     }
@@ -125,7 +169,7 @@ public final class BackupFormat {
   public static void unlabel(Path file) {
     try (Session session = privateWriter(file)) {
       session.use(_ -> {
-        session.run("DROP TABLE backup_label");
+        session.run("DELETE FROM backup_label");
         return true;
       });
     }

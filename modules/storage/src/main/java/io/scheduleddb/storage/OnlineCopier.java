@@ -2,9 +2,11 @@ package io.scheduleddb.storage;
 
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.storage.sqlite.LongReads;
+import io.scheduleddb.storage.sqlite.SqliteStorageException;
 import io.scheduleddb.storage.table.MetaTable;
 import java.nio.file.Path;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /// Copies the database while the node goes on writing to it: for backups and for other nodes.
 final class OnlineCopier {
@@ -26,6 +28,18 @@ final class OnlineCopier {
           DatabaseFiles.sync(DatabaseFiles.directory(copy));
           return position(copy);
         });
+  }
+
+  /// Like [#copy], but returns null if the disk became full.
+  static @Nullable LogPosition tryCopy(OpenDatabase database, Path copy) {
+    try {
+      return copy(database, copy);
+    } catch (SqliteStorageException e) {
+      if (e.isFull()) {
+        return null;
+      }
+      throw e;
+    }
   }
 
   private static LogPosition position(Path copy) {

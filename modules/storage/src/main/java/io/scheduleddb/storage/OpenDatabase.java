@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// The database as it is open: one session that writes, a few that read beside it. It ends when the
 /// store is closed, or another content takes its place.
@@ -29,16 +30,21 @@ final class OpenDatabase {
   private final ReaderPool readers;
   private final LongReads longReads;
   private final WalCheckpointer mover;
+  private final long maxLogBytes;
   private volatile LogPosition applied;
+  private @Nullable PageFile pages;
 
   private OpenDatabase(StorageOptions options, SessionFactory opening, Session session, Told told) {
     this.file = real(options.file());
     this.opening = opening;
     this.session = session;
+    maxLogBytes = options.walPages() * 4096L;
     checkpoints = new Stopwatch(told.telemetry::checkpointed);
     readers = new ReaderPool(options.readers(), opening::reader, told.failStop);
     longReads = new LongReads(options.walPages(), told.failStop, checkpoints);
     mover = new WalCheckpointer(options.walPages(), opening.reader(), told.failStop, checkpoints);
+    // Zeroes deleted rows within pages that are written anyway: a streamed copy includes those.
+    session.use(it -> it.ask("PRAGMA secure_delete = FAST"));
     writer = session.use(it -> new SqliteWriter(it, new Stopwatch(told.telemetry::committed)));
     applied = session.use(_ -> writer.commit());
   }
@@ -131,7 +137,7 @@ final class OpenDatabase {
     });
   }
 
-  private Path log() {
+  Path log() {
     return Path.of(file + "-wal");
   }
 
@@ -154,6 +160,48 @@ final class OpenDatabase {
     return longReads.begin(opening::copier);
   }
 
+  /// Returns how many copies and digests are being made.
+  int longReadCount() {
+    return longReads.count();
+  }
+
+  /// Returns up to `count` free pages to the file system at the next checkpoint. The caller keeps
+  /// the writer out meanwhile.
+  void shrink(int count) {
+    write(_ -> {
+      session.run("PRAGMA incremental_vacuum(" + count + ")");
+      return true;
+    });
+  }
+
+  /// Returns whether the write-ahead log is larger than it needs to be in normal operation.
+  boolean hasOversizedLog() {
+    return size().log() > 2 * maxLogBytes;
+  }
+
+  /// Truncates the write-ahead log unless a read is using it. The caller keeps the writer out.
+  void tryEmptyLog() {
+    session.enter();
+    try {
+      session.tryEmptyLog();
+    } finally {
+      session.leave();
+    }
+  }
+
+  synchronized PageFile pages() {
+    if (pages == null) {
+      pages = new PageFile(file);
+    }
+    return pages;
+  }
+
+  private synchronized void closePages() {
+    if (pages != null) {
+      pages.close();
+    }
+  }
+
   /// The file itself.
   Path file() {
     return file;
@@ -164,6 +212,7 @@ final class OpenDatabase {
     mover.close();
     readers.close();
     session.close();
+    closePages();
   }
 
   /// As [#close], and leaves the whole content in the one file: a log that stayed behind would be
@@ -176,6 +225,7 @@ final class OpenDatabase {
     try (session) {
       session.emptyLog();
     }
+    closePages();
     try {
       Files.deleteIfExists(log());
       Files.deleteIfExists(Path.of(file + "-shm"));

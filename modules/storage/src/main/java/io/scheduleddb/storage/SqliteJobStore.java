@@ -25,6 +25,9 @@ public final class SqliteJobStore implements JobStore {
   /// Apart, so that ordinary reads go on while a replacement waits for one that takes long.
   private final SharedLock longReads = new SharedLock();
 
+  /// The writer passes it; maintenance takes it alone, always after `longReads` and before `reads`.
+  private final SharedLock writes = new SharedLock();
+
   private volatile OpenDatabase database;
 
   private SqliteJobStore(StorageOptions options, OpenDatabase.Told told) {
@@ -52,7 +55,7 @@ public final class SqliteJobStore implements JobStore {
 
   @Override
   public <R> R write(Function<Writer, R> work) {
-    return database.write(work);
+    return writes.pass(() -> database.write(work));
   }
 
   @Override
@@ -76,6 +79,11 @@ public final class SqliteJobStore implements JobStore {
     return longReads.pass(() -> OnlineCopier.copy(database, file));
   }
 
+  /// Like [#copyTo], but returns null if the disk became full.
+  @Nullable LogPosition tryCopyTo(Path file) {
+    return longReads.pass(() -> OnlineCopier.tryCopy(database, file));
+  }
+
   @Override
   public void replaceWith(Path file) {
     if (DatabaseFiles.check(file) < Schema.CURRENT) {
@@ -89,6 +97,59 @@ public final class SqliteJobStore implements JobStore {
     database.closeWhole();
     DatabaseFiles.moveInto(copy, database.file());
     database = OpenDatabase.open(options, told);
+  }
+
+  /// Returns the live database file as a consistent copy, or null while another read keeps the
+  /// write-ahead log from being checkpointed.
+  @Nullable PinnedImage tryPin() {
+    longReads.enter();
+    PinnedImage image = null;
+    try {
+      image = DatabasePinner.tryPin(database, writes, longReads::leave);
+      return image;
+    } finally {
+      if (image == null) {
+        longReads.leave();
+      }
+    }
+  }
+
+  PageUsage usage() {
+    return read(open -> open.readers().read(PageUsage::of));
+  }
+
+  /// Returns up to `pages` free pages to the file system. Does nothing and returns false during a
+  /// copy or a digest, when the write-ahead log would grow instead.
+  boolean shrink(int pages) {
+    return longReads.pass(() -> {
+      if (database.longReadCount() > 0) {
+        return false;
+      }
+      writes.alone(() -> database.shrink(pages));
+      checkpoint();
+      return true;
+    });
+  }
+
+  /// Truncates a write-ahead log that grew during a copy or a digest.
+  void trimLog() {
+    if (read(OpenDatabase::hasOversizedLog)) {
+      longReads.aloneIfIdle(() -> {
+        checkpoint();
+        writes.alone(database::tryEmptyLog);
+      });
+    }
+  }
+
+  /// Replaces the database by a copy without free pages, made in `temporary`. Writes wait
+  /// meanwhile. Does nothing during a copy or a digest, or if the disk has no room.
+  void rewrite(Path temporary) {
+    longReads.aloneIfIdle(() ->
+        writes.alone(() -> {
+          if (OnlineCopier.tryCopy(database, temporary) != null) {
+            reads.alone(() -> exchange(temporary));
+          }
+        }));
   }
 
   @Override

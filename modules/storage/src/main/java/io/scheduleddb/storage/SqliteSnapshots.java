@@ -4,17 +4,14 @@ import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.store.BackupLabel;
-import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.Snapshots;
-import io.scheduleddb.storage.sqlite.SqliteStorageException;
 import io.scheduleddb.storage.table.ContentHash;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.DigestInputStream;
+import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,15 +19,18 @@ import java.time.InstantSource;
 import java.util.HexFormat;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Makes copies of the store, in a directory of its own. For other nodes: one copy serves all who
-/// ask while it is in use and fresh, as nodes that start together do; its file goes with the last
-/// of them. For operators: a backup, with a label, for one alone. Any thread.
+/// Lends copies of the store. One copy serves all nodes that ask while it is in use and fresh, as
+/// nodes that start together do; a backup has a label and is not shared. Any thread.
+///
+/// With ample free space a copy is a temporary file, which is compact and lets the write-ahead log
+/// be checkpointed during a slow download. Otherwise it is a [PinnedImage], which takes no space.
 public final class SqliteSnapshots implements Snapshots {
   /// How old a copy may be that is given to another node: the log holds what has come since.
   private static final Duration FRESH = Duration.ofSeconds(10);
@@ -44,12 +44,17 @@ public final class SqliteSnapshots implements Snapshots {
   /// What must stay free beside a copy, whatever the store's size.
   private static final long SPARE_BYTES = 64 << 20;
 
-  /// What must stay free for each byte of the store besides: while a copy is made, whatever is
-  /// committed stays in the write-ahead log, and the larger the store, the longer that takes. Under
-  /// 3 200 jobs a second the log came to a seventh of the store.
-  private static final int SPARE_PART = 4;
+  /// A temporary file takes at most half of the free space. The rest is for the write-ahead log,
+  /// which grows while the copy is made, and for new data.
+  private static final int FREE_PER_BYTE = 2;
 
-  private final JobStore store;
+  /// How long a copy waits for an older copy or digest to end, and how often it checks.
+  private static final Duration PIN_TIMEOUT = Duration.ofSeconds(30);
+
+  private static final Duration PIN_INTERVAL = Duration.ofMillis(50);
+
+  private final SqliteJobStore store;
+  private final LongSupplier freeBytes;
   private final Path directory;
   private final InstantSource clock;
   private final Semaphore room = new Semaphore(AT_ONCE);
@@ -62,7 +67,14 @@ public final class SqliteSnapshots implements Snapshots {
   private @Nullable Made latest;
 
   /// Removes what a process before this one has left in `directory`, and makes that if need be.
-  public SqliteSnapshots(JobStore store, Path directory, InstantSource clock) {
+  public SqliteSnapshots(SqliteJobStore store, Path directory, InstantSource clock) {
+    this(store, directory, clock, directory.toFile()::getUsableSpace);
+  }
+
+  /// @param freeBytes the free space of the disk that `directory` is on
+  SqliteSnapshots(
+      SqliteJobStore store, Path directory, InstantSource clock, LongSupplier freeBytes) {
+    this.freeBytes = freeBytes;
     this.store = store;
     this.directory = directory;
     this.clock = clock;
@@ -83,10 +95,7 @@ public final class SqliteSnapshots implements Snapshots {
 
   @Override
   public Copy backup(BackupLabel label) {
-    return lend(
-        backups,
-        "another backup is being made or downloaded",
-        () -> own(BackupFormat.labelled(label)));
+    return lend(backups, "another backup is being made or downloaded", () -> own(label));
   }
 
   private Copy lend(Semaphore among, String otherwise, Supplier<Made> making) {
@@ -105,12 +114,11 @@ public final class SqliteSnapshots implements Snapshots {
     }
   }
 
-  /// A copy for one alone, after `finish` has done something to it. One copy is made at a time:
-  /// each counts on the room that it sees.
-  private Made own(Consumer<Path> finish) {
+  /// Makes a backup. One copy is made at a time, because each relies on the free space it sees.
+  private Made own(BackupLabel label) {
     making.lock();
     try {
-      Made made = make(finish);
+      Made made = make(label);
       made.users++;
       return made;
     } finally {
@@ -123,7 +131,7 @@ public final class SqliteSnapshots implements Snapshots {
     making.lock();
     try {
       Made known = sharedIfFresh();
-      return known != null ? known : shared(make(_ -> {}));
+      return known != null ? known : shared(make(null));
     } finally {
       making.unlock();
     }
@@ -139,70 +147,88 @@ public final class SqliteSnapshots implements Snapshots {
     return made;
   }
 
-  private Made make(Consumer<Path> finish) {
-    long size = store.reader().size().total();
-    requireRoom(size);
-    Path file = directory.resolve("copy-" + count.incrementAndGet() + ".db");
+  /// @param label makes the copy a backup; null for a node
+  private Made make(@Nullable BackupLabel label) {
+    StagedImage staged = stage();
+    if (staged == null && label != null) {
+      throw new ProblemException(Problem.Kind.CAPACITY, "the disk has no room for a backup");
+    }
+    StoreImage image = staged != null ? staged : pin();
+    Made made = null;
     try {
-      LogPosition position = store.copyTo(file);
-      return DatabaseFiles.wholeOrGone(
-          file,
-          () -> {
-            finish.accept(file);
-            return new Made(file, position, hash(file), clock.instant());
-          });
-    } catch (SqliteStorageException e) {
-      if (e.isFull()) {
-        throw new ProblemException(
-            Problem.Kind.CAPACITY,
-            "limit: the disk became full while the store was copied, current: it has %d MB"
-                .formatted(size >> 20));
+      if (label != null) {
+        BackupFormat.label(image, label);
       }
-      throw e;
+      made = new Made(image, hash(image), clock.instant());
+      return made;
+    } finally {
+      if (made == null) {
+        image.close();
+      }
     }
   }
 
-  private void requireRoom(long size) {
-    long free = directory.toFile().getUsableSpace();
-    if (free < size + size / SPARE_PART + SPARE_BYTES) {
-      throw new ProblemException(
-          Problem.Kind.CAPACITY,
-          "limit: %d MB are free for a copy of the store, current: it has %d MB"
-              .formatted(free >> 20, size >> 20));
+  /// Copies the store to a temporary file; returns null if the disk has too little room.
+  private @Nullable StagedImage stage() {
+    if (freeBytes.getAsLong() < store.usage().usedBytes() * FREE_PER_BYTE + SPARE_BYTES) {
+      return null;
     }
+    Path file = directory.resolve("copy-" + count.incrementAndGet() + ".db");
+    LogPosition position = store.tryCopyTo(file);
+    return position == null ? null : new StagedImage(file, position);
   }
 
-  private static String hash(Path file) {
+  private PinnedImage pin() {
+    for (long left = PIN_TIMEOUT.dividedBy(PIN_INTERVAL); left > 0; left--) {
+      PinnedImage image = store.tryPin();
+      if (image != null) {
+        return image;
+      }
+      LockSupport.parkNanos(PIN_INTERVAL.toNanos());
+    }
+    throw new ProblemException(
+        Problem.Kind.UNAVAILABLE,
+        "another download or a content check is in progress, and the disk has no room for a second"
+            + " copy of the store; retry when it has finished");
+  }
+
+  private static String hash(StoreImage image) {
     MessageDigest digest = ContentHash.sha256();
-    try (InputStream in = new DigestInputStream(Files.newInputStream(file), digest)) {
-      in.transferTo(OutputStream.nullOutputStream());
+    try {
+      image.writeTo(new DigestOutputStream(OutputStream.nullOutputStream(), digest));
       return HexFormat.of().formatHex(digest.digest());
+    } catch (PinnedImage.DiskFullException e) {
+      throw new ProblemException(Problem.Kind.CAPACITY, String.valueOf(e.getMessage()));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private synchronized void giveBack(Made made) {
+  private void giveBack(Made made) {
+    if (isLastUser(made)) {
+      made.image.close();
+    }
+  }
+
+  private synchronized boolean isLastUser(Made made) {
     made.users--;
     if (made.users == 0) {
       // The next one to ask gets another: that costs less than a file that stays.
-      made.file.toFile().delete();
       if (latest == made) {
         latest = null;
       }
     }
+    return made.users == 0;
   }
 
   private final class Made {
-    private final Path file;
-    private final LogPosition position;
+    private final StoreImage image;
     private final String sha256;
     private final Instant at;
     private int users;
 
-    Made(Path file, LogPosition position, String sha256, Instant at) {
-      this.file = file;
-      this.position = position;
+    Made(StoreImage image, String sha256, Instant at) {
+      this.image = image;
       this.sha256 = sha256;
       this.at = at;
     }
@@ -223,13 +249,18 @@ public final class SqliteSnapshots implements Snapshots {
     }
 
     @Override
-    public Path file() {
-      return made.file;
+    public long size() {
+      return made.image.size();
+    }
+
+    @Override
+    public void writeTo(OutputStream out) throws IOException {
+      made.image.writeTo(out);
     }
 
     @Override
     public LogPosition position() {
-      return made.position;
+      return made.image.position();
     }
 
     @Override
@@ -241,8 +272,11 @@ public final class SqliteSnapshots implements Snapshots {
     public synchronized void close() {
       if (!closed) {
         closed = true;
-        giveBack(made);
-        among.release();
+        try {
+          giveBack(made);
+        } finally {
+          among.release();
+        }
       }
     }
   }

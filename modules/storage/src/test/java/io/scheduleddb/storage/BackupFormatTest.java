@@ -64,7 +64,7 @@ class BackupFormatTest {
     backup = directory.resolve("backup.db");
     try (Snapshots.Copy copy = shelf.backup(LABEL)) {
       assertEquals(POSITION, copy.position());
-      Files.copy(copy.file(), backup);
+      Copies.save(copy, backup);
     }
   }
 
@@ -164,7 +164,7 @@ class BackupFormatTest {
       ProblemException refused = assertThrows(ProblemException.class, () -> shelf.backup(LABEL));
       assertEquals(Problem.Kind.UNAVAILABLE, refused.problem().kind());
       try (Snapshots.Copy theirs = shelf.open()) {
-        assertFalse(mine.file().equals(theirs.file()));
+        assertFalse(mine.sha256().equals(theirs.sha256()));
       }
     }
     shelf.backup(LABEL).close();
@@ -186,13 +186,14 @@ class BackupFormatTest {
 
   @Test
   void aBackupThatFailsLeavesNothing() throws Exception {
-    try (RandomAccessFile sparse = new RandomAccessFile(directory.resolve("a.db").toFile(), "rw")) {
-      long size = sparse.length();
-      sparse.setLength(directory.toFile().getUsableSpace() / 10 * 9);
-      ProblemException refused = assertThrows(ProblemException.class, () -> shelf.backup(LABEL));
-      assertEquals(Problem.Kind.CAPACITY, refused.problem().kind());
-      sparse.setLength(size);
-    }
+    SqliteSnapshots failing =
+        new SqliteSnapshots(
+            store,
+            directory.resolve("copies"),
+            () -> {
+              throw new IllegalStateException("on purpose");
+            });
+    assertThrows(IllegalStateException.class, () -> failing.backup(LABEL));
     String[] left = directory.resolve("copies").toFile().list();
     assertEquals(0, left == null ? -1 : left.length);
     shelf.backup(LABEL).close();

@@ -2,7 +2,6 @@ package io.scheduleddb.storage;
 
 import static io.scheduleddb.storage.StoreSamples.at;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,7 +12,6 @@ import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.store.Snapshots;
 import io.scheduleddb.api.telemetry.Telemetry;
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -88,14 +86,14 @@ class SqliteSnapshotsTest {
     assertEquals(0, count());
     Snapshots.Copy first = shelf.open();
     Snapshots.Copy second = shelf.open();
-    assertEquals(first.file(), second.file());
+    assertEquals(1, count());
     now[0] = at(11);
     Snapshots.Copy third = shelf.open();
-    assertNotEquals(first.file(), third.file());
+    assertEquals(2, count());
     assertEquals(Problem.Kind.UNAVAILABLE, refusal(shelf));
     first.close();
     first.close();
-    assertTrue(Files.exists(second.file()));
+    assertEquals(2, count());
     second.close();
     third.close();
     assertEquals(0, count());
@@ -106,31 +104,20 @@ class SqliteSnapshotsTest {
   void aCopyTellsItsPositionAndTheDigestOfItsFile() throws Exception {
     try (Snapshots.Copy copy = shelf(() -> at(0)).open()) {
       assertEquals(POSITION, copy.position());
-      byte[] digest = MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(copy.file()));
+      byte[] digest = MessageDigest.getInstance("SHA-256").digest(Copies.bytes(copy));
       assertEquals(HexFormat.of().formatHex(digest), copy.sha256());
     }
   }
 
   @Test
   @EnabledOnOs(OS.LINUX)
-  void aDiskThatBecomesFullMeanwhileIsARefusal() throws IOException {
+  void aDiskThatBecomesFullMeanwhileStillGivesACopy() throws IOException {
     SqliteSnapshots shelf = shelf(() -> at(0));
     Files.createSymbolicLink(copies.resolve("copy-1.db"), Path.of("/dev/full"));
-    assertEquals(Problem.Kind.CAPACITY, refusal(shelf));
-    assertEquals(0, count());
-    shelf.open().close();
-  }
-
-  @Test
-  void aCopyNeedsRoomForTheLogThatGrowsMeanwhile() throws IOException {
-    SqliteSnapshots shelf = shelf(() -> at(0));
-    try (RandomAccessFile sparse = new RandomAccessFile(database().toFile(), "rw")) {
-      long size = sparse.length();
-      sparse.setLength(directory.toFile().getUsableSpace() / 10 * 9);
-      assertEquals(Problem.Kind.CAPACITY, refusal(shelf));
-      sparse.setLength(size);
+    try (Snapshots.Copy copy = shelf.open()) {
+      assertEquals(POSITION, copy.position());
+      assertEquals(0, count());
     }
-    shelf.open().close();
   }
 
   @Test

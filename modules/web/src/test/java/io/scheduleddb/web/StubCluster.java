@@ -8,9 +8,7 @@ import io.scheduleddb.api.log.Peer;
 import io.scheduleddb.api.store.BackupLabel;
 import io.scheduleddb.api.store.Snapshots;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.io.OutputStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -103,35 +101,34 @@ public final class StubCluster implements ClusterService, Snapshots {
 
   @Override
   public Copy open() {
-    try {
-      Path file = Files.createTempFile("snapshot", ".db");
-      Files.write(file, snapshot);
-      open.incrementAndGet();
-      return new Copy() {
-        @Override
-        public Path file() {
-          return file;
-        }
+    byte[] bytes = snapshot;
+    open.incrementAndGet();
+    return new Copy() {
+      @Override
+      public long size() {
+        return bytes.length;
+      }
 
-        @Override
-        public LogPosition position() {
-          return new LogPosition(3, 4711);
-        }
+      @Override
+      public void writeTo(OutputStream out) throws IOException {
+        out.write(bytes);
+      }
 
-        @Override
-        public String sha256() {
-          return "00ff";
-        }
+      @Override
+      public LogPosition position() {
+        return new LogPosition(3, 4711);
+      }
 
-        @Override
-        public void close() {
-          open.decrementAndGet();
-          file.toFile().delete();
-          closed.release();
-        }
-      };
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+      @Override
+      public String sha256() {
+        return "00ff";
+      }
+
+      @Override
+      public void close() {
+        open.decrementAndGet();
+        closed.release();
+      }
+    };
   }
 }

@@ -26,7 +26,7 @@ import java.util.concurrent.locks.LockSupport;
 final class DevWorld implements AutoCloseable {
   private final Path folder;
   private final FailStop failStop;
-  private final JobStore store;
+  private final SqliteJobStore store;
   private final SteppedScheduler scheduler;
   private final SqliteSnapshots snapshots;
   private final Thread thread =

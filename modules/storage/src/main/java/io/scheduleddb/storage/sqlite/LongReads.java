@@ -29,6 +29,11 @@ public final class LongReads {
     return running.get() > 0;
   }
 
+  /// Returns how many are running.
+  public int count() {
+    return running.get();
+  }
+
   /// Begins one with the session that `opening` makes.
   public LongRead begin(Supplier<Session> opening) {
     running.incrementAndGet();

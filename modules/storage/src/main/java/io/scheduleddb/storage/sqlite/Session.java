@@ -213,7 +213,7 @@ public final class Session implements AutoCloseable {
 
   /// Moves the log, and what is committed meanwhile, until less than `pages` are left; not for
   /// ever, if others commit faster.
-  void moveGrownLog(int pages) {
+  public void moveGrownLog(int pages) {
     outsideTransactions(() -> {
       for (int round = 0; round < ROUNDS && readLog().left() >= pages; round++) {
         ask(MOVE_LOG);
@@ -231,10 +231,43 @@ public final class Session implements AutoCloseable {
     });
   }
 
-  /// Writes the content of now, dense, to a new file.
+  /// Like [#emptyLog], but gives up immediately if another session is reading or checkpointing.
+  public void tryEmptyLog() {
+    outsideTransactions(() -> {
+      ask("PRAGMA busy_timeout = 0");
+      ask("PRAGMA wal_checkpoint(TRUNCATE)");
+      ask("PRAGMA busy_timeout = " + BUSY_TIMEOUT_MS);
+    });
+  }
+
+  /// Checkpoints the write-ahead log as far as readers allow, and returns whether that was all of
+  /// it. The caller keeps other sessions from committing meanwhile.
+  public boolean moveWholeLog() {
+    Invariant.check(!inTransaction, "checkpoint in a transaction", file);
+    // A checkpoint that another one kept from starting reports a length of -1.
+    Log log = alone(_ -> sql(MOVE_LOG).first(Log::read));
+    return log != null && log.written() >= 0 && log.left() == 0;
+  }
+
+  /// Writes the current content, without free pages, to a new file that can later shrink in place.
   public Path vacuumInto(Path copy) {
-    outsideTransactions(() -> run("VACUUM INTO '" + copy.toString().replace("'", "''") + "'"));
+    outsideTransactions(() -> {
+      // On a database without auto-vacuum, this writes nothing and applies to the copy only.
+      if (ask("PRAGMA auto_vacuum").equals("0")) {
+        run("PRAGMA auto_vacuum = INCREMENTAL");
+      }
+      run("VACUUM INTO '" + copy.toString().replace("'", "''") + "'");
+    });
     return copy;
+  }
+
+  /// Returns the bytes of the whole database. Only for small ones.
+  public byte[] serialize() {
+    try {
+      return connection.unwrap(SQLiteConnection.class).serialize("main");
+    } catch (SQLException e) {
+      throw SqliteStorageException.of("serialize", file, e);
+    }
   }
 
   /// Passes the values of each row on, as SQLite has them. Prepared for this once.

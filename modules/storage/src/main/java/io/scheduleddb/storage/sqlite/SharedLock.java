@@ -37,4 +37,15 @@ public final class SharedLock {
       free.release(ALL);
     }
   }
+
+  /// Runs `work` alone if no thread is inside or waiting; otherwise does nothing.
+  public void aloneIfIdle(Runnable work) {
+    if (!free.hasQueuedThreads() && free.tryAcquire(ALL)) {
+      try {
+        work.run();
+      } finally {
+        free.release(ALL);
+      }
+    }
+  }
 }

@@ -26,7 +26,6 @@ import io.scheduleddb.web.observe.NodeLifecycle;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Semaphore;
@@ -225,9 +224,9 @@ public record RequestHandler(
   private static void stream(ServerResponse response, ApiResponse answer, Snapshots.Copy copy) {
     try (copy) {
       response.header(answer.type());
-      response.headers().contentLength(Files.size(copy.file()));
+      response.headers().contentLength(copy.size());
       try (OutputStream out = response.outputStream()) {
-        Files.copy(copy.file(), out);
+        copy.writeTo(out);
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -1,0 +1,80 @@
+package io.scheduleddb.storage;
+
+import java.nio.file.Path;
+
+/// Returns the space of deleted rows and of an oversized write-ahead log to the file system, while
+/// the store is in use. The content never changes. One thread at a time.
+public final class SpaceReclaimer {
+  /// Less free space than this stays in the file, because new rows will soon reuse it.
+  private static final long SLACK_BYTES = 4 << 20;
+
+  /// Pages moved per transaction; the writer waits for at most one such step.
+  private static final int STEP_PAGES = 256;
+
+  private static final int MAX_STEPS_PER_CALL = 64;
+
+  /// A store that can't shrink in place is rewritten if at least a quarter of it is free.
+  private static final int USED_PER_FREE = 3;
+
+  /// What must stay free next to the rewritten store.
+  private static final long SPARE_BYTES = 8 << 20;
+
+  /// The largest content that is rewritten while the node is running, because writes wait for it.
+  private static final long ONLINE_REWRITE_BYTES = 32 << 20;
+
+  private final SqliteJobStore store;
+  private final Path rewritten;
+
+  /// The size of the store.
+  ///
+  /// @param usedBytes pages of the database that hold data
+  /// @param freeBytes pages of the database that new data reuses before the file grows
+  /// @param walBytes the write-ahead log
+  public record Space(long usedBytes, long freeBytes, long walBytes) {}
+
+  /// @param directory for a temporary file, on the same file system as the store
+  public SpaceReclaimer(SqliteJobStore store, Path directory) {
+    this.store = store;
+    this.rewritten = directory.resolve("compacted.db");
+  }
+
+  public Space space() {
+    PageUsage usage = store.usage();
+    return new Space(usage.usedBytes(), usage.freeBytes(), store.reader().size().log());
+  }
+
+  /// Reclaims a bounded amount. Does nothing while a copy or a digest is being made.
+  public void reclaim() {
+    reclaim(ONLINE_REWRITE_BYTES);
+  }
+
+  /// Like [#reclaim], but also rewrites a large store. Call it before the node serves requests.
+  public void reclaimAtStartup() {
+    reclaim(Long.MAX_VALUE);
+  }
+
+  private void reclaim(long maxRewriteBytes) {
+    PageUsage usage = store.usage();
+    if (usage.freeBytes() > SLACK_BYTES) {
+      if (usage.shrinkable()) {
+        shrink(usage.freePages());
+      } else if (usage.usedBytes() <= maxRewriteBytes && isWorthRewriting(usage)) {
+        store.rewrite(rewritten);
+      }
+    }
+    store.trimLog();
+  }
+
+  private void shrink(long freePages) {
+    long steps = Math.min(MAX_STEPS_PER_CALL, Math.ceilDiv(freePages, STEP_PAGES));
+    while (steps > 0 && store.shrink(STEP_PAGES)) {
+      steps--;
+    }
+  }
+
+  private boolean isWorthRewriting(PageUsage usage) {
+    long room = DatabaseFiles.directory(rewritten).toFile().getUsableSpace();
+    return usage.freeBytes() * USED_PER_FREE >= usage.usedBytes()
+        && room >= usage.usedBytes() + SPARE_BYTES;
+  }
+}
