@@ -1,5 +1,8 @@
 package io.scheduleddb.scheduler;
 
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
+import io.scheduleddb.api.namespace.Quota;
+import io.scheduleddb.api.NamespaceName;
 import static io.scheduleddb.scheduler.Simulation.in;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -145,5 +148,18 @@ class ZoneImpactTest {
     simulation.apply(new Command.CancelJob(new JobId("second"), null, List.of()));
     MovingZone.set(3);
     assertEquals(List.of(), look(0, 10).jobs());
+  }
+
+  @Test
+  void reachesTheJobsOfEveryNamespaceInOnePage() {
+    for (String team : List.of("billing", "shop")) {
+      simulation.askServices(s -> s.namespaces().put(new NamespaceName(team), Quota.NONE));
+      daily(team + "/report", MovingZone.ID);
+    }
+    MovingZone.set(3);
+    // The simulated clock stands still, so a scan of the gaps would not stop by itself.
+    ZoneImpact impact = assertTimeoutPreemptively(Duration.ofMinutes(1), () -> look(0, 10));
+    assertEquals(List.of("first", "second", "billing/report", "shop/report"), ids(impact));
+    assertFalse(impact.more());
   }
 }

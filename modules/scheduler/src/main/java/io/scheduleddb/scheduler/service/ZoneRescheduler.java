@@ -55,7 +55,12 @@ public record ZoneRescheduler(LogClient requests, DueTimes dues, InstantSource c
         }
       }
       reached = whole ? last : reached;
-      more = !requests.reader().jobs(JobFilter.ALL, reached, 1).isEmpty();
+      List<Job> next = requests.reader().jobs(JobFilter.ALL, reached, 1);
+      more = !next.isEmpty();
+      if (more) {
+        // Job numbers have gaps: between namespaces, and where jobs were deleted.
+        reached = next.getFirst().number() - 1;
+      }
     }
     return new ZoneImpact(found, reached, more);
   }
