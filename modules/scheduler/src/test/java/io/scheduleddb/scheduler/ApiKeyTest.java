@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.access.ApiKey;
 import io.scheduleddb.api.access.KeyBinding;
 import io.scheduleddb.api.access.KeyToken;
 import io.scheduleddb.api.access.Scope;
@@ -109,5 +110,34 @@ class ApiKeyTest {
     simulation.advance(Duration.ofMinutes(2));
     isTaken(issued.token());
     assertEquals(simulation.now(), lastUse(issued));
+  }
+
+  @Test
+  void aRepeatedRotationKeepsTheOriginalTokenUntilItsDeadline() {
+    Issued original = create(null);
+    ask(keys -> keys.rotate(original.key().id(), HOUR));
+    simulation.advance(Duration.ofMinutes(30));
+    Issued newest = ask(keys -> keys.rotate(original.key().id(), HOUR));
+    assertEquals(true, isTaken(original.token()) && isTaken(newest.token()));
+    simulation.advance(Duration.ofMinutes(30));
+    assertEquals(false, isTaken(original.token()));
+  }
+
+  @Test
+  void aRotationWithoutOverlapRevokesAllEarlierTokens() {
+    Issued first = create(null);
+    Issued second = ask(keys -> keys.rotate(first.key().id(), HOUR));
+    ask(keys -> keys.rotate(first.key().id(), Duration.ZERO));
+    assertEquals(false, isTaken(first.token()) || isTaken(second.token()));
+  }
+
+  @Test
+  void aKeyKeepsABoundedNumberOfTokens() {
+    Issued issued = create(null);
+    String id = issued.key().id();
+    for (int i = 0; i < 2 * ApiKey.MAX_SECRETS; i++) {
+      issued = ask(keys -> keys.rotate(id, HOUR));
+    }
+    assertEquals(ApiKey.MAX_SECRETS, issued.key().secrets().size());
   }
 }

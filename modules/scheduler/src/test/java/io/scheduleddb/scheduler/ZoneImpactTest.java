@@ -1,18 +1,18 @@
 package io.scheduleddb.scheduler;
 
-import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
-import io.scheduleddb.api.namespace.Quota;
-import io.scheduleddb.api.NamespaceName;
 import static io.scheduleddb.scheduler.Simulation.in;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.ZoneData;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Replicator.Consistency;
+import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.service.Explanation;

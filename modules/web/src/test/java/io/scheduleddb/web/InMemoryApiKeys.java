@@ -46,7 +46,9 @@ public final class InMemoryApiKeys implements ApiKeyService {
   public synchronized Issued rotate(String id, Duration overlap) {
     KeyToken token = KeyToken.draw(id, random);
     KeySecret secret = KeySecret.of(token, random);
-    ApiKey key = key(id, Consistency.LOCAL).rotated(secret, InMemoryScheduling.NOW.plus(overlap));
+    ApiKey key =
+        key(id, Consistency.LOCAL)
+            .rotated(secret, InMemoryScheduling.NOW.plus(overlap), InMemoryScheduling.NOW);
     keys.put(id, key);
     return new Issued(key, token);
   }

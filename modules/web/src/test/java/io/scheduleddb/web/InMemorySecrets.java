@@ -25,7 +25,7 @@ public final class InMemorySecrets implements SecretService {
                 List.of(new Secret.Sealed("sealed", null)),
                 InMemoryScheduling.NOW,
                 InMemoryScheduling.NOW)
-            : before.changed(
+            : before.rotated(
                 "sealed", InMemoryScheduling.NOW.plus(overlap), InMemoryScheduling.NOW);
     secrets.put(name, after);
     return new Reply.SecretStored(after, before == null);

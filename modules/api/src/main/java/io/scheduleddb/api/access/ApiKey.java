@@ -2,6 +2,7 @@ package io.scheduleddb.api.access;
 
 import io.scheduleddb.api.Invariant;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// @param id the part of its token that is no secret
 /// @param name what it is for, as its users call it
 /// @param binding the jobs that it covers
-/// @param secrets of its tokens, the newest first; a second one counts for a while after a rotation
+/// @param secrets of its tokens, newest first; the others are valid for a while after a rotation
 /// @param expiresAt from when on it isn't taken any more; null: until it is deleted
 /// @param lastUsedAt to the hour, roughly; null: never
 public record ApiKey(
@@ -25,6 +26,9 @@ public record ApiKey(
     @Nullable Instant lastUsedAt) {
   /// How long a name may be.
   public static final int MAX_NAME = 200;
+
+  /// The maximum number of secrets that are valid at the same time. A rotation drops the oldest.
+  public static final int MAX_SECRETS = 10;
 
   public ApiKey {
     scopes = Set.copyOf(scopes);
@@ -40,8 +44,21 @@ public record ApiKey(
         && secrets.stream().anyMatch(secret -> secret.isValid(now) && secret.isOf(token));
   }
 
-  /// The same with another secret; the one before counts until `end`, and none that is older.
-  public ApiKey rotated(KeySecret secret, Instant end) {
+  /// Returns this key with a new secret. Earlier secrets stay valid until `end` at the latest, so a
+  /// repeated rotation request does not lock out the clients that still use the original one.
+  public ApiKey rotated(KeySecret secret, Instant end, Instant now) {
+    List<KeySecret> all = new ArrayList<>(rotatedKeepingOne(secret, end).secrets());
+    secrets.stream()
+        .skip(1)
+        .map(older -> older.until(end))
+        .filter(older -> older.isValid(now))
+        .limit(MAX_SECRETS - 2)
+        .forEach(all::add);
+    return new ApiKey(id, name, scopes, binding, all, createdAt, expiresAt, lastUsedAt);
+  }
+
+  /// Rotates as log formats before 18 do, keeping only the most recent secret until `end`.
+  public ApiKey rotatedKeepingOne(KeySecret secret, Instant end) {
     List<KeySecret> both = List.of(secret, secrets.getFirst().until(end));
     return new ApiKey(id, name, scopes, binding, both, createdAt, expiresAt, lastUsedAt);
   }

@@ -3,32 +3,54 @@ package io.scheduleddb.api.secret;
 import io.scheduleddb.api.Invariant;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A secret as the cluster keeps it: nobody can read it who hasn't the nodes' key.
+/// A stored secret. Its values can be decrypted only with the nodes' key.
 ///
-/// @param values the newest first; a second one still signs calls for a while after a change
+/// @param values newest first; the others keep signing calls for a while after a rotation
 public record Secret(String name, List<Sealed> values, Instant createdAt, Instant updatedAt) {
-  /// The longest value, in characters.
+  /// The maximum length of a value, in characters.
   public static final int MAX_LENGTH = 4_096;
 
-  /// A value that was encrypted by a [SecretCipher].
+  /// The maximum number of values that sign calls at the same time. A rotation drops the oldest.
+  public static final int MAX_VALUES = 10;
+
+  /// A value encrypted by a [SecretCipher].
   ///
-  /// @param until it signs calls before this instant; null: as long as it is the newest
-  public record Sealed(String text, @Nullable Instant until) {}
+  /// @param until when it stops signing calls; null for the newest value
+  public record Sealed(String text, @Nullable Instant until) {
+    /// Returns whether this value signs calls at `now`.
+    public boolean isValid(Instant now) {
+      return until == null || now.isBefore(until);
+    }
+
+    /// Returns this value, valid until `end` at the latest.
+    public Sealed expiringBy(Instant end) {
+      return until != null && until.isBefore(end) ? this : new Sealed(text, end);
+    }
+  }
 
   public Secret {
     values = List.copyOf(values);
     Invariant.check(!values.isEmpty(), "a secret without a value", name);
   }
 
-  /// The same with another value; the one before signs calls until `end`, and none that is older.
-  public Secret changed(String sealed, Instant end, Instant now) {
-    Sealed before = new Sealed(values.getFirst().text(), end);
+  /// Returns this secret with a new value. Earlier values sign calls until `end` at the latest.
+  public Secret rotated(String sealed, Instant end, Instant now) {
+    return with(sealed, values.stream().map(value -> value.expiringBy(end)).toList(), now);
+  }
+
+  /// Rotates as log formats before 18 do, keeping only the most recent value until `end`.
+  public Secret rotatedKeepingOne(String sealed, Instant end, Instant now) {
+    return with(sealed, List.of(values.getFirst().expiringBy(end)), now);
+  }
+
+  /// Returns this secret with the value `sealed`, followed by the `previous` values still valid.
+  public Secret with(String sealed, List<Sealed> previous, Instant now) {
+    Stream<Sealed> valid = previous.stream().filter(value -> value.isValid(now));
     List<Sealed> all =
-        end.isAfter(now)
-            ? List.of(new Sealed(sealed, null), before)
-            : List.of(new Sealed(sealed, null));
+        Stream.concat(Stream.of(new Sealed(sealed, null)), valid).limit(MAX_VALUES).toList();
     return new Secret(name, all, createdAt, now);
   }
 }

@@ -70,15 +70,16 @@ class KeyTokenTest {
   }
 
   @Test
-  void afterARotationTheTokenBeforeIsTakenForAWhileAndNoneThatIsOlder() {
+  void aRotationInAnOldLogFormatKeepsOnlyThePreviousToken() {
     Random random = new Random(3);
     KeyToken first = KeyToken.draw(random);
     KeyToken second = KeyToken.draw(first.id(), random);
     KeyToken third = KeyToken.draw(first.id(), random);
-    ApiKey once = key(first, random).rotated(KeySecret.of(second, random), NOW.plusSeconds(60));
+    ApiKey once =
+        key(first, random).rotatedKeepingOne(KeySecret.of(second, random), NOW.plusSeconds(60));
     assertTrue(once.accepts(first, NOW.plusSeconds(59)) && once.accepts(second, NOW));
     assertFalse(once.accepts(first, NOW.plusSeconds(60)));
-    ApiKey twice = once.rotated(KeySecret.of(third, random), NOW.plusSeconds(60));
+    ApiKey twice = once.rotatedKeepingOne(KeySecret.of(third, random), NOW.plusSeconds(60));
     assertFalse(twice.accepts(first, NOW));
     assertTrue(twice.accepts(second, NOW) && twice.accepts(third, NOW));
   }

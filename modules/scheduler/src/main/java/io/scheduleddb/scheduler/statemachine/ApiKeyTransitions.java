@@ -32,7 +32,10 @@ public final class ApiKeyTransitions {
     if (key == null) {
       return JobTransitions.refused(Problem.Kind.NOT_FOUND, missing(rotate.id()));
     }
-    ApiKey rotated = key.rotated(rotate.secret(), rotate.until());
+    ApiKey rotated =
+        context.isSince(18)
+            ? key.rotated(rotate.secret(), rotate.until(), context.now())
+            : key.rotatedKeepingOne(rotate.secret(), rotate.until());
     context.writer().apiKeys().put(rotated);
     return new Reply.KeyStored(rotated);
   }

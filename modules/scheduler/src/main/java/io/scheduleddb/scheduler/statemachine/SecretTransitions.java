@@ -27,9 +27,15 @@ public final class SecretTransitions {
                 List.of(new Secret.Sealed(put.sealed(), null)),
                 context.now(),
                 context.now())
-            : before.changed(put.sealed(), put.until(), context.now());
+            : changed(before, put, context);
     secrets.put(after);
     return new Reply.SecretStored(after, before == null);
+  }
+
+  private static Secret changed(Secret before, Command.PutSecret put, ApplyContext context) {
+    return context.isSince(18)
+        ? before.rotated(put.sealed(), put.until(), context.now())
+        : before.rotatedKeepingOne(put.sealed(), put.until(), context.now());
   }
 
   static Reply delete(Command.DeleteSecret delete, ApplyContext context) {

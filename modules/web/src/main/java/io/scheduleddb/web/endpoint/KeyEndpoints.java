@@ -124,7 +124,7 @@ public final class KeyEndpoints {
     if (key.lastUsedAt() != null) {
       out.name("last_used_at").instant(key.lastUsedAt());
     }
-    KeySecret previous = key.secrets().getLast();
+    KeySecret previous = key.secrets().get(Math.min(1, key.secrets().size() - 1));
     if (previous.until() != null) {
       out.name("previous_valid_until").instant(previous.until());
     }

@@ -12,6 +12,7 @@ import io.scheduleddb.web.http.LocalNames;
 import io.scheduleddb.web.http.QueryParameters;
 import io.scheduleddb.web.json.JsonBuffer;
 import io.scheduleddb.web.resource.SecretForm;
+import java.time.Instant;
 
 /// Everything under `/secrets`. No answer has a value.
 public final class SecretEndpoints {
@@ -60,9 +61,9 @@ public final class SecretEndpoints {
     LocalNames.write("name", secret.name(), out.open('{'));
     out.name("created_at").instant(secret.createdAt());
     out.name("updated_at").instant(secret.updatedAt());
-    Secret.Sealed previous = secret.values().getLast();
-    if (previous.until() != null) {
-      out.name("previous_valid_until").instant(previous.until());
+    Instant overlapEnd = secret.values().size() > 1 ? secret.values().get(1).until() : null;
+    if (overlapEnd != null) {
+      out.name("previous_valid_until").instant(overlapEnd);
     }
     out.close('}');
   }
