@@ -1643,7 +1643,7 @@ paths:
         - name: topic
           in: path
           required: true
-          schema: {type: string, enum: [propose, read, pulse, places, reach, calls]}
+          schema: {type: string, enum: [propose, read, pulse, places, reach, calls, verify]}
       requestBody:
         required: true
         content:

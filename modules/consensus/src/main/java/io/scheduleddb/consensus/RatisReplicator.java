@@ -27,6 +27,7 @@ import io.scheduleddb.consensus.leadership.Leadership;
 import io.scheduleddb.consensus.leadership.LeadershipTransfer;
 import io.scheduleddb.consensus.leadership.MemberRoutes;
 import io.scheduleddb.consensus.leadership.RoleReport;
+import io.scheduleddb.consensus.logfile.CopyMark;
 import io.scheduleddb.consensus.logfile.LogExtent;
 import io.scheduleddb.consensus.quorum.ConsistentReads;
 import io.scheduleddb.consensus.quorum.MemberAnswers;
@@ -65,6 +66,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
@@ -111,7 +113,8 @@ public final class RatisReplicator implements Replicator {
             options.pace().fence(), leadership, options.clock()::wall, System::nanoTime);
     EntryClock clock = new EntryClock(options.clock());
     PendingRequests requests = new PendingRequests(options.pace().request(), given.tracing);
-    ReplicaCheck contents = new ReplicaCheck(failure);
+    ReplicaCheck contents =
+        new ReplicaCheck(failure, new CopyMark(options.raftDirectory()), given.telemetry);
     FormatNegotiation formats = new FormatNegotiation(this::others);
     ClockGate gate = new ClockGate(this::isAlone);
     EntryStamper stamper = new EntryStamper(clock, gate, leadership, formats, this::committed);
@@ -349,6 +352,11 @@ public final class RatisReplicator implements Replicator {
   /// Sets who answers them while this node leads.
   public void answerCalls(Function<byte[], CompletableFuture<byte[]>> answering) {
     requestHandler.answerCalls(answering);
+  }
+
+  /// Sets the scan that verifies this node's whole store when a damaged node asks for it.
+  public void verifyWith(Supplier<CompletableFuture<Void>> scan) {
+    requestHandler.verifyWith(scan);
   }
 
   /// Answers what other nodes ask of the log.

@@ -50,7 +50,10 @@ public interface PeerLink extends AutoCloseable {
     /// The leader, before it hands over, asks a member which others that would reach as leader.
     REACH,
     /// A member asks the leader for calls to make, and tells what came of others.
-    CALLS
+    CALLS,
+    /// A damaged node asks the leader to verify its whole store and then to confirm that it leads.
+    /// The message is the cluster id as text.
+    VERIFY
   }
 
   /// The answering side of [#send]. Doesn't block; refuses with a `ProblemException` in the future.

@@ -12,6 +12,10 @@ public interface FrozenState extends AutoCloseable {
   /// this position with this [#schema]. Takes as long as the store is large. One thread.
   String hash();
 
+  /// Reads all content and throws a `StorageException` if any of it is damaged. Takes as long as
+  /// the store is large. A store that is held in memory has nothing to verify.
+  default void verify() {}
+
   @Override
   void close();
 }

@@ -9,4 +9,9 @@ public abstract class StorageException extends RuntimeException {
   public StorageException(String message, @Nullable Throwable cause) {
     super(message, cause);
   }
+
+  /// Returns whether the stored data is damaged, so that a restart won't help.
+  public boolean isCorrupt() {
+    return false;
+  }
 }

@@ -5,6 +5,7 @@ import io.scheduleddb.api.job.Outcome;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Port: what is worth counting, one part for each module that tells it. Every method is quick,
@@ -44,6 +45,12 @@ public record Telemetry(Deliveries deliveries, Log log, Store store, Link link) 
 
     /// The leader that this node knows became another one.
     default void leaderChanged() {}
+
+    /// This replica passed a content check: its checksums were verified and its digest computed.
+    default void verified(Duration took) {}
+
+    /// Reports whether the leader sees different digests among the voters; false on other nodes.
+    default void replicasDiffer(boolean differ) {}
   }
 
   /// What the store tells.
@@ -55,6 +62,9 @@ public record Telemetry(Deliveries deliveries, Log log, Store store, Link link) 
 
     /// The store's write-ahead log was synced, or moved into the database.
     default void checkpointed(Duration took) {}
+
+    /// Sets the source of the size of the quarantined data, which is read at each scrape.
+    default void watchQuarantine(LongSupplier bytes) {}
   }
 
   /// What the link to other nodes tells.

@@ -57,8 +57,24 @@ public final class PeerMessages {
   /// A digest of the content at an index of the log; comparable with those of the same schema.
   ///
   /// @param schema the version of the store's schema
-  public record Content(long index, int schema, String hash) {
+  /// @param provisional from a member: its store is a copy that no check has confirmed yet; from
+  ///   the leader: not every voter has this digest
+  public record Content(long index, int schema, String hash, boolean provisional) {
     public static final Content NONE = new Content(0, 0, "");
+
+    public Content(long index, int schema, String hash) {
+      this(index, schema, hash, false);
+    }
+
+    /// Returns whether equal replicas would have the same hash in both.
+    public boolean isComparableTo(Content other) {
+      return index > 0 && index == other.index && schema == other.schema;
+    }
+
+    /// Returns whether both describe the same content.
+    public boolean matches(Content other) {
+      return isComparableTo(other) && hash.equals(other.hash);
+    }
   }
 
   /// From the scheduler of a member to that of the leader.
@@ -313,6 +329,7 @@ public final class PeerMessages {
             inner.number(1, each.index);
             inner.number(2, each.schema);
             inner.text(3, each.hash);
+            inner.number(4, each.provisional ? 1 : 0);
           });
     }
   }
@@ -321,15 +338,17 @@ public final class PeerMessages {
     long index = 0;
     int schema = 0;
     String hash = "";
+    boolean provisional = false;
     while (in.next()) {
       switch (in.field()) {
         case 1 -> index = in.number();
         case 2 -> schema = in.small();
         case 3 -> hash = in.text();
+        case 4 -> provisional = in.number() != 0;
         default -> in.skip();
       }
     }
-    return new Content(index, schema, hash);
+    return new Content(index, schema, hash, provisional);
   }
 
   private static ProtoReader reader(byte[] bytes) {

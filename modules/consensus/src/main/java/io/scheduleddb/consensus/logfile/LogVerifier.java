@@ -1,8 +1,11 @@
 package io.scheduleddb.consensus.logfile;
 
+import io.scheduleddb.api.log.DamagedReplicaException;
 import io.scheduleddb.api.log.LogPosition;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -30,9 +33,8 @@ public final class LogVerifier {
 
   private record Segment(Path file, long first, long last, boolean open) {}
 
-  /// Says what the log in `directory` holds, or throws an [IllegalStateException] that tells what
-  /// to do, when it is damaged, or when `applied`, what the store has, is beyond its end or before
-  /// its beginning.
+  /// Says what the log in `directory` holds, or throws a [DamagedReplicaException] when it is
+  /// damaged, or when `applied`, what the store has, is beyond its end or before its beginning.
   ///
   /// @param installed the newest [InstallMark]
   public static LogExtent check(Path directory, LogPosition applied, LogPosition installed) {
@@ -49,6 +51,34 @@ public final class LogVerifier {
       return extent;
     } catch (IOException e) {
       throw new UncheckedIOException("the log in " + directory + " can't be read", e);
+    }
+  }
+
+  /// Verifies what [#check] leaves to Ratis, which reports such damage like any other failure: the
+  /// header of each segment and the entries of the closed ones.
+  ///
+  /// @throws DamagedReplicaException if one is damaged
+  public static void checkEverySegment(Path directory) {
+    try {
+      for (Segment segment :
+          Files.isDirectory(directory) ? segments(directory) : List.<Segment>of()) {
+        long last = SegmentScan.of(segment.file, segment.first).last();
+        if (!segment.open && last < segment.last) {
+          throw refusal(segment.file, "entry " + (last + 1) + " can't be read");
+        }
+        if (last >= segment.first && !hasHeader(segment.file)) {
+          throw refusal(segment.file, "its header is invalid");
+        }
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException("the log in " + directory + " can't be read", e);
+    }
+  }
+
+  private static boolean hasHeader(Path segment) throws IOException {
+    try (InputStream in = Files.newInputStream(segment)) {
+      return new String(in.readNBytes(SegmentScan.HEADER), StandardCharsets.US_ASCII)
+          .equals("RaftLog1");
     }
   }
 
@@ -147,13 +177,8 @@ public final class LogVerifier {
     return new Segment(file, Long.parseLong(name.group(1)), last, open);
   }
 
-  private static IllegalStateException refusal(Path where, String what) {
-    return new IllegalStateException(
-        "the log in "
-            + where
-            + " is damaged or doesn't fit: "
-            + what
-            + ". Starting would lose acknowledged writes: restore the data directory of this node,"
-            + " or empty it and let the node join again under a new id");
+  private static DamagedReplicaException refusal(Path where, String what) {
+    return new DamagedReplicaException(
+        "the log in " + where + " is damaged or doesn't match the store: " + what);
   }
 }

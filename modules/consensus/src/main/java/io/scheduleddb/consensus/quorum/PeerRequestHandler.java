@@ -13,8 +13,10 @@ import io.scheduleddb.consensus.ratis.AddressAnnouncer;
 import io.scheduleddb.consensus.ratis.ReachabilityProbe;
 import io.scheduleddb.consensus.replication.ForwardedBatch;
 import io.scheduleddb.consensus.replication.Proposer;
+import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /// Answers what other nodes ask of the log. Any thread.
 public final class PeerRequestHandler implements PeerLink.Handler {
@@ -25,10 +27,8 @@ public final class PeerRequestHandler implements PeerLink.Handler {
   private final MemberRoutes routes;
   private final AddressAnnouncer greeting;
   private final ReachabilityProbe reach;
-  private volatile Function<byte[], CompletableFuture<byte[]>> calls =
-      _ ->
-          CompletableFuture.failedFuture(
-              new ProblemException(Problem.Kind.UNAVAILABLE, "this node has just started"));
+  private volatile Function<byte[], CompletableFuture<byte[]>> calls = _ -> starting();
+  private volatile Supplier<CompletableFuture<Void>> scan = PeerRequestHandler::starting;
 
   public PeerRequestHandler(
       ConsensusOptions options,
@@ -52,6 +52,16 @@ public final class PeerRequestHandler implements PeerLink.Handler {
     calls = answering;
   }
 
+  /// Sets the scan that verifies this node's whole store.
+  public void verifyWith(Supplier<CompletableFuture<Void>> verification) {
+    scan = verification;
+  }
+
+  private static <T> CompletableFuture<T> starting() {
+    return CompletableFuture.failedFuture(
+        new ProblemException(Problem.Kind.UNAVAILABLE, "this node has just started"));
+  }
+
   @Override
   public CompletableFuture<byte[]> answer(PeerLink.Topic topic, byte[] message) {
     try {
@@ -62,6 +72,7 @@ public final class PeerRequestHandler implements PeerLink.Handler {
         case PLACES -> places(understood(PeerAddresses::read, message));
         case REACH -> reach(understood(PeerAddresses::read, message));
         case CALLS -> calls(understood(PeerMessages::readCalls, message));
+        case VERIFY -> verify(new String(message, StandardCharsets.US_ASCII));
       };
     } catch (ProblemException refusal) {
       return CompletableFuture.failedFuture(refusal);
@@ -109,6 +120,12 @@ public final class PeerRequestHandler implements PeerLink.Handler {
   private CompletableFuture<byte[]> calls(PeerMessages.Calls asked) {
     require(asked.cluster());
     return calls.apply(asked.message());
+  }
+
+  /// Confirms the leadership last, so that the confirmation is recent however long the scan takes.
+  private CompletableFuture<byte[]> verify(String theirs) {
+    require(theirs);
+    return scan.get().thenCompose(_ -> readIndex.confirmed()).thenApply(PeerMessages::write);
   }
 
   private void require(String theirs) {

@@ -7,6 +7,7 @@ import io.scheduleddb.api.log.LogEntry;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.log.StateMachine;
 import io.scheduleddb.consensus.config.ConsensusOptions;
+import io.scheduleddb.consensus.logfile.CopyMark;
 import io.scheduleddb.consensus.logfile.InstallMark;
 import io.scheduleddb.consensus.replication.LogApplier;
 import io.scheduleddb.consensus.replication.LogApplier.Step;
@@ -63,6 +64,7 @@ public final class SnapshotInstaller implements AutoCloseable {
   private final LogApplier applier;
   private final PeerLink link;
   private final InstallMark mark;
+  private final CopyMark copied;
   private final Path incoming;
   private final CountDownLatch closed = new CountDownLatch(1);
   private volatile Asking asking = _ -> {};
@@ -80,6 +82,7 @@ public final class SnapshotInstaller implements AutoCloseable {
     this.link = link;
     this.applier = applier;
     this.mark = new InstallMark(options.raftDirectory());
+    this.copied = new CopyMark(options.raftDirectory());
     this.incoming = options.raftDirectory().resolveSibling("incoming.db");
   }
 
@@ -192,6 +195,7 @@ public final class SnapshotInstaller implements AutoCloseable {
       return applied;
     }
     mark.write(copy);
+    copied.set();
     stateMachine.replaceWith(incoming);
     LogPosition now = stateMachine.applied();
     Invariant.check(now.equals(copy), "position of the copy " + copy, now);

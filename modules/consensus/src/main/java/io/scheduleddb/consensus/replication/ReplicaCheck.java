@@ -1,29 +1,45 @@
 package io.scheduleddb.consensus.replication;
 
+import io.scheduleddb.api.Event;
+import io.scheduleddb.api.log.DamagedReplicaException;
 import io.scheduleddb.api.log.FrozenState;
+import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.consensus.codec.PeerMessages.Content;
+import io.scheduleddb.consensus.logfile.CopyMark;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 
-/// Finds out whether this replica is equal to the others. A command of the log makes every replica
-/// hold on to its content at that index; a digest of it is worked out beside the work, and the
-/// leader compares. A replica whose digest isn't that of a majority ends its process: whatever made
-/// it different, what it tells and what it would deliver can't be trusted. Digests of different
-/// schemas, as there are during an upgrade, aren't compared.
+/// Checks that this replica is intact and equal to the others.
+///
+/// A command in the log makes every replica freeze its content at that index. In the background,
+/// each verifies its checksums and then computes a digest, and the leader compares the digests. A
+/// replica that is damaged, or that differs from a majority, ends its process and is rebuilt.
+///
+/// Only independent evidence counts against a replica. A damaged replica reports no digest, and a
+/// store that was copied from another node doesn't count toward a majority until a check has found
+/// all voters equal ([CopyMark]). Without such a majority no node stops, and the leader reports the
+/// difference. Digests of different schemas, as during an upgrade, aren't compared.
 public final class ReplicaCheck {
   private final FatalErrors failure;
+  private final CopyMark copy;
+  private final Telemetry.Log telemetry;
   private final AtomicBoolean busy = new AtomicBoolean();
+  private final AtomicLong reportedIndex = new AtomicLong();
   private volatile Content latest = Content.NONE;
   private volatile Content majority = Content.NONE;
 
-  public ReplicaCheck(FatalErrors failure) {
+  public ReplicaCheck(FatalErrors failure, CopyMark copy, Telemetry.Log telemetry) {
     this.failure = failure;
+    this.copy = copy;
+    this.telemetry = telemetry;
   }
 
-  /// Works the digest out on a thread of its own; one at a time, so that a check that comes too
-  /// soon is passed over.
+  /// Checks the content on a thread of its own. A check that is requested during another one is
+  /// skipped.
   void look(FrozenState frozen) {
     if (!busy.compareAndSet(false, true)) {
       frozen.close();
@@ -33,8 +49,11 @@ public final class ReplicaCheck {
   }
 
   private void hash(FrozenState frozen) {
+    long start = System.nanoTime();
     try (frozen) {
-      latest = new Content(frozen.position().index(), frozen.schema(), frozen.hash());
+      frozen.verify();
+      latest = new Content(frozen.position().index(), frozen.schema(), frozen.hash(), copy.isSet());
+      telemetry.verified(Duration.ofNanos(System.nanoTime() - start));
     } catch (RuntimeException | Error e) {
       failure.fail("the content can't be read for a check", e);
     } finally {
@@ -47,24 +66,46 @@ public final class ReplicaCheck {
     return latest;
   }
 
-  /// Finds out, as the leader, what a majority has, and whether this replica has it too.
+  /// Determines, on the leader, the digest of the majority, and compares this replica with it.
   ///
-  /// @param others what the other voters told
-  /// @param voters how many there are, this node included
+  /// @param others the digests of the other voters
+  /// @param voters the number of voters, including this node
   public void compare(Collection<Content> others, int voters) {
     List<Content> all = new ArrayList<>(others);
     all.add(latest);
     majority = majority(all, voters);
+    report(all);
     agreed(majority);
   }
 
-  static Content majority(List<Content> told, int voters) {
-    for (Content one : told) {
-      if (one.index() > 0 && 2 * told.stream().filter(one::equals).count() > voters) {
-        return one;
+  static Content majority(List<Content> digests, int voters) {
+    for (Content one : digests) {
+      List<Content> same = digests.stream().filter(one::matches).toList();
+      long independent = same.stream().filter(each -> !each.provisional()).count();
+      if (same.size() >= voters || 2 * independent > voters) {
+        return new Content(one.index(), one.schema(), one.hash(), same.size() < voters);
       }
     }
     return Content.NONE;
+  }
+
+  private void report(List<Content> digests) {
+    long index =
+        digests.stream()
+            .filter(one -> digests.stream().anyMatch(other -> differ(one, other)))
+            .mapToLong(Content::index)
+            .max()
+            .orElse(0);
+    telemetry.replicasDiffer(index > 0);
+    if (index > reportedIndex.getAndAccumulate(index, Math::max)) {
+      Event.of("replicas-differ")
+          .with("index", index)
+          .warn("the replicas differ; compare `content` in /debug/cluster of each node");
+    }
+  }
+
+  private static boolean differ(Content one, Content other) {
+    return one.isComparableTo(other) && !one.matches(other);
   }
 
   /// What a majority has, by the last comparison; [Content#NONE] when that isn't known.
@@ -75,18 +116,20 @@ public final class ReplicaCheck {
   /// Another term has begun: what was compared before doesn't count.
   public void forget() {
     majority = Content.NONE;
+    telemetry.replicasDiffer(false);
   }
 
   /// A majority has this content at its index.
   public void agreed(Content agreed) {
     Content own = latest;
-    boolean comparable = agreed.index() == own.index() && agreed.schema() == own.schema();
-    if (agreed.index() > 0 && comparable && !agreed.equals(own)) {
+    if (differ(own, agreed)) {
       failure.fail(
           "this replica is not equal to the others",
-          new IllegalStateException(
-              "at index %d it has %s, the majority %s"
+          new DamagedReplicaException(
+              "at index %d this replica has the digest %s, but the majority has %s"
                   .formatted(own.index(), own.hash(), agreed.hash())));
+    } else if (own.provisional() && own.matches(agreed) && !agreed.provisional()) {
+      copy.confirm(own.index());
     }
   }
 }

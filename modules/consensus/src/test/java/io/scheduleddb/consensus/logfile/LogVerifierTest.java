@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.api.log.DamagedReplicaException;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.consensus.CountingStateMachine;
 import io.scheduleddb.consensus.RatisReplicator;
@@ -71,6 +72,16 @@ class LogVerifierTest {
             .filter(file -> !file.getFileName().toString().contains("inprogress"))
             .findFirst()
             .orElseThrow();
+    Path segments = closed.getParent();
+    LogVerifier.checkEverySegment(segments);
+    byte[] intact = Files.readAllBytes(closed);
+    for (int position : new int[] {0, SegmentScan.HEADER, endOf(intact) - 1}) {
+      byte[] flipped = intact.clone();
+      flipped[position] ^= 1;
+      Files.write(closed, flipped);
+      assertThrows(DamagedReplicaException.class, () -> LogVerifier.checkEverySegment(segments));
+    }
+    Files.write(closed, intact);
     damageTheMiddleOf(closed);
     assertThrows(RuntimeException.class, () -> TestNodes.start(directory, machine));
   }
@@ -131,7 +142,8 @@ class LogVerifierTest {
   private String refusal(CountingStateMachine stateMachine) {
     return String.valueOf(
         assertThrows(
-                IllegalStateException.class, () -> TestNodes.start(directory, stateMachine).close())
+                DamagedReplicaException.class,
+                () -> TestNodes.start(directory, stateMachine).close())
             .getMessage());
   }
 

@@ -11,6 +11,7 @@ import io.scheduleddb.consensus.CountingStateMachine;
 import io.scheduleddb.consensus.DirectLink;
 import io.scheduleddb.consensus.TestNodes;
 import io.scheduleddb.consensus.config.ConsensusOptions;
+import io.scheduleddb.consensus.logfile.CopyMark;
 import io.scheduleddb.consensus.logfile.LogExtent;
 import io.scheduleddb.consensus.ratis.SnapshotInstaller;
 import java.io.IOException;
@@ -37,7 +38,7 @@ class LogApplierTest {
           failure,
           new Checkpoints(ConsensusOptions.Limits.DEFAULT, machine, LogExtent.EMPTY, _ -> {}),
           new PendingRequests(Duration.ofSeconds(1), Tracing.NONE),
-          new ReplicaCheck(failure));
+          new ReplicaCheck(failure, new CopyMark(Path.of("unused")), Telemetry.Log.NONE));
 
   @AfterEach
   void close() {

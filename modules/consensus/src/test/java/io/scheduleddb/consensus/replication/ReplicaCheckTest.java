@@ -7,11 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.ClusterView;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.consensus.Company;
 import io.scheduleddb.consensus.RatisReplicator;
 import io.scheduleddb.consensus.TestNodes;
 import io.scheduleddb.consensus.Trio;
 import io.scheduleddb.consensus.codec.PeerMessages.Content;
+import io.scheduleddb.consensus.logfile.CopyMark;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -23,18 +25,55 @@ import org.junit.jupiter.api.io.TempDir;
 class ReplicaCheckTest {
   private static final Content ONE = new Content(9, 1, "aa");
   private static final Content OTHER = new Content(9, 1, "bb");
+  private static final Content PROVISIONAL = new Content(9, 1, "aa", true);
 
   @TempDir Path directory;
 
   @Test
   void aMajorityIsMoreThanHalfOfAllWhoVote() {
-    assertEquals(ONE, ReplicaCheck.majority(List.of(OTHER, ONE, ONE), 3));
-    assertEquals(ONE, ReplicaCheck.majority(List.of(ONE, ONE), 3));
+    assertEquals(PROVISIONAL, ReplicaCheck.majority(List.of(OTHER, ONE, ONE), 3));
+    assertEquals(PROVISIONAL, ReplicaCheck.majority(List.of(ONE, ONE), 3));
+    assertEquals(ONE, ReplicaCheck.majority(List.of(ONE, ONE, ONE), 3));
     assertEquals(Content.NONE, ReplicaCheck.majority(List.of(ONE, OTHER), 2));
     assertEquals(Content.NONE, ReplicaCheck.majority(List.of(ONE, ONE), 4));
     assertEquals(Content.NONE, ReplicaCheck.majority(List.of(Content.NONE, Content.NONE), 3));
     Content upgraded = new Content(9, 2, "aa");
     assertEquals(Content.NONE, ReplicaCheck.majority(List.of(ONE, upgraded), 3));
+  }
+
+  @Test
+  void aCopyDoesNotHelpItsSourceToOutvoteAThirdReplica() {
+    assertEquals(Content.NONE, ReplicaCheck.majority(List.of(ONE, PROVISIONAL, OTHER), 3));
+    assertEquals(ONE, ReplicaCheck.majority(List.of(ONE, PROVISIONAL, PROVISIONAL), 3));
+  }
+
+  @Test
+  void aCopyIsConfirmedWhenAllVotersAreEqual() throws Exception {
+    try (Trio trio = new Trio(directory)) {
+      List<CopyMark> marks =
+          trio.company.seats.keySet().stream()
+              .map(id -> new CopyMark(directory.resolve(id).resolve("raft")))
+              .toList();
+      marks.forEach(CopyMark::set);
+      check(trio);
+      TestNodes.await(() -> marks.stream().noneMatch(CopyMark::isSet));
+      nobodyEnds(trio);
+    }
+  }
+
+  @Test
+  void noReplicaStopsWhenTheMajorityConsistsOfUnconfirmedCopies() throws Exception {
+    try (Trio trio = new Trio(directory)) {
+      stray(trio);
+      new CopyMark(directory.resolve(trio.company.leader().self.id()).resolve("raft")).set();
+      check(trio);
+      TestNodes.await(() -> trio.nodes.stream().allMatch(node -> node.view().content() != null));
+      // A consistent read makes the leader poll the members: once to compare, once to tell them.
+      for (int poll = 0; poll < 3; poll++) {
+        trio.company.leader().node().readable(Consistency.LINEARIZABLE).join();
+      }
+      nobodyEnds(trio);
+    }
   }
 
   @Test

@@ -12,6 +12,8 @@ final class LogMeters implements Telemetry.Log {
   private final Counter commands;
   private final Timer syncs;
   private final Counter leaderChanges;
+  private final Timer checks;
+  private volatile boolean replicasDiffer;
 
   LogMeters(MeterFactory maker) {
     applies =
@@ -39,6 +41,19 @@ final class LogMeters implements Telemetry.Log {
         maker.counter(
             "scheduled_db_raft_leader_changes",
             "How often the leader that this node knows became another one");
+    checks =
+        maker.timer(
+            "scheduled_db_content_check_duration_seconds",
+            "Time to verify and hash this replica",
+            100,
+            1000,
+            10_000,
+            60_000,
+            600_000);
+    maker.gauge(
+        "scheduled_db_replicas_differ",
+        "1: the leader's last content check found replicas that differ",
+        () -> replicasDiffer ? 1 : 0);
   }
 
   @Override
@@ -56,5 +71,15 @@ final class LogMeters implements Telemetry.Log {
   @Override
   public void leaderChanged() {
     leaderChanges.increment();
+  }
+
+  @Override
+  public void verified(Duration took) {
+    checks.record(took);
+  }
+
+  @Override
+  public void replicasDiffer(boolean differ) {
+    replicasDiffer = differ;
   }
 }

@@ -3,6 +3,7 @@ package io.scheduleddb.web.observe;
 import io.helidon.metrics.api.Timer;
 import io.scheduleddb.api.telemetry.Telemetry;
 import java.time.Duration;
+import java.util.function.LongSupplier;
 
 /// Counts what the store tells.
 final class StoreMeters implements Telemetry.Store {
@@ -13,6 +14,7 @@ final class StoreMeters implements Telemetry.Store {
 
   private final Timer commits;
   private final Timer checkpoints;
+  private volatile LongSupplier quarantineBytes = () -> 0;
 
   StoreMeters(MeterFactory maker) {
     commits =
@@ -25,6 +27,10 @@ final class StoreMeters implements Telemetry.Store {
             "scheduled_db_storage_checkpoint_duration_seconds",
             "Time to sync the store's write-ahead log and to move it into the database",
             DISK);
+    maker.gauge(
+        "scheduled_db_quarantine_bytes",
+        "Size of the damaged data that this node has moved aside",
+        () -> quarantineBytes.getAsLong());
   }
 
   @Override
@@ -35,5 +41,10 @@ final class StoreMeters implements Telemetry.Store {
   @Override
   public void checkpointed(Duration took) {
     checkpoints.record(took);
+  }
+
+  @Override
+  public void watchQuarantine(LongSupplier bytes) {
+    quarantineBytes = bytes;
   }
 }
