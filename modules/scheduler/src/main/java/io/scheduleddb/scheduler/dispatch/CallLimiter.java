@@ -4,6 +4,7 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.scheduler.coordination.InFlightAttempt;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -121,6 +122,11 @@ final class CallLimiter {
 
   int inFlight() {
     return inFlight;
+  }
+
+  /// Returns when the entry that has waited longest for `host` was due; null if none waits.
+  @Nullable Instant oldestWaiting(String host) {
+    return hosts.oldestWaiting(host);
   }
 
   /// How many entries wait for a place there.

@@ -142,6 +142,14 @@ final class CatchUpQueue {
     }
   }
 
+  /// Returns when the next entry of `host` was due, if it is late because of a burst; null if none
+  /// waits, or if it is backlog from an outage, which is paced on purpose.
+  @Nullable Instant oldestUnpaced(String host) {
+    Host at = hosts.get(host);
+    Map.Entry<SlotEntry, Boolean> first = at == null ? null : at.queue.firstEntry();
+    return first == null || first.getValue() ? null : first.getKey().at();
+  }
+
   /// How many of a host wait for their turn.
   int waiting(String host) {
     Host at = hosts.get(host);

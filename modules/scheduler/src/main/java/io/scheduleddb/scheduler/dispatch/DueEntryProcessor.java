@@ -53,6 +53,7 @@ public final class DueEntryProcessor {
   private final SpilledEntries leftovers;
   private final CallTracker calls;
   private final QueueGate gate;
+  private final FastHosts fastHosts = new FastHosts();
 
   /// The entries for which a command is on its way in the place of a call. The log may remove one
   /// and store an equal one before that command, as a pause and its end do: it then hits that one.
@@ -98,6 +99,7 @@ public final class DueEntryProcessor {
     leftovers.clear();
     calls.clear();
     gate.clear();
+    fastHosts.clear();
     deciding.clear();
   }
 
@@ -138,6 +140,7 @@ public final class DueEntryProcessor {
   /// A call of this epoch was not made: its entry waits as if it had never been taken up, and is
   /// started when the fence opens again, whatever its job asked for: nothing was sent.
   void withheld(InFlightAttempt flight) {
+    fastHosts.abandoned(flight.entry());
     gate.ended(flight.entry());
     if (calls.withheld(flight)) {
       judge.withheld(flight.entry());
@@ -147,6 +150,7 @@ public final class DueEntryProcessor {
 
   /// A call of this epoch may have been made by a node that isn't heard of any more.
   void lost(InFlightAttempt flight, Instant now) {
+    fastHosts.abandoned(flight.entry());
     gate.ended(flight.entry());
     if (calls.lost(flight)) {
       judge.lost(flight.entry(), now);
@@ -156,6 +160,7 @@ public final class DueEntryProcessor {
 
   /// What came of a call goes to the log.
   void record(InFlightAttempt flight, Command.RecordAttempt attempt) {
+    fastHosts.completed(flight.entry(), attempt.attempt().result().responseTime());
     gate.ended(flight.entry());
     if (calls.isUnderWay(flight.entry())) {
       entries.settle(flight.entry());
@@ -196,6 +201,7 @@ public final class DueEntryProcessor {
   /// Starts what is due while the fence is open; returns when to call again: the instant of the
   /// next entry, null when none waits or a limit is reached: then the end of a call goes on.
   @Nullable Instant start(Instant now, long epoch) {
+    fastHosts.step(now);
     for (int judged = 0; places.isFree(); judged++) {
       entries.refill(now);
       if (!entries.isDue(now)) {
@@ -375,6 +381,7 @@ public final class DueEntryProcessor {
     }
     entries.start(entry);
     gate.started(flight, now);
+    fastHosts.started(entry, flight.host());
     String namespace = namespaces.place(flight.job());
     if (namespace != null) {
       namespaces.started(namespace, entry, now);
@@ -401,7 +408,15 @@ public final class DueEntryProcessor {
     return entries.waiting();
   }
 
+  /// Returns when the oldest entry was due that waits for the cluster rather than for its receiver.
   @Nullable Instant firstReady() {
-    return entries.first();
+    Instant first = entries.first();
+    if (places.waiting() + entries.catchUp().waiting() > 0) {
+      for (String host : fastHosts.names()) {
+        first = DispatchEntries.earliest(first, places.oldestWaiting(host));
+        first = DispatchEntries.earliest(first, entries.catchUp().oldestUnpaced(host));
+      }
+    }
+    return first;
   }
 }

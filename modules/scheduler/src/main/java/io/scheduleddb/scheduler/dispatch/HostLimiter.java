@@ -2,6 +2,7 @@ package io.scheduleddb.scheduler.dispatch;
 
 import io.scheduleddb.api.HttpUrl;
 import io.scheduleddb.api.delivery.SlotEntry;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -115,6 +116,12 @@ final class HostLimiter {
       forgetIfIdle(host, at);
     }
     return next;
+  }
+
+  /// Returns when the entry that has waited longest for `host` was due; null if none waits.
+  @Nullable Instant oldestWaiting(String host) {
+    Host at = hosts.get(host);
+    return at == null || at.queue.isEmpty() ? null : at.queue.getFirst().at();
   }
 
   /// How many entries wait for `host`.

@@ -1,0 +1,157 @@
+package io.scheduleddb.scheduler.dispatch;
+
+import io.scheduleddb.api.delivery.SlotEntry;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedSet;
+
+/// Finds the hosts whose receivers aren't the bottleneck. Entries that wait for a permit at such a
+/// host are late because of the cluster, so they count as lateness.
+///
+/// The response time alone can't decide that, because a throttled node measures long responses from
+/// any receiver. A host is fast if, over the last few seconds, either
+///
+/// - a permit was held for at most [#FAST_MILLIS] per completed call, or
+/// - permits spent at least [#NODE_SHARE] of their time inside the cluster: before the call began,
+///   or after it had ended.
+///
+/// Permit time includes the calls that are still in flight, so a receiver that starts to hang, even
+/// for only some of its calls, stops being fast. Dispatcher thread only.
+final class FastHosts {
+  private static final double FAST_MILLIS = 100;
+  private static final double NODE_SHARE = 0.2;
+
+  /// The time constant with which measurements fade.
+  private static final double DECAY_MILLIS = 2_000;
+
+  /// Only the hosts that completed a call most recently are candidates, which bounds a step's work.
+  private static final int MAX_RECENT_HOSTS = 16;
+
+  /// The hosts that are recent or have calls in flight.
+  private final Map<String, Host> hosts = new HashMap<>();
+
+  private final SequencedSet<Host> recent = new LinkedHashSet<>();
+  private final Map<SlotEntry, Call> calls = new HashMap<>();
+  private final List<Call> ended = new ArrayList<>();
+  private Instant now = Instant.EPOCH;
+
+  private static final class Call {
+    private final Host host;
+    private final Instant startedAt;
+    private Duration responseTime = Duration.ZERO;
+
+    Call(Host host, Instant startedAt) {
+      this.host = host;
+      this.startedAt = startedAt;
+    }
+  }
+
+  /// Exponentially decaying sums for one host.
+  private static final class Host {
+    private final String name;
+    private int inFlight;
+    private double permitMillis;
+    private double nodeMillis;
+    private double completed;
+    private long updatedAtMillis;
+
+    Host(String name) {
+      this.name = name;
+    }
+
+    void advance(Instant now) {
+      long passed = Math.max(0, now.toEpochMilli() - updatedAtMillis);
+      double kept = Math.exp(-passed / DECAY_MILLIS);
+      permitMillis = permitMillis * kept + inFlight * DECAY_MILLIS * (1 - kept);
+      nodeMillis *= kept;
+      completed *= kept;
+      updatedAtMillis = now.toEpochMilli();
+    }
+
+    /// Adds a call that has just ended, decayed as much as its permit time already has.
+    void add(long heldMillis, long responseMillis) {
+      double weight =
+          heldMillis <= 0
+              ? 1
+              : DECAY_MILLIS * (1 - Math.exp(-heldMillis / DECAY_MILLIS)) / heldMillis;
+      completed += weight;
+      nodeMillis += weight * Math.max(0, heldMillis - responseMillis);
+    }
+
+    boolean isFast() {
+      return permitMillis < FAST_MILLIS * completed || nodeMillis > NODE_SHARE * permitMillis;
+    }
+  }
+
+  void started(SlotEntry entry, String name) {
+    abandoned(entry);
+    Host host = hosts.computeIfAbsent(name, Host::new);
+    host.advance(now);
+    host.inFlight++;
+    calls.put(entry, new Call(host, now));
+  }
+
+  /// Notes that a call has a result; it is accounted for by the next [#step].
+  void completed(SlotEntry entry, Duration responseTime) {
+    Call call = calls.remove(entry);
+    if (call != null) {
+      call.responseTime = responseTime;
+      ended.add(call);
+    }
+  }
+
+  /// Forgets a call that ended without a result.
+  void abandoned(SlotEntry entry) {
+    Call call = calls.remove(entry);
+    if (call != null) {
+      call.host.inFlight--;
+      forgetIfIdle(call.host);
+    }
+  }
+
+  /// Sets the time, at which the calls that completed since the last step released their permits.
+  void step(Instant now) {
+    this.now = now;
+    for (Call call : ended) {
+      Host host = call.host;
+      host.advance(now);
+      host.inFlight--;
+      host.add(Duration.between(call.startedAt, now).toMillis(), call.responseTime.toMillis());
+      recent.addLast(host);
+      if (recent.size() > MAX_RECENT_HOSTS) {
+        forgetIfIdle(recent.removeFirst());
+      }
+    }
+    ended.clear();
+  }
+
+  private void forgetIfIdle(Host host) {
+    if (host.inFlight == 0 && !recent.contains(host)) {
+      hosts.remove(host.name);
+    }
+  }
+
+  /// Returns the hosts that are fast as of the last step.
+  List<String> names() {
+    List<String> fast = new ArrayList<>();
+    for (Host host : recent) {
+      host.advance(now);
+      if (host.isFast()) {
+        fast.add(host.name);
+      }
+    }
+    return fast;
+  }
+
+  void clear() {
+    hosts.clear();
+    recent.clear();
+    calls.clear();
+    ended.clear();
+  }
+}
