@@ -32,11 +32,13 @@ import io.scheduleddb.server.data.DataDirectory;
 import io.scheduleddb.server.data.DiskCapacity;
 import io.scheduleddb.server.data.RaftPort;
 import io.scheduleddb.server.data.TemporarySqliteStores;
+import io.scheduleddb.server.integrity.DamageRecorder;
+import io.scheduleddb.server.integrity.ReplicaStartup;
+import io.scheduleddb.server.integrity.StoreVerifier;
 import io.scheduleddb.server.process.PortWatch;
 import io.scheduleddb.server.process.ProcessHalt;
 import io.scheduleddb.storage.SqliteJobStore;
 import io.scheduleddb.storage.SqliteSnapshots;
-import io.scheduleddb.storage.StorageOptions;
 import io.scheduleddb.web.RestServer;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -67,7 +69,9 @@ final class Node implements AutoCloseable {
   private final DataDirectory directory;
   private final Tracing tracing;
   private final RestServer web;
+  private final ReplicaStartup.Replica replica;
   private final SqliteJobStore store;
+  private final StoreVerifier verifier;
   private final PeerLink link;
   private final Peer self;
   private final Discovery discovery;
@@ -83,27 +87,29 @@ final class Node implements AutoCloseable {
   private volatile boolean stopping;
   private volatile @Nullable ClusterMember member;
 
-  private Node(ModuleOptionsFactory options, FailStop failStop) {
+  private Node(ModuleOptionsFactory options, FailStop exit) {
     this.options = options;
-    this.failStop = failStop;
     Configuration configuration = options.configuration();
-    directory = DataDirectory.open(configuration);
-    directory.requireLog();
+    DataDirectory found = DataDirectory.open(configuration);
+    failStop = new DamageRecorder(found.quarantine(), exit);
     options.tellFiles();
     // First of all, so that the probes answer from the first second.
     tracing = options.tracing();
     web = RestServer.start(options.web(), tracing);
     port = PortWatch.start(configuration.http().host(), web.port(), failStop);
-    store =
-        SqliteJobStore.open(
-            StorageOptions.of(directory.database()), failStop, web.telemetry().store());
-    self =
-        options.self(directory.peer(), RaftPort.of(options.configuration(), directory), web.port());
+    web.telemetry().store().watchQuarantine(found.quarantine()::bytes);
     link =
         new LocatedLink(
             new HttpPeerLink(
                 LinkOptions.of(configuration.cluster().token()).over(configuration.link()),
                 web.telemetry().link()));
+    replica =
+        new ReplicaStartup(options, link, web.port(), failStop, web.telemetry().store())
+            .open(found);
+    directory = replica.directory();
+    store = replica.store();
+    verifier = new StoreVerifier(store, failStop);
+    self = options.self(directory.peer(), RaftPort.of(configuration, directory), web.port());
     discovery = options.discovery(self);
     clusterService =
         new MemberClusterService(
@@ -115,7 +121,7 @@ final class Node implements AutoCloseable {
             link,
             failStop);
     disk = new DiskCapacity(directory.path(), configuration.limits().storage(), clock);
-    snapshots = new SqliteSnapshots(store, directory.copies(), clock);
+    snapshots = verifier.guard(new SqliteSnapshots(store, directory.copies(), clock));
     web.introduce(clusterService);
     watch = new ReadinessWatch(this::readiness, this::shortage);
     formation = Thread.ofPlatform().name("formation").daemon().unstarted(this::form);
@@ -127,6 +133,10 @@ final class Node implements AutoCloseable {
     Node node = new Node(new ModuleOptionsFactory(configuration, version), failStop);
     node.formation.start();
     node.watch.start();
+    if (!node.replica.verified()) {
+      // Damage stops the node. Until the scan has finished, each row is verified when it is read.
+      var _ = node.verifier.verifyInBackground();
+    }
     return node;
   }
 
@@ -150,7 +160,7 @@ final class Node implements AutoCloseable {
   private void form() {
     try {
       MembershipState state = directory.standing().standing();
-      String hint = null;
+      String hint = replica.leader();
       if (state.cluster() == null) {
         hint = look();
         state = directory.standing().standing();
@@ -244,6 +254,7 @@ final class Node implements AutoCloseable {
             tracing,
             options.configuration().secrets().cipher(),
             replicator.exchange());
+    replicator.verifyWith(verifier::verifyInBackground);
     replicator.answerCalls(scheduler::answerHelper);
     replicator.handOverWhen(scheduler::isSettled);
     DispatchLoop loop = new DispatchLoop(scheduler, clock, failStop);

@@ -31,8 +31,8 @@ import java.util.stream.Stream;
 /// belongs to the disk: whoever loses the one gets another. Format 1 is that of nodes from before
 /// there were clusters of several; they are what they always were, a cluster of one.
 public final class DataDirectory implements AutoCloseable {
-  private static final String FILE = "node.properties";
-  private static final String STANDING = "standing.properties";
+  static final String FILE = "node.properties";
+  static final String STANDING = "standing.properties";
   private static final String ALONE = "1";
   private static final String FORMAT = "2";
   private static final String PEER = "PEER_ID";
@@ -244,6 +244,17 @@ public final class DataDirectory implements AutoCloseable {
   /// What that node has promised and become.
   public MembershipStateFile standing() {
     return standing;
+  }
+
+  /// Returns the record of damage and the quarantined data.
+  public Quarantine quarantine() {
+    return new Quarantine(path);
+  }
+
+  /// Opens the directory again after its data was quarantined, with a new peer id. The result takes
+  /// over the lock; don't use this object any more.
+  public DataDirectory reopen(Configuration configuration) throws IOException {
+    return locked(path, lockFile, configuration);
   }
 
   /// Tells whether a restore is under way.

@@ -15,8 +15,9 @@ import java.util.stream.Stream;
 public record RestoreMark(Path directory) {
   private static final String FILE = "restore.properties";
 
-  /// What may be there before: the lock that is held, and what file systems put at their root.
-  private static final Set<String> NOTHING = Set.of("lock", "lost+found");
+  /// What may be there before: the lock that is held, and what file systems put at their root, and
+  /// quarantined data.
+  private static final Set<String> NOTHING = Set.of("lock", "lost+found", Quarantine.FOLDER);
 
   private DurableProperties file() {
     return new DurableProperties(directory.resolve(FILE), "A restore is under way");
@@ -31,25 +32,40 @@ public record RestoreMark(Path directory) {
     }
   }
 
-  /// Marks an empty directory, or empties a marked one; durable on return.
+  /// Marks an empty directory, or empties a marked one; durable on return. Data that has failed a
+  /// check counts as absent, and is quarantined.
   ///
   /// @throws InvalidSettingException when there is something in it
   void begin() throws IOException {
-    if (file().exists()) {
-      clear();
-      return;
+    Quarantine quarantine = new Quarantine(directory);
+    if (!file().exists()) {
+      requireEmpty(quarantine.isDamaged());
+      file().write(Map.of());
     }
+    quarantine.makeRoomForRestore();
+    clear();
+  }
+
+  private void requireEmpty(boolean damaged) throws IOException {
     List<String> held;
     try (Stream<Path> all = Files.list(directory)) {
       held =
-          all.map(each -> each.getFileName().toString()).filter(n -> !NOTHING.contains(n)).toList();
+          all.map(each -> each.getFileName().toString())
+              .filter(n -> !NOTHING.contains(n))
+              .filter(n -> !damaged || !isOfNode(n))
+              .toList();
     }
     if (!held.isEmpty()) {
       throw new InvalidSettingException(
           "DATA_DIR %s isn't empty, it has %s: a backup is restored to an empty one only"
               .formatted(directory, String.join(", ", held.stream().sorted().toList())));
     }
-    file().write(Map.of());
+  }
+
+  private static boolean isOfNode(String name) {
+    return Quarantine.CONTENTS.contains(name)
+        || name.equals(Quarantine.RECORD)
+        || name.equals(RaftPort.FILE);
   }
 
   private void clear() throws IOException {

@@ -1,0 +1,139 @@
+package io.scheduleddb.cluster;
+
+import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.cluster.Discovery;
+import io.scheduleddb.api.cluster.PeerLink;
+import io.scheduleddb.api.cluster.PeerLinkException;
+import io.scheduleddb.api.cluster.PeerStatus;
+import io.scheduleddb.cluster.node.ClusterOptions;
+import io.scheduleddb.cluster.node.MembershipState;
+import io.scheduleddb.cluster.node.NodeIdentity;
+import io.scheduleddb.cluster.peer.PeerObservation;
+import io.scheduleddb.cluster.peer.PeerObservation.Answer;
+import io.scheduleddb.cluster.peer.PeerScanner;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+
+/// Decides whether a damaged node may give up its data, and from which node it is rebuilt.
+///
+/// The source must be a leader that verifies its whole store on request and whose leadership a
+/// majority then confirms. A damaged node doesn't vote, so that majority exists without it, and its
+/// leader has every acknowledged write. If too many nodes are damaged there is no such leader, and
+/// all of them keep their data. One thread.
+public final class RebuildSourceSearch {
+  /// The leader reads its whole store before it responds.
+  private static final Duration VERIFICATION_TIMEOUT = Duration.ofMinutes(10);
+
+  private final NodeIdentity self;
+  private final MembershipState state;
+  private final Set<String> known;
+  private final Discovery discovery;
+  private final PeerLink link;
+  private final PeerScanner scanner;
+  private final Duration round;
+
+  /// The result of a search.
+  public sealed interface Result {
+    /// The leader at `address` has verified its store.
+    record Source(String address, UUID cluster) implements Result {}
+
+    /// No node qualifies.
+    record None(String reason) implements Result {}
+  }
+
+  /// @param state the membership of the damaged node
+  /// @param known the HTTP addresses of the members that it knew
+  public RebuildSourceSearch(
+      NodeIdentity self,
+      MembershipState state,
+      Collection<String> known,
+      Discovery discovery,
+      PeerLink link,
+      ClusterOptions options) {
+    this.self = self;
+    this.state = state;
+    this.known = new TreeSet<>(known);
+    this.discovery = discovery;
+    this.link = link;
+    this.scanner = new PeerScanner(link, options);
+    this.round = options.round();
+  }
+
+  /// Searches until a source is found or `timeout` has passed; looks at least once.
+  public Result search(Duration timeout) throws InterruptedException {
+    long deadline = System.nanoTime() + timeout.toNanos();
+    Result result = look();
+    while (result instanceof Result.None && System.nanoTime() - deadline < 0) {
+      TimeUnit.NANOSECONDS.sleep(round.toNanos());
+      result = look();
+    }
+    return result;
+  }
+
+  private Result look() throws InterruptedException {
+    Set<String> addresses = new TreeSet<>(discovery.peers());
+    addresses.addAll(known);
+    addresses.remove(self.peer().httpAddress());
+    List<Answer> members = candidates(PeerObservation.answers(scanner.look(addresses)));
+    members.stream()
+        .map(each -> each.status().leader())
+        .filter(Objects::nonNull)
+        .forEach(known::add);
+    Answer leader = members.stream().filter(each -> leads(each.status())).findFirst().orElse(null);
+    if (leader == null) {
+      return new Result.None(
+          "the other nodes have no leader (%d of %d addresses respond as members)"
+              .formatted(members.size(), addresses.size()));
+    }
+    PeerStatus status = leader.status();
+    if (isOwnCluster(status) && state.member() && !status.members().contains(self.peer().id())) {
+      return new Result.None("this node was removed from the cluster");
+    }
+    return verify(leader.address(), Objects.requireNonNull(status.cluster()));
+  }
+
+  /// Returns the members of this node's cluster. If none responds, returns those of its successor:
+  /// `recover` and `restore` keep the name of a cluster and give it a new id.
+  private List<Answer> candidates(List<Answer> answers) {
+    List<Answer> named =
+        answers.stream()
+            .filter(each -> each.status().stage() == PeerStatus.Stage.MEMBER)
+            .filter(each -> each.status().clusterName().equals(self.clusterName()))
+            .filter(each -> each.status().slotGap().equals(self.slotGap()))
+            .toList();
+    List<Answer> own = named.stream().filter(each -> isOwnCluster(each.status())).toList();
+    return own.isEmpty() ? named : own;
+  }
+
+  private boolean isOwnCluster(PeerStatus status) {
+    return Objects.equals(status.cluster(), state.cluster());
+  }
+
+  private static boolean leads(PeerStatus status) {
+    return status.peer().httpAddress().equals(status.leader());
+  }
+
+  private Result verify(String address, UUID cluster) throws InterruptedException {
+    byte[] request = cluster.toString().getBytes(StandardCharsets.US_ASCII);
+    try {
+      link.send(address, PeerLink.Topic.VERIFY, request, VERIFICATION_TIMEOUT).get();
+      return new Result.Source(address, cluster);
+    } catch (ExecutionException e) {
+      Throwable cause = e.getCause();
+      if (cause instanceof ProblemException || cause instanceof PeerLinkException) {
+        return new Result.None(
+            "the leader at %s did not verify its store, which needs release 1.1 or later (%s)"
+                .formatted(address, cause.getMessage()));
+      }
+      throw new IllegalStateException("asking the leader to verify its store failed", e);
+    }
+  }
+}

@@ -1,0 +1,190 @@
+package io.scheduleddb.server.data;
+
+import io.scheduleddb.api.Event;
+import io.scheduleddb.cluster.node.MembershipState;
+import java.io.File;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The record that a node's data is damaged (`damaged.properties`), and the directories that such
+/// data is moved to (`quarantine/<time>`). Nothing here ever deletes quarantined data.
+///
+/// A move is crash-safe: its destination is recorded first, each step can be repeated, and the
+/// record itself moves last. The caller holds the lock of the data directory.
+public record Quarantine(Path directory) {
+  static final String FOLDER = "quarantine";
+  static final String RECORD = "damaged.properties";
+
+  private static final String REASON = "reason";
+  private static final String DESTINATION = "destination";
+  private static final String SOURCE = "source";
+  private static final String CLUSTER = "cluster";
+
+  /// What a move takes, in order. The identity goes last: data without one can't be opened.
+  static final List<String> CONTENTS =
+      List.of(
+          "state",
+          "raft",
+          "raft-abandoned",
+          "incoming.db",
+          "copies",
+          "scratch",
+          DataDirectory.STANDING,
+          DataDirectory.FILE);
+
+  private static final DateTimeFormatter NAME =
+      DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSS'Z'").withZone(ZoneOffset.UTC);
+
+  private static DurableProperties recordIn(Path folder) {
+    return new DurableProperties(folder.resolve(RECORD), "This node's data failed a check");
+  }
+
+  /// Returns whether the data in the directory has failed a check.
+  public boolean isDamaged() {
+    return recordIn(directory).exists();
+  }
+
+  /// Returns what the check found; only if [#isDamaged].
+  public String reason() throws IOException {
+    return recordIn(directory).read().getProperty(REASON, "the reason was not recorded");
+  }
+
+  /// Records a failed check, durably. An earlier record is kept.
+  public void recordDamage(String reason) throws IOException {
+    if (!isDamaged()) {
+      recordIn(directory).write(Map.of(REASON, reason, "detected_at", Instant.now().toString()));
+    }
+  }
+
+  /// Removes the record, because the data has passed a full check.
+  public void clearDamage() throws IOException {
+    recordIn(directory).delete();
+  }
+
+  /// Moves the damaged data aside and leaves a node without an identity that will join `cluster`.
+  /// It can never found a cluster of its own, whatever its settings are.
+  ///
+  /// @param source the HTTP address of that cluster's leader
+  public void moveAside(String source, UUID cluster) throws IOException {
+    begin(Map.of(SOURCE, source, CLUSTER, cluster.toString()));
+    finishMove();
+  }
+
+  /// Moves damaged data aside, if there is any, so that a backup can be restored.
+  void makeRoomForRestore() throws IOException {
+    if (isDamaged()) {
+      begin(Map.of());
+      finishMove();
+    }
+  }
+
+  private void begin(Map<String, String> rejoin) throws IOException {
+    Properties stored = recordIn(directory).read();
+    Map<String, String> values = new TreeMap<>(rejoin);
+    stored.stringPropertyNames().forEach(name -> values.put(name, stored.getProperty(name)));
+    values.putIfAbsent(DESTINATION, NAME.format(Instant.now()));
+    recordIn(directory).write(values);
+  }
+
+  /// Completes a move that has begun; returns false if none has.
+  public boolean finishMove() throws IOException {
+    Properties stored = isDamaged() ? recordIn(directory).read() : new Properties();
+    String name = stored.getProperty(DESTINATION);
+    if (name == null) {
+      return false;
+    }
+    Path destination = create(name);
+    for (String each : CONTENTS) {
+      move(each, destination);
+    }
+    String cluster = stored.getProperty(CLUSTER);
+    if (cluster != null) {
+      var standing =
+          new DurableProperties(directory.resolve(DataDirectory.STANDING), "Written by this node");
+      new MembershipStateFile(standing, MembershipState.NEW)
+          .store(MembershipState.NEW.joining(UUID.fromString(cluster)));
+    }
+    move(RECORD, destination);
+    Event.of("quarantined")
+        .with("directory", destination.toString())
+        .with("from", stored.getProperty(SOURCE))
+        .warn("the damaged data was moved aside; delete it when you no longer need it");
+    return true;
+  }
+
+  /// Creates a quarantine directory with a copy of the store, which is about to be repaired.
+  public Path copyStore() throws IOException {
+    Path destination = create(NAME.format(Instant.now()));
+    Path state = Files.createDirectory(destination.resolve("state"));
+    try (Stream<Path> files = Files.list(directory.resolve("state"))) {
+      for (Path file : files.toList()) {
+        sync(Files.copy(file, state.resolve(file.getFileName())));
+      }
+    }
+    sync(state);
+    sync(destination);
+    return destination;
+  }
+
+  /// Moves an entry of the data directory to a quarantine directory, unless that has one already.
+  public void move(String name, Path destination) throws IOException {
+    if (Files.exists(directory.resolve(name)) && !Files.exists(destination.resolve(name))) {
+      Files.move(
+          directory.resolve(name), destination.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+      sync(destination);
+      sync(directory);
+    }
+  }
+
+  private Path create(String name) throws IOException {
+    Path destination = Files.createDirectories(directory.resolve(FOLDER).resolve(name));
+    sync(directory.resolve(FOLDER));
+    sync(directory);
+    return destination;
+  }
+
+  private static void sync(Path path) throws IOException {
+    try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
+      channel.force(true);
+    }
+  }
+
+  /// Returns the address of the leader that the latest rebuild began with, or null.
+  public @Nullable String latestSource() throws IOException {
+    if (!Files.isDirectory(directory.resolve(FOLDER))) {
+      return null;
+    }
+    try (Stream<Path> all = Files.list(directory.resolve(FOLDER))) {
+      Path latest =
+          all.filter(each -> recordIn(each).exists()).max(Comparator.naturalOrder()).orElse(null);
+      return latest == null ? null : recordIn(latest).read().getProperty(SOURCE);
+    }
+  }
+
+  /// Returns the size of all quarantined data. Tolerates files that are being deleted.
+  public long bytes() {
+    return bytes(directory.resolve(FOLDER).toFile());
+  }
+
+  private static long bytes(File file) {
+    File[] children = Files.isSymbolicLink(file.toPath()) ? null : file.listFiles();
+    return children == null
+        ? file.length()
+        : Stream.of(children).mapToLong(Quarantine::bytes).sum();
+  }
+}

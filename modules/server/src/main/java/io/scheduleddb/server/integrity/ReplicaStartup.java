@@ -1,0 +1,198 @@
+package io.scheduleddb.server.integrity;
+
+import io.scheduleddb.api.Event;
+import io.scheduleddb.api.FailStop;
+import io.scheduleddb.api.cluster.Discovery;
+import io.scheduleddb.api.cluster.PeerLink;
+import io.scheduleddb.api.log.FrozenState;
+import io.scheduleddb.api.log.Peer;
+import io.scheduleddb.api.telemetry.Telemetry;
+import io.scheduleddb.cluster.RebuildSourceSearch;
+import io.scheduleddb.cluster.RebuildSourceSearch.Result;
+import io.scheduleddb.cluster.node.ClusterOptions;
+import io.scheduleddb.cluster.node.MembershipState;
+import io.scheduleddb.consensus.StoredLog;
+import io.scheduleddb.server.config.ModuleOptionsFactory;
+import io.scheduleddb.server.data.DataDirectory;
+import io.scheduleddb.server.data.Quarantine;
+import io.scheduleddb.server.data.RaftPort;
+import io.scheduleddb.storage.SqliteJobStore;
+import io.scheduleddb.storage.StorageOptions;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/// Opens a node's data at startup, and replaces it if it is damaged.
+///
+/// This runs before the log starts and before the node serves anything but its probes, so a damaged
+/// node never votes, leads, responds with data or seeds another node. A cluster member moves its
+/// data to the [Quarantine] once the [RebuildSourceSearch] allows it, and continues as a new, empty
+/// peer. Any other node keeps its data and fails with instructions.
+public final class ReplicaStartup {
+  /// Covers an election and the start of the other nodes. After that the supervisor retries.
+  private static final Duration SEARCH_TIMEOUT = Duration.ofSeconds(30);
+
+  /// A larger store would delay the start by seconds, so it is verified in the background.
+  private static final long VERIFIED_BEFORE_START_BYTES = 64 << 20;
+
+  /// Space for the log, in addition to the new store.
+  private static final long SPARE_BYTES = 64 << 20;
+
+  private static final String SALVAGE =
+      "run `scheduled-db restore FILE` with a backup, or `scheduled-db recover --discard-damaged`"
+          + " to keep everything that is intact";
+
+  private final ModuleOptionsFactory options;
+  private final PeerLink link;
+  private final int httpPort;
+  private final FailStop failStop;
+  private final Telemetry.Store telemetry;
+
+  /// The data that a node runs with.
+  ///
+  /// @param verified whether the whole store has been verified
+  /// @param leader the HTTP address through which a rebuilt node joins; null for other nodes
+  public record Replica(
+      DataDirectory directory, SqliteJobStore store, boolean verified, @Nullable String leader) {}
+
+  public ReplicaStartup(
+      ModuleOptionsFactory options,
+      PeerLink link,
+      int httpPort,
+      FailStop failStop,
+      Telemetry.Store telemetry) {
+    this.options = options;
+    this.link = link;
+    this.httpPort = httpPort;
+    this.failStop = failStop;
+    this.telemetry = telemetry;
+  }
+
+  /// Returns data that the node may run with. Blocks while a damaged node searches for a source.
+  ///
+  /// @throws IllegalStateException with instructions, if the data is damaged and can't be replaced
+  public Replica open(DataDirectory directory) {
+    Quarantine quarantine = directory.quarantine();
+    try {
+      if (quarantine.finishMove()) {
+        return verified(directory.reopen(options.configuration()));
+      }
+      directory.requireLog();
+      // The only copy is checked again, because the operator may have replaced the damaged file.
+      boolean alone = isAlone(directory);
+      if (alone || !quarantine.isDamaged()) {
+        try {
+          return verified(directory);
+        } catch (RuntimeException e) {
+          String finding = DamageRecorder.finding(e);
+          if (finding == null) {
+            throw e;
+          }
+          quarantine.recordDamage(finding);
+          if (alone) {
+            throw refusal(finding, "No other node has a copy", "To recover, " + SALVAGE);
+          }
+        }
+      }
+      return rebuilt(directory);
+    } catch (IOException e) {
+      throw new UncheckedIOException("DATA_DIR " + directory.path() + " can't be used: " + e, e);
+    }
+  }
+
+  private Replica verified(DataDirectory directory) throws IOException {
+    Quarantine quarantine = directory.quarantine();
+    SqliteJobStore store =
+        SqliteJobStore.open(StorageOptions.of(directory.database()), failStop, telemetry);
+    try {
+      boolean now =
+          quarantine.isDamaged() || store.reader().size().total() <= VERIFIED_BEFORE_START_BYTES;
+      if (now) {
+        try (FrozenState frozen = store.freeze()) {
+          frozen.verify();
+        }
+      }
+      MembershipState state = directory.standing().standing();
+      UUID cluster = state.cluster();
+      if (cluster != null && !state.removed()) {
+        new StoredLog(directory.raft(), cluster).verify(store.applied());
+      }
+      if (quarantine.isDamaged()) {
+        quarantine.clearDamage();
+      }
+      return new Replica(directory, store, now, state.member() ? null : quarantine.latestSource());
+    } catch (RuntimeException | IOException e) {
+      store.close();
+      throw e;
+    }
+  }
+
+  private Replica rebuilt(DataDirectory directory) throws IOException {
+    Quarantine quarantine = directory.quarantine();
+    String finding = quarantine.reason();
+    Event.of("rebuilding")
+        .with("reason", finding)
+        .warn("this node's data is damaged; searching for a verified copy");
+    long needed = directory.database().toFile().length() + SPARE_BYTES;
+    long free = directory.path().toFile().getUsableSpace();
+    if (free < needed) {
+      throw refusal(
+          finding,
+          "A rebuild needs %d MB next to the damaged data, but only %d MB are free"
+              .formatted(needed >> 20, free >> 20),
+          "Enlarge the volume, or move %s to another volume, and start this node again"
+              .formatted(directory.path().resolve("state")));
+    }
+    switch (search(directory)) {
+      case Result.Source source -> quarantine.moveAside(source.address(), source.cluster());
+      case Result.None none ->
+          throw refusal(
+              finding,
+              "There is no verified copy to rebuild from: " + none.reason(),
+              "Start the other nodes, then this one. If a majority is damaged or lost, stop an"
+                  + " intact node, run `scheduled-db recover` on it and start it; damaged nodes"
+                  + " then rebuild from it. If no node is intact, on one node "
+                  + SALVAGE);
+    }
+    return verified(directory.reopen(options.configuration()));
+  }
+
+  private Result search(DataDirectory directory) {
+    Peer self =
+        options.self(directory.peer(), RaftPort.of(options.configuration(), directory), httpPort);
+    List<String> known =
+        voters(directory).stream().map(Peer::httpAddress).filter(each -> !each.isEmpty()).toList();
+    try (Discovery discovery = options.discovery(self)) {
+      return new RebuildSourceSearch(
+              options.identity(self),
+              directory.standing().standing(),
+              known,
+              discovery,
+              link,
+              ClusterOptions.DEFAULT)
+          .search(SEARCH_TIMEOUT);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return new Result.None("the search was interrupted");
+    }
+  }
+
+  private static boolean isAlone(DataDirectory directory) {
+    List<Peer> voters = voters(directory);
+    return voters.size() == 1 && voters.getFirst().id().equals(directory.peer());
+  }
+
+  private static List<Peer> voters(DataDirectory directory) {
+    UUID cluster = directory.standing().standing().cluster();
+    return cluster == null ? List.of() : new StoredLog(directory.raft(), cluster).voters();
+  }
+
+  private static IllegalStateException refusal(String finding, String obstacle, String remedy) {
+    return new IllegalStateException(
+        "%s. %s. This node keeps its data and stops. %s. See \"Damaged data\" in docs/integrity.md"
+            .formatted(finding, obstacle, remedy));
+  }
+}

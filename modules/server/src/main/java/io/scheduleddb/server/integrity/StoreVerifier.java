@@ -1,0 +1,83 @@
+package io.scheduleddb.server.integrity;
+
+import io.scheduleddb.api.FailStop;
+import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.log.FrozenState;
+import io.scheduleddb.api.store.BackupLabel;
+import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.api.store.Snapshots;
+import io.scheduleddb.api.store.StorageException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.ReentrantLock;
+
+/// Verifies the whole store of a running node, and stops the node if the store is damaged. One scan
+/// runs at a time, and callers that wait for it share the next one. Any thread.
+public final class StoreVerifier {
+  private final JobStore store;
+  private final FailStop failStop;
+  private final ReentrantLock scanning = new ReentrantLock(true);
+
+  /// How many scans have begun, and the number of the last one that passed.
+  private volatile long begun;
+
+  private long passed;
+
+  public StoreVerifier(JobStore store, FailStop failStop) {
+    this.store = store;
+    this.failStop = failStop;
+  }
+
+  /// Returns when a scan that began after this call has passed.
+  ///
+  /// @throws ProblemException if the store can't be verified
+  public void verify() {
+    long before = begun;
+    scanning.lock();
+    try {
+      if (passed <= before) {
+        long number = begun + 1;
+        begun = number;
+        scan();
+        passed = number;
+      }
+    } finally {
+      scanning.unlock();
+    }
+  }
+
+  private void scan() {
+    try (FrozenState frozen = store.freeze()) {
+      frozen.verify();
+    } catch (StorageException e) {
+      if (e.isCorrupt()) {
+        failStop.fail("the store failed verification", e);
+      }
+      throw new ProblemException(
+          Problem.Kind.UNAVAILABLE, "this node's store failed verification; use another node");
+    }
+  }
+
+  /// Runs [#verify] on a thread of its own. A scan is native code, which would pin a carrier.
+  public CompletableFuture<Void> verifyInBackground() {
+    return CompletableFuture.runAsync(
+        this::verify, task -> Thread.ofPlatform().name("store-verifier").daemon().start(task));
+  }
+
+  /// Returns snapshots and backups that are only made of a store that has just been verified.
+  public Snapshots guard(Snapshots snapshots) {
+    return new Snapshots() {
+      @Override
+      public Copy open() {
+        verify();
+        return snapshots.open();
+      }
+
+      @Override
+      public Copy backup(BackupLabel label) {
+        verify();
+        return snapshots.backup(label);
+      }
+    };
+  }
+}
