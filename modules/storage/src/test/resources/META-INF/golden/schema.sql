@@ -45,6 +45,14 @@ CREATE TABLE calendar_change (
 CREATE TABLE deleted_job (
   number INTEGER PRIMARY KEY
 ) STRICT;
+CREATE TABLE delivery_state (
+  one           INTEGER PRIMARY KEY CHECK (one = 1),
+  paused        INTEGER NOT NULL,
+  since         INTEGER,
+  reason        TEXT,
+  term          INTEGER,
+  started_until INTEGER
+) STRICT;
 CREATE TABLE idempotency_key (
   key         TEXT PRIMARY KEY,
   job         INTEGER NOT NULL,
@@ -209,6 +217,7 @@ CREATE INDEX ledger_by_job_outcome ON ledger (job, outcome, recorded_at) WHERE o
 CREATE INDEX ledger_by_outcome ON ledger (outcome, recorded_at) WHERE outcome <> 0;
 CREATE UNIQUE INDEX slot_entry_by_occurrence ON slot_entry (job, due);
 CREATE INDEX slot_entry_repair ON slot_entry (job, at, due) WHERE origin >= 2;
+CREATE INDEX slot_entry_retry ON slot_entry (job, at) WHERE attempt > tried + 1;
 CREATE INDEX spec_by_queue ON spec (queue) WHERE queue IS NOT NULL;
 CREATE INDEX turn_by_key ON turn (queue, key, stage, since) WHERE key IS NOT NULL;
 CREATE INDEX turn_by_stage ON turn (stage, queue, rank);

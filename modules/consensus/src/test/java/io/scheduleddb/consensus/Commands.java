@@ -69,7 +69,7 @@ public final class Commands {
   }
 
   private Command command() {
-    return switch (random.nextInt(49)) {
+    return switch (random.nextInt(52)) {
       case 0 -> create();
       case 1 ->
           new Command.CancelJob(id(), maybe(this::text), list(this::time, 5), list(this::time, 5));
@@ -162,6 +162,13 @@ public final class Commands {
                   random.nextInt(Queue.MAX_CONCURRENCY),
                   random.nextBoolean() ? 0 : random.nextLong(Quota.MAX_BYTES)));
       case 48 -> new Command.DeleteNamespace(namespace(), random.nextBoolean());
+      case 49 ->
+          new Command.RetryJob(
+              new JobId("j" + random.nextInt(1_000)),
+              maybe(() -> new IdempotencyKey(text(), text())),
+              list(this::time, 3));
+      case 50 -> new Command.PauseDeliveries(maybe(this::text), maybe(this::time));
+      case 51 -> new Command.ResumeDeliveries();
       default -> new Command.PurgeHistory(time(), time(), random.nextInt(), maybe(this::time));
     };
   }

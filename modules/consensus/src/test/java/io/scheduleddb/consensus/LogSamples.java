@@ -234,6 +234,11 @@ public final class LogSamples {
     all.put("delete-namespace", new Command.DeleteNamespace(new NamespaceName("billing"), true));
     all.put("rotate-key", new Command.RotateKey(full.id(), secret, TIME));
     all.put("delete-key", new Command.DeleteKey(full.id()));
+    all.put(
+        "retry-job",
+        new Command.RetryJob(new JobId("report"), new IdempotencyKey("k", "f"), List.of(TIME)));
+    all.put("pause-deliveries", new Command.PauseDeliveries("maintenance", TIME));
+    all.put("resume-deliveries", new Command.ResumeDeliveries());
     all.put("put-secret", new Command.PutSecret("billing", "00ff.c0ffee", TIME));
     all.put("delete-secret", new Command.DeleteSecret("billing"));
     AuditedRequest request =

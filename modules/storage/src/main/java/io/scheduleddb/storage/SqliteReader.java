@@ -2,6 +2,7 @@ package io.scheduleddb.storage;
 
 import io.scheduleddb.api.PartialPage;
 import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.delivery.LedgerEntry;
@@ -20,6 +21,7 @@ import io.scheduleddb.api.store.NoticeStore;
 import io.scheduleddb.api.store.QueueStore;
 import io.scheduleddb.api.store.SecretStore;
 import io.scheduleddb.storage.sqlite.Session;
+import io.scheduleddb.storage.table.DeliveryStateTable;
 import io.scheduleddb.storage.table.GrantTable;
 import io.scheduleddb.storage.table.JobSearch;
 import io.scheduleddb.storage.table.JobTable;
@@ -143,6 +145,16 @@ final class SqliteReader implements JobStore.Reader {
   @Override
   public List<JobStore.DueJob> due(long slot, @Nullable SlotEntry after, int limit, long maxBytes) {
     return ask(session -> new SlotTable(session).due(slot, after, limit, maxBytes));
+  }
+
+  @Override
+  public DeliveryState deliveryState() {
+    return ask(session -> new DeliveryStateTable(session).load());
+  }
+
+  @Override
+  public @Nullable SlotEntry nextRetry(long job) {
+    return this.<@Nullable SlotEntry>ask(session -> new SlotTable(session).nextRetry(job));
   }
 
   @Override

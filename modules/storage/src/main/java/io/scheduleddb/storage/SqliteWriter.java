@@ -2,6 +2,7 @@ package io.scheduleddb.storage;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
@@ -24,6 +25,7 @@ import io.scheduleddb.storage.sqlite.Stopwatch;
 import io.scheduleddb.storage.table.ApiKeyTable;
 import io.scheduleddb.storage.table.AuditTable;
 import io.scheduleddb.storage.table.CalendarTable;
+import io.scheduleddb.storage.table.DeliveryStateTable;
 import io.scheduleddb.storage.table.GrantTable;
 import io.scheduleddb.storage.table.HistoryRows;
 import io.scheduleddb.storage.table.IdempotencyKeyTable;
@@ -162,6 +164,16 @@ final class SqliteWriter implements JobStore.Writer {
   @Override
   public void applied(LogPosition position) {
     meta.applied(position);
+  }
+
+  @Override
+  public DeliveryState deliveryState() {
+    return new DeliveryStateTable(session).load();
+  }
+
+  @Override
+  public void put(DeliveryState state) {
+    new DeliveryStateTable(session).store(state);
   }
 
   @Override

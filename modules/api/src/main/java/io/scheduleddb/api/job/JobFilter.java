@@ -4,6 +4,7 @@ import io.scheduleddb.api.NamespaceName;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// @param lastOutcomes how its last occurrence ended: any of these; empty: however
 /// @param newestFirst whether the one that was created last comes first
 /// @param namespace null: in whatever namespace
+/// @param retrying whether the job has a pending retry; null: either
 public record JobFilter(
     Set<JobStatus> statuses,
     @Nullable Boolean recurring,
@@ -25,7 +27,8 @@ public record JobFilter(
     @Nullable String text,
     Set<Outcome> lastOutcomes,
     boolean newestFirst,
-    @Nullable NamespaceName namespace) {
+    @Nullable NamespaceName namespace,
+    @Nullable Boolean retrying) {
   /// Every job.
   public static final JobFilter ALL = new JobFilter(Set.of(), null, Map.of());
 
@@ -41,16 +44,44 @@ public record JobFilter(
       @Nullable Boolean recurring,
       Map<String, String> labels,
       Set<String> queues) {
-    this(statuses, recurring, labels, queues, null, Set.of(), false, null);
+    this(statuses, recurring, labels, queues, null, Set.of(), false, null, null);
+  }
+
+  /// Creates a filter that ignores whether jobs are retrying.
+  public JobFilter(
+      Set<JobStatus> statuses,
+      @Nullable Boolean recurring,
+      Map<String, String> labels,
+      Set<String> queues,
+      @Nullable String text,
+      Set<Outcome> lastOutcomes,
+      boolean newestFirst,
+      @Nullable NamespaceName namespace) {
+    this(statuses, recurring, labels, queues, text, lastOutcomes, newestFirst, namespace, null);
   }
 
   /// The same for jobs with these labels, in these queues.
   public JobFilter in(Map<String, String> otherLabels, Set<String> otherQueues) {
     return new JobFilter(
-        statuses, recurring, otherLabels, otherQueues, text, lastOutcomes, newestFirst, namespace);
+        statuses,
+        recurring,
+        otherLabels,
+        otherQueues,
+        text,
+        lastOutcomes,
+        newestFirst,
+        namespace,
+        retrying);
   }
 
-  /// Whether a job meets every condition.
+  /// Returns whether a job meets every condition.
+  ///
+  /// @param hasRetry looks up whether the job has a pending retry; called only if that matters
+  public boolean shows(Job job, BooleanSupplier hasRetry) {
+    return shows(job) && (retrying == null || retrying == hasRetry.getAsBoolean());
+  }
+
+  /// Returns whether a job meets every condition except `retrying`, which isn't part of a [Job].
   public boolean shows(Job job) {
     JobSpec spec = job.spec();
     return (namespace == null || namespace.has(spec.id().value()))

@@ -189,6 +189,26 @@ public sealed interface Command {
     }
   }
 
+  /// Start the job's pending retries now, under their existing webhook-id.
+  ///
+  /// @param inFlight as in [CancelJob]
+  record RetryJob(JobId id, @Nullable IdempotencyKey key, List<Instant> inFlight)
+      implements Client {
+    public RetryJob {
+      inFlight = List.copyOf(inFlight);
+    }
+  }
+
+  /// Start no attempt of any job until [ResumeDeliveries].
+  ///
+  /// @param startedUntil filled in by the leader: an upper bound on the planned start times of its
+  ///   attempts in flight; null if there are none
+  record PauseDeliveries(@Nullable String reason, @Nullable Instant startedUntil)
+      implements Client {}
+
+  /// End the pause of [PauseDeliveries].
+  record ResumeDeliveries() implements Client {}
+
   /// Try an occurrence that is over once more.
   record RedeliverOccurrence(
       JobId id, Instant due, @Nullable String reason, @Nullable IdempotencyKey key)

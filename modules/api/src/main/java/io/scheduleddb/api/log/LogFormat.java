@@ -33,7 +33,7 @@ import io.scheduleddb.api.secret.SecretText;
 /// | 15 | a job that is replaced goes on though its next occurrence had been waiting already; `max_occurrences` doesn't count what was missed, also when the job had gone on from it |
 /// | 16 | a job that is rescheduled on a condition is reckoned anew when one of its calendars has changed meanwhile; a paused job that had no next occurrence gets one when it may have one again; a cancel ends a redelivery that waits, also right after the call before it |
 /// | 17 | an occurrence that is open again gets no outcome when its schedule passes over it |
-/// | 18 | release 1.1 |
+/// | 18 | release 1.1: retrying now; the cluster-wide delivery pause |
 ///
 /// Every addition to `log.proto`, and every change to the effect of a command, needs a format. A
 /// release closes the newest format; until then, all changes share it. The number appears here and
@@ -90,6 +90,7 @@ public final class LogFormat {
       case Command.DeleteCalendar _, Command.FollowCalendar _ -> 5;
       case Command.Reckoned reckoned -> Math.max(5, of(reckoned.command()));
       case Command.Audited audited -> of(audited.command());
+      case Command.RetryJob _, Command.PauseDeliveries _, Command.ResumeDeliveries _ -> 18;
       case Command.NoteZoneData _ -> 7;
       case Command.HoldQueue _ -> 10;
       case Command.PutNamespace put -> put.quota().maxBytes() == 0 ? 13 : 18;

@@ -3,6 +3,7 @@ package io.scheduleddb.api.store;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.PartialPage;
 import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.delivery.LedgerEntry;
@@ -73,6 +74,11 @@ public interface JobStore extends AutoCloseable {
     AuditStore.Writer audit();
 
     NoticeStore.Writer notices();
+
+    /// Returns whether deliveries are paused.
+    DeliveryState deliveryState();
+
+    void put(DeliveryState state);
 
     void applied(LogPosition position);
 
@@ -258,6 +264,12 @@ public interface JobStore extends AutoCloseable {
 
     /// Slots from `from` to `to`, both included, that have entries, in order; at most `limit`.
     List<SlotLoad> slots(long from, long to, int limit);
+
+    /// Returns whether deliveries are paused.
+    DeliveryState deliveryState();
+
+    /// Returns the job's pending retry that starts first, or null if it has none.
+    @Nullable SlotEntry nextRetry(long job);
 
     List<Grant> grants();
 

@@ -79,6 +79,10 @@ public final class CommandCodec {
         write(out, audited.command());
         out.message(REQUEST, audited.request(), AuditCommandCodec::writeRequest);
       }
+      case Command.RetryJob retry -> out.message(65, retry, DeliveryCommandCodec::writeRetry);
+      case Command.PauseDeliveries pause ->
+          out.message(66, pause, DeliveryCommandCodec::writePause);
+      case Command.ResumeDeliveries resume -> out.message(67, resume, (_, _) -> {});
       case Command.EndPause end -> out.message(63, end, PauseCommandCodec::writeEnd);
       case Command.PassPause pass -> out.message(64, pass, PauseCommandCodec::writePass);
     }
@@ -163,6 +167,9 @@ public final class CommandCodec {
       case 55 -> in.message(QueueCommandCodec::readHold);
       case 63 -> in.message(PauseCommandCodec::readEnd);
       case 64 -> in.message(PauseCommandCodec::readPass);
+      case 65 -> in.message(DeliveryCommandCodec::readRetry);
+      case 66 -> in.message(DeliveryCommandCodec::readPause);
+      case 67 -> in.message(DeliveryCommandCodec::readResume);
       case 70 -> in.message(CommandCodec::readZoneData);
       case 80 -> in.message(KeyCommandCodec::readCreate);
       case 81 -> in.message(KeyCommandCodec::readRotate);

@@ -70,6 +70,9 @@ public final class Inbox {
     /// Something else is set for namespaces.
     record NamespacesChanged() implements Message {}
 
+    /// Deliveries were paused or resumed.
+    record DeliveryStateChanged() implements Message {}
+
     /// Calendars have changed.
     record CalendarsChanged() implements Message {}
 

@@ -30,12 +30,18 @@ import org.jspecify.annotations.Nullable;
 /// One, held for a few map operations. The proposer's thread takes holds, the dispatcher's thread
 /// starts and ends, any thread may ask.
 public final class JobLocks {
+  /// The subject of a lock on all jobs.
+  private static final Object ALL_JOBS = new Object();
+
   /// Who holds a job (by its id) or a queue (by its name, a string): each hold belongs to the very
   /// object that took it, so that one that is settled twice (given up, and applied after all)
   /// doesn't give back the hold of another.
   private final Map<Object, Set<Object>> held = new HashMap<>();
 
   private final Map<JobId, List<Instant>> inFlight = new HashMap<>();
+
+  /// The latest planned start time of any attempt that was started.
+  private Instant startedUntil = Instant.EPOCH;
 
   /// Whether a command needs a hold while it is under way.
   public static boolean takes(Command command) {
@@ -87,6 +93,10 @@ public final class JobLocks {
               trigger.reason(),
               trigger.key(),
               inFlight(trigger.id()));
+      case Command.RetryJob retry ->
+          new Command.RetryJob(retry.id(), retry.key(), inFlight(retry.id()));
+      case Command.PauseDeliveries pause ->
+          new Command.PauseDeliveries(pause.reason(), inFlight.isEmpty() ? null : startedUntil);
       case Command.ReplaceJob replace ->
           new Command.ReplaceJob(
               replace.job(),
@@ -113,6 +123,8 @@ public final class JobLocks {
       case Command.ReplaceJob replace -> replace.id();
       case Command.RescheduleJob reschedule -> reschedule.id();
       case Command.TriggerJob trigger -> trigger.id();
+      case Command.RetryJob retry -> retry.id();
+      case Command.PauseDeliveries _ -> ALL_JOBS;
       case Command.PauseQueue pause -> pause.paused() ? pause.name() : null;
       case Command.PutQueue put -> put.queue().paused() ? put.queue().name() : null;
       case Command.HoldQueue hold -> hold.queue();
@@ -155,9 +167,17 @@ public final class JobLocks {
     return held.containsKey(id);
   }
 
+  /// Notes the planned start time of an attempt. Must be called before [#start].
+  public synchronized void aboutToStart(Instant at) {
+    startedUntil = at.isAfter(startedUntil) ? at : startedUntil;
+  }
+
   /// Notes that an attempt starts; false, and no note, while the job is held, or its queue.
   public synchronized boolean start(JobId id, @Nullable String queue, Instant due) {
     if (held.containsKey(id) || (queue != null && held.containsKey(queue))) {
+      return false;
+    }
+    if (held.containsKey(ALL_JOBS)) {
       return false;
     }
     inFlight.computeIfAbsent(id, _ -> new ArrayList<>(1)).add(due);

@@ -75,6 +75,7 @@ public final class CallTracker {
   boolean start(InFlightAttempt flight, Grant grant, @Nullable TraceContext trace) {
     Job job = flight.job();
     SlotEntry entry = flight.entry();
+    holds.aboutToStart(entry.at());
     if (!holds.start(job.id(), job.spec().placement().queue(), entry.due())) {
       return false;
     }

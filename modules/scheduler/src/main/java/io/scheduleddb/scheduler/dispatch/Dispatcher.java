@@ -14,6 +14,7 @@ import io.scheduleddb.scheduler.coordination.InFlightAttempt;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import io.scheduleddb.scheduler.leader.CalendarRescheduler;
 import io.scheduleddb.scheduler.leader.CommandSender;
+import io.scheduleddb.scheduler.leader.DeliveryPauseWatch;
 import io.scheduleddb.scheduler.leader.LeaderTasks;
 import io.scheduleddb.scheduler.leader.NoticeSender;
 import io.scheduleddb.scheduler.leader.PauseTimer;
@@ -57,6 +58,7 @@ public final class Dispatcher {
   private final QueueReleaser queues;
   private final PauseTimer pauseEnds;
   private final NoticeSender notices;
+  private final DeliveryPauseWatch deliveryPause;
   private final CallSharing sharing;
   private final CompletableFuture<Void> stopped = new CompletableFuture<>();
   private boolean leading;
@@ -92,6 +94,7 @@ public final class Dispatcher {
     this.queues = tasks.queues();
     this.pauseEnds = tasks.pauseEnds();
     this.notices = tasks.notices();
+    this.deliveryPause = tasks.deliveryPause();
     this.vitals = look();
   }
 
@@ -125,8 +128,14 @@ public final class Dispatcher {
         options.maxInFlight(),
         departures.buffered(),
         granter.slots(),
-        departures.firstReady(),
+        oldestDue(),
         sharing.forLeader());
+  }
+
+  /// An entry that a delivery pause has held back isn't reported as late.
+  private @Nullable Instant oldestDue() {
+    Instant first = departures.firstReady();
+    return first == null || deliveryPause.state().heldBack(first) ? null : first;
   }
 
   /// When, after the last step, something is to be done that changes what users see, as far as this
@@ -142,11 +151,15 @@ public final class Dispatcher {
         return takeover.next(now);
       }
       granting = true;
-      granter.begin(now);
-      queues.begin(now);
-      departures.begin(now);
+      begin(now);
+      if (deliveryPause.isPaused()) {
+        granter.takeOver();
+      }
       outbox.mention(ZONE_DATA);
       notices.mentionDefaults();
+    }
+    if (deliveryPause.isPaused()) {
+      return whilePaused(now);
     }
     takeover.calling(now);
     Instant slots = granter.step(now);
@@ -162,6 +175,26 @@ public final class Dispatcher {
     return earlier(earlier(slots, next), purge(now));
   }
 
+  /// Starts with the backlog in the store, after a takeover or a delivery pause.
+  private void begin(Instant now) {
+    granter.begin(now);
+    queues.begin(now);
+    departures.begin(now);
+  }
+
+  /// No new slot is granted, so entries that become due can't be made uncertain by a failover.
+  private Instant whilePaused(Instant now) {
+    next = earlier(next, pauseEnds.step(now));
+    next = earlier(next, notices.step(now));
+    return earlier(next, purge(now));
+  }
+
+  private void deliveryStateChanged(Instant now) {
+    if (leading && deliveryPause.refresh(now) && granting) {
+      begin(now);
+    }
+  }
+
   private void receive(Inbox.Message message, Instant now) {
     switch (message) {
       case Inbox.Message.Leading leads -> lead(leads, now);
@@ -174,6 +207,7 @@ public final class Dispatcher {
       case Inbox.Message.Decided(SlotEntry entry) -> departures.decided(entry);
       case Inbox.Message.Paused(Instant until) -> pauseEnds.paused(until);
       case Inbox.Message.PausedFor(JobId job, String reason) -> paused(job, reason, now);
+      case Inbox.Message.DeliveryStateChanged _ -> deliveryStateChanged(now);
       case Inbox.Message.NoticesWait _ -> notices.look();
       case Inbox.Message.Unsent(Command command, long sentIn) -> unsent(command, sentIn, now);
       case Inbox.Message.Broken(Command command, Throwable failure) ->
@@ -206,6 +240,7 @@ public final class Dispatcher {
     rescheduler.begin();
     pauseEnds.lead();
     notices.lead();
+    deliveryPause.lead(now);
     takeover.begin(leads.term(), granter.grants(), sharing.stillStarting(), now);
   }
 
@@ -224,7 +259,9 @@ public final class Dispatcher {
     if (!granting || stopping) {
       return;
     }
-    granter.added(added.entry().slot(), now);
+    if (!deliveryPause.isPaused()) {
+      granter.added(added.entry().slot(), now);
+    }
     if (granter.hasPassed(added.entry()) || isReadAhead(added)) {
       departures.take(added.entry(), added.job());
     }

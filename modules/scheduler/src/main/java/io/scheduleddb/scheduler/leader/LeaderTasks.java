@@ -9,13 +9,15 @@ public record LeaderTasks(
     CalendarRescheduler rescheduler,
     QueueReleaser queues,
     PauseTimer pauseEnds,
-    NoticeSender notices) {
+    NoticeSender notices,
+    DeliveryPauseWatch deliveryPause) {
   public static LeaderTasks of(
       SchedulerOptions options, JobStore.Reader reader, DueTimes dues, CommandSender outbox) {
     return new LeaderTasks(
         new CalendarRescheduler(reader, dues, outbox),
         new QueueReleaser(reader, outbox),
         new PauseTimer(reader, outbox),
-        new NoticeSender(reader, outbox, options.defaults().notices()));
+        new NoticeSender(reader, outbox, options.defaults().notices()),
+        new DeliveryPauseWatch(reader));
   }
 }

@@ -73,6 +73,14 @@ public final class SlotGranter {
     readBehind(now);
   }
 
+  /// Takes over the slots that earlier leaders hold, and no others. Called during a delivery pause,
+  /// while the log can still tell that they started nothing after it began.
+  public void takeOver() {
+    reader.grants().stream()
+        .filter(grant -> !grant.owners().isEmpty())
+        .forEach(grant -> ask(grant.slot()));
+  }
+
   /// What the log has granted, to whomever.
   public List<Grant> grants() {
     return reader.grants();

@@ -74,6 +74,7 @@ final class AuditTransitions {
       case Command.PauseJob pause -> pause.id().value();
       case Command.ResumeJob resume -> resume.id().value();
       case Command.EndPause end -> end.id().value();
+      case Command.RetryJob retry -> retry.id().value();
       case Command.TriggerJob trigger -> trigger.id().value();
       case Command.RedeliverOccurrence redeliver -> redeliver.id().value();
       case Command.BackfillJob backfill -> backfill.id().value();

@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler.statemachine;
 
+import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.log.Command;
@@ -41,10 +42,27 @@ final class GrantTransitions {
             command.epoch(),
             command.owners(),
             context.position().index(),
-            uncertainUntil(earlier, context.now()));
+            uncertainUntil(earlier, context));
     context.writer().put(grant);
     context.effects().add(new Inbox.Message.Granted(grant));
     return new Reply.Done(0);
+  }
+
+  /// During a delivery pause, the bound is what the earlier holder may have started before the
+  /// pause. Otherwise a failover would end at-most-once executions that no node has called.
+  private static @Nullable Instant uncertainUntil(@Nullable Grant earlier, ApplyContext context) {
+    if (earlier == null
+        || earlier.owners().isEmpty()
+        || !(context.writer().deliveryState() instanceof DeliveryState.Paused pause)) {
+      return uncertainUntil(earlier, context.now());
+    }
+    if (earlier.epoch() < pause.term()) {
+      // It was deposed before the pause, and may not have known of either.
+      Instant reach = pause.since().plus(REACH);
+      return uncertainUntil(earlier, reach.isBefore(context.now()) ? reach : context.now());
+    }
+    Instant started = earlier.epoch() == pause.term() ? pause.startedUntil() : null;
+    return (started == null ? earlier : uncertain(earlier, started)).uncertainUntil();
   }
 
   /// Not up to this very millisecond, which may be that of entries stored together with the grant:

@@ -157,6 +157,9 @@ public final class SchedulerStateMachine implements StateMachine {
       case Command.PassPause pass -> PauseTransitions.pass(pass, context);
       case Command.ReplaceJob replace -> ReplacementTransitions.replace(replace, context);
       case Command.TriggerJob trigger -> TriggerTransitions.trigger(trigger, context);
+      case Command.RetryJob retry -> RetryTransitions.retryNow(retry, context);
+      case Command.PauseDeliveries pause -> DeliveryPauseTransitions.pause(pause, context);
+      case Command.ResumeDeliveries _ -> DeliveryPauseTransitions.resume(context);
       case Command.RedeliverOccurrence redeliver ->
           RedeliveryTransitions.redeliver(redeliver, context);
       case Command.RedeliverOccurrences redeliver ->

@@ -47,6 +47,7 @@ public final class ContentHash {
           new Table("api_key", "id"),
           new Table("secret", "name"),
           new Table("audit", "number"),
+          new Table("delivery_state", "one"),
           new Table("notice", "url, alarm, idx, job, due"),
           new Table("notice_default", "one"));
 

@@ -51,6 +51,22 @@ public final class JobSearch {
           WHERE queue = ? AND number >= ? ORDER BY number LIMIT 1\
           """);
 
+  private static final Query RETRYING =
+      Query.of(
+          """
+          SELECT job FROM slot_entry INDEXED BY slot_entry_retry
+          WHERE attempt > tried + 1 AND job >= ? ORDER BY job LIMIT 1\
+          """);
+
+  /// Steps over the jobs that are retrying, and no others.
+  private static final Query NOT_RETRYING =
+      Query.of(
+          """
+          SELECT number FROM job
+          WHERE number >= ? AND NOT EXISTS (SELECT 1 FROM slot_entry e INDEXED BY slot_entry_retry
+            WHERE e.job = number AND attempt > tried + 1) ORDER BY number LIMIT 1\
+          """);
+
   /// No index helps: the jobs are looked at one after the other. Ids begin with their namespace.
   private static final Query BY_TEXT =
       Query.of(
@@ -159,6 +175,10 @@ public final class JobSearch {
     }
     if (!filter.lastOutcomes().isEmpty()) {
       conditions.add(lastOutcomes(filter.lastOutcomes()));
+    }
+    if (filter.retrying() != null) {
+      Query query = filter.retrying() ? RETRYING : NOT_RETRYING;
+      conditions.add(from -> first(query, from, UnaryOperator.identity()));
     }
     String text = filter.text();
     if (text != null) {

@@ -33,6 +33,11 @@ public final class SlotTable {
       "SELECT " + COLUMNS + " FROM slot_entry WHERE job = ? AND due = ?";
   private static final String BY_JOB =
       "SELECT " + COLUMNS + " FROM slot_entry WHERE job = ? ORDER BY due";
+  private static final String NEXT_RETRY =
+      "SELECT "
+          + COLUMNS
+          + " FROM slot_entry INDEXED BY slot_entry_retry"
+          + " WHERE job = ? AND attempt > tried + 1 ORDER BY at LIMIT 1";
   private static final String ANY = "SELECT 1 FROM slot_entry WHERE slot = ? LIMIT 1";
   private static final String OPEN_BEFORE =
       "SELECT 1 FROM slot_entry WHERE job = ? AND due < ? AND origin < 2 LIMIT 1";
@@ -104,6 +109,10 @@ public final class SlotTable {
 
   public List<SlotEntry> entries(long job) {
     return session.sql(BY_JOB).number(job).all(SlotTable::read);
+  }
+
+  public @Nullable SlotEntry nextRetry(long job) {
+    return session.sql(NEXT_RETRY).number(job).first(SlotTable::read);
   }
 
   public boolean hasEntries(long slot) {

@@ -1,6 +1,7 @@
 package io.scheduleddb.testkit.store;
 
 import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.delivery.LedgerEntry;
@@ -94,7 +95,7 @@ final class MemoryReader implements JobStore.Reader {
   public List<Job> jobs(JobFilter filter, long after, int limit) {
     return store.committed(tables ->
         behind(tables.jobs, after, filter.newestFirst()).values().stream()
-            .filter(filter::shows)
+            .filter(job -> tables.matches(filter, job))
             .limit(limit)
             .toList());
   }
@@ -214,8 +215,12 @@ final class MemoryReader implements JobStore.Reader {
 
   @Override
   public int count(JobFilter filter, int most) {
-    return store.committed(
-        tables -> (int) tables.jobs.values().stream().filter(filter::shows).limit(most).count());
+    return store.committed(tables ->
+        (int)
+            tables.jobs.values().stream()
+                .filter(job -> tables.matches(filter, job))
+                .limit(most)
+                .count());
   }
 
   @Override
@@ -231,6 +236,16 @@ final class MemoryReader implements JobStore.Reader {
   /// Without the number of the attempt.
   private static SlotEntry place(SlotEntry entry) {
     return new SlotEntry(entry.slot(), entry.at(), entry.job(), entry.due(), 0);
+  }
+
+  @Override
+  public DeliveryState deliveryState() {
+    return store.committed(Tables::deliveryState);
+  }
+
+  @Override
+  public @Nullable SlotEntry nextRetry(long job) {
+    return store.<@Nullable SlotEntry>committed(tables -> tables.nextRetry(job));
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.scheduleddb.testkit.store;
 import io.scheduleddb.api.Invariant;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
@@ -82,6 +83,16 @@ final class MemoryWriter implements JobStore.Writer {
   @Override
   public void applied(LogPosition position) {
     set(tables().applied, Tables.ONLY, position);
+  }
+
+  @Override
+  public DeliveryState deliveryState() {
+    return tables().deliveryState();
+  }
+
+  @Override
+  public void put(DeliveryState state) {
+    set(tables().deliveryState, Tables.ONLY, state);
   }
 
   @Override

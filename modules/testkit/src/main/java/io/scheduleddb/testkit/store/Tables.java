@@ -3,11 +3,13 @@ package io.scheduleddb.testkit.store;
 import io.scheduleddb.api.access.ApiKey;
 import io.scheduleddb.api.audit.AuditRecord;
 import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.delivery.Notice;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobNotices;
 import io.scheduleddb.api.job.Outcome;
@@ -60,6 +62,7 @@ final class Tables {
   final NavigableMap<Notice.Place, Notice> notices = new TreeMap<>(MemoryNotices.ORDER);
   final NavigableMap<String, JobNotices> noticeDefaults = new TreeMap<>();
   final NavigableMap<String, String> zoneData = new TreeMap<>();
+  final NavigableMap<String, DeliveryState> deliveryState = new TreeMap<>();
   final NavigableMap<Long, String> reckonedBy = new TreeMap<>();
 
   /// An occurrence of a job.
@@ -122,7 +125,24 @@ final class Tables {
         notices,
         noticeDefaults,
         zoneData,
+        deliveryState,
         reckonedBy);
+  }
+
+  DeliveryState deliveryState() {
+    return deliveryState.getOrDefault(ONLY, DeliveryState.initial());
+  }
+
+  @Nullable SlotEntry nextRetry(long job) {
+    return of(job, pending).values().stream()
+        .filter(entry -> !entry.isFirst())
+        .min(Comparator.naturalOrder())
+        .orElse(null);
+  }
+
+  /// Returns whether a job meets every condition of a filter.
+  boolean matches(JobFilter filter, Job job) {
+    return filter.shows(job, () -> nextRetry(job.number()) != null);
   }
 
   @Nullable Job job(JobId id) {

@@ -1,0 +1,91 @@
+package io.scheduleddb.scheduler.statemachine;
+
+import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.delivery.QueueTicket;
+import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.job.Policies.Guarantee;
+import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.Reply;
+import java.time.Instant;
+import java.util.List;
+
+/// "Retry now": ends the backoff of a job's pending retries.
+///
+/// Only the start time of an entry changes. Its scheduled time, and thus its `webhook-id`, and its
+/// attempt number stay, and the dispatcher applies queues, keys and limits to it as to any retry.
+final class RetryTransitions {
+  private RetryTransitions() {}
+
+  static Reply retryNow(Command.RetryJob retry, ApplyContext context) {
+    Reply repeated =
+        IdempotencyTransitions.answeredBefore(
+            retry.key(), context, (job, _) -> new Reply.Changed(job));
+    if (repeated != null) {
+      return repeated;
+    }
+    Job job = context.writer().job(retry.id());
+    if (job == null) {
+      return JobTransitions.notFound(retry.id());
+    }
+    List<SlotEntry> waiting =
+        context.writer().entries(job.number()).stream()
+            .filter(entry -> !entry.isFirst() && !retry.inFlight().contains(entry.due()))
+            .toList();
+    if (job.status() == JobStatus.CANCELLED || waiting.isEmpty()) {
+      return JobTransitions.refused(
+          Problem.Kind.CONFLICT,
+          "job \"" + job.id() + "\" isn't waiting for a retry: " + whyNot(job, retry));
+    }
+    List<SlotEntry> movable = waiting.stream().filter(each -> isInBackoff(each, context)).toList();
+    if (movable.stream().anyMatch(entry -> wouldBeLost(job, entry, context))) {
+      return JobTransitions.refused(
+          Problem.Kind.UNAVAILABLE,
+          "a failover is in progress, and job \"%s\" is at_most_once; nothing was changed"
+              .formatted(job.id()));
+    }
+    for (SlotEntry entry : movable) {
+      context.unschedule(entry);
+      context.put(job, moved(entry, context));
+    }
+    IdempotencyTransitions.note(retry.key(), job, null, context);
+    return new Reply.Changed(job);
+  }
+
+  private static String whyNot(Job job, Command.RetryJob retry) {
+    if (job.status() != JobStatus.CANCELLED && !retry.inFlight().isEmpty()) {
+      return "an attempt is in flight";
+    }
+    return switch (job.status()) {
+      case CANCELLED, COMPLETED -> "it is " + job.status().text();
+      case FAILED, TIMEOUT -> "it has no attempts left; redeliver its execution instead";
+      case PENDING, IN_PROGRESS, PAUSED -> "none of its open executions has a failed attempt";
+    };
+  }
+
+  /// Returns false for a retry that is due anyway, that waits for its queue, or that a deposed
+  /// leader may be starting.
+  private static boolean isInBackoff(SlotEntry entry, ApplyContext context) {
+    QueueTicket ticket = context.writer().queues().turn(entry.job(), entry.due());
+    boolean pacedByQueue = ticket != null && ticket.stage() == QueueTicket.Stage.UP;
+    return !entry.isInLine()
+        && !entry.isParked()
+        && !pacedByQueue
+        && entry.at().isAfter(moved(entry, context).at())
+        && !GrantTransitions.mayHaveStarted(entry, context);
+  }
+
+  /// An entry in a slot that a deposed leader still holds becomes uncertain with the next grant,
+  /// which would end an at-most-once execution as unknown.
+  private static boolean wouldBeLost(Job job, SlotEntry entry, ApplyContext context) {
+    return job.spec().policies().delivery() == Guarantee.AT_MOST_ONCE
+        && GrantTransitions.mayHaveStarted(moved(entry, context), context);
+  }
+
+  /// The log's time may lag behind the clock that started the previous attempt.
+  private static SlotEntry moved(SlotEntry entry, ApplyContext context) {
+    Instant at = (entry.due().isAfter(context.now()) ? entry.due() : context.now()).plusMillis(1);
+    return context.slots().entry(at, entry.job(), entry.due(), entry.attempt(), entry.cause());
+  }
+}
