@@ -1643,7 +1643,7 @@ paths:
         - name: topic
           in: path
           required: true
-          schema: {type: string, enum: [propose, read, pulse, places, reach, calls, verify]}
+          schema: {type: string, enum: [propose, read, pulse, places, reach, calls, verify, keys]}
       requestBody:
         required: true
         content:

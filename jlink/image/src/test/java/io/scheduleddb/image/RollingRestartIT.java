@@ -4,14 +4,18 @@ import static io.scheduleddb.image.Clusters.PATIENCE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.testkit.cluster.Await;
 import io.scheduleddb.testkit.cluster.NodeStatus;
+import io.scheduleddb.testkit.cluster.ServerCluster;
 import io.scheduleddb.testkit.cluster.ServerProcess;
 import io.scheduleddb.testkit.trial.Trial;
 import io.scheduleddb.testkit.trial.TrialReport;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +29,12 @@ class RollingRestartIT {
 
   /// What a client with a second try waits at most, on a machine that does nothing else.
   private static final Duration WAIT = Duration.ofSeconds(2);
+
+  private static final Pattern WARNING = Pattern.compile("^\\S+ (warn|error) ");
+
+  /// Warnings about this test's settings, and about pauses on an overloaded machine.
+  private static final Pattern UNRELATED =
+      Pattern.compile("no API keys|Unexpected long sleep|JvmPauseMonitor");
 
   @TempDir private Path folder;
 
@@ -50,6 +60,40 @@ class RollingRestartIT {
       Set<String> members =
           Objects.requireNonNull(NodeStatus.of(movers.cluster.node(1).api())).memberNodes();
       assertEquals(Set.of("n1", "n2", "n3"), members);
+      assertEquals(List.of(), warnings(movers.cluster.nodes()));
+
+      replaceWithAnEmptyVolume(movers);
     }
+  }
+
+  /// The others trust the address that the first node has just announced for longer than
+  /// `PATIENCE`. Its replacement isn't a member yet, so it can't announce its own.
+  private static void replaceWithAnEmptyVolume(Movers movers) throws Exception {
+    ServerCluster cluster = movers.cluster;
+    ServerProcess replaced = cluster.node(1);
+    Clusters.lead(cluster, cluster.node(2));
+    replaced.kill();
+    // A crash, unlike a shutdown, is still a warning.
+    Await.until(
+        PATIENCE,
+        () -> warnings(List.of(cluster.node(2))).stream().anyMatch(line -> line.contains("n1~")),
+        cluster::describe);
+    replaced.wipe();
+    movers.move(replaced);
+    replaced.start();
+    cluster.awaitAgreed(PATIENCE, cluster.nodes());
+
+    Clusters.lead(cluster, replaced);
+    for (ServerProcess node : cluster.nodes()) {
+      Clusters.create(node, "through-" + node.node());
+    }
+  }
+
+  private static List<String> warnings(List<ServerProcess> nodes) {
+    return nodes.stream()
+        .flatMap(node -> node.output().lines())
+        .filter(WARNING.asPredicate())
+        .filter(UNRELATED.asPredicate().negate())
+        .toList();
   }
 }

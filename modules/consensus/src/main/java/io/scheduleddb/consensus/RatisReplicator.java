@@ -30,6 +30,8 @@ import io.scheduleddb.consensus.leadership.RoleReport;
 import io.scheduleddb.consensus.logfile.CopyMark;
 import io.scheduleddb.consensus.logfile.LogExtent;
 import io.scheduleddb.consensus.quorum.ConsistentReads;
+import io.scheduleddb.consensus.quorum.LeaderContact;
+import io.scheduleddb.consensus.quorum.LeaderProbe;
 import io.scheduleddb.consensus.quorum.MemberAnswers;
 import io.scheduleddb.consensus.quorum.MemberPoll;
 import io.scheduleddb.consensus.quorum.MemberPollLoop;
@@ -139,9 +141,6 @@ public final class RatisReplicator implements Replicator {
             given.telemetry::synced);
     installer.askBy(raft::askForSnapshot);
     KnownCommitIndex committed = new KnownCommitIndex();
-    views =
-        new ClusterViews(
-            options, raft, applier, committed, failure, departure, contents, installer);
     open();
     EntryCodec.Content newest = raft.newest();
     if (newest != null) {
@@ -150,6 +149,14 @@ public final class RatisReplicator implements Replicator {
 
     handover = new LeadershipTransfer(fence);
     MemberRoutes routes = new MemberRoutes(raft.division(), known);
+    LeaderContact contact =
+        new LeaderContact(
+            new LeaderProbe(options.cluster(), raft.division(), routes, link),
+            options.timing(),
+            System::nanoTime);
+    views =
+        new ClusterViews(
+            options, raft, applier, committed, failure, departure, contents, installer, contact);
     exchange = new LeaderExchange(options, routes, link, fence, this::others);
     greeting = new AddressAnnouncer(options, raft, routes, link, names);
     members =
@@ -209,12 +216,17 @@ public final class RatisReplicator implements Replicator {
             leadership,
             List.of(
                 poll::ask,
+                contact::look,
                 requests::expire,
                 new LeaderClockWatch(leadership, gate, () -> giveWay(clocks.steadiest()))::look,
                 new ReplicaCheckTimer(options.pace().check(), this)::look),
             failure);
     FollowerWatch followers =
-        new FollowerWatch(views::now, new Channels(), peer -> answers(link, routes, peer));
+        new FollowerWatch(
+            views::now,
+            new Channels(),
+            peer -> answers(link, routes, peer),
+            greeting.shutdowns()::includes);
     watchdog =
         new Watchdog(
             raft.division(),
@@ -359,6 +371,21 @@ public final class RatisReplicator implements Replicator {
     requestHandler.verifyWith(scan);
   }
 
+  /// Sets the source of the response to [PeerLink.Topic#KEYS].
+  public void answerKeys(Supplier<byte[]> response) {
+    requestHandler.answerKeys(response);
+  }
+
+  /// Sets a further reason why this node can't do its work; it returns null while there is none.
+  public void troubleWhen(Supplier<@Nullable String> trouble) {
+    views.troubleWhen(trouble);
+  }
+
+  /// Returns whether a log message is about a member that was recently shut down gracefully.
+  public boolean mentionsStoppedMember(String message) {
+    return greeting.shutdowns().isMentionedIn(message);
+  }
+
   /// Answers what other nodes ask of the log.
   public PeerLink.Handler linkHandler() {
     return requestHandler;
@@ -373,6 +400,7 @@ public final class RatisReplicator implements Replicator {
     installer.close();
     heart.close();
     giveWay(null);
+    greeting.announceShutdown();
     submissions.close();
     proposer.close();
     raft.close();

@@ -5,6 +5,7 @@ import io.scheduleddb.api.log.ClusterView;
 import io.scheduleddb.consensus.RatisReplicator;
 import io.scheduleddb.delivery.HttpCourier;
 import io.scheduleddb.scheduler.Scheduler;
+import io.scheduleddb.server.process.LoggingSetup;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -43,6 +44,7 @@ final class ClusterMember implements AutoCloseable {
     this.courier = courier;
     this.scheduler = scheduler;
     this.loop = loop;
+    LoggingSetup.stoppedMembers(replicator::mentionsStoppedMember);
   }
 
   /// What is wrong with the log of this node; null when nothing is.

@@ -53,7 +53,9 @@ public interface PeerLink extends AutoCloseable {
     CALLS,
     /// A damaged node asks the leader to verify its whole store and then to confirm that it leads.
     /// The message is the cluster id as text.
-    VERIFY
+    VERIFY,
+    /// A node asks a member which keys for secrets it has. The message is the cluster id as text.
+    KEYS
   }
 
   /// The answering side of [#send]. Doesn't block; refuses with a `ProblemException` in the future.

@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 /// @param term the current Raft term
 /// @param content the newest digest of this node's content, null before the first
 /// @param trouble why this node can't do its work, null when it can
+/// @param hasLeaderContact whether this node leads or has reached a leader recently; stays true
+///   during an ordinary election
 public record ClusterView(
     String node,
     String peer,
@@ -22,7 +24,8 @@ public record ClusterView(
     long appliedIndex,
     List<Member> members,
     @Nullable Content content,
-    @Nullable String trouble) {
+    @Nullable String trouble,
+    boolean hasLeaderContact) {
 
   /// A digest of everything that is stored at an index of the log: the same on every node.
   public record Content(long index, String hash) {}
@@ -64,6 +67,32 @@ public record ClusterView(
 
   public ClusterView {
     members = List.copyOf(members);
+  }
+
+  /// Creates the view of a node that has contact with the leader whenever it knows one.
+  public ClusterView(
+      String node,
+      String peer,
+      Role role,
+      @Nullable String leader,
+      long term,
+      long commitIndex,
+      long appliedIndex,
+      List<Member> members,
+      @Nullable Content content,
+      @Nullable String trouble) {
+    this(
+        node,
+        peer,
+        role,
+        leader,
+        term,
+        commitIndex,
+        appliedIndex,
+        members,
+        content,
+        trouble,
+        leader != null);
   }
 
   /// The member under a peer id; null when there is none.

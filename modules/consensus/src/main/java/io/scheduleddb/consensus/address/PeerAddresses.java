@@ -8,7 +8,8 @@ import java.util.List;
 /// Where nodes are, as they say: the message `PeerAddresses` of `link.proto`.
 ///
 /// @param started the peer id of the node that asks because it has just started; empty otherwise
-public record PeerAddresses(String cluster, List<Place> all, String started) {
+/// @param stopping the peer id of the sender if it is shutting down; empty otherwise
+public record PeerAddresses(String cluster, List<Place> all, String started, String stopping) {
   static final PeerAddresses NONE = new PeerAddresses("", List.of());
 
   /// @param peer a peer id
@@ -24,7 +25,7 @@ public record PeerAddresses(String cluster, List<Place> all, String started) {
   }
 
   public PeerAddresses(String cluster, List<Place> all) {
-    this(cluster, all, "");
+    this(cluster, all, "", "");
   }
 
   public byte[] write() {
@@ -40,6 +41,7 @@ public record PeerAddresses(String cluster, List<Place> all, String started) {
           });
     }
     out.text(3, started);
+    out.text(4, stopping);
     return out.toBytes();
   }
 
@@ -48,15 +50,17 @@ public record PeerAddresses(String cluster, List<Place> all, String started) {
     String cluster = "";
     List<Place> all = new ArrayList<>();
     String started = "";
+    String stopping = "";
     while (in.next()) {
       switch (in.field()) {
         case 1 -> cluster = in.text();
         case 2 -> all.add(in.message(PeerAddresses::place));
         case 3 -> started = in.text();
+        case 4 -> stopping = in.text();
         default -> in.skip();
       }
     }
-    return new PeerAddresses(cluster, all, started);
+    return new PeerAddresses(cluster, all, started, stopping);
   }
 
   private static Place place(ProtoReader in) {

@@ -19,10 +19,10 @@ import org.apache.ratis.thirdparty.io.grpc.NameResolverRegistry;
 /// Where the other nodes are, by the names under which they are known.
 ///
 /// A node that comes back somewhere else keeps its name, and name servers may give its old address
-/// for half a minute. So what the node says of itself counts first, for [#TRUSTED]. Ratis finds
-/// nodes by gRPC, which finds them here ([PeerNameResolver]); its own resolver would ask again only
-/// after 30 s, or when a connection has failed. There is one of these in a process, because gRPC
-/// has one registry. Any thread.
+/// for half a minute. So what the node says of itself counts first, for [#TRUSTED] or until it
+/// turns out to be stale ([StaleAddressCheck]). Ratis finds nodes by gRPC, which finds them here
+/// ([PeerNameResolver]); its own resolver would ask again only after 30 s, or when a connection has
+/// failed. There is one of these in a process, because gRPC has one registry. Any thread.
 public final class PeerNames extends NameResolverProvider {
   /// Longer than name servers and the JVM remember an address.
   private static final Duration TRUSTED = Duration.ofMinutes(2);
@@ -56,6 +56,18 @@ public final class PeerNames extends NameResolverProvider {
   public void tell(String host, InetAddress ip) {
     told.put(host, new Told(ip, System.nanoTime()));
     resolvers.forEach(PeerNameResolver::refresh);
+  }
+
+  /// Goes back to DNS for `host`, unless another address than `ip` was announced meanwhile.
+  public void forget(String host, InetAddress ip) {
+    told.computeIfPresent(host, (_, one) -> one.ip.equals(ip) ? null : one);
+    resolvers.forEach(PeerNameResolver::refresh);
+  }
+
+  /// Returns whether `ip` is used for `host` instead of DNS.
+  public boolean overrides(String host, InetAddress ip) {
+    Told one = told.get(host);
+    return one != null && one.isFresh() && one.ip.equals(ip);
   }
 
   /// `address` with the IP address in the place of a name whose node has told it lately.

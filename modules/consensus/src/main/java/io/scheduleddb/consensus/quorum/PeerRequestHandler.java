@@ -30,6 +30,8 @@ public final class PeerRequestHandler implements PeerLink.Handler {
   private volatile Function<byte[], CompletableFuture<byte[]>> calls = _ -> starting();
   private volatile Supplier<CompletableFuture<Void>> scan = PeerRequestHandler::starting;
 
+  private volatile Supplier<CompletableFuture<byte[]>> keys = PeerRequestHandler::starting;
+
   public PeerRequestHandler(
       ConsensusOptions options,
       Proposer proposer,
@@ -52,6 +54,11 @@ public final class PeerRequestHandler implements PeerLink.Handler {
     calls = answering;
   }
 
+  /// Sets the source of the response to [PeerLink.Topic#KEYS].
+  public void answerKeys(Supplier<byte[]> response) {
+    keys = () -> CompletableFuture.completedFuture(response.get());
+  }
+
   /// Sets the scan that verifies this node's whole store.
   public void verifyWith(Supplier<CompletableFuture<Void>> verification) {
     scan = verification;
@@ -72,6 +79,7 @@ public final class PeerRequestHandler implements PeerLink.Handler {
         case PLACES -> places(understood(PeerAddresses::read, message));
         case REACH -> reach(understood(PeerAddresses::read, message));
         case CALLS -> calls(understood(PeerMessages::readCalls, message));
+        case KEYS -> keys(new String(message, StandardCharsets.US_ASCII));
         case VERIFY -> verify(new String(message, StandardCharsets.US_ASCII));
       };
     } catch (ProblemException refusal) {
@@ -120,6 +128,11 @@ public final class PeerRequestHandler implements PeerLink.Handler {
   private CompletableFuture<byte[]> calls(PeerMessages.Calls asked) {
     require(asked.cluster());
     return calls.apply(asked.message());
+  }
+
+  private CompletableFuture<byte[]> keys(String theirs) {
+    require(theirs);
+    return keys.get();
   }
 
   /// Confirms the leadership last, so that the confirmation is recent however long the scan takes.

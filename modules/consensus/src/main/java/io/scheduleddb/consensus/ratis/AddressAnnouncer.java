@@ -1,5 +1,6 @@
 package io.scheduleddb.consensus.ratis;
 
+import io.scheduleddb.api.Event;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.cluster.PeerLink;
 import io.scheduleddb.api.cluster.PeerLinkException;
@@ -8,6 +9,8 @@ import io.scheduleddb.consensus.address.PeerAddressFile;
 import io.scheduleddb.consensus.address.PeerAddresses;
 import io.scheduleddb.consensus.address.PeerAddresses.Place;
 import io.scheduleddb.consensus.address.PeerNames;
+import io.scheduleddb.consensus.address.PlannedShutdowns;
+import io.scheduleddb.consensus.address.StaleAddressCheck;
 import io.scheduleddb.consensus.config.ConsensusOptions;
 import io.scheduleddb.consensus.leadership.MemberRoutes;
 import java.io.IOException;
@@ -17,7 +20,9 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
@@ -34,7 +39,8 @@ import org.slf4j.LoggerFactory;
 ///
 /// What is told counts when the node answers there under its peer id: some addresses are good only
 /// inside of a node's own network. The next start begins with what was known at the end of this one
-/// ([PeerAddressFile]). Everything on virtual threads, [#answer] on any.
+/// ([PeerAddressFile]). A node also announces its shutdown ([PlannedShutdowns]). Everything on
+/// virtual threads, [#answer] on any.
 public final class AddressAnnouncer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(AddressAnnouncer.class);
   private static final Duration BETWEEN = Duration.ofMillis(500);
@@ -47,6 +53,9 @@ public final class AddressAnnouncer implements AutoCloseable {
   /// How often a member is greeted that doesn't answer. It is down, and greets when it is back.
   private static final int ATTEMPTS = 60;
 
+  /// The most greetings that wait at a time for their senders to become members.
+  private static final int MAX_EARLY_GREETINGS = 64;
+
   private final ConsensusOptions options;
   private final RaftNode raft;
   private final MemberRoutes routes;
@@ -55,6 +64,9 @@ public final class AddressAnnouncer implements AutoCloseable {
   private final PeerAddressFile file;
   private final Map<String, String> places = new ConcurrentHashMap<>();
   private final Set<String> greeted = ConcurrentHashMap.newKeySet();
+  private final Set<String> greetedEarly = ConcurrentHashMap.newKeySet();
+  private final Set<Place> watched = ConcurrentHashMap.newKeySet();
+  private final PlannedShutdowns shutdowns = new PlannedShutdowns(System::nanoTime);
   private final CountDownLatch closed = new CountDownLatch(1);
 
   public AddressAnnouncer(
@@ -69,6 +81,11 @@ public final class AddressAnnouncer implements AutoCloseable {
     this.link = link;
     this.names = names;
     this.file = new PeerAddressFile(options.raftDirectory());
+  }
+
+  /// Returns the members that have announced their shutdown.
+  public PlannedShutdowns shutdowns() {
+    return shutdowns;
   }
 
   public void start() {
@@ -114,7 +131,7 @@ public final class AddressAnnouncer implements AutoCloseable {
     String self = options.self().id();
     try {
       places.put(self, ownIp(raftAddress));
-      PeerAddresses greeting = new PeerAddresses(options.cluster().toString(), places(), self);
+      PeerAddresses greeting = new PeerAddresses(options.cluster().toString(), places(), self, "");
       byte[] answer = link.send(address, PeerLink.Topic.PLACES, greeting.write(), PATIENCE).join();
       hear(PeerAddresses.read(answer));
       return true;
@@ -154,8 +171,30 @@ public final class AddressAnnouncer implements AutoCloseable {
       boolean moved = !place.ip().equals(places.get(place.peer()));
       if (others.contains(place.peer()) && (started || moved)) {
         Thread.ofVirtual().name("find " + place.peer()).start(() -> learn(place));
+      } else if (started
+          && greetedEarly.size() < MAX_EARLY_GREETINGS
+          && greetedEarly.add(place.peer())) {
+        Thread.ofVirtual().name("await " + place.peer()).start(() -> learnOnceMember(place));
       }
     }
+    shutdowns.started(theirs.started());
+    if (others.contains(theirs.stopping())) {
+      shutdowns.stopping(theirs.stopping());
+      Event.of("member-stopping")
+          .with("member", theirs.stopping())
+          .info("another member is shutting down");
+    }
+  }
+
+  /// A new member can learn of its admission, and send its only greeting, before this node does.
+  private void learnOnceMember(Place place) {
+    for (int attempt = 0; attempt < ATTEMPTS && !isClosedAfter(BETWEEN); attempt++) {
+      if (raft.others().contains(place.peer())) {
+        learn(place);
+        break;
+      }
+    }
+    greetedEarly.remove(place.peer());
   }
 
   /// Connections to where a node was, or to the process that it was, are of no use any more.
@@ -168,6 +207,8 @@ public final class AddressAnnouncer implements AutoCloseable {
 
   private synchronized void remember(Place place) {
     if (!place.ip().equals(places.put(place.peer(), place.ip()))) {
+      List<String> members = raft.others();
+      places.keySet().removeIf(id -> !id.equals(options.self().id()) && !members.contains(id));
       file.write(new PeerAddresses(options.cluster().toString(), places()));
     }
   }
@@ -185,12 +226,41 @@ public final class AddressAnnouncer implements AutoCloseable {
       }
       if (!known.isLiteral()) {
         names.tell(known.host(), ip);
+        if (watched.add(place)) {
+          Thread.ofVirtual().name("verify " + known).start(() -> dropIfStale(place, known, ip));
+        }
       }
       return true;
     } catch (PeerLinkException | ProblemException | IllegalArgumentException e) {
       LOG.debug("{} isn't at {}", place.peer(), place.ip(), e);
       return false;
     }
+  }
+
+  /// Checks an announced address for as long as it overrides DNS.
+  private void dropIfStale(Place place, NodeAddress address, InetAddress ip) {
+    StaleAddressCheck check = new StaleAddressCheck(link);
+    while (!isClosedAfter(PATIENCE) && names.overrides(address.host(), ip)) {
+      if (check.isStale(place.peer(), address, ip)) {
+        names.forget(address.host(), ip);
+      }
+    }
+    watched.remove(place);
+  }
+
+  /// Notifies the other members that this node is shutting down. Waits for at most a second.
+  public void announceShutdown() {
+    String self = options.self().id();
+    shutdowns.stopping(self);
+    byte[] message = new PeerAddresses(options.cluster().toString(), List.of(), "", self).write();
+    CompletableFuture<?>[] sent =
+        raft.others().stream()
+            .map(peer -> routes.address(RaftPeerId.valueOf(peer)))
+            .filter(Objects::nonNull)
+            .map(address -> link.send(address, PeerLink.Topic.PLACES, message, PATIENCE))
+            .toArray(CompletableFuture[]::new);
+    // A member that misses the announcement only logs more.
+    CompletableFuture.allOf(sent).exceptionally(_ -> null).join();
   }
 
   @Override

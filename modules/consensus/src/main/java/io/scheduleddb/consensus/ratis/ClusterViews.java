@@ -7,6 +7,7 @@ import io.scheduleddb.consensus.codec.PeerMessages;
 import io.scheduleddb.consensus.config.ClusterClock;
 import io.scheduleddb.consensus.config.ConsensusOptions;
 import io.scheduleddb.consensus.leadership.KnownCommitIndex;
+import io.scheduleddb.consensus.quorum.LeaderContact;
 import io.scheduleddb.consensus.replication.FatalErrors;
 import io.scheduleddb.consensus.replication.LogApplier;
 import io.scheduleddb.consensus.replication.ReplicaCheck;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -34,6 +36,8 @@ public final class ClusterViews {
   private final ReplicaCheck contents;
   private final SnapshotInstaller installer;
   private final ClusterClock clock;
+  private final LeaderContact contact;
+  private volatile Supplier<@Nullable String> otherTrouble = () -> null;
 
   public ClusterViews(
       ConsensusOptions options,
@@ -43,7 +47,9 @@ public final class ClusterViews {
       FatalErrors failure,
       RemovalNotice departure,
       ReplicaCheck contents,
-      SnapshotInstaller installer) {
+      SnapshotInstaller installer,
+      LeaderContact contact) {
+    this.contact = contact;
     this.node = options.self().node();
     this.raft = raft;
     this.applier = applier;
@@ -60,10 +66,17 @@ public final class ClusterViews {
     return latest.index() == 0 ? null : new ClusterView.Content(latest.index(), latest.hash());
   }
 
+  /// Sets a further source of [ClusterView#trouble], which is used when the log has none.
+  public void troubleWhen(Supplier<@Nullable String> trouble) {
+    otherTrouble = trouble;
+  }
+
   public ClusterView now() {
     RaftServer.Division division = raft.division();
     DivisionInfo info = division.getInfo();
     RaftPeerId leader = info.getLeaderId();
+    String noContact = contact.trouble();
+    String trouble = trouble(info, noContact);
     return new ClusterView(
         node,
         division.getId().toString(),
@@ -74,7 +87,8 @@ public final class ClusterViews {
         applier.applied().index(),
         members(division, info),
         content(),
-        trouble(info, leader));
+        trouble != null ? trouble : otherTrouble.get(),
+        noContact == null);
   }
 
   private boolean isMember(RaftServer.Division division) {
@@ -85,7 +99,7 @@ public final class ClusterViews {
             != null;
   }
 
-  private @Nullable String trouble(DivisionInfo info, @Nullable RaftPeerId leader) {
+  private @Nullable String trouble(DivisionInfo info, @Nullable String noContact) {
     String failed = failure.first();
     if (failed != null) {
       return failed;
@@ -97,8 +111,8 @@ public final class ClusterViews {
     if (state != LifeCycle.State.RUNNING) {
       return "the log is " + state;
     }
-    if (leader == null) {
-      return "there is no leader";
+    if (noContact != null) {
+      return noContact;
     }
     if (installer.isUnderWay()) {
       return "this node takes over the store of another";

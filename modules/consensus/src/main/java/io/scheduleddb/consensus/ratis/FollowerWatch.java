@@ -12,6 +12,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /// On the leader, looks for followers that it doesn't hear of by Raft. The channel to one whose
 /// address has changed under its name can stay stuck for good: it is made anew after ten seconds of
@@ -30,6 +31,7 @@ public final class FollowerWatch {
   private final Supplier<ClusterView> view;
   private final Channels channels;
   private final Predicate<Member> answers;
+  private final Predicate<String> stopped;
   private final Map<String, Duration> acted = new HashMap<>();
   private final Set<String> answering = new HashSet<>();
   private boolean handedOver;
@@ -44,7 +46,13 @@ public final class FollowerWatch {
   }
 
   /// @param answers whether a member answers at its HTTP address; may block for two seconds
-  public FollowerWatch(Supplier<ClusterView> view, Channels channels, Predicate<Member> answers) {
+  /// @param stopped whether the member with a peer id has announced its shutdown
+  public FollowerWatch(
+      Supplier<ClusterView> view,
+      Channels channels,
+      Predicate<Member> answers,
+      Predicate<String> stopped) {
+    this.stopped = stopped;
     this.view = view;
     this.channels = channels;
     this.answers = answers;
@@ -72,11 +80,12 @@ public final class FollowerWatch {
   }
 
   private void act(Member member, Duration silent) {
-    LOG.warn(
-        "{} hasn't been heard of for {} s: making a new channel to {}",
-        member.id(),
-        silent.toSeconds(),
-        member.address());
+    LOG.atLevel(stopped.test(member.id()) ? Level.INFO : Level.WARN)
+        .log(
+            "{} hasn't been heard of for {} s: making a new channel to {}",
+            member.id(),
+            silent.toSeconds(),
+            member.address());
     channels.reset(member.id());
     if (handedOver || silent.compareTo(LOST.minus(SILENT)) < 0) {
       return;

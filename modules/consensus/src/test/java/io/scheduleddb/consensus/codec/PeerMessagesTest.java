@@ -56,7 +56,7 @@ class PeerMessagesTest {
   void placesComeBackEqualAndFitTheSchema() throws Exception {
     List<PeerAddresses.Place> all =
         List.of(new PeerAddresses.Place("n1~a", "10.0.0.1"), PeerAddresses.Place.of("n2~a"));
-    PeerAddresses places = new PeerAddresses(CLUSTER, all, "n1~a");
+    PeerAddresses places = new PeerAddresses(CLUSTER, all, "n1~a", "n2~b");
     assertFits("Places", places.write());
     assertEquals(places, PeerAddresses.read(places.write()));
     assertEquals(new PeerAddresses("", List.of()), PeerAddresses.read(new byte[0]));

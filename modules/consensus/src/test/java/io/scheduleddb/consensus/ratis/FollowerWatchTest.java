@@ -30,7 +30,8 @@ class FollowerWatchTest {
               done.add("hand over");
             }
           },
-          _ -> answers);
+          _ -> answers,
+          _ -> false);
 
   private ClusterView view() {
     Member silent = new Member("n2~a", "n2:7000", "n2:80", Role.FOLLOWER, 5, silence);

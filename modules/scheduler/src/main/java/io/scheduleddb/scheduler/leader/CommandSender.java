@@ -113,7 +113,10 @@ public final class CommandSender {
     if (waits && (!now.isBefore(sendAgainAt) || now.plus(PAUSE).isBefore(sendAgainAt))) {
       List<Command> again = List.copyOf(unsent);
       forget();
-      tell(again.size(), now);
+      // A leader that is shutting down expects the log to refuse commands during the transfer.
+      if (granting) {
+        tell(again.size(), now);
+      }
       again.forEach(this::send);
     }
     return sendAgainAt;

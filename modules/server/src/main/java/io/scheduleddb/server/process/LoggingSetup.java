@@ -5,6 +5,7 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.logging.Formatter;
 import java.util.logging.Level;
 import java.util.logging.LogManager;
@@ -20,6 +21,8 @@ public final class LoggingSetup {
       LogFormatter.TALKATIVE.stream().map(Logger::getLogger).toList();
 
   private static final Logger LISTENER = Logger.getLogger("io.helidon.webserver.LoomServer");
+
+  private static final RatisLogFilter RATIS = new RatisLogFilter();
 
   private static final long CLOSING_MILLIS = 1_000;
 
@@ -46,7 +49,7 @@ public final class LoggingSetup {
         new Lasting(out, json ? new JsonLogFormatter(quiet, node) : new TextLogFormatter(quiet));
     // Says it again, as the JVM forgets the levels of the loggers when it ends.
     lasting.setLevel(level(logging.level()));
-    lasting.setFilter(record -> !quiet || !isTalk(record));
+    lasting.setFilter(record -> !quiet || !(isTalk(record) || RATIS.isRoutine(record)));
     handler = lasting;
     root.addHandler(lasting);
     // Tells a port that is taken as a stack trace; the start says it in a line.
@@ -55,6 +58,12 @@ public final class LoggingSetup {
     if (quiet) {
       KEPT.getFirst().setLevel(Level.SEVERE);
     }
+  }
+
+  /// Sets the test for whether a message is about a member that was shut down gracefully; lost
+  /// connections to such a member are logged at level `debug` only.
+  public static void stoppedMembers(Predicate<String> mentioned) {
+    RATIS.stoppedMembers(mentioned);
   }
 
   /// What a library tells below a warning.

@@ -40,9 +40,9 @@ public record NodeChecks(NodeLifecycle standing, long readyLag) {
     return ready("member", view -> view.member(view.peer()) != null);
   }
 
-  /// This node knows who leads.
+  /// This node can reach a leader, or could until an election that is still in progress.
   HealthCheck leader() {
-    return ready("leader", view -> view.leader() != null);
+    return ready("leader", ClusterView::hasLeaderContact);
   }
 
   /// What is committed is applied here, but for a few entries.

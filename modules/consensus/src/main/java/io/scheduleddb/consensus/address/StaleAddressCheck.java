@@ -1,0 +1,48 @@
+package io.scheduleddb.consensus.address;
+
+import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.cluster.PeerLink;
+import io.scheduleddb.api.cluster.PeerLinkException;
+import io.scheduleddb.api.log.Peer;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Decides whether DNS has overtaken the IP address that a member announced.
+///
+/// A node that comes back with an empty volume isn't a member, so it can't announce its address;
+/// only DNS knows it. A failed connection alone proves nothing, because DNS may still be the stale
+/// one, and a successful one doesn't either, because another pod may have the old address by now.
+/// So both addresses are asked who they are. Nothing is sent while DNS agrees.
+public record StaleAddressCheck(PeerLink link) {
+  /// Returns whether `peer` is gone from `announced`, and DNS leads to a node of its host name. May
+  /// block.
+  ///
+  /// @param address the member's HTTP address, with a host name
+  public boolean isStale(String peer, NodeAddress address, InetAddress announced) {
+    List<InetAddress> resolved;
+    try {
+      resolved = List.of(InetAddress.getAllByName(address.host()));
+    } catch (UnknownHostException e) {
+      return false;
+    }
+    if (resolved.contains(announced)) {
+      return false;
+    }
+    Peer there = peerAt(address.at(announced));
+    if (there != null && there.id().equals(peer)) {
+      return false;
+    }
+    Peer successor = peerAt(address.at(resolved.getFirst()));
+    return successor != null && successor.httpAddress().equals(address.toString());
+  }
+
+  private @Nullable Peer peerAt(NodeAddress address) {
+    try {
+      return link.self(address.toString()).peer();
+    } catch (PeerLinkException | ProblemException e) {
+      return null;
+    }
+  }
+}

@@ -1,0 +1,103 @@
+package io.scheduleddb.consensus.quorum;
+
+import io.scheduleddb.api.Event;
+import io.scheduleddb.consensus.config.ConsensusOptions;
+import io.scheduleddb.consensus.leadership.MemberRoutes.Leader;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/// Tracks whether this node can forward requests to a leader, for readiness.
+///
+/// Knowing who leads isn't enough: the leader's messages can arrive while requests to it fail. So a
+/// follower probes the leader once a second, the way that it forwards requests. Contact is lost
+/// only when no probe has succeeded for the grace period, which outlasts an ordinary election;
+/// requests wait for the new leader meanwhile. A node that has just started has no contact.
+///
+/// [#look] is called by one thread; the rest is thread-safe.
+public final class LeaderContact {
+  private static final Duration PROBE_INTERVAL = Duration.ofSeconds(1);
+  private static final Duration MIN_GRACE_PERIOD = Duration.ofSeconds(5);
+
+  /// Detecting the loss of the leader, a split vote and a second round, with one to spare.
+  private static final int ELECTION_TIMEOUTS = 4;
+
+  private final Cluster cluster;
+  private final Duration gracePeriod;
+  private final LongSupplier nanoTime;
+  private volatile @Nullable Long lastContactNanos;
+  private volatile @Nullable String lastFailure;
+  private boolean warned;
+
+  /// What this node knows of the leader.
+  public interface Cluster {
+    boolean leads();
+
+    /// Returns the leader that this node follows, or null if there is none.
+    @Nullable Leader leader();
+
+    /// Sends a request that succeeds only if `leader` leads. Doesn't block.
+    CompletableFuture<?> probe(Leader leader, Duration timeout);
+  }
+
+  /// @param nanoTime a monotonic clock
+  public LeaderContact(Cluster cluster, ConsensusOptions.Timing timing, LongSupplier nanoTime) {
+    this.cluster = cluster;
+    this.nanoTime = nanoTime;
+    Duration elections = timing.max().multipliedBy(ELECTION_TIMEOUTS);
+    this.gracePeriod = elections.compareTo(MIN_GRACE_PERIOD) > 0 ? elections : MIN_GRACE_PERIOD;
+  }
+
+  /// Probes the leader if that is due. Called twice a second.
+  public void look() {
+    Leader leader = cluster.leader();
+    if (cluster.leads()) {
+      succeeded();
+    } else if (leader != null && !hadContactWithin(PROBE_INTERVAL)) {
+      var _ = cluster.probe(leader, gracePeriod).whenComplete((_, failure) -> probed(failure));
+    }
+    String trouble = lastContactNanos == null ? null : trouble();
+    if (trouble != null && !warned) {
+      Event.of("leader-unreachable")
+          .with("seconds", gracePeriod.toSeconds())
+          .with("reason", trouble)
+          .warn("this node has lost contact with the leader and can't accept writes");
+    }
+    warned = trouble != null;
+  }
+
+  private void probed(@Nullable Throwable failure) {
+    if (failure == null) {
+      succeeded();
+    } else {
+      Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+      lastFailure = cause == null ? null : cause.getMessage();
+    }
+  }
+
+  private void succeeded() {
+    lastContactNanos = nanoTime.getAsLong();
+    lastFailure = null;
+  }
+
+  private boolean hadContactWithin(Duration period) {
+    Long last = lastContactNanos;
+    return last != null && nanoTime.getAsLong() - last < period.toNanos();
+  }
+
+  /// Returns why this node has no contact with a leader, or null if it has.
+  public @Nullable String trouble() {
+    if (cluster.leads() || hadContactWithin(gracePeriod)) {
+      return null;
+    }
+    Leader leader = cluster.leader();
+    if (leader == null) {
+      return "there is no leader";
+    }
+    String failure = lastFailure;
+    return "this node can't reach the leader %s at %s: %s"
+        .formatted(leader.node(), leader.address(), failure == null ? "no response yet" : failure);
+  }
+}

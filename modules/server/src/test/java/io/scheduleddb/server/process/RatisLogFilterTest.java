@@ -1,0 +1,39 @@
+package io.scheduleddb.server.process;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.logging.Level;
+import java.util.logging.LogRecord;
+import org.junit.jupiter.api.Test;
+
+class RatisLogFilterTest {
+  private static final String APPENDER = "org.apache.ratis.grpc.server.GrpcLogAppender";
+  private static final String SERVER = "org.apache.ratis.server.RaftServer$Division";
+
+  private final RatisLogFilter filter = new RatisLogFilter();
+
+  private boolean isRoutine(String logger, String message) {
+    LogRecord record = new LogRecord(Level.WARNING, message);
+    record.setLoggerName(logger);
+    return filter.isRoutine(record);
+  }
+
+  @Test
+  void aLostConnectionIsRoutineOnlyAfterAnAnnouncedShutdown() {
+    filter.stoppedMembers(text -> text.contains("n2~b"));
+
+    assertTrue(isRoutine(APPENDER, "n1~a->n2~b: Failed appendEntries: UNAVAILABLE"));
+    assertFalse(isRoutine(APPENDER, "n1~a->n3~c: Failed appendEntries: UNAVAILABLE"));
+  }
+
+  @Test
+  void aFaultOfTheLogIsNeverRoutine() {
+    filter.stoppedMembers(_ -> true);
+
+    assertTrue(isRoutine(SERVER, "Failed appendEntries*: ServerNotReadyException: CLOSING"));
+    assertFalse(isRoutine(SERVER, "Failed appendEntries*: IOException: No space left on device"));
+    assertFalse(isRoutine(SERVER, "Lost leadership on term: 4"));
+    assertFalse(isRoutine("scheduled-db", "ServerNotReadyException"));
+  }
+}
