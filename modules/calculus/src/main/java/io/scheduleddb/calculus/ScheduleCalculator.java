@@ -2,7 +2,6 @@ package io.scheduleddb.calculus;
 
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobSpec;
-import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schedule.DstRules;
 import io.scheduleddb.api.schedule.DstRules.Overlap;
 import io.scheduleddb.api.schedule.Exclusions;
@@ -12,33 +11,19 @@ import io.scheduleddb.calculus.cron.CronDialect;
 import io.scheduleddb.calculus.cron.CronExpressionCache;
 import io.scheduleddb.calculus.cron.CronNormalizer;
 import io.scheduleddb.calculus.cron.CronTimes;
-import io.scheduleddb.calculus.localtime.IntervalTimes;
-import io.scheduleddb.calculus.localtime.NextInstantSearch;
 import io.scheduleddb.calculus.recurrence.RecurringSpans;
 import io.scheduleddb.calculus.recurrence.ZonedRecurrence;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// When a job is due. Reads the zone rules of this machine: only proposers may ask it, never the
 /// application of a log entry.
 public final class ScheduleCalculator {
-  /// How many excluded spans in a row a search passes over before it takes the rest for excluded
-  /// too: with one in each day, some three years' worth. It takes a few milliseconds.
-  private static final int MOST_SPANS = 1_000;
-
-  /// Nothing is due in the year 10000: it can't be written.
-  private static final Instant LAST = Instant.parse("9999-12-31T23:59:59.999Z");
-
-  /// No search for what isn't excluded goes on behind this.
-  private static final Instant END = Instant.parse("9999-12-31T00:00:00Z");
-
   /// Stands for a job that has no id yet.
   private static final JobId ANY_JOB = new JobId("any");
 
@@ -106,7 +91,7 @@ public final class ScheduleCalculator {
     return new DstRules(dst.gap(), bothPasses ? Overlap.TWICE : Overlap.ONCE);
   }
 
-  private static boolean bothPasses(DstRules said, CronTimes times) {
+  static boolean bothPasses(DstRules said, CronTimes times) {
     return said.overlap() == Overlap.UNSAID
         ? times.followsClock()
         : said.overlap() == Overlap.TWICE;
@@ -114,63 +99,30 @@ public final class ScheduleCalculator {
 
   /// The first due instant of a job after `after` and within its bounds; null when there is none.
   public static @Nullable Instant next(JobSpec job, Instant after) {
-    Bounds bounds = job.bounds();
-    Instant start = bounds.start();
-    Instant from = start != null && start.isAfter(after) ? start.minusNanos(1) : after;
-    Instant due = unbounded(job, from);
-    Instant last = Objects.requireNonNullElse(bounds.last(), LAST);
-    return due != null && (due.isAfter(last) || due.isAfter(LAST)) ? null : due;
-  }
-
-  private static @Nullable Instant unbounded(JobSpec job, Instant from) {
-    return switch (job.schedule()) {
-      case Schedule.Once once -> once.due().isAfter(from) ? once.due() : null;
-      case Schedule.Cron cron -> next(cron, job.id(), from);
-      case Schedule.Every every -> next(every, from);
-      case Schedule.EveryPeriod every -> next(every, from);
-      case Schedule.Recurrence recurrence -> ZonedRecurrence.of(recurrence).next(from);
-    };
+    return next(job, after, List.of());
   }
 
   /// Which rules of a job's schedule name an instant, or stand against it. Its bounds are left
   /// aside.
   public static List<Explanation.Reason> grounds(JobSpec job, Instant at) {
-    return ScheduleExplainer.of(job, at, at.equals(unbounded(job, at.minusMillis(1))));
+    return ScheduleExplainer.of(
+        job, at, at.equals(new ScheduleTimes(job).unbounded(at.minusMillis(1))));
   }
 
   /// The first due instant after `after` that none of `excluded` excludes; null when there is none,
   /// or none is found in a thousand excluded spans.
   public static @Nullable Instant next(JobSpec job, Instant after, List<ExcludedTimes> excluded) {
-    Instant due = next(job, after);
-    if (excluded.isEmpty()) {
-      return due;
-    }
-    for (int passed = 0; due != null && due.isBefore(END) && passed < MOST_SPANS; passed++) {
-      Instant free = end(excluded, due);
-      if (free == null) {
-        return due;
-      }
-      due = free.isBefore(END) ? next(job, free.minusNanos(1)) : null;
-    }
-    return null;
-  }
-
-  private static @Nullable Instant end(List<ExcludedTimes> excluded, Instant at) {
-    Instant end = null;
-    for (int i = 0; end == null && i < excluded.size(); i++) {
-      end = excluded.get(i).end(at);
-    }
-    return end;
+    return new DueSearch(job, excluded).next(after);
   }
 
   /// The first `count` due instants of a job after `after`, fewer when it ends before.
   public static List<Instant> next(
       JobSpec job, Instant after, List<ExcludedTimes> excluded, int count) {
     List<Instant> instants = new ArrayList<>(count);
-    Instant due = next(job, after, excluded);
-    while (due != null && instants.size() < count) {
+    DueSearch search = new DueSearch(job, excluded);
+    Instant due = after;
+    while (instants.size() < count && (due = search.next(due)) != null) {
       instants.add(due);
-      due = next(job, due, excluded);
     }
     return instants;
   }
@@ -193,34 +145,6 @@ public final class ScheduleCalculator {
   public static List<LocalDateTime> beginnings(
       Exclusions.Rule said, LocalDateTime from, LocalDateTime to, int most) {
     ZoneId zone = said.zone() == null ? ZoneOffset.UTC : ZoneId.of(said.zone());
-    return RecurringSpans.of(RecurringSpans.normal(said), zone).beginnings(from, to, most);
-  }
-
-  private static @Nullable Instant next(Schedule.Cron cron, JobId job, Instant after) {
-    CronTimes times = CronExpressionCache.read(cron, job);
-    return search(cron.zone(), cron.dst().gap(), bothPasses(cron.dst(), times)).next(after, times);
-  }
-
-  private static NextInstantSearch search(String zone, DstRules.Gap gap, boolean bothPasses) {
-    return new NextInstantSearch(ZoneId.of(zone).getRules(), gap, bothPasses);
-  }
-
-  private static Instant next(Schedule.Every every, Instant after) {
-    Duration since = Duration.between(every.anchor(), after);
-    return since.isNegative()
-        ? every.anchor()
-        : every
-            .anchor()
-            .plusMillis(
-                (since.toMillis() / every.interval().toMillis() + 1) * every.interval().toMillis());
-  }
-
-  /// The anchor itself is due whatever the clock does: it is an instant, not a local time.
-  private static @Nullable Instant next(Schedule.EveryPeriod every, Instant after) {
-    if (after.isBefore(every.anchor())) {
-      return every.anchor();
-    }
-    boolean bothPasses = every.dst().overlap() == Overlap.TWICE;
-    return search(every.zone(), every.dst().gap(), bothPasses).next(after, IntervalTimes.of(every));
+    return new RecurringSpans(RecurringSpans.normal(said)).beginnings(from, to, most, zone);
   }
 }

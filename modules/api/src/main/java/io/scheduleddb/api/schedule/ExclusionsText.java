@@ -102,7 +102,7 @@ final class ExclusionsText {
     String[] words = line.split(" ");
     switch (words[0]) {
       case "zone" -> zone = words[1];
-      case "dates" -> dates = all(words, LocalDate::parse);
+      case "dates" -> dates = all(words, IsoTimes::date);
       case "yearly" -> yearly = all(words, MonthDay::parse);
       case "weekdays" -> weekdays = all(words, DayOfWeek::valueOf);
       case "hours" ->
@@ -111,9 +111,8 @@ final class ExclusionsText {
                   .skip(1)
                   .map(each -> ends(each, LocalTime::parse, Exclusions.Hours::new))
                   .toList();
-      case "local" ->
-          periods.add(ends(words[1], LocalDateTime::parse, Exclusions.Period.Local::new));
-      case "exact" -> periods.add(ends(words[1], Instant::parse, Exclusions.Period.Exact::new));
+      case "local" -> periods.add(ends(words[1], IsoTimes::dateTime, Exclusions.Period.Local::new));
+      case "exact" -> periods.add(ends(words[1], IsoTimes::instant, Exclusions.Period.Exact::new));
       case "rule" -> rules.add(rule(words));
       default ->
           throw new IllegalArgumentException("exclusions that this version can't read: " + line);
@@ -135,18 +134,18 @@ final class ExclusionsText {
     String except = words[6];
     return new Exclusions.Rule(
         words[1],
-        LocalDateTime.parse(words[2]),
+        IsoTimes.dateTime(words[2]),
         Duration.parse(words[3]),
         words[4].equals(NONE) ? null : words[4],
         local(words[5]),
         except.equals(NONE)
             ? new TreeSet<>()
             : Arrays.stream(except.split(","))
-                .map(LocalDateTime::parse)
+                .map(IsoTimes::dateTime)
                 .collect(Collectors.toCollection(TreeSet::new)));
   }
 
   private static @Nullable LocalDateTime local(String text) {
-    return text.equals(NONE) ? null : LocalDateTime.parse(text);
+    return text.equals(NONE) ? null : IsoTimes.dateTime(text);
   }
 }

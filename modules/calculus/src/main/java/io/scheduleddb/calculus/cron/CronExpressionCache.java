@@ -3,6 +3,7 @@ package io.scheduleddb.calculus.cron;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.schedule.Schedule.Dialect;
+import io.scheduleddb.api.schedule.WorkMeter;
 import org.jspecify.annotations.Nullable;
 
 /// Expressions that were read, kept for the next time: the next instant of a job is asked for at
@@ -13,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 public final class CronExpressionCache {
   /// A power of two. An entry takes less than 1 KB.
   private static final int PLACES = 4_096;
+
+  /// What parsing costs per character, in steps of [WorkMeter].
+  private static final int CHARACTER_COST = 4;
 
   private static final @Nullable Entry[] ENTRIES = new Entry[PLACES];
 
@@ -30,6 +34,9 @@ public final class CronExpressionCache {
   /// The expression of a job, without anything random in it.
   private static String resolved(Schedule.Cron cron, String job) {
     boolean random = cron.dialect() == Dialect.UNIX && CronRandomValues.isIn(cron.expression());
+    if (random) {
+      WorkMeter.current().charge(CHARACTER_COST * cron.expression().length());
+    }
     return random ? CronRandomValues.resolve(cron.expression(), job) : cron.expression();
   }
 
@@ -40,6 +47,7 @@ public final class CronExpressionCache {
     if (kept != null && kept.dialect == dialect && kept.expression.equals(expression)) {
       return kept.times;
     }
+    WorkMeter.current().charge(CHARACTER_COST * expression.length());
     CronTimes times = CronDialect.of(dialect).read(expression);
     ENTRIES[place] = new Entry(dialect, expression, times);
     return times;

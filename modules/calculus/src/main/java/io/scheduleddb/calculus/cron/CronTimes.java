@@ -1,5 +1,6 @@
 package io.scheduleddb.calculus.cron;
 
+import io.scheduleddb.api.schedule.WorkMeter;
 import io.scheduleddb.calculus.localtime.LocalDueTimes;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -50,10 +51,13 @@ public record CronTimes(
   /// The first matching day from `from` up to `to`, both included.
   private @Nullable LocalDate firstDay(LocalDate from, LocalDate to) {
     YearMonth last = YearMonth.from(to);
+    WorkMeter meter = WorkMeter.current();
+    int monthCost = 1 + days.ofMonth().size() + days.ofWeek().size();
     int least = from.getDayOfMonth();
     for (YearMonth month = YearMonth.from(from);
         !month.isAfter(last);
         month = month.plusMonths(1)) {
+      meter.charge(monthCost);
       if (isIn(months, month.getMonthValue()) && (years == null || years.get(month.getYear()))) {
         long matching = days.in(MonthShape.of(month)) >>> least << least;
         if (matching != 0) {

@@ -1,5 +1,6 @@
 package io.scheduleddb.calculus.recurrence;
 
+import io.scheduleddb.api.schedule.WorkMeter;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -10,14 +11,18 @@ import org.jspecify.annotations.Nullable;
 /// Years, months, weeks or days, every so many, from the one that has the start. A search goes
 /// straight to the period that it begins in, however far that is from the start.
 final class CalendarPeriods implements Periods {
-  private final RecurrenceRule rule;
+  private final RecurrenceRule.Frequency frequency;
+  private final int interval;
+  private final DayOfWeek weekStart;
   private final LocalDate origin;
   private final RuleDays days;
   private final RuleTimes times;
   private final SetPositions positions;
 
   CalendarPeriods(RecurrenceRule rule, LocalDateTime start) {
-    this.rule = rule;
+    frequency = rule.frequency();
+    interval = rule.interval();
+    weekStart = rule.weekStart();
     origin = begin(start.toLocalDate());
     days = new RuleDays(rule, start.toLocalDate());
     times = new RuleTimes(rule, start.toLocalTime());
@@ -25,7 +30,7 @@ final class CalendarPeriods implements Periods {
   }
 
   private LocalDate begin(LocalDate date) {
-    return switch (rule.frequency()) {
+    return switch (frequency) {
       case YEARLY -> date.withDayOfYear(1);
       case MONTHLY -> date.withDayOfMonth(1);
       case WEEKLY -> date.minusDays(daysInto(date.getDayOfWeek()));
@@ -34,11 +39,11 @@ final class CalendarPeriods implements Periods {
   }
 
   private int daysInto(DayOfWeek day) {
-    return Math.floorMod(day.getValue() - rule.weekStart().getValue(), 7);
+    return Math.floorMod(day.getValue() - weekStart.getValue(), 7);
   }
 
   private long mostDays() {
-    return switch (rule.frequency()) {
+    return switch (frequency) {
       case YEARLY -> 366;
       case MONTHLY -> 31;
       case WEEKLY -> 7;
@@ -47,7 +52,7 @@ final class CalendarPeriods implements Periods {
   }
 
   private ChronoUnit unit() {
-    return switch (rule.frequency()) {
+    return switch (frequency) {
       case YEARLY -> ChronoUnit.YEARS;
       case MONTHLY -> ChronoUnit.MONTHS;
       case WEEKLY -> ChronoUnit.WEEKS;
@@ -58,16 +63,18 @@ final class CalendarPeriods implements Periods {
   /// The first period, of those that count, that doesn't end before `date`.
   private LocalDate periodFor(LocalDate date) {
     long away = unit().between(origin, begin(date));
-    long interval = rule.interval();
     return origin.plus(Math.ceilDiv(away, interval) * interval, unit());
   }
 
   @Override
-  public @Nullable LocalDateTime firstFrom(LocalDateTime from, Steps steps) {
+  public @Nullable LocalDateTime firstFrom(LocalDateTime from, LocalDate horizon, Steps steps) {
     LocalDate first = from.toLocalDate();
     LocalDate period = periodFor(first);
-    while (period.getYear() <= LAST_YEAR && positions.isReached() && steps.take()) {
-      LocalDateTime found = firstIn(period, from);
+    while (period.getYear() <= LAST_YEAR
+        && !period.isAfter(horizon)
+        && positions.isReached()
+        && steps.take()) {
+      LocalDateTime found = firstIn(period, from, horizon, steps.meter());
       if (found != null) {
         return found;
       }
@@ -81,13 +88,15 @@ final class CalendarPeriods implements Periods {
     boolean passOver = unit() == ChronoUnit.DAYS && !days.allowsMonth(period);
     return passOver
         ? periodFor(period.plusMonths(1).withDayOfMonth(1))
-        : period.plus(rule.interval(), unit());
+        : period.plus(interval, unit());
   }
 
-  private @Nullable LocalDateTime firstIn(LocalDate period, LocalDateTime from) {
+  private @Nullable LocalDateTime firstIn(
+      LocalDate period, LocalDateTime from, LocalDate horizon, WorkMeter meter) {
     LocalDate end = period.plus(1, unit());
     if (!positions.isEmpty()) {
-      return firstPositionIn(days.between(period, end), from);
+      meter.charge(positions.cost());
+      return firstPositionIn(days.between(period, end, meter), from);
     }
     LocalDate least = from.toLocalDate();
     boolean within = !least.isBefore(period);
@@ -95,7 +104,8 @@ final class CalendarPeriods implements Periods {
     if (within && time < times.size() && least.isBefore(end) && days.allows(least)) {
       return at(least, time);
     }
-    LocalDate day = days.first(within ? least.plusDays(1) : period, end);
+    LocalDate stop = end.isAfter(horizon) ? horizon.plusDays(1) : end;
+    LocalDate day = days.first(within ? least.plusDays(1) : period, stop, meter);
     return day == null ? null : at(day, 0);
   }
 

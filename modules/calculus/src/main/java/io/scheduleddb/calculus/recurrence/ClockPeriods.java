@@ -11,8 +11,9 @@ final class ClockPeriods implements Periods {
   private static final long DAY = 86_400;
   private static final long HOUR = 3_600;
   private static final long MINUTE = 60;
+  private static final long END = LocalDate.of(LAST_YEAR + 1, 1, 1).toEpochDay() * DAY;
 
-  private final RecurrenceRule rule;
+  private final long interval;
   private final long unit;
   private final long origin;
   private final RuleDays days;
@@ -23,7 +24,7 @@ final class ClockPeriods implements Periods {
   private final boolean[] seconds;
 
   ClockPeriods(RecurrenceRule rule, LocalDateTime start) {
-    this.rule = rule;
+    interval = rule.interval();
     unit =
         switch (rule.frequency()) {
           case HOURLY -> HOUR;
@@ -34,14 +35,14 @@ final class ClockPeriods implements Periods {
     days = new RuleDays(rule, start.toLocalDate());
     times = new RuleTimes(rule, start.toLocalTime());
     positions = new SetPositions(rule, times.size());
-    hours = limit(RulePart.BYHOUR, 24, true);
-    minutes = limit(RulePart.BYMINUTE, 60, unit <= MINUTE);
-    seconds = limit(RulePart.BYSECOND, 61, unit == 1);
+    hours = limit(rule, RulePart.BYHOUR, 24, true);
+    minutes = limit(rule, RulePart.BYMINUTE, 60, unit <= MINUTE);
+    seconds = limit(rule, RulePart.BYSECOND, 61, unit == 1);
   }
 
   /// Which numbers a part lets pass: all, when the rule hasn't got it or it says what is due within
   /// a period.
-  private boolean[] limit(RulePart part, int size, boolean limits) {
+  private static boolean[] limit(RecurrenceRule rule, RulePart part, int size, boolean limits) {
     boolean[] allowed = new boolean[size];
     for (int number = 0; number < size; number++) {
       allowed[number] = !limits || !rule.has(part) || rule.of(part).contains(number);
@@ -56,18 +57,19 @@ final class ClockPeriods implements Periods {
   /// The first period, of those that count, that begins at `second` or later.
   private long periodFrom(long second) {
     long away = Math.ceilDiv(second, unit) - origin;
-    return origin + Math.ceilDiv(away, (long) rule.interval()) * rule.interval();
+    return origin + Math.ceilDiv(away, interval) * interval;
   }
 
   @Override
-  public @Nullable LocalDateTime firstFrom(LocalDateTime from, Steps steps) {
+  public @Nullable LocalDateTime firstFrom(LocalDateTime from, LocalDate horizon, Steps steps) {
     long least = second(from);
-    long end = second(LocalDate.of(LAST_YEAR + 1, 1, 1).atStartOfDay());
+    long end = Math.min(END, (horizon.toEpochDay() + 1) * DAY);
     long period = periodFrom(Math.floorDiv(least, unit) * unit);
     while (period * unit < end && positions.isReached() && steps.take()) {
       long begin = period * unit;
       long next = passOver(begin);
       if (next == begin) {
+        steps.meter().charge(positions.cost());
         int first = least > begin ? times.firstFrom((int) (least - begin)) : 0;
         int index = (int) positions.firstFrom(first, times.size());
         if (index < times.size()) {

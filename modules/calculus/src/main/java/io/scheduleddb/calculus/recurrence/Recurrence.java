@@ -1,5 +1,6 @@
 package io.scheduleddb.calculus.recurrence;
 
+import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.function.Predicate;
@@ -25,12 +26,14 @@ public final class Recurrence {
   /// Periods that are looked at to find where a `COUNT` ends.
   private static final int COUNT_STEPS = 1_000_000;
 
-  private final RecurrenceRule rule;
+  private final RecurrenceRule.Frequency frequency;
+  private final int count;
   private final Periods periods;
   private final LocalDateTime start;
 
   public Recurrence(RecurrenceRule rule, LocalDateTime start) {
-    this.rule = rule;
+    this.frequency = rule.frequency();
+    this.count = rule.count();
     this.start = start.truncatedTo(ChronoUnit.SECONDS);
     this.periods =
         rule.frequency().isOfClock()
@@ -38,18 +41,21 @@ public final class Recurrence {
             : new CalendarPeriods(rule, this.start);
   }
 
-  RecurrenceRule rule() {
-    return rule;
-  }
-
   /// The first local time at or after `from` at which the rule is due, its end left aside; null
   /// when there is none.
   public @Nullable LocalDateTime firstFrom(LocalDateTime from) {
-    return periods.firstFrom(from.isBefore(start) ? start : from, new Periods.Steps(mostSteps()));
+    return firstFrom(from, Periods.NO_HORIZON);
+  }
+
+  /// Returns the same as [#firstFrom(LocalDateTime)], or null if that is after the day `horizon`
+  /// and finding it would take more work.
+  @Nullable LocalDateTime firstFrom(LocalDateTime from, LocalDate horizon) {
+    return periods.firstFrom(
+        from.isBefore(start) ? start : from, horizon, new Periods.Steps(mostSteps()));
   }
 
   private int mostSteps() {
-    return switch (rule.frequency()) {
+    return switch (frequency) {
       case YEARLY -> 400;
       case MONTHLY -> 4_800;
       case WEEKLY -> 20_871;
@@ -65,13 +71,13 @@ public final class Recurrence {
   @Nullable LocalDateTime last(Predicate<LocalDateTime> exists) {
     Periods.Steps steps = new Periods.Steps(COUNT_STEPS);
     LocalDateTime last = null;
-    LocalDateTime next = periods.firstFrom(start, steps);
-    for (int counted = 0; counted < rule.count() && next != null; ) {
+    LocalDateTime next = periods.firstFrom(start, Periods.NO_HORIZON, steps);
+    for (int counted = 0; counted < count && next != null; ) {
       if (exists.test(next)) {
         counted++;
         last = next;
       }
-      next = periods.firstFrom(next.plusSeconds(1), steps);
+      next = periods.firstFrom(next.plusSeconds(1), Periods.NO_HORIZON, steps);
     }
     if (steps.areUp()) {
       throw new IllegalArgumentException(

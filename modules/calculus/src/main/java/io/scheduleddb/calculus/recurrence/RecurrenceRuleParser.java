@@ -1,5 +1,6 @@
 package io.scheduleddb.calculus.recurrence;
 
+import io.scheduleddb.api.schedule.WorkMeter;
 import io.scheduleddb.calculus.recurrence.RecurrenceRule.Frequency;
 import io.scheduleddb.calculus.recurrence.RecurrenceRule.Until;
 import io.scheduleddb.calculus.recurrence.RecurrenceRule.Weekday;
@@ -30,6 +31,11 @@ public final class RecurrenceRuleParser {
   static final int MAX_COUNT = 10_000;
 
   private static final int MAX_INTERVAL = 1_000_000;
+
+  /// What parsing a rule and preparing it for searches costs, in steps of [WorkMeter].
+  private static final int RULE_COST = 60;
+
+  private static final int CHARACTER_COST = 3;
 
   private static final Set<String> SINGLE = Set.of("FREQ", "INTERVAL", "COUNT", "UNTIL", "WKST");
 
@@ -73,6 +79,7 @@ public final class RecurrenceRuleParser {
   ///
   /// @throws IllegalArgumentException with a message for the user
   public static RecurrenceRule parse(String text) {
+    WorkMeter.current().charge(RULE_COST + CHARACTER_COST * text.length());
     String plain = text.replaceAll("\\s+", "").toUpperCase(Locale.ROOT);
     return new RecurrenceRuleParser(plain.startsWith("RRULE:") ? plain.substring(6) : plain).rule();
   }

@@ -1,5 +1,6 @@
 package io.scheduleddb.calculus.recurrence;
 
+import io.scheduleddb.api.schedule.WorkMeter;
 import io.scheduleddb.calculus.recurrence.RecurrenceRule.Frequency;
 import io.scheduleddb.calculus.recurrence.RecurrenceRule.Weekday;
 import java.time.DayOfWeek;
@@ -108,9 +109,10 @@ final class RuleDays {
   }
 
   /// The first matching day from `from` to before `end`; null when there is none.
-  @Nullable LocalDate first(LocalDate from, LocalDate end) {
+  @Nullable LocalDate first(LocalDate from, LocalDate end, WorkMeter meter) {
     LocalDate date = from;
     while (date.isBefore(end)) {
+      meter.charge(1);
       if (!allowsMonth(date)) {
         date = date.plusMonths(1).withDayOfMonth(1);
       } else if (allows(date)) {
@@ -123,9 +125,11 @@ final class RuleDays {
   }
 
   /// The matching days from `from` to before `end`, in order.
-  List<LocalDate> between(LocalDate from, LocalDate end) {
+  List<LocalDate> between(LocalDate from, LocalDate end, WorkMeter meter) {
     List<LocalDate> found = new ArrayList<>();
-    for (LocalDate date = first(from, end); date != null; date = first(date.plusDays(1), end)) {
+    for (LocalDate date = first(from, end, meter);
+        date != null;
+        date = first(date.plusDays(1), end, meter)) {
       found.add(date);
     }
     return found;

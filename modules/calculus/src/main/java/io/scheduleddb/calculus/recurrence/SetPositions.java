@@ -15,6 +15,11 @@ final class SetPositions {
     reached = within && most > 0;
   }
 
+  /// Returns what [#firstFrom] costs, in steps.
+  int cost() {
+    return positions.length / 8;
+  }
+
   boolean isEmpty() {
     return positions.length == 0;
   }

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 /// local time has the next instant, unless now is in the first pass and nothing is left there: then
 /// the second begins where the clock goes back to.
 public final class ZonedRecurrence {
+  private final RecurrenceRule rule;
   private final Recurrence recurrence;
   private final ZoneRules rules;
   private final boolean bothPasses;
@@ -36,6 +37,7 @@ public final class ZonedRecurrence {
   /// @param end as [Schedule.Recurrence#end]
   private ZonedRecurrence(
       RecurrenceRule rule, Instant anchor, ZoneId zone, @Nullable LocalDateTime end) {
+    this.rule = rule;
     this.rules = zone.getRules();
     this.recurrence = new Recurrence(rule, LocalDateTime.ofInstant(anchor, zone));
     this.bothPasses = rule.frequency().isOfClock() && !rule.has(RulePart.BYHOUR);
@@ -60,11 +62,11 @@ public final class ZonedRecurrence {
   }
 
   private @Nullable LocalDateTime lastLocal() {
-    RecurrenceRule.Until until = recurrence.rule().until();
+    RecurrenceRule.Until until = rule.until();
     if (until != null) {
       return until.utc() ? null : until.time();
     }
-    return recurrence.rule().count() == 0 ? null : recurrence.last(local -> true);
+    return rule.count() == 0 ? null : recurrence.last(local -> true);
   }
 
   /// The first due instant after `after`; null when there is none.
@@ -134,7 +136,7 @@ public final class ZonedRecurrence {
   }
 
   private @Nullable Instant untilEnd(Instant due) {
-    RecurrenceRule.Until until = recurrence.rule().until();
+    RecurrenceRule.Until until = rule.until();
     boolean over =
         until != null && until.utc() && due.isAfter(until.time().toInstant(ZoneOffset.UTC));
     return over ? null : due;

@@ -1,0 +1,55 @@
+package io.scheduleddb.api.schedule;
+
+import io.scheduleddb.api.NamespaceName;
+import java.time.Duration;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.locks.LockSupport;
+
+/// Shares CPU time between long schedule calculations. Thread-safe.
+///
+/// Virtual threads aren't preempted, so a long calculation on one would delay the calls and
+/// requests that share its carrier. Instead, a calculation pauses after each slice of steps. The
+/// pauses of all threads happen one after another, with namespaces taking turns. All calculations
+/// together therefore get at most one slice per pause, about half of a CPU, however many there are.
+public final class WorkPacer {
+  /// About half a millisecond of work. Ordinary calculations end within their first slice.
+  public static final int SLICE_STEPS = 20_000;
+
+  private static final Duration PAUSE = Duration.ofMillis(1);
+
+  private final NamespacePermits nextInNamespace = new NamespacePermits(1);
+  private final Semaphore turn = new Semaphore(1, true);
+
+  /// Creates a pacer whose meters share one turn.
+  public WorkPacer() {}
+
+  /// Returns a meter that paces one thread's calculations for `namespace`.
+  public WorkMeter meter(NamespaceName namespace) {
+    return new WorkMeter() {
+      private long sincePause;
+
+      @Override
+      public void charge(int steps) {
+        sincePause += steps;
+        if (sincePause >= SLICE_STEPS) {
+          sincePause = 0;
+          pause(namespace);
+        }
+      }
+    };
+  }
+
+  private void pause(NamespaceName namespace) {
+    nextInNamespace.acquire(namespace);
+    turn.acquireUninterruptibly();
+    try {
+      long end = System.nanoTime() + PAUSE.toNanos();
+      for (long left = PAUSE.toNanos(); left > 0; left = end - System.nanoTime()) {
+        LockSupport.parkNanos(this, left);
+      }
+    } finally {
+      turn.release();
+      nextInNamespace.release(namespace);
+    }
+  }
+}
