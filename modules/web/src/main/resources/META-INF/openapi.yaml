@@ -132,6 +132,7 @@ paths:
             How their last occurrence ended, of those that were neither skipped nor cancelled: any of `completed`, `failed`, `timeout`, `missed`
             and `unknown`, repeated or separated by commas. Of a one-time job its status tells it
           schema: {type: array, items: {type: string}}
+        - {name: retrying, in: query, description: 'Whether an execution of the job has a failed attempt and will be retried', schema: {type: boolean}}
         - name: sort
           in: query
           description: |
@@ -242,6 +243,7 @@ paths:
           schema: {type: string}
         - {name: q, in: query, schema: {type: string}}
         - {name: last_outcome, in: query, schema: {type: array, items: {type: string}}}
+        - {name: retrying, in: query, schema: {type: boolean}}
         - {$ref: '#/components/parameters/cursor'}
         - {name: limit, in: query, description: How many jobs at most, schema: {type: integer, format: int32, minimum: 1, maximum: 1000, default: 1000}}
       requestBody:
@@ -479,7 +481,8 @@ paths:
       summary: Deliver a job now, beside its schedule
       description: |
         The occurrence is one of its own, due at the moment of the request; the schedule goes on as before. A one-time job that still waits
-        is delivered now instead; one that is over, again; a paused job stays paused. A cancelled one is refused.
+        is delivered now instead; one that is over, again; a paused job stays paused. A cancelled one is refused. A one-time job that is
+        waiting for a retry gets a second execution with another `webhook-id`; use `/jobs/{id}/retry` to start the retry instead.
       parameters:
         - {$ref: '#/components/parameters/ifMatch'}
         - {$ref: '#/components/parameters/idempotencyKey'}
@@ -498,6 +501,31 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Placed'}
+        '400': {$ref: '#/components/responses/Problem'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Problem'}
+        '404': {$ref: '#/components/responses/Problem'}
+        '409': {$ref: '#/components/responses/Problem'}
+        '412': {$ref: '#/components/responses/Problem'}
+        '413': {$ref: '#/components/responses/Problem'}
+        '415': {$ref: '#/components/responses/Problem'}
+        '422': {$ref: '#/components/responses/Problem'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /jobs/{id}/retry:
+    parameters:
+      - {$ref: '#/components/parameters/id'}
+    post:
+      tags: [jobs]
+      operationId: retryJob
+      summary: Start a job's pending retries now
+      description: |
+        Ends the backoff of every execution of the job that is waiting for a retry. The attempt keeps its `webhook-id` and counts against
+        `max_attempts`. Queues, concurrency keys and a delivery pause still apply. 409 if no execution is waiting for a retry.
+      parameters:
+        - {$ref: '#/components/parameters/ifMatch'}
+        - {$ref: '#/components/parameters/idempotencyKey'}
+      responses:
+        '200': {$ref: '#/components/responses/Job'}
         '400': {$ref: '#/components/responses/Problem'}
         '401': {$ref: '#/components/responses/Unauthorized'}
         '403': {$ref: '#/components/responses/Problem'}
@@ -1035,6 +1063,50 @@ paths:
         '401': {$ref: '#/components/responses/Unauthorized'}
         '403': {$ref: '#/components/responses/Problem'}
         '404': {$ref: '#/components/responses/Problem'}
+        '413': {$ref: '#/components/responses/Problem'}
+        '415': {$ref: '#/components/responses/Problem'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /deliveries:
+    get:
+      tags: [cluster]
+      operationId: getDeliveries
+      summary: Show whether all deliveries are paused
+      parameters:
+        - {$ref: '#/components/parameters/consistency'}
+      responses:
+        '200': {$ref: '#/components/responses/Deliveries'}
+        '400': {$ref: '#/components/responses/Problem'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Problem'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /deliveries/pause:
+    post:
+      tags: [cluster]
+      operationId: pauseDeliveries
+      summary: Pause all deliveries of the cluster
+      description: |
+        No attempt starts after the response; attempts in flight finish. Jobs can still be created and changed. Repeating the request
+        changes only the reason.
+      requestBody: {$ref: '#/components/requestBodies/Reason'}
+      responses:
+        '200': {$ref: '#/components/responses/Deliveries'}
+        '400': {$ref: '#/components/responses/Problem'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Problem'}
+        '413': {$ref: '#/components/responses/Problem'}
+        '415': {$ref: '#/components/responses/Problem'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /deliveries/resume:
+    post:
+      tags: [cluster]
+      operationId: resumeDeliveries
+      summary: Resume deliveries
+      description: Executions that became due during the pause follow their jobs' misfire policies, as after an outage.
+      responses:
+        '200': {$ref: '#/components/responses/Deliveries'}
+        '400': {$ref: '#/components/responses/Problem'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Problem'}
         '413': {$ref: '#/components/responses/Problem'}
         '415': {$ref: '#/components/responses/Problem'}
         '503': {$ref: '#/components/responses/Unavailable'}
@@ -1866,6 +1938,13 @@ components:
           schema: {$ref: '#/components/schemas/ReasonRequest'}
           example: {reason: maintenance}
   responses:
+    Deliveries:
+      description: Whether deliveries are paused
+      headers:
+        Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
+      content:
+        application/json:
+          schema: {$ref: '#/components/schemas/Deliveries'}
     Session:
       description: Who asks
       headers:
@@ -2273,6 +2352,10 @@ components:
         namespace: {type: string, description: Left out in the default namespace}
         next_due: {type: string, format: date-time}
         last_outcome: {type: string, x-extensible-enum: [completed, failed, timeout, missed, unknown], description: '`completed`, `failed`, `timeout`, `missed` or `unknown`: how its last occurrence ended, of those that were neither skipped nor cancelled'}
+        retrying: {type: boolean, description: An execution of the job has a failed attempt and will be retried}
+        next_attempt_at: {type: string, format: date-time, description: 'While `retrying`: when the backoff ends. In the past while the attempt is in flight or held back'}
+        attempts_made: {type: integer, format: int32, description: 'While `retrying`: the failed attempts of that execution'}
+        attempts_limit: {type: integer, format: int32, description: 'While `retrying`: `max_attempts`, or more if 429 responses have added attempts'}
         consecutive_failures: {type: integer, format: int32, description: 'How many occurrences in a row have failed; left out when the last one hasn''t'}
         created_at: {type: string, format: date-time}
         updated_at: {type: string, format: date-time}
@@ -2368,6 +2451,10 @@ components:
         paused_until: {type: string, format: date-time, description: When it goes on by itself}
         resume_policy: {type: string, x-extensible-enum: [fire_all, fire_last, skip], description: '`fire_all`, `fire_last` or `skip`. What becomes of what is due meanwhile, if the pause named it'}
         reason: {type: string}
+        retrying: {type: boolean, description: An execution of the job has a failed attempt and will be retried}
+        next_attempt_at: {type: string, format: date-time, description: 'While `retrying`: when the backoff ends. In the past while the attempt is in flight or held back'}
+        attempts_made: {type: integer, format: int32, description: 'While `retrying`: the failed attempts of that execution'}
+        attempts_limit: {type: integer, format: int32, description: 'While `retrying`: `max_attempts`, or more if 429 responses have added attempts'}
         attempts:
           type: integer
           format: int32
@@ -2476,6 +2563,14 @@ components:
         overlap_policy: {type: string, enum: [queue, allow], description: 'One after the other, or many at once; default: as the job has it'}
         include_completed: {type: boolean, description: Also what was delivered before}
         reason: {type: string, maxLength: 500, description: Kept with the executions}
+    Deliveries:
+      type: object
+      additionalProperties: true
+      required: [paused]
+      properties:
+        paused: {type: boolean}
+        paused_at: {type: string, format: date-time}
+        reason: {type: string}
     ReasonRequest:
       type: object
       additionalProperties: false
@@ -2663,7 +2758,7 @@ components:
       additionalProperties: false
       required: [action]
       properties:
-        action: {type: string, enum: [pause, resume, trigger, cancel, delete, move]}
+        action: {type: string, enum: [pause, resume, trigger, retry, cancel, delete, move]}
         reason: {type: string, maxLength: 500}
         by: {type: string, description: 'With `move`, for one-time jobs: how much later, or earlier with a minus sign', example: 1h}
         ids:
@@ -2943,13 +3038,13 @@ components:
           type: string
           x-extensible-enum: [schedule, field, interval, rule, timestamp, clock_forward, clock_back, start, end, excluded, max_occurrences,
                               zone_unknown, jitter, requested, earlier_schedule, attempt, outcome, queue,
-                              concurrency_key, overlap, misfire, cancelled, paused, over, uncertain, retry,
+                              concurrency_key, overlap, misfire, cancelled, paused, deliveries_paused, over, uncertain, retry,
                               grant, under_way, scheduled, ahead, reckoned_otherwise, creation, no_record]
           description: |
             One of `schedule`, `field`, `interval`, `rule`, `timestamp`, `clock_forward`, `clock_back`, `start`, `end`,
             `excluded`, `max_occurrences`, `zone_unknown`, `jitter`, `requested`, `earlier_schedule`, `attempt`, `outcome`,
-            `queue`, `concurrency_key`, `overlap`, `misfire`, `cancelled`, `paused`, `over`, `uncertain`, `retry`, `grant`,
-            `under_way`, `scheduled`, `ahead`, `reckoned_otherwise`, `creation`, `no_record`
+            `queue`, `concurrency_key`, `overlap`, `misfire`, `cancelled`, `paused`, `deliveries_paused`, `over`, `uncertain`,
+            `retry`, `grant`, `under_way`, `scheduled`, `ahead`, `reckoned_otherwise`, `creation`, `no_record`
         text: {type: string}
         parameters: {type: object, description: 'The same for programs: text, numbers, instants'}
     SimulationRequest:

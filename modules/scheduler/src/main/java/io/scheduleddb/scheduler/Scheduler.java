@@ -41,6 +41,7 @@ import io.scheduleddb.scheduler.service.OccurrenceExplainer;
 import io.scheduleddb.scheduler.service.ReplicatedApiKeyService;
 import io.scheduleddb.scheduler.service.ReplicatedAuditService;
 import io.scheduleddb.scheduler.service.ReplicatedCalendarService;
+import io.scheduleddb.scheduler.service.ReplicatedDeliveryService;
 import io.scheduleddb.scheduler.service.ReplicatedInsightService;
 import io.scheduleddb.scheduler.service.ReplicatedJobService;
 import io.scheduleddb.scheduler.service.ReplicatedNamespaceService;
@@ -164,7 +165,8 @@ public final class Scheduler {
             secrets,
             audit,
             new ReplicatedOverviewService(requests, options.slots(), dues, deliveries, clock),
-            new ReplicatedNamespaceService(requests));
+            new ReplicatedNamespaceService(requests),
+            new ReplicatedDeliveryService(requests));
     return new Running(dispatcher, services, fence, inbox, sharing);
   }
 

@@ -9,6 +9,7 @@ import io.scheduleddb.web.endpoint.BulkEndpoints;
 import io.scheduleddb.web.endpoint.CalendarEndpoints;
 import io.scheduleddb.web.endpoint.ClusterEndpoints;
 import io.scheduleddb.web.endpoint.DashboardEndpoints;
+import io.scheduleddb.web.endpoint.DeliveryEndpoints;
 import io.scheduleddb.web.endpoint.HealthEndpoints;
 import io.scheduleddb.web.endpoint.InsightEndpoints;
 import io.scheduleddb.web.endpoint.JobControlEndpoints;
@@ -56,6 +57,8 @@ final class Endpoints {
         Endpoint.post("/jobs/{id}/pause", Set.of(), JobControlEndpoints::pause),
         Endpoint.post("/jobs/{id}/resume", Set.of(), JobControlEndpoints::resume),
         Endpoint.post("/jobs/{id}/trigger", Set.of(), JobControlEndpoints::trigger)
+            .needing(Permission.TRIGGER),
+        Endpoint.post("/jobs/{id}/retry", Set.of(), DeliveryEndpoints::retryNow)
             .needing(Permission.TRIGGER),
         Endpoint.post("/jobs/{id}/backfill", Set.of("dry_run"), BackfillEndpoints::backfill)
             .needing(Permission.TRIGGER),
@@ -107,6 +110,12 @@ final class Endpoints {
                 Set.of("from", "to", "parts", QueryParameters.CONSISTENCY),
                 OverviewEndpoints::timeline)
             .needing(Permission.OVERVIEW),
+        Endpoint.get("/deliveries", consistency, DeliveryEndpoints::state)
+            .needing(Permission.NAMESPACES),
+        Endpoint.post("/deliveries/pause", Set.of(), DeliveryEndpoints::pause)
+            .needing(Permission.CLUSTER),
+        Endpoint.post("/deliveries/resume", Set.of(), DeliveryEndpoints::resume)
+            .needing(Permission.CLUSTER),
         Endpoint.put("/secrets/{name}", SecretEndpoints::put),
         Endpoint.get("/secrets/{name}", consistency, SecretEndpoints::get),
         Endpoint.delete("/secrets/{name}", SecretEndpoints::delete),

@@ -5,6 +5,7 @@ import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.ResultPage;
 import io.scheduleddb.api.TraceContext;
 import io.scheduleddb.api.delivery.Execution;
+import io.scheduleddb.api.delivery.PendingRetry;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
@@ -39,6 +40,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -58,6 +60,7 @@ public final class InMemoryScheduling implements JobService, PauseService {
   /// The spans of the requests that created something.
   public final List<TraceContext> traces = new ArrayList<>();
 
+  public final Map<String, PendingRetry> retries = new ConcurrentHashMap<>();
   final Map<String, String> fingerprints = new LinkedHashMap<>();
   final Map<String, String> keys = new LinkedHashMap<>();
   public final List<JobDraft> drafts = new ArrayList<>();
@@ -379,5 +382,10 @@ public final class InMemoryScheduling implements JobService, PauseService {
   @Override
   public String webhookId(JobId id, Instant due) {
     return id + "@" + due.toEpochMilli();
+  }
+
+  @Override
+  public @Nullable PendingRetry pendingRetry(Job job) {
+    return retries.get(job.id().value());
   }
 }

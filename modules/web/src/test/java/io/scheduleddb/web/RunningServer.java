@@ -156,7 +156,8 @@ public final class RunningServer implements AutoCloseable {
             new InMemorySecrets(),
             new InMemoryAudit(),
             new InMemoryOverview(scheduling),
-            new InMemoryNamespaces(scheduling));
+            new InMemoryNamespaces(scheduling),
+            new InMemoryDeliveries(scheduling));
     rest.serve(
         new NodeServices(
             streamsPages ? StreamedPages.of(services) : services,

@@ -121,6 +121,9 @@ public record Explanation(
     CANCELLED,
     /// The job is paused.
     PAUSED,
+    /// All deliveries of the cluster are paused.
+    DELIVERIES_PAUSED,
+
     /// The job is over.
     OVER,
     /// A node that stopped may have called, or not.

@@ -2,6 +2,7 @@ package io.scheduleddb.api.service;
 
 import io.scheduleddb.api.ResultPage;
 import io.scheduleddb.api.delivery.Execution;
+import io.scheduleddb.api.delivery.PendingRetry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobId;
@@ -69,6 +70,9 @@ public interface JobService {
 
   Job job(JobId id, Consistency consistency);
 
+  /// Returns the job's next retry as this node has it stored, or null if it isn't retrying.
+  @Nullable PendingRetry pendingRetry(Job job);
+
   /// Jobs in the order of their creation, those behind the number `after`.
   ResultPage<Job, Long> jobs(JobFilter filter, long after, int limit, Consistency consistency);
 
@@ -122,8 +126,14 @@ public interface JobService {
   ///
   /// @param current of the slot of now
   /// @param next of the slot after that
-  /// @param overdue of all slots before
-  record Backlog(long current, long next, long overdue) {
+  /// @param overdue of all slots before, except `held`
+  /// @param held of the earlier slots that a delivery pause is holding back, or has
+  record Backlog(long current, long next, long overdue, long held) {
+    /// Creates a backlog without a delivery pause.
+    public Backlog(long current, long next, long overdue) {
+      this(current, next, overdue, 0);
+    }
+
     /// As far as is counted.
     public static final int MOST = 100_000;
   }

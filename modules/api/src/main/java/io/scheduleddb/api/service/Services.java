@@ -13,4 +13,5 @@ public record Services(
     SecretService secrets,
     AuditService audit,
     OverviewService overview,
-    NamespaceService namespaces) {}
+    NamespaceService namespaces,
+    DeliveryService deliveries) {}

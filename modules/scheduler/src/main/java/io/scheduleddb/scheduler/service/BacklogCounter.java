@@ -1,9 +1,11 @@
 package io.scheduleddb.scheduler.service;
 
+import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.service.JobService.Backlog;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.config.Slots;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 
 /// Counts the entries that are pending about now, at most once a second, when somebody asks. Each
@@ -12,10 +14,12 @@ final class BacklogCounter {
   private static final Duration PERIOD = Duration.ofSeconds(1);
 
   private final JobStore.Reader reader;
+  private final Slots slots;
   private final CachedValue<Backlog> glance;
 
   BacklogCounter(JobStore.Reader reader, Slots slots, InstantSource clock) {
     this.reader = reader;
+    this.slots = slots;
     this.glance = new CachedValue<>(PERIOD, clock, () -> count(slots.of(clock.instant())));
   }
 
@@ -24,11 +28,23 @@ final class BacklogCounter {
   }
 
   private Backlog count(long slot) {
+    long lastHeld = Math.min(slot - 1, lastHeldSlot());
     return new Backlog(
-        entries(slot, slot), entries(slot + 1, slot + 1), entries(Long.MIN_VALUE, slot - 1));
+        entries(slot, slot),
+        entries(slot + 1, slot + 1),
+        entries(lastHeld + 1, slot - 1),
+        entries(Long.MIN_VALUE, lastHeld));
+  }
+
+  private long lastHeldSlot() {
+    return switch (reader.deliveryState()) {
+      case DeliveryState.Paused _ -> Long.MAX_VALUE;
+      case DeliveryState.Active(Instant resumedAt) ->
+          resumedAt == null ? Long.MIN_VALUE : slots.of(resumedAt);
+    };
   }
 
   private long entries(long from, long to) {
-    return reader.entries(from, to, Backlog.MOST);
+    return from > to ? 0 : reader.entries(from, to, Backlog.MOST);
   }
 }

@@ -1,6 +1,7 @@
 package io.scheduleddb.scheduler.service;
 
 import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.delivery.SlotEntry;
@@ -124,6 +125,8 @@ public final class OccurrenceExplainer {
       Job job, SlotEntry entry, @Nullable Execution execution, Instant now, List<Reason> reasons) {
     waits.passed(job, execution, reasons);
     attempted(execution, reasons);
+    boolean deliveriesPaused =
+        !holds.isInFlight(job.id(), entry.due()) && addDeliveryPause(reasons);
     if (entry.isParked()) {
       boolean held = job.status() == JobStatus.PAUSED;
       reasons.add(
@@ -147,8 +150,25 @@ public final class OccurrenceExplainer {
       waits.ahead(job, reasons);
       return first ? Verdict.WILL_RUN : Verdict.OPEN;
     }
-    delivering(job, entry, reasons);
+    if (!deliveriesPaused) {
+      delivering(job, entry, reasons);
+    }
     return Verdict.OPEN;
+  }
+
+  /// Adds the cluster-wide pause to `reasons`; returns false if there is none.
+  private boolean addDeliveryPause(List<Reason> reasons) {
+    if (!(reader.deliveryState() instanceof DeliveryState.Paused pause)) {
+      return false;
+    }
+    String text = "all deliveries have been paused since " + pause.since();
+    reasons.add(
+        Reason.of(
+                Code.DELIVERIES_PAUSED,
+                pause.reason() == null ? text : text + ": " + pause.reason())
+            .with("since", pause.since())
+            .with("reason", pause.reason()));
+    return true;
   }
 
   /// Its time has come: who delivers it, and since which entry of the log.
@@ -268,6 +288,7 @@ public final class OccurrenceExplainer {
               .with("occurrences", job.occurrences()));
       return Verdict.WILL_NOT_RUN;
     }
+    var _ = addDeliveryPause(reasons);
     reasons.add(
         Reason.of(Code.AHEAD, "the job comes to it after that of " + next).with("next_due", next));
     waits.ahead(job, reasons);

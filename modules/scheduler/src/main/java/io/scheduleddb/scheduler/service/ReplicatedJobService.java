@@ -5,6 +5,7 @@ import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.ResultPage;
 import io.scheduleddb.api.delivery.Execution;
+import io.scheduleddb.api.delivery.PendingRetry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobId;
@@ -371,5 +372,10 @@ public final class ReplicatedJobService implements JobService {
   @Override
   public String webhookId(JobId id, Instant due) {
     return WebhookIds.of(id, due.truncatedTo(ChronoUnit.MILLIS));
+  }
+
+  @Override
+  public @Nullable PendingRetry pendingRetry(Job job) {
+    return PendingRetries.of(job, reader);
   }
 }

@@ -76,7 +76,8 @@ public final class ReplicatedOverviewService implements OverviewService {
         }
         place = new DuePlace(entry.at(), entry.job(), entry.due());
         // Retries and what makes up for the past have entries, too.
-        if (entry.due().equals(job.nextDue()) && filter.shows(job)) {
+        if (entry.due().equals(job.nextDue())
+            && filter.shows(job, () -> requests.reader().nextRetry(job.number()) != null)) {
           found.add(job);
           room -= job.spec().length();
         }

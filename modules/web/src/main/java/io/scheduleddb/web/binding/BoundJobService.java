@@ -2,6 +2,7 @@ package io.scheduleddb.web.binding;
 
 import io.scheduleddb.api.ResultPage;
 import io.scheduleddb.api.delivery.Execution;
+import io.scheduleddb.api.delivery.PendingRetry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobId;
@@ -147,5 +148,10 @@ record BoundJobService(BoundJobs jobs) implements JobService {
   @Override
   public String webhookId(JobId id, Instant due) {
     return jobs.all().webhookId(id, due);
+  }
+
+  @Override
+  public @Nullable PendingRetry pendingRetry(Job job) {
+    return jobs.all().pendingRetry(job);
   }
 }

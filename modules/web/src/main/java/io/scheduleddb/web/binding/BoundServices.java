@@ -30,7 +30,8 @@ public final class BoundServices {
               services.secrets(),
               services.audit(),
               new BoundOverviewService(jobs, services.overview()),
-              services.namespaces())
+              services.namespaces(),
+              new BoundDeliveryService(jobs, services.deliveries()))
           : services;
     }
     return new Services(
@@ -45,6 +46,7 @@ public final class BoundServices {
         new BoundSecretService(),
         services.audit(),
         new BoundOverviewService(jobs, services.overview()),
-        services.namespaces());
+        services.namespaces(),
+        new BoundDeliveryService(jobs, services.deliveries()));
   }
 }

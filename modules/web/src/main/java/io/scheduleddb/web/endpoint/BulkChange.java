@@ -8,6 +8,7 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
+import io.scheduleddb.api.service.DeliveryService;
 import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.api.service.PauseService;
 import io.scheduleddb.web.job.BulkForm;
@@ -19,7 +20,12 @@ import java.util.Objects;
 
 /// Applies a bulk action to one job, or predicts the result for a dry run. Both throw a
 /// [ProblemException] if the job's state doesn't allow the action.
-record BulkChange(BulkForm form, JobService jobs, PauseService pauses, InstantSource clock) {
+record BulkChange(
+    BulkForm form,
+    JobService jobs,
+    PauseService pauses,
+    DeliveryService deliveries,
+    InstantSource clock) {
 
   void apply(JobId id) {
     Precondition any = Precondition.none();
@@ -27,6 +33,7 @@ record BulkChange(BulkForm form, JobService jobs, PauseService pauses, InstantSo
       case PAUSE -> pauses.pause(id, null, null, form.reason(), any);
       case RESUME -> pauses.resume(id, null, form.reason(), any);
       case TRIGGER -> jobs.trigger(id, null, form.reason(), null, any);
+      case RETRY -> deliveries.retryNow(id, null, any);
       case CANCEL -> jobs.cancel(id, form.reason(), any);
       case DELETE -> jobs.delete(id, any);
       case MOVE -> JobReplaceEndpoints.patched(jobs, id, any, this::movePatch);
@@ -38,11 +45,15 @@ record BulkChange(BulkForm form, JobService jobs, PauseService pauses, InstantSo
   void check(JobId id) {
     Job job = jobs.job(id, Consistency.LOCAL);
     JobStatus status = job.status();
+    if (form.action() == BulkForm.Action.RETRY && jobs.pendingRetry(job) == null) {
+      throw new ProblemException(
+          Problem.Kind.CONFLICT, "job \"" + id.name() + "\" isn't waiting for a retry");
+    }
     boolean allowed =
         switch (form.action()) {
           case RESUME, DELETE -> true;
           case PAUSE -> !status.isFinal();
-          case TRIGGER -> status != JobStatus.CANCELLED;
+          case TRIGGER, RETRY -> status != JobStatus.CANCELLED;
           case CANCEL -> status == JobStatus.CANCELLED || !status.isFinal();
           case MOVE -> isMovable(job);
         };

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 /// `POST /jobs/bulk`: applies one action to the jobs that match a filter, or to a list of jobs.
 public final class BulkEndpoints {
   private static final List<String> FILTER =
-      List.of("status", "type", "label", "queue", "q", "last_outcome");
+      List.of("status", "type", "label", "queue", "q", "last_outcome", "retrying");
 
   public static final Set<String> QUERY =
       Stream.concat(FILTER.stream(), Stream.of("cursor", "limit", "dry_run"))
@@ -54,12 +54,14 @@ public final class BulkEndpoints {
   public static ApiResponse run(ApiRequest request) {
     boolean dryRun = request.query().truth("dry_run");
     BulkForm form = BulkForm.read(request.content().requiredText());
-    if (form.action() == BulkForm.Action.TRIGGER) {
+    if (form.action() == BulkForm.Action.TRIGGER || form.action() == BulkForm.Action.RETRY) {
       request.rights().require(Permission.TRIGGER);
     }
     Selection selection = form.ids() == null ? matching(request) : listed(form.ids(), request);
     NodeServices node = request.parts();
-    BulkChange change = new BulkChange(form, node.scheduling(), node.pauses(), node.clock());
+    BulkChange change =
+        new BulkChange(
+            form, node.scheduling(), node.pauses(), node.services().deliveries(), node.clock());
     Map<JobId, String> refusals = new ConcurrentHashMap<>();
     if (dryRun) {
       selection.ids.forEach(id -> attempt(id, change::check, refusals));

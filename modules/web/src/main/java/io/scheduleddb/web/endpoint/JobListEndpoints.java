@@ -34,6 +34,7 @@ public final class JobListEndpoints {
           "queue",
           "q",
           "last_outcome",
+          "retrying",
           "sort",
           "due_from",
           "due_to",
@@ -60,7 +61,7 @@ public final class JobListEndpoints {
     if (isByDue(query)) {
       return new ListResponse<Job, DuePlace>(
               out -> out.name("jobs"),
-              JobWriter::write,
+              (job, out) -> JobWriter.write(job, scheduling.pendingRetry(job), out),
               place ->
                   Cursor.of(place.at().toEpochMilli(), place.job(), place.due().toEpochMilli()),
               out -> {
@@ -78,11 +79,12 @@ public final class JobListEndpoints {
             && filter.labels().isEmpty()
             && filter.queues().isEmpty()
             && filter.lastOutcomes().isEmpty()
+            && filter.retrying() == null
             && !exchange.rights().binding().isBound();
     NamespaceService namespaces = exchange.parts().services().namespaces();
     return new ListResponse<Job, Long>(
             out -> out.name("jobs"),
-            JobWriter::write,
+            (job, out) -> JobWriter.write(job, scheduling.pendingRetry(job), out),
             Cursor::of,
             out -> {
               if (counted) {
@@ -154,7 +156,8 @@ public final class JobListEndpoints {
         query.one("q"),
         query.some("last_outcome", Outcome.class, Outcome::text),
         NEWEST_FIRST.equals(sort),
-        exchange.in());
+        exchange.in(),
+        query.one("retrying") == null ? null : query.truth("retrying"));
   }
 
   static Map<String, String> labels(QueryParameters query) {

@@ -37,7 +37,9 @@ public final class JobReadEndpoints {
   public static ApiResponse job(ApiRequest exchange) {
     JobService scheduling = exchange.parts().scheduling();
     Job job = scheduling.job(exchange.id(), exchange.caughtUp());
-    return !MOVES.contains(job.status()) && exchange.knows(job)
+    return !MOVES.contains(job.status())
+            && exchange.knows(job)
+            && scheduling.pendingRetry(job) == null
         ? ApiResponse.notModified().with(JobWriteEndpoints.etag(job))
         : JobWriteEndpoints.job(scheduling, job);
   }
@@ -58,6 +60,7 @@ public final class JobReadEndpoints {
     if (job.nextDue() != null) {
       out.name("next_due").instant(job.nextDue());
     }
+    JobWriter.writeRetry(scheduling.pendingRetry(job), out);
     JobWriter.writeState(job, out);
     writeNewest(LatestExecution.of(job, newest), out);
     return ApiResponse.ok(out.close('}'));

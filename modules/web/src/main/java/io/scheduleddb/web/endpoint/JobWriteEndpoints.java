@@ -4,6 +4,7 @@ import io.helidon.http.Header;
 import io.helidon.http.HeaderNames;
 import io.helidon.http.HeaderValues;
 import io.helidon.http.Status;
+import io.scheduleddb.api.delivery.PendingRetry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.Reply;
@@ -19,6 +20,7 @@ import io.scheduleddb.web.job.ControlForm;
 import io.scheduleddb.web.job.JobForm;
 import io.scheduleddb.web.job.JobWriter;
 import io.scheduleddb.web.json.JsonBuffer;
+import org.jspecify.annotations.Nullable;
 
 /// Everything that changes a job.
 public final class JobWriteEndpoints {
@@ -42,7 +44,9 @@ public final class JobWriteEndpoints {
   /// A job that was stored, or had been.
   static ApiResponse stored(JobService scheduling, Reply.Stored stored) {
     Status status = stored.created() ? Status.CREATED_201 : Status.OK_200;
-    ApiResponse answer = job(stored.job(), scheduling.outlook(stored.job(), PREVIEWED), status);
+    PendingRetry retry = stored.created() ? null : scheduling.pendingRetry(stored.job());
+    ApiResponse answer =
+        job(stored.job(), scheduling.outlook(stored.job(), PREVIEWED), retry, status);
     return answer.creating(stored.created() ? 1 : 0).with(location(stored.job().id()));
   }
 
@@ -78,12 +82,13 @@ public final class JobWriteEndpoints {
 
   /// A job with its `ETag`.
   static ApiResponse job(JobService scheduling, Job job) {
-    return job(job, scheduling.outlook(job, 0), Status.OK_200);
+    return job(job, scheduling.outlook(job, 0), scheduling.pendingRetry(job), Status.OK_200);
   }
 
-  private static ApiResponse job(Job job, Outlook outlook, Status status) {
+  private static ApiResponse job(
+      Job job, Outlook outlook, @Nullable PendingRetry retry, Status status) {
     JsonBuffer out = new JsonBuffer();
-    JobWriter.write(job, outlook, out);
+    JobWriter.write(job, outlook, retry, out);
     return ApiResponse.json(status, out).with(etag(job));
   }
 

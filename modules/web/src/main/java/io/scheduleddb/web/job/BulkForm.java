@@ -32,6 +32,7 @@ public record BulkForm(
     PAUSE,
     RESUME,
     TRIGGER,
+    RETRY,
     CANCEL,
     DELETE,
     MOVE

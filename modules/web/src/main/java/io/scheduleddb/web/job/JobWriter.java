@@ -1,5 +1,6 @@
 package io.scheduleddb.web.job;
 
+import io.scheduleddb.api.delivery.PendingRetry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.JobStatus;
@@ -14,6 +15,7 @@ import io.scheduleddb.web.json.JsonBuffer;
 import io.scheduleddb.web.json.LocalTimeWriter;
 import io.scheduleddb.web.json.Scalars;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Writes jobs as the API shows them: the fields that apply, with the defaults filled in.
 public final class JobWriter {
@@ -21,12 +23,12 @@ public final class JobWriter {
 
   private JobWriter() {}
 
-  public static void write(Job job, JsonBuffer out) {
-    write(job, NOTHING, out);
+  public static void write(Job job, @Nullable PendingRetry retry, JsonBuffer out) {
+    write(job, NOTHING, retry, out);
   }
 
   /// A job, and how its schedule is understood.
-  public static void write(Job job, Outlook outlook, JsonBuffer out) {
+  public static void write(Job job, Outlook outlook, @Nullable PendingRetry retry, JsonBuffer out) {
     out.open('{');
     writeSpec(job.spec(), out);
     writeOutlook(job.spec(), outlook, out);
@@ -40,8 +42,19 @@ public final class JobWriter {
     if (job.streak().failures() > 0) {
       out.name("consecutive_failures").number(job.streak().failures());
     }
+    writeRetry(retry, out);
     writeState(job, out);
     out.close('}');
+  }
+
+  /// Writes whether a job is retrying and, if so, its next attempt.
+  public static void writeRetry(@Nullable PendingRetry retry, JsonBuffer out) {
+    out.name("retrying").truth(retry != null);
+    if (retry != null) {
+      out.name("next_attempt_at").instant(retry.nextAttemptAt());
+      out.name("attempts_made").number(retry.attemptsMade());
+      out.name("attempts_limit").number(retry.attemptsLimit());
+    }
   }
 
   /// The fields that every view of a job's state has.

@@ -11,6 +11,7 @@ import io.scheduleddb.api.service.Services;
 import io.scheduleddb.web.InMemoryApiKeys;
 import io.scheduleddb.web.InMemoryAudit;
 import io.scheduleddb.web.InMemoryCalendars;
+import io.scheduleddb.web.InMemoryDeliveries;
 import io.scheduleddb.web.InMemoryInsight;
 import io.scheduleddb.web.InMemoryNamespaces;
 import io.scheduleddb.web.InMemoryOverview;
@@ -49,7 +50,8 @@ final class NodeChecksTest {
                 new InMemorySecrets(),
                 new InMemoryAudit(),
                 new InMemoryOverview(scheduling),
-                new InMemoryNamespaces(scheduling)),
+                new InMemoryNamespaces(scheduling),
+                new InMemoryDeliveries(scheduling)),
             replicator,
             () -> RunningServer.STORAGE,
             cluster::answer,

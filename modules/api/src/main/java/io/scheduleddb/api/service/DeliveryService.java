@@ -1,0 +1,27 @@
+package io.scheduleddb.api.service;
+
+import io.scheduleddb.api.delivery.DeliveryState;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.log.IdempotencyKey;
+import io.scheduleddb.api.log.Precondition;
+import io.scheduleddb.api.log.Replicator.Consistency;
+import org.jspecify.annotations.Nullable;
+
+/// Port: controls when pending attempts start. Implemented by the scheduler, called by the web.
+///
+/// As in [JobService], every method may block and throws a `ProblemException` if the request is
+/// refused.
+public interface DeliveryService {
+  /// Starts the job's pending retries now, under their existing webhook-id.
+  Job retryNow(JobId id, @Nullable IdempotencyKey key, Precondition expected);
+
+  /// Returns whether deliveries are paused.
+  DeliveryState state(Consistency consistency);
+
+  /// Pauses all deliveries of the cluster. No attempt starts after this has returned.
+  DeliveryState pause(@Nullable String reason);
+
+  /// Resumes deliveries; does nothing if they aren't paused.
+  DeliveryState resume();
+}

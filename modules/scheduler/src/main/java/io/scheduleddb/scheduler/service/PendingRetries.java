@@ -1,0 +1,34 @@
+package io.scheduleddb.scheduler.service;
+
+import io.scheduleddb.api.delivery.PendingRetry;
+import io.scheduleddb.api.delivery.QueueTicket;
+import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.store.JobStore;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/// Derives a job's retry state from its slot entries, so that it needs no storage of its own.
+final class PendingRetries {
+  private PendingRetries() {}
+
+  static @Nullable PendingRetry of(Job job, JobStore.Reader reader) {
+    SlotEntry entry = reader.nextRetry(job.number());
+    if (entry == null) {
+      return null;
+    }
+    int made = entry.attempt() - entry.cause().before() - 1;
+    int limit = Math.max(job.spec().retry().maxAttempts(), made + 1);
+    return new PendingRetry(backoffEnd(job, entry, reader), made, limit);
+  }
+
+  /// An entry that waits for its queue has a placeholder as its time.
+  private static Instant backoffEnd(Job job, SlotEntry entry, JobStore.Reader reader) {
+    if (!entry.isInLine() && !entry.isParked()) {
+      return entry.at();
+    }
+    QueueTicket ticket =
+        reader.queues().standing(job.spec().placement(), job.number(), entry.due()).ticket();
+    return ticket == null ? entry.due() : ticket.asked();
+  }
+}

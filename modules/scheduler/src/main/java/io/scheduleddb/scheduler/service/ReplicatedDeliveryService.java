@@ -1,0 +1,42 @@
+package io.scheduleddb.scheduler.service;
+
+import io.scheduleddb.api.delivery.DeliveryState;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.IdempotencyKey;
+import io.scheduleddb.api.log.Precondition;
+import io.scheduleddb.api.log.Replicator.Consistency;
+import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.service.DeliveryService;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Handles "retry now" and the cluster-wide delivery pause.
+public record ReplicatedDeliveryService(LogClient requests) implements DeliveryService {
+  @Override
+  public Job retryNow(JobId id, @Nullable IdempotencyKey key, Precondition expected) {
+    Reply reply = requests.submit(id, expected, new Command.RetryJob(id, key, List.of()));
+    Job bare = ((Reply.Changed) reply).job();
+    Job stored = requests.reader().job(bare.number());
+    return stored == null ? bare : stored;
+  }
+
+  @Override
+  public DeliveryState state(Consistency consistency) {
+    requests.catchUp(consistency);
+    return requests.reader().deliveryState();
+  }
+
+  @Override
+  public DeliveryState pause(@Nullable String reason) {
+    requests.submit(new Command.PauseDeliveries(reason, null));
+    return requests.reader().deliveryState();
+  }
+
+  @Override
+  public DeliveryState resume() {
+    requests.submit(new Command.ResumeDeliveries());
+    return requests.reader().deliveryState();
+  }
+}

@@ -1,0 +1,36 @@
+package io.scheduleddb.web.binding;
+
+import io.scheduleddb.api.delivery.DeliveryState;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.log.IdempotencyKey;
+import io.scheduleddb.api.log.Precondition;
+import io.scheduleddb.api.log.Replicator.Consistency;
+import io.scheduleddb.api.service.DeliveryService;
+import org.jspecify.annotations.Nullable;
+
+/// [DeliveryService] for a key that covers only some jobs, or must not see their headers.
+record BoundDeliveryService(BoundJobs jobs, DeliveryService all) implements DeliveryService {
+  @Override
+  public Job retryNow(JobId id, @Nullable IdempotencyKey key, Precondition expected) {
+    jobs.require(id);
+    return jobs.shown(all.retryNow(id, key, expected));
+  }
+
+  @Override
+  public DeliveryState state(Consistency consistency) {
+    return all.state(consistency);
+  }
+
+  @Override
+  public DeliveryState pause(@Nullable String reason) {
+    jobs.requireAll();
+    return all.pause(reason);
+  }
+
+  @Override
+  public DeliveryState resume() {
+    jobs.requireAll();
+    return all.resume();
+  }
+}

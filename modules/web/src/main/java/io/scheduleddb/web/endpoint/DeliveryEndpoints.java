@@ -1,0 +1,51 @@
+package io.scheduleddb.web.endpoint;
+
+import io.scheduleddb.api.delivery.DeliveryState;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.service.DeliveryService;
+import io.scheduleddb.web.http.ApiRequest;
+import io.scheduleddb.web.http.ApiResponse;
+import io.scheduleddb.web.job.ControlForm;
+import io.scheduleddb.web.json.JsonBuffer;
+
+/// "Retry now", and the cluster-wide delivery pause.
+public final class DeliveryEndpoints {
+  private DeliveryEndpoints() {}
+
+  public static ApiResponse retryNow(ApiRequest request) {
+    String body = request.content().text();
+    var _ = ControlForm.read(body);
+    Job job = service(request).retryNow(request.id(), request.key(body), request.ifMatch());
+    return JobWriteEndpoints.job(request.parts().scheduling(), job);
+  }
+
+  public static ApiResponse state(ApiRequest request) {
+    return response(service(request).state(request.caughtUp()));
+  }
+
+  public static ApiResponse pause(ApiRequest request) {
+    String reason = ControlForm.read(request.content().text(), "reason").reason;
+    return response(service(request).pause(reason));
+  }
+
+  public static ApiResponse resume(ApiRequest request) {
+    var _ = ControlForm.read(request.content().text());
+    return response(service(request).resume());
+  }
+
+  private static DeliveryService service(ApiRequest request) {
+    return request.parts().services().deliveries();
+  }
+
+  private static ApiResponse response(DeliveryState state) {
+    JsonBuffer out = new JsonBuffer().open('{');
+    out.name("paused").truth(state instanceof DeliveryState.Paused);
+    if (state instanceof DeliveryState.Paused pause) {
+      out.name("paused_at").instant(pause.since());
+      if (pause.reason() != null) {
+        out.name("reason").text(pause.reason());
+      }
+    }
+    return ApiResponse.ok(out.close('}'));
+  }
+}
