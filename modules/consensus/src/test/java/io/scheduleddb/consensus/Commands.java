@@ -233,6 +233,10 @@ public final class Commands {
   }
 
   private Precondition expected() {
+    return random.nextInt(4) == 0 ? new Precondition.SameJob(number(), condition()) : condition();
+  }
+
+  private Precondition condition() {
     return switch (random.nextInt(4)) {
       case 0 -> Precondition.none();
       case 1 -> new Precondition.Absent();

@@ -417,6 +417,10 @@ public final class LogSamples {
             ID,
             new Precondition.Absent(),
             new Command.ReplaceJob(job, Instant.EPOCH, List.of(), List.of(), List.of())));
+    all.put(
+        "conditional-same-job",
+        new Command.Conditional(
+            ID, new Precondition.SameJob(42, new Precondition.Revision(7)), delete));
     all.put("conditional-present", new Command.Conditional(ID, new Precondition.Present(), delete));
   }
 

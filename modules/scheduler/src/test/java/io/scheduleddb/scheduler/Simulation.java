@@ -11,6 +11,7 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.LogEntry;
+import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
@@ -76,6 +77,9 @@ final class Simulation implements AutoCloseable {
 
   /// What opens secrets; from the next start on.
   SecretCipher cipher = SecretCipher.NONE;
+
+  /// The format of new entries; a command that needs a newer one is refused.
+  int format = LogFormat.NEWEST;
 
   /// What is short on the disk.
   @Nullable String shortage;
@@ -281,6 +285,10 @@ final class Simulation implements AutoCloseable {
   }
 
   CompletableFuture<Reply> submit(Command command) {
+    if (LogFormat.of(command) > format) {
+      return CompletableFuture.failedFuture(
+          new ProblemException(Problem.Kind.NOT_UPGRADED, "a node runs an older version"));
+    }
     CompletableFuture<Reply> reply = new CompletableFuture<>();
     waiting.add(new Waiting(command, reply));
     if (asking) {
@@ -337,7 +345,8 @@ final class Simulation implements AutoCloseable {
     List<Command> commands =
         batch.stream().map(each -> stateMachine.prepare(each.command())).toList();
     if (fate.appended()) {
-      LogEntry entry = new LogEntry(new LogPosition(term, first + log.size()), now, commands);
+      LogEntry entry =
+          new LogEntry(new LogPosition(term, first + log.size()), now, commands, format);
       log.add(entry);
       Instant last = unapplied.isEmpty() ? now : unapplied.getLast().applyAt();
       Instant at = now.plus(fate.delay());

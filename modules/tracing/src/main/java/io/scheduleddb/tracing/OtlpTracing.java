@@ -17,6 +17,7 @@ import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.PinnedCommands;
 import io.scheduleddb.api.telemetry.Tracing;
 import org.jspecify.annotations.Nullable;
 
@@ -102,7 +103,8 @@ public final class OtlpTracing implements Tracing {
         tracer
             .spanBuilder("propose")
             .setParent(TraceContexts.parent(REQUEST.get()))
-            .setAttribute(SpanAttributes.COMMAND, command.getClass().getSimpleName())
+            .setAttribute(
+                SpanAttributes.COMMAND, PinnedCommands.unpinned(command).getClass().getSimpleName())
             .startSpan();
     return new ProposalSpan(span, tracer, clock);
   }

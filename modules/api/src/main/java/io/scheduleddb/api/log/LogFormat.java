@@ -67,7 +67,10 @@ public final class LogFormat {
           Command.PurgeHistory _,
           Command.CheckContent _ ->
           FIRST;
-      case Command.Conditional conditional -> Math.max(3, of(conditional.command()));
+      case Command.Conditional conditional ->
+          conditional.expected() instanceof Precondition.SameJob
+              ? 18
+              : Math.max(3, of(conditional.command()));
       case Command.ReplaceJob replace -> Math.max(3, of(replace.job()));
       case Command.CreateJobs create ->
           create.jobs().stream().mapToInt(LogFormat::of).reduce(3, Math::max);

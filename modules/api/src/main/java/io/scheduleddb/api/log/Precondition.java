@@ -1,5 +1,7 @@
 package io.scheduleddb.api.log;
 
+import io.scheduleddb.api.Invariant;
+import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +21,37 @@ public sealed interface Precondition {
   /// There is one, at this revision.
   record Revision(long revision) implements Precondition {}
 
+  /// The job is the one with this [Job#number], not a later job with the same id, and it meets
+  /// `condition`. Services add it to a command that they computed from the job; see
+  /// [PinnedCommands].
+  record SameJob(long number, Precondition condition) implements Precondition {
+    public SameJob {
+      Invariant.check(!(condition instanceof SameJob), "precondition pinned twice", number);
+    }
+
+    private boolean isOf(@Nullable Job job) {
+      return job != null && job.number() == number;
+    }
+  }
+
+  /// Returns this precondition, restricted to `job` unless it is already restricted to a job.
+  default Precondition pinnedTo(Job job) {
+    return this instanceof SameJob ? this : new SameJob(job.number(), this);
+  }
+
+  /// Returns the error for a `job` that doesn't meet this precondition, or null if it does.
+  ///
+  /// @param job null if the id isn't in use
+  default @Nullable Problem violation(JobId id, @Nullable Job job) {
+    String objection = objection(id, job);
+    if (objection == null) {
+      return null;
+    }
+    boolean deleted = this instanceof SameJob same && !same.isOf(job);
+    return Problem.of(
+        deleted ? Problem.Kind.NOT_FOUND : Problem.Kind.PRECONDITION_FAILED, objection);
+  }
+
   /// Nothing expected.
   static Precondition none() {
     return new None();
@@ -28,6 +61,10 @@ public sealed interface Precondition {
   default @Nullable String objection(JobId id, @Nullable Job job) {
     return switch (this) {
       case None _ -> null;
+      case SameJob same ->
+          same.isOf(job)
+              ? same.condition.objection(id, job)
+              : "job \"" + id + "\" was deleted while the request was in progress";
       case Absent _ ->
           job == null ? null : "job \"" + id + "\" exists, with revision " + job.revision();
       case Present _ -> job == null ? "there is no job \"" + id + "\"" : null;

@@ -46,19 +46,24 @@ final class JobChangeCommandCodec {
 
   static void writeConditional(ProtoWriter out, Command.Conditional conditional) {
     out.text(1, conditional.id().value());
-    switch (conditional.expected()) {
-      case Precondition.None _ -> {}
+    Precondition expected = conditional.expected();
+    switch (expected instanceof Precondition.SameJob same ? same.condition() : expected) {
+      case Precondition.None _, Precondition.SameJob _ -> {}
       case Precondition.Absent _ -> out.flag(2, true);
       case Precondition.Present _ -> out.flag(3, true);
       case Precondition.Revision(long revision) -> out.maybeNumber(4, revision);
     }
     out.message(5, conditional.command(), CommandCodec::write);
+    if (expected instanceof Precondition.SameJob same) {
+      out.maybeNumber(6, same.number());
+    }
   }
 
   static Command readConditional(ProtoReader in) {
     String id = "";
     Precondition expected = Precondition.none();
     @Nullable Command command = null;
+    @Nullable Long jobNumber = null;
     while (in.next()) {
       switch (in.field()) {
         case 1 -> id = in.text();
@@ -66,13 +71,17 @@ final class JobChangeCommandCodec {
         case 3 -> expected = in.flag() ? new Precondition.Present() : expected;
         case 4 -> expected = new Precondition.Revision(in.number());
         case 5 -> command = in.message(CommandCodec::read);
+        case 6 -> jobNumber = in.number();
         default -> in.skip();
       }
     }
     if (!(command instanceof Command.Client client)) {
       throw new UnreadableMessageException("a condition for what no client asks for: " + command);
     }
-    return new Command.Conditional(new JobId(id), expected, client);
+    return new Command.Conditional(
+        new JobId(id),
+        jobNumber == null ? expected : new Precondition.SameJob(jobNumber, expected),
+        client);
   }
 
   static void writeTrigger(ProtoWriter out, Command.TriggerJob trigger) {

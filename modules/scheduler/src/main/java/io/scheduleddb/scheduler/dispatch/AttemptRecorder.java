@@ -54,7 +54,7 @@ public final class AttemptRecorder {
         Command advance = new Command.AdvanceJob(job.number(), due, next);
         outbox.send(dues.reckoned(index, job.spec(), advance));
         if (UnknownZones.stays(due, next)) {
-          outbox.send(UnknownZones.pause(job.spec()));
+          outbox.send(UnknownZones.pause(job));
         }
       }
     }

@@ -346,7 +346,7 @@ public final class DueEntryProcessor {
     deciding.add(entry);
     outbox.send(dues.reckoned(index, job.spec(), command));
     if (UnknownZones.stays(entry.due(), next)) {
-      outbox.send(UnknownZones.pause(job.spec()));
+      outbox.send(UnknownZones.pause(job));
     }
   }
 

@@ -3,6 +3,7 @@ package io.scheduleddb.scheduler.leader;
 import io.scheduleddb.api.Event;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.PinnedCommands;
 import io.scheduleddb.api.log.Replicator;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.scheduler.coordination.Inbox;
@@ -56,8 +57,7 @@ public final class CommandSender {
     unanswered.incrementAndGet();
     // The answer comes back through the inbox.
     var _ =
-        replicator
-            .submit(command)
+        PinnedCommands.submit(replicator, command)
             .whenComplete((reply, failure) -> {
               unanswered.decrementAndGet();
               if (failure instanceof ProblemException refusal) {
@@ -82,6 +82,7 @@ public final class CommandSender {
           inbox.put(new Inbox.Message.Purged(done.count(), done.count() >= purge.limit()));
       case Command.Reckoned reckoned when !(reckoned.command() instanceof Command.Conditional) ->
           answered(reckoned.command(), reply);
+      case Command.Conditional(_, _, Command.PauseJob pause) -> answered(pause, reply);
       case Command.Reckoned _, Command.Conditional _, Command.FollowCalendar _ ->
           inbox.put(new Inbox.Message.Rescheduled(command, reply));
       case Command.SkipOccurrences skip -> inbox.put(new Inbox.Message.Decided(skip.entry()));

@@ -112,7 +112,7 @@ public final class DueTimes {
   /// @param index as for [#reckoned]
   public Command move(long index, Job job, @Nullable Instant next) {
     Command.Client move = new Command.RescheduleJob(job.id(), job.nextDue(), next, List.of());
-    Precondition same = new Precondition.Revision(job.revision());
+    Precondition same = new Precondition.Revision(job.revision()).pinnedTo(job);
     return reckoned(index, job.spec(), new Command.Conditional(job.id(), same, move));
   }
 

@@ -2,8 +2,10 @@ package io.scheduleddb.scheduler.policy;
 
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.Precondition;
 import java.time.Instant;
 import java.time.zone.ZoneRulesException;
 import java.util.List;
@@ -43,8 +45,9 @@ public final class UnknownZones {
     return due.equals(next);
   }
 
-  public static Command pause(JobSpec spec) {
-    return new Command.PauseJob(spec.id(), reason(spec), List.of());
+  public static Command pause(Job job) {
+    Command.Client pause = new Command.PauseJob(job.id(), reason(job.spec()), List.of());
+    return new Command.Conditional(job.id(), Precondition.none().pinnedTo(job), pause);
   }
 
   private static String reason(JobSpec spec) {

@@ -8,6 +8,7 @@ import io.scheduleddb.api.audit.AuditedRequest;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.PinnedCommands;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator;
 import io.scheduleddb.api.log.Replicator.Consistency;
@@ -69,7 +70,7 @@ public record LogClient(Replicator replicator, JobStore.Reader reader) {
   /// may be asked for: others don't find the way to the leader.
   CompletableFuture<Reply> propose(Command command) {
     Invariant.check(command.isClients(), "a user's request that only the leader takes", command);
-    return replicator.submit(audited(command)).thenApply(LogClient::accepted);
+    return PinnedCommands.submit(replicator, audited(command)).thenApply(LogClient::accepted);
   }
 
   /// With the request that it is from, where an audit log is kept.

@@ -65,8 +65,8 @@ public record ReplicatedPauseService(LogClient requests, DueTimes dues, InstantS
             ? once.due()
             : UnknownZones.asked(job.spec(), () -> dues.next(job.spec(), clock.instant()));
     try {
-      return changed(
-          requests.submit(id, expected, new Command.EndPause(id, null, misfire, reason)));
+      Command.Client end = new Command.EndPause(id, null, misfire, reason);
+      return changed(requests.submit(id, expected.pinnedTo(job), end));
     } catch (ProblemException refusal) {
       boolean upgrading = refusal.problem().kind() == Problem.Kind.NOT_UPGRADED;
       if (upgrading && misfire == null && next != null) {

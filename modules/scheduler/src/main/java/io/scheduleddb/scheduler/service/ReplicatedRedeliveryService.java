@@ -42,7 +42,11 @@ public record ReplicatedRedeliveryService(LogClient requests, DueTimes dues, Ins
       @Nullable IdempotencyKey key,
       Precondition expected) {
     Command.Client redeliver = new Command.RedeliverOccurrence(id, due, reason, key);
-    return (Reply.Placed) requests.submit(id, expected, redeliver);
+    requests.catchUp(Consistency.LINEARIZABLE);
+    // Without a job, the log decides: it may know the idempotency key.
+    Job job = requests.reader().job(id);
+    Precondition pinned = job == null ? expected : expected.pinnedTo(job);
+    return (Reply.Placed) requests.submit(id, pinned, redeliver);
   }
 
   @Override
@@ -124,7 +128,8 @@ public record ReplicatedRedeliveryService(LogClient requests, DueTimes dues, Ins
               backfill.again(),
               backfill.reason());
       // The first part may change the revision that the client expects.
-      taken += taken(requests.submit(id, from == 0 ? expected : Precondition.none(), part));
+      Precondition condition = from == 0 ? expected : Precondition.none();
+      taken += taken(requests.submit(id, condition.pinnedTo(span.job), part));
     }
     return new Backfilled(taken, span.dues.size() - taken, span.next);
   }

@@ -108,7 +108,8 @@ public record ZoneRescheduler(LogClient requests, DueTimes dues, InstantSource c
   /// @throws CompletionException when that isn't what kept it there
   private static Affected unmoved(Affected affected, Throwable failure) {
     if (failure.getCause() instanceof ProblemException refusal
-        && refusal.problem().kind() == Problem.Kind.PRECONDITION_FAILED) {
+        && (refusal.problem().kind() == Problem.Kind.PRECONDITION_FAILED
+            || refusal.problem().kind() == Problem.Kind.NOT_FOUND)) {
       return affected.moved(false);
     }
     throw new CompletionException(failure.getCause());

@@ -221,10 +221,10 @@ public final class SchedulerStateMachine implements StateMachine {
   private Reply conditional(Command.Conditional conditional, ApplyContext context) {
     Job job = context.writer().job(conditional.id());
     boolean makes = conditional.command() instanceof Command.ReplaceJob;
-    String objection = conditional.expected().objection(conditional.id(), job);
-    return objection == null || (job == null && !makes)
+    Problem violation = conditional.expected().violation(conditional.id(), job);
+    return violation == null || (job == null && !makes)
         ? apply(conditional.command(), context)
-        : new Reply.Refused(Problem.of(Problem.Kind.PRECONDITION_FAILED, objection));
+        : new Reply.Refused(violation);
   }
 
   private Reply grant(Command.GrantSlot command, ApplyContext context) {

@@ -134,11 +134,9 @@ public final class JobHistory {
     return phases.getLast().dues();
   }
 
-  /// Whether it is an instant of the schedule, or of one that it had before. What was to make up
-  /// for the past of a job that was deleted may come to the next one with its id.
+  /// Whether it is an instant of the schedule, or of one that it had before.
   public boolean isDue(Instant due) {
     return deviations.isTriggered(due)
-        || (requests.doomed() && redeliveries.times(due) > 0)
         || phases.stream().anyMatch(phase -> phase.dues().isDue(due));
   }
 

@@ -57,14 +57,15 @@ public final class JobReplaceEndpoints {
       JobService scheduling, JobId id, Precondition expected, Function<Job, String> patch) {
     for (int tries = 1; ; tries++) {
       Job job = scheduling.job(id, Consistency.LINEARIZABLE);
-      String objection = expected.objection(id, job);
-      if (objection != null) {
-        throw new ProblemException(Problem.Kind.PRECONDITION_FAILED, objection);
+      Problem violation = expected.violation(id, job);
+      if (violation != null) {
+        throw new ProblemException(violation);
       }
       String changed = JobPatch.apply(patch.apply(job), job.spec());
       JobDraft draft = draft(changed, id, JobFields.READER);
       try {
-        return scheduling.replace(draft, new Precondition.Revision(job.revision())).job();
+        Precondition unchanged = new Precondition.Revision(job.revision()).pinnedTo(job);
+        return scheduling.replace(draft, unchanged).job();
       } catch (ProblemException refusal) {
         boolean moved = refusal.problem().kind() == Problem.Kind.PRECONDITION_FAILED;
         if (!moved || expected instanceof Precondition.Revision || tries == MAX_TRIES) {

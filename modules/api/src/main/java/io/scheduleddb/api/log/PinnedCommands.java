@@ -1,0 +1,78 @@
+package io.scheduleddb.api.log;
+
+import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.ProblemException;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
+
+/// Submits commands that may be pinned to one job ([Precondition.SameJob]).
+///
+/// An id can be reused after a delete, and a command can reach the log seconds after it was
+/// computed. The pin keeps it from being applied to the wrong job. Pins need log format 18, so
+/// during a rolling upgrade the command is submitted again without its pin.
+public final class PinnedCommands {
+  private PinnedCommands() {}
+
+  /// Submits `command`. The future fails with the same exceptions as [Replicator#submit].
+  public static CompletableFuture<Reply> submit(Replicator replicator, Command command) {
+    if (!isPinned(command)) {
+      return replicator.submit(command);
+    }
+    CompletableFuture<Reply> result = new CompletableFuture<>();
+    var _ =
+        replicator
+            .submit(command)
+            .whenComplete((reply, failure) -> {
+              if (isNotUpgraded(failure)) {
+                var _ =
+                    replicator
+                        .submit(unpinned(command))
+                        .whenComplete((second, error) -> complete(result, second, error));
+              } else {
+                complete(result, reply, failure);
+              }
+            });
+    return result;
+  }
+
+  /// Returns `command` without its pin.
+  public static Command unpinned(Command command) {
+    return switch (command) {
+      case Command.Audited(var request, Command inner) ->
+          new Command.Audited(request, unpinned(inner));
+      case Command.Reckoned(long index, Command inner) ->
+          new Command.Reckoned(index, unpinned(inner));
+      case Command.Conditional(var id, Precondition.SameJob(_, var condition), var inner) ->
+          condition instanceof Precondition.None
+              ? inner
+              : new Command.Conditional(id, condition, inner);
+      default -> command;
+    };
+  }
+
+  private static boolean isPinned(Command command) {
+    return switch (command) {
+      case Command.Audited audited -> isPinned(audited.command());
+      case Command.Reckoned reckoned -> isPinned(reckoned.command());
+      case Command.Conditional given -> given.expected() instanceof Precondition.SameJob;
+      default -> false;
+    };
+  }
+
+  private static boolean isNotUpgraded(@Nullable Throwable failure) {
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    return cause instanceof ProblemException refusal
+        && refusal.problem().kind() == Problem.Kind.NOT_UPGRADED;
+  }
+
+  private static void complete(
+      CompletableFuture<Reply> result, @Nullable Reply reply, @Nullable Throwable failure) {
+    if (failure == null) {
+      result.complete(Objects.requireNonNull(reply));
+    } else {
+      result.completeExceptionally(failure);
+    }
+  }
+}
