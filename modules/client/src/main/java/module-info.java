@@ -1,4 +1,4 @@
-/** The Java client of Scheduled-DB: creates jobs, follows them, and verifies their calls. */
+/** The Java client for Scheduled-DB: creates and manages jobs, and verifies their calls. */
 @org.jspecify.annotations.NullMarked
 module io.scheduleddb.client {
   requires java.net.http;

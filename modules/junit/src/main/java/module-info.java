@@ -1,4 +1,4 @@
-/** Runs Scheduled-DB in JUnit tests, whose clock they move. */
+/** Runs Scheduled-DB in JUnit tests, with a manually advanced clock. */
 @org.jspecify.annotations.NullMarked
 module io.scheduleddb.junit {
   requires transitive io.scheduleddb.client;

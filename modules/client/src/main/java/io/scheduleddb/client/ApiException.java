@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * The server refused a request, which has changed nothing.
+ * Thrown when the server rejects a request. The rejected request changed nothing.
  *
- * <p>It has what the server said, as RFC 9457 has it:
+ * <p>The exception carries the server's problem details (RFC 9457):
  *
  * <pre>{@code
  * try {
@@ -40,10 +40,10 @@ public final class ApiException extends RuntimeException {
   }
 
   /**
-   * A field that is wrong.
+   * An invalid field in a request.
    *
-   * @param pointer where it is in the body, such as {@code /webhook_url} (RFC 6901)
-   * @param detail what is wrong, in a sentence
+   * @param pointer the field's location in the body, such as {@code /webhook_url} (RFC 6901)
+   * @param detail a description of the error
    */
   public record FieldError(String pointer, String detail) {}
 
@@ -54,9 +54,9 @@ public final class ApiException extends RuntimeException {
         return of(answer, JsonObject.of(fields));
       }
     } catch (IllegalArgumentException e) {
-      // Said below.
+      // Reported below as an unexpected response.
     }
-    return strange(answer);
+    return unexpected(answer);
   }
 
   private static ApiException of(HttpResult.Answer answer, JsonObject problem) {
@@ -67,9 +67,9 @@ public final class ApiException extends RuntimeException {
             : errors.stream()
                 .map(each -> each.pointer() + " " + each.detail())
                 .collect(Collectors.joining("; "));
-    // What changes nothing the second time looks like a refusal then.
-    boolean isDoubtful =
-        answer.isAfterDoubt()
+    // If an earlier attempt succeeded, its retry can be rejected with one of these statuses.
+    boolean mayHaveSucceeded =
+        answer.followsLostResponse()
             && (answer.status() == NOT_FOUND
                 || answer.status() == CONFLICT
                 || answer.status() == CHANGED);
@@ -78,19 +78,21 @@ public final class ApiException extends RuntimeException {
         answer.status()
             + ": "
             + detail
-            + (isDoubtful ? " (an earlier try, whose answer was lost, may have done it)" : ""),
+            + (mayHaveSucceeded
+                ? " (an earlier attempt got no response and may have succeeded)"
+                : ""),
         problem,
-        isDoubtful);
+        mayHaveSucceeded);
   }
 
-  /** Of an answer that isn't Scheduled-DB's. */
-  static ApiException strange(HttpResult.Answer answer) {
+  /** Creates the exception for a response that did not come from Scheduled-DB. */
+  static ApiException unexpected(HttpResult.Answer answer) {
     URI node = answer.node();
     String to = answer.headers().firstValue("Location").map(each -> " to " + each).orElse("");
     String what =
         answer.status() / 100 == 3
-            ? " redirects" + to + "; give the client that address"
-            : " answered with status " + answer.status() + " and no JSON; is it Scheduled-DB?";
+            ? " redirects" + to + "; configure the client with that address"
+            : " responded with status " + answer.status() + " and no JSON; is it Scheduled-DB?";
     return new ApiException(answer.status(), node + what, JsonObject.of(Map.of()), false);
   }
 
@@ -101,48 +103,52 @@ public final class ApiException extends RuntimeException {
         .toList();
   }
 
-  /** The status of the answer. */
+  /** Returns the HTTP status of the response. */
   public int status() {
     return status;
   }
 
   /**
-   * What kind of refusal it is, such as {@code /problems/invalid-request}; empty when something
-   * else than Scheduled-DB answered.
+   * Returns the problem type, such as {@code /problems/invalid-request}, or an empty string if the
+   * response did not come from Scheduled-DB.
    */
   public String type() {
     return problem().string("type").orElse("");
   }
 
-  /** What is wrong, in a sentence. */
+  /** Returns a human-readable description of the problem. */
   public String detail() {
     return problem().string("detail").orElse("");
   }
 
-  /** Each field that is wrong; empty when it isn't about fields. */
+  /** Returns the invalid fields, or an empty list if the problem does not concern fields. */
   public List<FieldError> errors() {
     return errors(problem());
   }
 
-  /** All that the server said. */
+  /** Returns the complete problem details. */
   public JsonObject problem() {
     return JsonObject.parse(problem);
   }
 
-  /** Whether there is no such job, or whatever was asked for. */
+  /** Returns whether the job or other resource does not exist (status 404). */
   public boolean isNotFound() {
     return status == NOT_FOUND;
   }
 
-  /** Whether the job has changed since you read it; see {@link RequestOption#ifRevision}. */
+  /**
+   * Returns whether the job has changed since you read it (status 412).
+   *
+   * @see RequestOption#ifRevision
+   */
   public boolean isChanged() {
     return status == CHANGED;
   }
 
   /**
-   * Whether the refusal may be the echo of a success. The request was sent again after an answer
-   * had been lost, and a job that is cancelled already, for example, can't be cancelled. Look at
-   * the job to know.
+   * Returns whether an earlier attempt of this request may have succeeded. The client retries when
+   * a response is lost, and the retry can be rejected because the change was already made: for
+   * example, a cancelled job cannot be cancelled again. Read the job to find out.
    */
   public boolean mayHaveBeenDone() {
     return mayHaveBeenDone;

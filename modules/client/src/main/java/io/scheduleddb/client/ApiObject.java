@@ -5,7 +5,7 @@ import java.util.NoSuchElementException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Something that the server answered. {@link #json()} has all of it. */
+/** An object returned by the server. {@link #json()} provides all of its fields. */
 public abstract class ApiObject {
   private final JsonObject json;
 
@@ -13,7 +13,10 @@ public abstract class ApiObject {
     this.json = json;
   }
 
-  /** All fields as the server sent them, also those that this release has no method for. */
+  /**
+   * Returns all fields as the server sent them, including those that have no accessor in this
+   * release.
+   */
   public final JsonObject json() {
     return json;
   }
@@ -36,7 +39,7 @@ public abstract class ApiObject {
 
   private <T> T required(String name, Optional<T> value) {
     return value.orElseThrow(
-        () -> new NoSuchElementException("the answer has no field \"" + name + "\": " + json));
+        () -> new NoSuchElementException("the response has no field \"" + name + "\": " + json));
   }
 
   @Override
@@ -49,7 +52,7 @@ public abstract class ApiObject {
     return json.hashCode();
   }
 
-  /** The answer as compact JSON. */
+  /** Returns the object as compact JSON. */
   @Override
   public final String toString() {
     return json.toString();

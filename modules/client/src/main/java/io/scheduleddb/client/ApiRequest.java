@@ -13,15 +13,15 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Any request of the API, for what this client has no method for. {@code GET /openapi.yaml} of a
- * node lists them all.
+ * An arbitrary API request, for operations that have no dedicated method in this client. A node
+ * lists all operations at {@code GET /openapi.yaml}.
  *
  * <pre>{@code
  * ApiResponse calendar =
  *     client.send(ApiRequest.put("/calendars", "holidays").field("yearly", List.of("12-25")));
  * }</pre>
  *
- * <p>The methods change this object and return it.
+ * <p>This class is mutable: each setter returns the same instance.
  */
 public final class ApiRequest {
   private static final Set<String> SAFE = Set.of("GET", "HEAD", "PUT", "DELETE", "PATCH");
@@ -42,7 +42,7 @@ public final class ApiRequest {
     StringBuilder all = new StringBuilder(first);
     for (String segment : segments) {
       if (segment.isEmpty()) {
-        throw new IllegalArgumentException("an empty id or name behind " + all);
+        throw new IllegalArgumentException("empty ID or name after " + all);
       }
       all.append('/').append(encoded(segment));
     }
@@ -51,39 +51,40 @@ public final class ApiRequest {
   }
 
   /**
-   * A request with any method.
+   * Creates a request with any HTTP method.
    *
-   * @param path begins with {@code /}, and is sent as it is
-   * @param segments further parts of the path, which are encoded
+   * @param path the start of the path, which is sent without encoding
+   * @param segments further path segments, which are URL-encoded
+   * @throws IllegalArgumentException if the path does not start with a slash, or a segment is empty
    */
   public static ApiRequest of(String method, String path, String... segments) {
     if (!path.startsWith("/")) {
-      throw new IllegalArgumentException("a path begins with /, unlike \"" + path + "\"");
+      throw new IllegalArgumentException("path \"" + path + "\" must start with /");
     }
     return new ApiRequest(method, path, segments);
   }
 
-  /** A {@code GET}; see {@link #of}. */
+  /** Creates a {@code GET} request; see {@link #of}. */
   public static ApiRequest get(String path, String... segments) {
     return of("GET", path, segments);
   }
 
-  /** A {@code POST}; see {@link #of}. */
+  /** Creates a {@code POST} request; see {@link #of}. */
   public static ApiRequest post(String path, String... segments) {
     return of("POST", path, segments);
   }
 
-  /** A {@code PUT}; see {@link #of}. */
+  /** Creates a {@code PUT} request; see {@link #of}. */
   public static ApiRequest put(String path, String... segments) {
     return of("PUT", path, segments);
   }
 
-  /** A {@code PATCH}; see {@link #of}. */
+  /** Creates a {@code PATCH} request; see {@link #of}. */
   public static ApiRequest patch(String path, String... segments) {
     return of("PATCH", path, segments);
   }
 
-  /** A {@code DELETE}; see {@link #of}. */
+  /** Creates a {@code DELETE} request; see {@link #of}. */
   public static ApiRequest delete(String path, String... segments) {
     return of("DELETE", path, segments);
   }
@@ -92,7 +93,7 @@ public final class ApiRequest {
     return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
   }
 
-  /** Adds a parameter to the query. The same name may come several times. */
+  /** Adds a query parameter. A name may be repeated. */
   public ApiRequest parameter(String name, Object value) {
     query
         .append(query.length() == 0 ? '?' : '&')
@@ -109,7 +110,7 @@ public final class ApiRequest {
   }
 
   /**
-   * Sets a field of the JSON object that is sent.
+   * Sets one field of the JSON body.
    *
    * @param value a map, a list, a string, a number, a boolean, or null
    */
@@ -119,7 +120,7 @@ public final class ApiRequest {
   }
 
   /**
-   * Sends this JSON.
+   * Sets the JSON body.
    *
    * @param value a map, a list, a string, a number or a boolean
    */
@@ -128,20 +129,24 @@ public final class ApiRequest {
     return this;
   }
 
-  /** Sends JSON text that is ready. */
+  /**
+   * Sets the body from JSON text.
+   *
+   * @throws IllegalArgumentException if the text is not valid JSON
+   */
   public ApiRequest bodyJson(String json) {
     return body(Objects.requireNonNull(JsonReader.read(json), "the body is null"));
   }
 
-  /** Sends something else, such as a calendar as {@code text/calendar}. */
+  /** Sets a body that is not JSON, such as a calendar of type {@code text/calendar}. */
   public ApiRequest body(String contentType, byte[] content) {
     bytes = content.clone();
     return header("Content-Type", contentType);
   }
 
   /**
-   * Sends the request under this key. The server does it once, however often it arrives, and
-   * answers alike for 24 hours; so it is sent again when an answer is lost.
+   * Sets the idempotency key. For 24 hours, the server applies the request only once and returns
+   * the same response, so the client can retry it when a response is lost.
    */
   public ApiRequest idempotencyKey(String key) {
     isRepeatable = true;
@@ -149,15 +154,15 @@ public final class ApiRequest {
   }
 
   /**
-   * Says that the request may arrive more than once. Otherwise a {@code POST} without a key is sent
-   * again only when it surely hasn't arrived.
+   * Marks the request as safe to repeat. Otherwise, a {@code POST} without an idempotency key is
+   * retried only if it certainly did not reach a node.
    */
   public ApiRequest repeatable() {
     isRepeatable = true;
     return this;
   }
 
-  /** How long to try, over all nodes; default: as the client has it. */
+  /** Sets the total time limit for all attempts on all nodes. The default is the client's limit. */
   public ApiRequest timeLimit(Duration limit) {
     timeLimit = ScheduledDbClient.Builder.positive(limit);
     return this;
@@ -170,14 +175,14 @@ public final class ApiRequest {
     return this;
   }
 
-  /** A key of its own, unless it has one. */
+  /** Generates an idempotency key unless the request has one. */
   ApiRequest once() {
     return headers.containsKey("Idempotency-Key")
         ? this
         : idempotencyKey(UUID.randomUUID().toString());
   }
 
-  /** Takes 404 for an answer. */
+  /** Treats status 404 as a normal response. */
   ApiRequest maybeMissing() {
     isMaybeMissing = true;
     return this;
@@ -187,7 +192,7 @@ public final class ApiRequest {
     return isMaybeMissing;
   }
 
-  /** Whether it changes nothing. */
+  /** Returns whether the request is read-only. */
   boolean isRead() {
     return method.equals("GET") || method.equals("HEAD");
   }
@@ -225,7 +230,7 @@ public final class ApiRequest {
       return bytes;
     }
     if (body != null && !fields.isEmpty()) {
-      throw new IllegalArgumentException("a request has either a body or fields");
+      throw new IllegalArgumentException("a request cannot have both a body and fields");
     }
     return body == null && fields.isEmpty()
         ? null

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 
-/** What a node answered to a request that it has taken. */
+/** A node's response to a successful request. */
 public final class ApiResponse {
   private final HttpResult.Answer answer;
 
@@ -14,35 +14,36 @@ public final class ApiResponse {
     this.answer = answer;
   }
 
-  /** The status, such as 200. */
+  /** Returns the HTTP status, such as 200. */
   public int status() {
     return answer.status();
   }
 
-  /** Whether an earlier try may have been done, although its answer was lost. */
-  boolean isAfterDoubt() {
-    return answer.isAfterDoubt();
+  /** Returns whether an earlier attempt got no response and may have succeeded. */
+  boolean followsLostResponse() {
+    return answer.followsLostResponse();
   }
 
-  /** A header, by its name in any case. */
+  /** Returns the first value of a header. The name is case-insensitive. */
   public Optional<String> header(String name) {
     return answer.headers().firstValue(name);
   }
 
-  /** The body as it came. */
+  /** Returns the raw body. */
   public byte[] bytes() {
     return answer.body().clone();
   }
 
-  /** The body as text. */
+  /** Returns the body, decoded as UTF-8. */
   public String text() {
     return new String(answer.body(), StandardCharsets.UTF_8);
   }
 
   /**
-   * The body, which has to be a JSON object.
+   * Returns the body as a JSON object.
    *
-   * @throws ApiException when it isn't one: something else than Scheduled-DB answered
+   * @throws ApiException if the body is not a JSON object, which means that the response did not
+   *     come from Scheduled-DB
    */
   public JsonObject json() {
     try {
@@ -50,8 +51,8 @@ public final class ApiResponse {
         return JsonObject.of(fields);
       }
     } catch (IllegalArgumentException e) {
-      // Said below.
+      // Reported below as an unexpected response.
     }
-    throw ApiException.strange(answer);
+    throw ApiException.unexpected(answer);
   }
 }

@@ -3,7 +3,9 @@ package io.scheduleddb.client;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** What {@link Executions} does, without waiting for it; see {@link AsyncJobs}. */
+/**
+ * The asynchronous form of {@link Executions}. {@link AsyncJobs} describes how its futures behave.
+ */
 public final class AsyncExecutions {
   private final Requests requests;
 
@@ -12,9 +14,9 @@ public final class AsyncExecutions {
   }
 
   /**
-   * One page of {@link Executions#list}.
+   * Fetches one page of {@link Executions#list}.
    *
-   * @param cursor names the page, as the one before has it; null: the first
+   * @param cursor the previous page's {@link Page#nextCursor()}, or null for the first page
    */
   public CompletableFuture<Page<Execution>> page(
       ExecutionFilter filter, @Nullable String cursor, RequestOption... options) {
@@ -23,7 +25,7 @@ public final class AsyncExecutions {
     return requests.page(request.with(options), cursor, "executions", Execution::new);
   }
 
-  /** See {@link Executions#redeliver}. */
+  /** Runs {@link Executions#redeliver} asynchronously. */
   public CompletableFuture<Occurrence> redeliver(
       String jobId, String webhookId, RequestOption... options) {
     return requests.send(
@@ -31,18 +33,18 @@ public final class AsyncExecutions {
         response -> new Occurrence(response.json()));
   }
 
-  /** See {@link Executions#redeliverAll}. */
+  /** Runs {@link Executions#redeliverAll} asynchronously. */
   public CompletableFuture<BulkResult> redeliverAll(
       ExecutionFilter filter, RequestOption... options) {
     ApiRequest request = ApiRequest.post("/executions/redeliver");
     filter.apply(request);
-    // What is open by then isn't taken again.
+    // Safe to repeat, because executions that are already open again are skipped.
     return requests.sendLong(
         request.with(options).repeatable(),
         response -> new BulkResult(response.json(), "taken", "left"));
   }
 
-  /** See {@link Executions#previewRedeliverAll}. */
+  /** Runs {@link Executions#previewRedeliverAll} asynchronously. */
   public CompletableFuture<BulkResult> previewRedeliverAll(
       ExecutionFilter filter, RequestOption... options) {
     ApiRequest request = ApiRequest.post("/executions/redeliver");

@@ -9,11 +9,11 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@link Jobs} does, without waiting for it.
+ * The asynchronous form of {@link Jobs}.
  *
- * <p>No thread waits meanwhile. The futures end with an {@link ApiException} or a {@link
- * NoAnswerException} where the plain methods throw one. Cancelling a future ends its request, which
- * may have been done all the same.
+ * <p>No method blocks a thread. Where the blocking method throws an {@link ApiException} or a
+ * {@link NoAnswerException}, the future completes exceptionally with it. Cancelling a future aborts
+ * its request, but the server may already have applied it.
  */
 public final class AsyncJobs {
   private static final String JOBS = "/jobs";
@@ -24,13 +24,13 @@ public final class AsyncJobs {
     this.requests = requests;
   }
 
-  /** See {@link Jobs#create}. */
+  /** Runs {@link Jobs#create} asynchronously. */
   public CompletableFuture<Job> create(NewJob job, RequestOption... options) {
     return requests.send(
         ApiRequest.post(JOBS).body(job.fields()).with(options).once(), AsyncJobs::job);
   }
 
-  /** See {@link Jobs#preview}. */
+  /** Runs {@link Jobs#preview} asynchronously. */
   public CompletableFuture<List<Instant>> preview(NewJob job, RequestOption... options) {
     return requests.send(
         ApiRequest.post(JOBS)
@@ -41,13 +41,13 @@ public final class AsyncJobs {
         response -> response.json().strings("next").stream().map(Instant::parse).toList());
   }
 
-  /** See {@link Jobs#createAll}. */
+  /** Runs {@link Jobs#createAll} asynchronously. */
   public CompletableFuture<BatchResult> createAll(
       Collection<NewJob> jobs, RequestOption... options) {
     return requests.sendLong(batch(jobs).with(options).once(), response -> result(response));
   }
 
-  /** See {@link Jobs#createAllOrNone}. */
+  /** Runs {@link Jobs#createAllOrNone} asynchronously. */
   public CompletableFuture<BatchResult> createAllOrNone(
       Collection<NewJob> jobs, RequestOption... options) {
     return requests.sendLong(
@@ -62,12 +62,12 @@ public final class AsyncJobs {
     return new BatchResult(response.json());
   }
 
-  /** See {@link Jobs#get}. */
+  /** Runs {@link Jobs#get} asynchronously. */
   public CompletableFuture<Job> get(String id, RequestOption... options) {
     return requests.send(ApiRequest.get(JOBS, id).with(options), AsyncJobs::job);
   }
 
-  /** See {@link Jobs#find}. */
+  /** Runs {@link Jobs#find} asynchronously. */
   public CompletableFuture<Optional<Job>> find(String id, RequestOption... options) {
     return requests.send(
         ApiRequest.get(JOBS, id).with(options).maybeMissing(),
@@ -75,9 +75,9 @@ public final class AsyncJobs {
   }
 
   /**
-   * One page of {@link Jobs#list(JobFilter, RequestOption...)}.
+   * Fetches one page of {@link Jobs#list(JobFilter, RequestOption...)}.
    *
-   * @param cursor names the page, as the one before has it; null: the first
+   * @param cursor the previous page's {@link Page#nextCursor()}, or null for the first page
    */
   public CompletableFuture<Page<Job>> page(
       JobFilter filter, @Nullable String cursor, RequestOption... options) {
@@ -86,7 +86,7 @@ public final class AsyncJobs {
     return requests.page(request.with(options), cursor, "jobs", Job::new);
   }
 
-  /** See {@link Jobs#next}. */
+  /** Runs {@link Jobs#next} asynchronously. */
   public CompletableFuture<List<Instant>> next(String id, int count, RequestOption... options) {
     return requests.send(
         ApiRequest.get(JOBS, id, "next").parameter("count", count).with(options),
@@ -96,23 +96,23 @@ public final class AsyncJobs {
                 .toList());
   }
 
-  /** See {@link Jobs#replace}. */
+  /** Runs {@link Jobs#replace} asynchronously. */
   public CompletableFuture<Job> replace(String id, NewJob job, RequestOption... options) {
     return requests.send(ApiRequest.put(JOBS, id).body(job.fields()).with(options), AsyncJobs::job);
   }
 
-  /** See {@link Jobs#change}. */
+  /** Runs {@link Jobs#change} asynchronously. */
   public CompletableFuture<Job> change(String id, JobChange change, RequestOption... options) {
     return requests.send(
         ApiRequest.patch(JOBS, id).body(change.fields()).with(options), AsyncJobs::job);
   }
 
-  /** See {@link Jobs#pause(String, RequestOption...)}. */
+  /** Runs {@link Jobs#pause(String, RequestOption...)} asynchronously. */
   public CompletableFuture<Job> pause(String id, RequestOption... options) {
     return act(id, "pause", options);
   }
 
-  /** See {@link Jobs#pause(String, Duration, RequestOption...)}. */
+  /** Runs {@link Jobs#pause(String, Duration, RequestOption...)} asynchronously. */
   public CompletableFuture<Job> pause(String id, Duration span, RequestOption... options) {
     return requests.send(
         ApiRequest.post(JOBS, id, "pause")
@@ -122,7 +122,7 @@ public final class AsyncJobs {
         AsyncJobs::job);
   }
 
-  /** See {@link Jobs#resume}. */
+  /** Runs {@link Jobs#resume} asynchronously. */
   public CompletableFuture<Job> resume(String id, RequestOption... options) {
     return act(id, "resume", options);
   }
@@ -132,29 +132,29 @@ public final class AsyncJobs {
         ApiRequest.post(JOBS, id, action).with(options).repeatable(), AsyncJobs::job);
   }
 
-  /** See {@link Jobs#trigger}. */
+  /** Runs {@link Jobs#trigger} asynchronously. */
   public CompletableFuture<Occurrence> trigger(String id, RequestOption... options) {
     return requests.send(
         ApiRequest.post(JOBS, id, "trigger").with(options).once(),
         response -> new Occurrence(response.json()));
   }
 
-  /** See {@link Jobs#cancel}. */
+  /** Runs {@link Jobs#cancel} asynchronously. */
   public CompletableFuture<Cancellation> cancel(String id, RequestOption... options) {
     return requests.send(
         ApiRequest.post(JOBS, id, "cancel").with(options).repeatable(),
         response -> new Cancellation(response.json()));
   }
 
-  /** See {@link Jobs#delete}. */
+  /** Runs {@link Jobs#delete} asynchronously. */
   public CompletableFuture<Boolean> delete(String id, RequestOption... options) {
     return requests.delete(ApiRequest.delete(JOBS, id).with(options));
   }
 
   /**
-   * One page of {@link Jobs#executions}.
+   * Fetches one page of {@link Jobs#executions}.
    *
-   * @param cursor names the page, as the one before has it; null: the first
+   * @param cursor the previous page's {@link Page#nextCursor()}, or null for the first page
    */
   public CompletableFuture<Page<Execution>> executions(
       String id, @Nullable String cursor, RequestOption... options) {
@@ -162,10 +162,10 @@ public final class AsyncJobs {
         ApiRequest.get(JOBS, id, "executions").with(options), cursor, "executions", Execution::new);
   }
 
-  /** See {@link Jobs#changeAll}. */
+  /** Runs {@link Jobs#changeAll} asynchronously. */
   public CompletableFuture<BulkResult> changeAll(
       JobFilter filter, BulkAction action, RequestOption... options) {
-    ApiRequest request = ApiRequest.post("/jobs/bulk").field("action", Words.of(action));
+    ApiRequest request = ApiRequest.post("/jobs/bulk").field("action", EnumNames.of(action));
     filter.apply(request);
     if (action.isRepeatable()) {
       request.repeatable();
@@ -174,10 +174,10 @@ public final class AsyncJobs {
         request.with(options), response -> new BulkResult(response.json(), "done", "refused"));
   }
 
-  /** See {@link Jobs#previewChangeAll}. */
+  /** Runs {@link Jobs#previewChangeAll} asynchronously. */
   public CompletableFuture<BulkResult> previewChangeAll(
       JobFilter filter, BulkAction action, RequestOption... options) {
-    ApiRequest request = ApiRequest.post("/jobs/bulk").field("action", Words.of(action));
+    ApiRequest request = ApiRequest.post("/jobs/bulk").field("action", EnumNames.of(action));
     filter.apply(request);
     return requests.sendLong(
         request.with(options).parameter("dry_run", true).repeatable(),

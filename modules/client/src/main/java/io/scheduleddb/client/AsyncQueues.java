@@ -3,7 +3,7 @@ package io.scheduleddb.client;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** What {@link Queues} does, without waiting for it; see {@link AsyncJobs}. */
+/** The asynchronous form of {@link Queues}. {@link AsyncJobs} describes how its futures behave. */
 public final class AsyncQueues {
   private static final String QUEUES = "/queues";
 
@@ -13,33 +13,33 @@ public final class AsyncQueues {
     this.requests = requests;
   }
 
-  /** See {@link Queues#get}. */
+  /** Runs {@link Queues#get} asynchronously. */
   public CompletableFuture<Queue> get(String name, RequestOption... options) {
     return requests.send(ApiRequest.get(QUEUES, name).with(options), AsyncQueues::queue);
   }
 
   /**
-   * One page of {@link Queues#list}.
+   * Fetches one page of {@link Queues#list}.
    *
-   * @param cursor names the page, as the one before has it; null: the first
+   * @param cursor the previous page's {@link Page#nextCursor()}, or null for the first page
    */
   public CompletableFuture<Page<Queue>> page(@Nullable String cursor, RequestOption... options) {
     return requests.page(ApiRequest.get(QUEUES).with(options), cursor, "queues", Queue::new);
   }
 
-  /** See {@link Queues#set}. */
+  /** Runs {@link Queues#set} asynchronously. */
   public CompletableFuture<Queue> set(String name, QueueLimits limits, RequestOption... options) {
     ApiRequest request = ApiRequest.put(QUEUES, name);
     limits.apply(request);
     return requests.send(request.with(options), AsyncQueues::queue);
   }
 
-  /** See {@link Queues#pause}. */
+  /** Runs {@link Queues#pause} asynchronously. */
   public CompletableFuture<Queue> pause(String name, RequestOption... options) {
     return act(name, "pause", options);
   }
 
-  /** See {@link Queues#resume}. */
+  /** Runs {@link Queues#resume} asynchronously. */
   public CompletableFuture<Queue> resume(String name, RequestOption... options) {
     return act(name, "resume", options);
   }
@@ -49,7 +49,7 @@ public final class AsyncQueues {
         ApiRequest.post(QUEUES, name, action).with(options).repeatable(), AsyncQueues::queue);
   }
 
-  /** See {@link Queues#delete}. */
+  /** Runs {@link Queues#delete} asynchronously. */
   public CompletableFuture<Boolean> delete(String name, RequestOption... options) {
     return requests.delete(ApiRequest.delete(QUEUES, name).with(options));
   }

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** What became of each job of a batch. */
+/** The result of creating a batch of jobs. */
 public final class BatchResult extends ApiObject {
   private static final int UNKNOWN = 503;
 
@@ -13,32 +13,32 @@ public final class BatchResult extends ApiObject {
     super(json);
   }
 
-  /** One for each job, in their order. */
+  /** Returns one result per job, in request order. */
   public List<Item> results() {
     return json().objects("results").stream().map(Item::new).toList();
   }
 
-  /** The jobs that weren't stored. */
+  /** Returns the results of the jobs that were not stored. */
   public List<Item> refusals() {
     return results().stream().filter(each -> !each.isStored()).toList();
   }
 
-  /** How many were created. */
+  /** Returns the number of jobs created. */
   public int created() {
     return count("created");
   }
 
-  /** How many were there already. */
+  /** Returns the number of jobs that already existed. */
   public int existing() {
     return count("existing");
   }
 
-  /** How many were refused. */
+  /** Returns the number of jobs rejected. */
   public int refused() {
     return count("refused");
   }
 
-  /** Whether nobody knows yet of some job whether it is stored; the same batch again will tell. */
+  /** Returns whether any job's result is still unknown. Resending the batch resolves it. */
   static boolean isOpen(HttpResult.Answer answer) {
     return answer.status() == 200
         && new ApiResponse(answer)
@@ -46,38 +46,40 @@ public final class BatchResult extends ApiObject {
                 .anyMatch(each -> each.integer("status").orElse(0L) == UNKNOWN);
   }
 
-  /** One job of a batch. */
+  /** The result for one job of a batch. */
   public static final class Item extends ApiObject {
     Item(JsonObject json) {
       super(json);
     }
 
-    /** Its place in the batch, from 0. */
+    /** Returns the job's zero-based position in the batch. */
     public int index() {
       return count("index");
     }
 
-    /** 201: it was created; 200: it was there already; else the status of its problem. */
+    /**
+     * Returns 201 if the job was created, 200 if it already existed, and otherwise an error status.
+     */
     public int status() {
       return count("status");
     }
 
-    /** Whether the server has the job. */
+    /** Returns whether the job was created or already existed. */
     public boolean isStored() {
       return status() / 100 == 2;
     }
 
-    /** The id of the job; empty when it was refused. */
+    /** Returns the job's ID, or empty if the job was rejected. */
     public Optional<String> id() {
       return json().string("id");
     }
 
-    /** When it is due first. */
+    /** Returns the job's first scheduled time. */
     public Optional<Instant> nextDue() {
       return json().instant("next_due");
     }
 
-    /** Why it was refused, in a sentence; the rest of the problem is in {@code json()}. */
+    /** Returns why the job was rejected. The full problem details are in {@code json()}. */
     public Optional<String> problem() {
       return json().object("problem").flatMap(each -> each.string("detail"));
     }

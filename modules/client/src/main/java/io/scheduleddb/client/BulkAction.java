@@ -1,19 +1,19 @@
 package io.scheduleddb.client;
 
-/** What can be done to many jobs at once. */
+/** An action that {@link Jobs#changeAll} applies to every job that matches a filter. */
 public enum BulkAction {
-  /** See {@link Jobs#pause}. */
+  /** Pauses the jobs; see {@link Jobs#pause}. */
   PAUSE,
-  /** See {@link Jobs#resume}. */
+  /** Resumes the jobs; see {@link Jobs#resume}. */
   RESUME,
-  /** See {@link Jobs#trigger}. */
+  /** Runs the jobs now; see {@link Jobs#trigger}. */
   TRIGGER,
-  /** See {@link Jobs#cancel}. */
+  /** Cancels the jobs; see {@link Jobs#cancel}. */
   CANCEL,
-  /** See {@link Jobs#delete}. */
+  /** Deletes the jobs; see {@link Jobs#delete}. */
   DELETE;
 
-  /** Whether doing it twice is the same as doing it once. */
+  /** Returns whether the action is idempotent. */
   boolean isRepeatable() {
     return this != TRIGGER;
   }

@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** What became of the jobs, or the executions, that a filter found. */
+/** The result of a bulk action on jobs or executions. */
 public final class BulkResult extends ApiObject {
   private final String done;
   private final String refused;
@@ -15,17 +15,17 @@ public final class BulkResult extends ApiObject {
     this.refused = refused;
   }
 
-  /** For how many it was done. */
+  /** Returns the number of items that the action was applied to. */
   public int done() {
     return count(done);
   }
 
-  /** For how many it couldn't be done. */
+  /** Returns the number of items that the action could not be applied to. */
   public int refused() {
     return count(refused);
   }
 
-  /** Why, in a sentence by the id of the job; of the first 20 jobs. */
+  /** Returns the reasons for the first 20 rejected jobs, by job ID. */
   public Map<String, String> refusals() {
     Map<String, String> refusals = new LinkedHashMap<>();
     json()
@@ -36,8 +36,8 @@ public final class BulkResult extends ApiObject {
   }
 
   /**
-   * There are more than one request takes; the same call goes on with the parameter {@code cursor}
-   * and this value. Empty when all had their turn.
+   * Returns a cursor if more items match than one request can process, and otherwise empty. To
+   * continue, repeat the call with this value as the parameter {@code cursor}.
    */
   public Optional<String> nextCursor() {
     return json().string("next_cursor");

@@ -1,12 +1,12 @@
 package io.scheduleddb.client;
 
-/** The answer to a cancel. No call of the job begins after it. */
+/** The result of cancelling a job. No call of the job starts afterward. */
 public final class Cancellation extends ApiObject {
   Cancellation(JsonObject json) {
     super(json);
   }
 
-  /** Whether a call had begun before; its outcome will be recorded. */
+  /** Returns whether a call was already in flight. If so, its outcome will still be recorded. */
   public boolean isInFlight() {
     return requiredString("status").equals("in_flight");
   }

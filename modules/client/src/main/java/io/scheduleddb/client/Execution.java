@@ -5,92 +5,92 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** One due instant of a job, and what came of it. */
+/** One run of a job for one scheduled time, with its attempts and outcome. */
 public final class Execution extends ApiObject {
-  /** From the JSON that the API answers. */
+  /** Creates an execution from the JSON that the API returns. */
   public Execution(JsonObject json) {
     super(json);
   }
 
-  /** The job. Only lists over all jobs have it. */
+  /** Returns the job's ID. It is present only in lists that span all jobs. */
   public Optional<String> jobId() {
     return json().string("job_id");
   }
 
-  /** When it was due. */
+  /** Returns the scheduled time. */
   public Instant scheduledAt() {
     return requiredInstant("scheduled_at");
   }
 
-  /** The header {@code webhook-id} of its calls, which all its attempts share. */
+  /** Returns the {@code webhook-id} header that all attempts share. */
   public String webhookId() {
     return requiredString("webhook_id");
   }
 
-  /** How it ended; empty while it is open. */
+  /** Returns the outcome, or empty while the execution is open. */
   public Optional<Outcome> outcome() {
     return json()
         .string("outcome")
-        .map(word -> Words.constant(Outcome.class, word, Outcome.UNRECOGNIZED));
+        .map(word -> EnumNames.constant(Outcome.class, word, Outcome.UNRECOGNIZED));
   }
 
-  /** When the outcome was recorded. */
+  /** Returns when the outcome was recorded. */
   public Optional<Instant> recordedAt() {
     return json().instant("recorded_at");
   }
 
-  /** Why it ended so, or was asked for. */
+  /** Returns the reason for the outcome, or the reason given when the execution was requested. */
   public Optional<String> reason() {
     return json().string("reason");
   }
 
-  /** Its calls, in order. */
+  /** Returns the attempts, oldest first. */
   public List<Attempt> attempts() {
     return json().objects("attempts").stream().map(Attempt::new).toList();
   }
 
-  /** One call. */
+  /** One attempt to call the receiver. */
   public static final class Attempt extends ApiObject {
     Attempt(JsonObject json) {
       super(json);
     }
 
-    /** 1 for the first. */
+    /** Returns the attempt number, starting at 1. */
     public int number() {
       return count("attempt");
     }
 
-    /** When it began. */
+    /** Returns when the attempt started. */
     public Instant startedAt() {
       return requiredInstant("started_at");
     }
 
-    /** When it was over. */
+    /** Returns when the attempt ended. */
     public Instant endedAt() {
       return requiredInstant("ended_at");
     }
 
-    /** How long the receiver took. */
+    /** Returns how long the receiver took to respond. */
     public Duration responseTime() {
       return Duration.ofMillis(requiredInteger("response_time_ms"));
     }
 
-    /** The status that the receiver answered; empty when it didn't. */
+    /** Returns the response status, or empty if the receiver did not respond. */
     public Optional<Integer> httpStatus() {
       return json().integer("http_status").map(Math::toIntExact);
     }
 
-    /** The beginning of the answer. */
+    /** Returns the start of the response body. */
     public Optional<String> responseExcerpt() {
       return json().string("response_excerpt");
     }
 
-    /** What went wrong, in a word, such as {@code timeout} or {@code connection_error}. */
+    /** Returns the error type, such as {@code timeout} or {@code connection_error}. */
     public Optional<String> errorType() {
       return json().string("error_type");
     }
 
-    /** What went wrong, in a sentence. */
+    /** Returns a human-readable description of the error. */
     public Optional<String> errorMessage() {
       return json().string("error_message");
     }

@@ -3,45 +3,46 @@ package io.scheduleddb.client;
 import java.time.Instant;
 
 /**
- * Which executions are meant, of all jobs. Without {@link #outcome}: those that failed for good.
+ * Selects executions across all jobs. Unless {@link #outcome} is set, it matches executions that
+ * failed permanently.
  *
- * <p>The methods change this object and return it.
+ * <p>This class is mutable: each setter returns the same instance.
  */
 public final class ExecutionFilter {
   private final ParameterList parameters = new ParameterList();
 
-  /** All that failed, until a method says otherwise. */
+  /** Creates a filter that matches all failed executions. */
   public ExecutionFilter() {}
 
-  /** Executions that ended in any of these ways. */
+  /** Matches executions with any of these outcomes. */
   public ExecutionFilter outcome(Outcome... any) {
     for (Outcome outcome : any) {
-      parameter("status", Words.known(outcome, Outcome.UNRECOGNIZED));
+      parameter("status", EnumNames.known(outcome, Outcome.UNRECOGNIZED));
     }
     return this;
   }
 
-  /** Executions of this job. */
+  /** Matches executions of this job. */
   public ExecutionFilter job(String id) {
     return parameter("job", id);
   }
 
-  /** Executions of jobs with this label; repeated: with all of them. */
+  /** Matches executions of jobs with this label. If called repeatedly, all labels must match. */
   public ExecutionFilter label(String key, String value) {
     return parameter("label", key + ":" + value);
   }
 
-  /** Recorded at this instant or later. */
+  /** Matches executions whose outcome was recorded at or after this instant. */
   public ExecutionFilter from(Instant from) {
     return parameter("from", from);
   }
 
-  /** Recorded before this instant. */
+  /** Matches executions whose outcome was recorded before this instant. */
   public ExecutionFilter to(Instant to) {
     return parameter("to", to);
   }
 
-  /** Any other parameter of {@code GET /executions}. */
+  /** Adds any other parameter of {@code GET /executions}. */
   public ExecutionFilter parameter(String name, Object value) {
     parameters.add(name, value);
     return this;

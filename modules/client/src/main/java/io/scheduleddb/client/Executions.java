@@ -3,7 +3,7 @@ package io.scheduleddb.client;
 import java.util.stream.Stream;
 
 /**
- * What became of due instants, over all jobs; for one job see {@link Jobs#executions}.
+ * Lists and redelivers executions across all jobs. For a single job, see {@link Jobs#executions}.
  *
  * <pre>{@code
  * ExecutionFilter failures = new ExecutionFilter().label("customer", "42");
@@ -18,28 +18,30 @@ public final class Executions {
     this.async = async;
   }
 
-  /** The same without waiting. */
+  /** Returns the asynchronous form of these methods. */
   public AsyncExecutions async() {
     return async;
   }
 
-  /** Lists what is over, the newest first. The stream asks for a page whenever it needs one. */
+  /** Lists finished executions, newest first. The stream fetches pages lazily. */
   public Stream<Execution> list(ExecutionFilter filter, RequestOption... options) {
     return Page.stream(cursor -> Requests.await(async.page(filter, cursor, options)));
   }
 
   /**
-   * Tries an execution that is over once more, under the same {@code webhook-id}.
+   * Runs a finished execution again, with the same {@code webhook-id}.
    *
-   * @param webhookId see {@link Execution#webhookId()}
+   * @param webhookId the execution's {@link Execution#webhookId()}
+   * @return the reopened execution
+   * @throws ApiException if the execution does not exist or is still open
    */
   public Occurrence redeliver(String jobId, String webhookId, RequestOption... options) {
     return Requests.await(async.redeliver(jobId, webhookId, options));
   }
 
   /**
-   * Tries everything that such a list shows once more; 1000 at most, and {@link
-   * BulkResult#nextCursor()} says where to go on.
+   * Redelivers up to 1,000 executions that match a filter. If more match, continue with {@link
+   * BulkResult#nextCursor()}.
    */
   public BulkResult redeliverAll(ExecutionFilter filter, RequestOption... options) {
     return Requests.await(async.redeliverAll(filter, options));

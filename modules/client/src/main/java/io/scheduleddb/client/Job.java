@@ -8,79 +8,79 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A job as the server has it. Every field is in {@link #json()}. */
+/** A job as stored on the server. {@link #json()} provides the fields that have no accessor. */
 public final class Job extends ApiObject {
-  /**
-   * A job from the JSON that the API answers. The client makes these by itself; this is for tests
-   * of code that takes jobs.
-   */
+  /** Creates a job from the JSON that the API returns. Use this to test code that accepts jobs. */
   public Job(JsonObject json) {
     super(json);
   }
 
-  /** By which requests name it. */
+  /** Returns the job's ID, which is unique within its namespace. */
   public String id() {
     return requiredString("id");
   }
 
-  /** Where it is. */
+  /** Returns the job's namespace. */
   public String namespace() {
     return json().string("namespace").orElse(ScheduledDbClient.DEFAULT);
   }
 
-  /** For people. */
+  /** Returns the display name, if any. */
   public Optional<String> name() {
     return json().string("name");
   }
 
-  /** Where it stands. */
+  /** Returns the job's status. */
   public JobStatus status() {
-    return Words.constant(JobStatus.class, requiredString("status"), JobStatus.UNRECOGNIZED);
+    return EnumNames.constant(JobStatus.class, requiredString("status"), JobStatus.UNRECOGNIZED);
   }
 
-  /** Whether it comes again, by a cron expression, an interval or a rule. */
+  /** Returns whether the job has a cron expression, an interval or a recurrence rule. */
   public boolean isRecurring() {
     return requiredString("type").equals("recurring");
   }
 
-  /** When it is due next; empty when it is over, or paused. */
+  /** Returns the next scheduled time, or empty if the job has finished or is paused. */
   public Optional<Instant> nextDue() {
     return json().instant("next_due");
   }
 
-  /** The next due instants of a recurring job that was just created or replaced, five at most. */
+  /**
+   * Returns up to five upcoming scheduled times. They are present only for a recurring job that was
+   * just created or replaced.
+   */
   public List<Instant> next() {
     return json().objects("next").stream()
         .map(each -> each.instant("scheduled_at").orElseThrow())
         .toList();
   }
 
-  /** How its last occurrence ended, of those that were neither skipped nor cancelled. */
+  /** Returns the outcome of the most recent execution that was neither skipped nor cancelled. */
   public Optional<Outcome> lastOutcome() {
     return json()
         .string("last_outcome")
-        .map(word -> Words.constant(Outcome.class, word, Outcome.UNRECOGNIZED));
+        .map(word -> EnumNames.constant(Outcome.class, word, Outcome.UNRECOGNIZED));
   }
 
-  /** How many of its occurrences in a row have failed. */
+  /** Returns the number of consecutive executions that have failed. */
   public int consecutiveFailures() {
     return json().integer("consecutive_failures").map(Math::toIntExact).orElse(0);
   }
 
-  /** Whom it calls. */
+  /** Returns the URL that the job calls, or empty if it makes no call. */
   public Optional<String> webhookUrl() {
     return json().string("webhook_url");
   }
 
   /**
-   * What the receiver gets: a map, a list, a string, a number, a boolean, or null. Numbers are
-   * {@link Long}, {@link java.math.BigInteger} or {@link java.math.BigDecimal}.
+   * Returns the payload: a map, a list, a string, a number, a boolean, or null. Numbers are {@link
+   * Long}, {@link java.math.BigInteger} or {@link java.math.BigDecimal}.
    */
   public @Nullable Object payload() {
     return json().value("payload");
   }
 
-  /** By which lists are narrowed. */
+  /** Returns the job's labels. */
   public Map<String, String> labels() {
     Map<String, String> labels = new LinkedHashMap<>();
     json()
@@ -89,37 +89,41 @@ public final class Job extends ApiObject {
     return labels;
   }
 
-  /** The queue whose limits hold for it. */
+  /** Returns the name of the job's queue, if any. */
   public Optional<String> queue() {
     return json().string("queue");
   }
 
-  /** How long an attempt may take. */
+  /** Returns the timeout for each attempt. */
   public Optional<Duration> timeout() {
     return json().duration("timeout");
   }
 
-  /** Counts the changes of the job; see {@link RequestOption#ifRevision}. */
+  /**
+   * Returns the revision, which increases with each change to the job.
+   *
+   * @see RequestOption#ifRevision
+   */
   public long revision() {
     return requiredInteger("revision");
   }
 
-  /** When it was created. */
+  /** Returns when the job was created. */
   public Instant createdAt() {
     return requiredInstant("created_at");
   }
 
-  /** When it was changed last. */
+  /** Returns when the job last changed. */
   public Instant updatedAt() {
     return requiredInstant("updated_at");
   }
 
-  /** When a paused job goes on by itself. */
+  /** Returns when a paused job resumes automatically, if it does. */
   public Optional<Instant> pausedUntil() {
     return json().instant("paused_until");
   }
 
-  /** Why it was paused or cancelled, in the words of whoever did it. */
+  /** Returns the reason given when the job was paused or cancelled. */
   public Optional<String> reason() {
     return json().string("reason");
   }

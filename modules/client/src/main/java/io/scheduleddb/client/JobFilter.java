@@ -3,63 +3,69 @@ package io.scheduleddb.client;
 import java.time.Instant;
 
 /**
- * Which jobs are meant. Without any condition: all.
+ * Selects jobs. A job must meet every condition that is set.
  *
  * <pre>{@code
  * JobFilter open = new JobFilter().label("customer", "42").status(JobStatus.PENDING);
  * client.jobs().list(open).forEach(job -> System.out.println(job.id()));
  * }</pre>
  *
- * <p>The methods change this object and return it.
+ * <p>This class is mutable: each setter returns the same instance.
  */
 public final class JobFilter {
   private final ParameterList parameters = new ParameterList();
 
-  /** All jobs, until a method narrows it. */
+  /** Creates a filter that matches all jobs. */
   public JobFilter() {}
 
-  /** Jobs in any of these states. */
+  /** Matches jobs with any of these statuses. */
   public JobFilter status(JobStatus... any) {
     for (JobStatus status : any) {
-      parameter("status", Words.known(status, JobStatus.UNRECOGNIZED));
+      parameter("status", EnumNames.known(status, JobStatus.UNRECOGNIZED));
     }
     return this;
   }
 
-  /** Jobs whose last occurrence ended in any of these ways. */
+  /** Matches jobs whose last execution had any of these outcomes. */
   public JobFilter lastOutcome(Outcome... any) {
     for (Outcome outcome : any) {
-      parameter("last_outcome", Words.known(outcome, Outcome.UNRECOGNIZED));
+      parameter("last_outcome", EnumNames.known(outcome, Outcome.UNRECOGNIZED));
     }
     return this;
   }
 
-  /** Jobs with this label; repeated: with all of them. */
+  /** Matches jobs with this label. If called repeatedly, all labels must match. */
   public JobFilter label(String key, String value) {
     return parameter("label", key + ":" + value);
   }
 
-  /** Jobs in this queue. */
+  /** Matches jobs in this queue. */
   public JobFilter queue(String name) {
     return parameter("queue", name);
   }
 
-  /** Jobs with this text in their id, their name or their URL, in capitals or not. */
+  /** Matches jobs whose ID, name or URL contains this text, ignoring case. */
   public JobFilter text(String text) {
     return parameter("q", text);
   }
 
-  /** Jobs that are due next at this instant or later, the first first. Not for bulk changes. */
+  /**
+   * Matches jobs that are next due at or after this instant, and sorts them by that time. Not
+   * supported for bulk actions.
+   */
   public JobFilter dueFrom(Instant from) {
     return parameter("due_from", from);
   }
 
-  /** Jobs that are due next before this instant, the first first. Not for bulk changes. */
+  /**
+   * Matches jobs that are next due before this instant, and sorts them by that time. Not supported
+   * for bulk actions.
+   */
   public JobFilter dueTo(Instant to) {
     return parameter("due_to", to);
   }
 
-  /** Any other parameter of {@code GET /jobs}, such as {@code sort}. */
+  /** Adds any other parameter of {@code GET /jobs}, such as {@code sort}. */
   public JobFilter parameter(String name, Object value) {
     parameters.add(name, value);
     return this;

@@ -13,11 +13,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fields of a job that a request sets, named as in the API: {@code webhook_url} is {@link
- * #webhookUrl}. What a field means, and what it is when nobody sets it, is in the manual under "The
- * fields of a job". {@link #set} is for fields that this release has no method for.
+ * The job fields that a request can set. Methods are named after the API's fields: {@link
+ * #webhookUrl} sets {@code webhook_url}. The manual's job field reference gives each field's
+ * meaning and default. Use {@link #set} for fields that have no method in this release.
  *
- * <p>The methods change this object and return it.
+ * <p>This class is mutable: each setter returns the same instance.
  *
  * @param <T> {@link NewJob} or {@link JobChange}
  */
@@ -31,7 +31,7 @@ public abstract class JobSettings<T extends JobSettings<T>> {
   /**
    * Sets any field.
    *
-   * @param name as the API has it, such as {@code dst_gap}
+   * @param name the field's name in the API, such as {@code dst_gap}
    * @param value a map or {@link JsonObject}, a list, a string, a number, a boolean, or null
    */
   public T set(String name, @Nullable Object value) {
@@ -39,17 +39,16 @@ public abstract class JobSettings<T extends JobSettings<T>> {
     return self();
   }
 
-  /** Adds to a field that is an object. */
+  /** Adds an entry to a field whose value is an object. */
   private T put(String name, String key, String value) {
     Map<String, @Nullable Object> all = new LinkedHashMap<>();
     if (fields.get(name) instanceof Map<?, ?> before) {
-      before.forEach((each, said) -> all.put(String.valueOf(each), said));
+      before.forEach((each, existing) -> all.put(String.valueOf(each), existing));
     }
     all.put(key, value);
     return set(name, all);
   }
 
-  /** The fields that are set. */
   Map<String, @Nullable Object> fields() {
     return fields;
   }
@@ -58,22 +57,22 @@ public abstract class JobSettings<T extends JobSettings<T>> {
     return zone.equals(ZoneOffset.UTC) ? "UTC" : zone.getId();
   }
 
-  /** For people: what lists and searches show of the job. */
+  /** Sets the display name, which appears in lists and can be searched. */
   public T name(String name) {
     return set("name", name);
   }
 
-  /** For people, up to 1024 characters. */
+  /** Sets a description of up to 1,024 characters. */
   public T description(String text) {
     return set("description", text);
   }
 
-  /** Whom the job calls. Without it nobody is called. */
+  /** Sets the URL to call. A job without a URL makes no call. */
   public T webhookUrl(String url) {
     return set("webhook_url", url);
   }
 
-  /** The method of the calls; default: {@code POST}. */
+  /** Sets the HTTP method of the calls. The default is {@code POST}. */
   public T webhookMethod(String method) {
     return set("webhook_method", method);
   }
@@ -83,13 +82,13 @@ public abstract class JobSettings<T extends JobSettings<T>> {
     return put("webhook_headers", name, value);
   }
 
-  /** Sends the payload alone, without the envelope that says which job it is from. */
+  /** Sends the payload as the whole body, without the envelope that identifies the job. */
   public T payloadOnly() {
     return set("webhook_body", "raw");
   }
 
   /**
-   * What the receiver gets.
+   * Sets the payload that the receiver gets.
    *
    * @param value a map or {@link JsonObject}, a list, a string, a number, a boolean, or null
    */
@@ -97,12 +96,16 @@ public abstract class JobSettings<T extends JobSettings<T>> {
     return set("payload", value);
   }
 
-  /** What the receiver gets, as JSON text that is ready; no digit of a number is lost. */
+  /**
+   * Sets the payload from JSON text. Numbers keep their full precision.
+   *
+   * @throws IllegalArgumentException if the text is not valid JSON
+   */
   public T payloadJson(String json) {
     return payload(JsonReader.read(json));
   }
 
-  /** The name of the secret that signs the calls. */
+  /** Sets the name of the stored secret that signs the calls. */
   public T signingSecret(String name) {
     return set("signing_secret", name);
   }
@@ -112,102 +115,108 @@ public abstract class JobSettings<T extends JobSettings<T>> {
     return set("oidc_audience", audience);
   }
 
-  /** How long one attempt may take; default: 30 seconds. */
+  /** Sets the timeout for each attempt. The default is 30 seconds. */
   public T timeout(Duration timeout) {
     return set("timeout", timeout.toString());
   }
 
-  /** When a failed call is tried again; default: for three days. */
+  /** Sets the retry policy. By default, failed calls are retried for up to three days. */
   public T retry(RetryPolicy policy) {
     return set("retry", policy.fields());
   }
 
-  /** Who is told, by a call of its own, when the job fails, and when it works again. */
+  /** Sets the URL that is notified when the job fails and when it recovers. */
   public T onFailure(String url) {
     return set("on_failure", url);
   }
 
-  /** The same, but only once so many occurrences in a row have failed. */
+  /**
+   * Sets the URL that is notified when the job fails repeatedly and when it recovers.
+   *
+   * @param after the number of consecutive failed executions that triggers the notification
+   */
   public T onFailure(String url, int after) {
     return set("on_failure", Map.of("url", url, "after", after));
   }
 
-  /** Who is told each time that an occurrence is completed. */
+  /** Sets the URL that is notified whenever an execution completes. */
   public T onSuccess(String url) {
     return set("on_success", url);
   }
 
-  /** Pauses a recurring job when so many of its occurrences have failed in a row. */
+  /** Pauses a recurring job after this many consecutive failed executions. */
   public T pauseAfterFailures(int failures) {
     return set("pause_after_failures", failures);
   }
 
-  /** Makes no further attempt once a byte of the request was sent. */
+  /**
+   * Selects at-most-once delivery: an attempt is retried only if no byte of its request was sent.
+   */
   public T atMostOnce() {
     return set("delivery", "at_most_once");
   }
 
-  /** The queue whose limits hold for the job. */
+  /** Puts the job in a queue, whose limits then apply to it. */
   public T queue(String name) {
     return set("queue", name);
   }
 
-  /** Who goes first of those that wait for the queue, 0 to 9; default: 5. */
+  /** Sets the job's priority within its queue, from 0 to 9. The default is 5. */
   public T priority(int priority) {
     return set("priority", priority);
   }
 
-  /** Jobs of one queue with the same key run one after the other. */
+  /** Sets the concurrency key. By default, jobs in one queue that share a key run one at a time. */
   public T concurrencyKey(String key) {
     return set("concurrency_key", key);
   }
 
-  /** Adds a label, by which lists are narrowed. */
+  /** Adds a label, which filters can match. */
   public T label(String key, String value) {
     return put("labels", key, value);
   }
 
-  /** No occurrence before this. */
+  /** Sets the earliest time at which the job can be due. */
   public T startDate(Instant start) {
     return set("start_date", start.toString());
   }
 
-  /** No occurrence after this. */
+  /** Sets the latest time at which the job can be due. */
   public T lastDate(Instant last) {
     return set("last_date", last.toString());
   }
 
-  /** How many occurrences there are in all. */
+  /** Limits the total number of scheduled executions. */
   public T maxOccurrences(long count) {
     return set("max_occurrences", count);
   }
 
-  /** The names of calendars whose days and times are left out. */
+  /** Excludes the dates and periods of these calendars from the schedule. */
   public T excludeCalendars(String... names) {
     return set("exclude_calendars", List.of(names));
   }
 
-  /** What becomes of occurrences that an outage left behind. */
+  /** Sets how scheduled times that passed during an outage are handled. */
   public T misfirePolicy(MisfirePolicy policy) {
-    return set("misfire_policy", Words.of(policy));
+    return set("misfire_policy", EnumNames.of(policy));
   }
 
-  /** What an outage left behind and is older than this is missed. */
+  /** Sets the maximum age of a misfire. Older misfires are recorded as missed, not delivered. */
   public T misfireMaxAge(Duration age) {
     return set("misfire_max_age", age.toString());
   }
 
-  /** What becomes of an occurrence that is due while an earlier one is open. */
+  /** Sets what happens when the job is due while its previous execution is still open. */
   public T overlapPolicy(OverlapPolicy policy) {
-    return set("overlap_policy", Words.of(policy));
+    return set("overlap_policy", EnumNames.of(policy));
   }
 
-  /** Spreads jobs that are due at the same time over this span. */
+  /** Spreads the calls of jobs that are due at the same time over this duration. */
   public T jitter(Duration span) {
     return set("jitter", span.toString());
   }
 
-  /** The settings as JSON. */
+  /** Returns the settings as JSON. */
   @Override
   public String toString() {
     return JsonWriter.write(fields);

@@ -1,21 +1,21 @@
 package io.scheduleddb.client;
 
-/** Where a job stands. */
+/** The status of a job. */
 public enum JobStatus {
-  /** It is due some time. */
+  /** The job is waiting for its next scheduled time. */
   PENDING,
-  /** A call is under way, or will be tried again. */
+  /** A call is in flight or waiting for a retry. */
   IN_PROGRESS,
-  /** It is over, and its last call was delivered. */
+  /** The job has finished, and its last call was delivered. */
   COMPLETED,
-  /** It is over, and its last call failed for good. */
+  /** The job has finished, and its last call failed permanently. */
   FAILED,
-  /** Somebody ended it. */
+  /** The job was cancelled. */
   CANCELLED,
-  /** It is over, and the receiver didn't answer in time. */
+  /** The job has finished, and its last attempt timed out. */
   TIMEOUT,
-  /** It makes no calls until it is resumed. */
+  /** The job makes no calls until it is resumed. */
   PAUSED,
-  /** A newer server has a word for it that this release doesn't know; {@code json()} has it. */
+  /** A status added by a newer server. The original value is in {@code json()}. */
   UNRECOGNIZED
 }

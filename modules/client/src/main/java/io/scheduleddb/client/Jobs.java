@@ -8,11 +8,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Creates jobs, and looks after them.
+ * Creates, reads and manages jobs.
  *
- * <p>Each method throws an {@link ApiException} when the server refuses, and a {@link
- * NoAnswerException} when no node answers in time or the thread is interrupted. What may be
- * repeated safely is repeated until then.
+ * <p>Every method throws an {@link ApiException} if the server rejects the request, and a {@link
+ * NoAnswerException} if no node responds within the time limit or the thread is interrupted.
+ * Requests that are safe to repeat are retried until that limit.
  */
 public final class Jobs {
   private final AsyncJobs async;
@@ -21,112 +21,160 @@ public final class Jobs {
     this.async = async;
   }
 
-  /** The same without waiting. */
+  /** Returns the asynchronous form of these methods. */
   public AsyncJobs async() {
     return async;
   }
 
   /**
-   * Creates a job. Although the request may be sent several times, there is one job: each call has
-   * an idempotency key.
+   * Creates a job. The request carries an idempotency key, so retries never create a duplicate.
+   *
+   * @param job the schedule and settings of the job
+   * @return the stored job, including its generated ID if none was set
+   * @throws ApiException if a field is invalid, or a different job has the same ID
    */
   public Job create(NewJob job, RequestOption... options) {
     return Requests.await(async.create(job, options));
   }
 
-  /** When such a job would be due next; five times at most. Nothing is created. */
+  /**
+   * Validates a job without creating it.
+   *
+   * @return up to five of the job's upcoming scheduled times
+   */
   public List<Instant> preview(NewJob job, RequestOption... options) {
     return Requests.await(async.preview(job, options));
   }
 
   /**
-   * Creates up to 10 000 jobs at once. One that is refused doesn't keep the others from being
-   * stored: look at {@link BatchResult#refusals()}.
+   * Creates up to 10,000 jobs in one request. A rejected job does not prevent the others from being
+   * stored, so check {@link BatchResult#refusals()}.
+   *
+   * @return one result per job, in the same order
    */
   public BatchResult createAll(Collection<NewJob> jobs, RequestOption... options) {
     return Requests.await(async.createAll(jobs, options));
   }
 
-  /** Creates all of these jobs, or none when one is refused. */
+  /** Creates jobs atomically: if any job is rejected, none is stored. */
   public BatchResult createAllOrNone(Collection<NewJob> jobs, RequestOption... options) {
     return Requests.await(async.createAllOrNone(jobs, options));
   }
 
-  /** Shows a job; status 404 when there is none. */
+  /**
+   * Returns a job.
+   *
+   * @throws ApiException with status 404 if the job does not exist
+   */
   public Job get(String id, RequestOption... options) {
     return Requests.await(async.get(id, options));
   }
 
-  /** Shows a job, if there is one. */
+  /** Returns a job, or empty if it does not exist. */
   public Optional<Job> find(String id, RequestOption... options) {
     return Requests.await(async.find(id, options));
   }
 
-  /**
-   * Lists jobs in the order of their creation. The stream asks for a page at a time, whenever it
-   * needs one.
-   */
+  /** Lists the jobs that match a filter, in creation order. The stream fetches pages lazily. */
   public Stream<Job> list(JobFilter filter, RequestOption... options) {
     return Page.stream(cursor -> Requests.await(async.page(filter, cursor, options)));
   }
 
-  /** Shows when a job is due next. */
+  /**
+   * Returns a job's upcoming scheduled times.
+   *
+   * @param count the maximum number of times to return
+   */
   public List<Instant> next(String id, int count, RequestOption... options) {
     return Requests.await(async.next(id, count, options));
   }
 
-  /** Puts a job in the place of the one with this id, or creates it. */
+  /**
+   * Replaces the job with this ID, or creates it if it does not exist. Fields that {@code job} does
+   * not set return to their defaults.
+   *
+   * @return the stored job
+   */
   public Job replace(String id, NewJob job, RequestOption... options) {
     return Requests.await(async.replace(id, job, options));
   }
 
-  /** Changes some fields of a job. */
+  /**
+   * Updates the fields that {@code change} sets, and leaves the others unchanged.
+   *
+   * @return the updated job
+   * @see RequestOption#ifRevision
+   */
   public Job change(String id, JobChange change, RequestOption... options) {
     return Requests.await(async.change(id, change, options));
   }
 
-  /** Has a job make no calls until it is resumed. */
+  /**
+   * Pauses a job until it is resumed.
+   *
+   * @return the paused job
+   */
   public Job pause(String id, RequestOption... options) {
     return Requests.await(async.pause(id, options));
   }
 
-  /** Has a job make no calls for a time. */
+  /**
+   * Pauses a job temporarily.
+   *
+   * @param span the time after which the job resumes automatically
+   * @return the paused job
+   */
   public Job pause(String id, Duration span, RequestOption... options) {
     return Requests.await(async.pause(id, span, options));
   }
 
-  /** Lets a paused job go on. */
+  /**
+   * Resumes a paused job.
+   *
+   * @return the resumed job
+   */
   public Job resume(String id, RequestOption... options) {
     return Requests.await(async.resume(id, options));
   }
 
-  /** Makes a call now, beside the schedule. */
+  /**
+   * Starts an extra execution now, with a new {@code webhook-id}. The schedule is unchanged.
+   *
+   * @return the new execution
+   */
   public Occurrence trigger(String id, RequestOption... options) {
     return Requests.await(async.trigger(id, options));
   }
 
-  /** Ends a job and keeps its history. No call of it begins after this. */
+  /**
+   * Cancels a job and keeps its history. No call of the job starts after this method returns.
+   *
+   * @return a result that indicates whether a call was already in flight
+   */
   public Cancellation cancel(String id, RequestOption... options) {
     return Requests.await(async.cancel(id, options));
   }
 
   /**
-   * Removes a job and its history.
+   * Deletes a job and its history.
    *
-   * @return whether there was one
+   * @return whether the job existed
    */
   public boolean delete(String id, RequestOption... options) {
     return Requests.await(async.delete(id, options));
   }
 
-  /** Shows what a job did, the newest first. The stream asks for a page whenever it needs one. */
+  /** Lists a job's executions, newest first. The stream fetches pages lazily. */
   public Stream<Execution> executions(String id, RequestOption... options) {
     return Page.stream(cursor -> Requests.await(async.executions(id, cursor, options)));
   }
 
   /**
-   * Does one thing to the jobs that a filter finds, which needs a condition; to 1000 at most, and
-   * {@link BulkResult#nextCursor()} says where to go on.
+   * Applies an action to up to 1,000 jobs that match a filter. If more match, continue with {@link
+   * BulkResult#nextCursor()}.
+   *
+   * @param filter must have at least one condition
+   * @return the number of jobs changed and rejected
    */
   public BulkResult changeAll(JobFilter filter, BulkAction action, RequestOption... options) {
     return Requests.await(async.changeAll(filter, action, options));

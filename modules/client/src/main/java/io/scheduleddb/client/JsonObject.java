@@ -12,11 +12,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A JSON object that can't be changed. Every answer has one, with all fields that the server sent,
- * also those that this release of the client has no method for.
+ * An immutable JSON object. It holds every field that the server sent, including those that have no
+ * accessor in this release of the client.
  *
- * <p>A field that is missing and one that is {@code null} are the same to the methods here. {@link
- * #asMap()} shows the difference.
+ * <p>The typed getters treat a missing field and a {@code null} field alike; use {@link #asMap()}
+ * to distinguish them. They throw {@link IllegalStateException} if a field has a different type.
  */
 public final class JsonObject {
   private final Map<String, @Nullable Object> fields;
@@ -26,77 +26,77 @@ public final class JsonObject {
   }
 
   /**
-   * Reads a JSON object.
+   * Parses a JSON object.
    *
-   * @throws IllegalArgumentException when the text isn't one; the message says where
+   * @throws IllegalArgumentException if the text is not a JSON object
    */
   public static JsonObject parse(String json) {
     if (JsonReader.read(json) instanceof Map<?, ?> fields) {
       return of(fields);
     }
-    throw new IllegalArgumentException("the text is JSON, but no object");
+    throw new IllegalArgumentException("expected a JSON object");
   }
 
-  // The reader's maps have strings as names.
+  // Wraps a map from {@link JsonReader}, whose keys are always strings.
   @SuppressWarnings("unchecked")
   static JsonObject of(Map<?, ?> fields) {
     return new JsonObject((Map<String, @Nullable Object>) fields);
   }
 
   /**
-   * The fields in their order. Values are maps, lists, strings, numbers ({@link Long}, {@link
-   * java.math.BigInteger} or {@link BigDecimal}), booleans and null.
+   * Returns the fields in their original order. Values are maps, lists, strings, numbers ({@link
+   * Long}, {@link java.math.BigInteger} or {@link BigDecimal}), booleans and null.
    */
   public Map<String, @Nullable Object> asMap() {
     return fields;
   }
 
-  /** The value as {@link #asMap()} has it; null when the field is missing, too. */
+  /** Returns a field as in {@link #asMap()}, or null if it is missing. */
   public @Nullable Object value(String name) {
     return fields.get(name);
   }
 
-  /** A text. */
+  /** Returns a string field. */
   public Optional<String> string(String name) {
     return field(name, String.class);
   }
 
-  /** A whole number. */
+  /** Returns an integer field. */
   public Optional<Long> integer(String name) {
     return field(name, Number.class).map(number -> exact(name, number));
   }
 
-  /** Any number, with all its digits. */
+  /** Returns a numeric field with full precision. */
   public Optional<BigDecimal> number(String name) {
     return field(name, Number.class).map(number -> new BigDecimal(number.toString()));
   }
 
-  /** Yes or no. */
+  /** Returns a boolean field. */
   public Optional<Boolean> bool(String name) {
     return field(name, Boolean.class);
   }
 
-  /** A date and time, such as {@code 2030-01-01T00:00:00.000Z}. */
+  /** Returns a timestamp field, such as {@code 2030-01-01T00:00:00.000Z}. */
   public Optional<Instant> instant(String name) {
     return string(name).map(Instant::parse);
   }
 
-  /** A duration of exact time, such as {@code PT30S}. */
+  /** Returns a duration field, such as {@code PT30S}. */
   public Optional<Duration> duration(String name) {
     return string(name).map(Duration::parse);
   }
 
-  /** An object within this one. */
+  /** Returns a nested object. */
   public Optional<JsonObject> object(String name) {
     return field(name, Map.class).map(JsonObject::of);
   }
 
-  /** The objects of a list; empty when it is missing. */
+  /** Returns an array of objects, or an empty list if the field is missing. */
   public List<JsonObject> objects(String name) {
     return items(name, Map.class).stream().map(JsonObject::of).toList();
   }
 
-  /** The texts of a list; empty when it is missing. */
+  /** Returns an array of strings, or an empty list if the field is missing. */
   public List<String> strings(String name) {
     return items(name, String.class);
   }
@@ -117,7 +117,7 @@ public final class JsonObject {
   private static <T> T cast(String name, Class<T> type, @Nullable Object value) {
     if (!type.isInstance(value)) {
       throw new IllegalStateException(
-          "the field \"" + name + "\" has another type: " + JsonWriter.write(value));
+          "the field \"" + name + "\" has an unexpected type: " + JsonWriter.write(value));
     }
     return type.cast(value);
   }
@@ -140,7 +140,7 @@ public final class JsonObject {
     return fields.hashCode();
   }
 
-  /** The object as compact JSON. */
+  /** Returns the object as compact JSON. */
   @Override
   public String toString() {
     return JsonWriter.write(fields);

@@ -1,11 +1,11 @@
 package io.scheduleddb.client;
 
-/** What becomes of occurrences that an outage, or a pause, left behind. */
+/** How a job handles scheduled times that passed during an outage or a pause. */
 public enum MisfirePolicy {
-  /** All are delivered. */
+  /** Delivers all of them. */
   FIRE_ALL,
-  /** The newest is delivered. */
+  /** Delivers only the newest. */
   FIRE_LAST,
-  /** None is. */
+  /** Delivers none of them. */
   SKIP
 }

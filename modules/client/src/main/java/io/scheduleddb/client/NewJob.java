@@ -6,7 +6,7 @@ import java.time.Period;
 import java.time.ZoneId;
 
 /**
- * A job to create. It begins with when it is due:
+ * The definition of a job to create. Start with the factory method for its schedule:
  *
  * <pre>{@code
  * NewJob reminder =
@@ -28,39 +28,57 @@ public final class NewJob extends JobSettings<NewJob> {
     return this;
   }
 
-  /** Due once, at this instant. */
+  /** Defines a one-time job that is due at this instant. */
   public static NewJob at(Instant instant) {
     return new NewJob().schedule(Schedules.at(instant));
   }
 
-  /** Due once, this long after its creation. */
+  /** Defines a one-time job that is due this long after it is created. */
   public static NewJob in(Duration delay) {
     return new NewJob().schedule(Schedules.in(delay));
   }
 
-  /** Due whenever a cron expression of five fields says so, by the clocks of a time zone. */
+  /**
+   * Defines a recurring job with a cron schedule.
+   *
+   * @param expression a five-field cron expression, such as {@code 0 9 * * MON-FRI}
+   * @param zone the time zone in which the expression is evaluated
+   */
   public static NewJob cron(String expression, ZoneId zone) {
     return new NewJob().schedule(Schedules.cron(expression, zone));
   }
 
-  /** Due again and again, in exact time: a day has 24 hours. */
+  /**
+   * Defines a recurring job with a fixed interval. A day is always 24 hours, regardless of daylight
+   * saving time.
+   */
   public static NewJob every(Duration interval) {
     return new NewJob().schedule(Schedules.every(interval));
   }
 
-  /** Due again and again, by the calendar of a time zone: at the same time of each day or month. */
+  /**
+   * Defines a recurring job with a calendar interval, which keeps the same local time in {@code
+   * zone} on each day or month.
+   */
   public static NewJob every(Period interval, ZoneId zone) {
     return new NewJob().schedule(Schedules.every(interval, zone));
   }
 
-  /** Due by a recurrence rule (RFC 5545), such as {@code FREQ=MONTHLY;BYDAY=-1FR;BYHOUR=18}. */
+  /**
+   * Defines a recurring job with a recurrence rule.
+   *
+   * @param rule an RFC 5545 rule, such as {@code FREQ=MONTHLY;BYDAY=-1FR;BYHOUR=18}
+   * @param zone the time zone in which the rule is evaluated
+   */
   public static NewJob rrule(String rule, ZoneId zone) {
     return new NewJob().schedule(Schedules.rrule(rule, zone));
   }
 
   /**
-   * By which the job is found again, 1 to 128 of {@code A-Z a-z 0-9 . _ ~ -}. The server draws one
-   * when it is left out. Creating the same job under the same id again is no error.
+   * Sets the job's ID. If it is omitted, the server generates one. Creating an identical job with
+   * the same ID again is not an error.
+   *
+   * @param id 1 to 128 characters from {@code A-Z a-z 0-9 . _ ~ -}
    */
   public NewJob id(String id) {
     return set("id", id);

@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * No node answered the request within its time, or the thread that waited was interrupted. The
- * message says what came of each node.
+ * Thrown when no node responds within the time limit, or when the waiting thread is interrupted.
+ * The message lists the last failure of each node.
  */
 public final class NoAnswerException extends RuntimeException {
   private static final long serialVersionUID = 1L;
@@ -21,49 +21,48 @@ public final class NoAnswerException extends RuntimeException {
 
   private NoAnswerException(
       String message,
-      List<HttpResult.Failure> said,
+      List<HttpResult.Failure> failures,
       boolean mayHaveBeenDone,
       @Nullable Throwable cause) {
     super(message, cause);
     this.nodes = new LinkedHashMap<>();
-    said.forEach(each -> nodes.put(each.node(), each.reason()));
+    failures.forEach(each -> nodes.put(each.node(), each.reason()));
     this.mayHaveBeenDone = mayHaveBeenDone;
   }
 
   static NoAnswerException of(ApiRequest request, HttpResult.Silence silence) {
-    boolean isDoubtful = silence.mayHaveArrived() && !request.isRead();
+    boolean mayHaveSucceeded = silence.mayHaveArrived() && !request.isRead();
     String nodes =
-        silence.said().stream()
+        silence.failures().stream()
             .map(each -> each.node() + ": " + each.reason())
             .collect(Collectors.joining("; "));
     String message =
-        "no answer to %s after %d %s (%s)%s"
+        "no response to %s after %d %s (%s)%s"
             .formatted(
                 request,
                 silence.tries(),
-                silence.tries() == 1 ? "try" : "tries",
+                silence.tries() == 1 ? "attempt" : "attempts",
                 nodes,
-                isDoubtful ? ". It may have been done" : "");
-    return new NoAnswerException(message, silence.said(), isDoubtful, silence.cause());
+                mayHaveSucceeded ? ". It may have succeeded" : "");
+    return new NoAnswerException(message, silence.failures(), mayHaveSucceeded, silence.cause());
   }
 
   static NoAnswerException interrupted(InterruptedException cause) {
     return new NoAnswerException(
-        "interrupted while waiting for an answer. The request may have been done all the same",
+        "interrupted while waiting for a response; the request may still have succeeded",
         List.of(),
         true,
         cause);
   }
 
-  /** The last that came of each node that was asked. */
+  /** Returns the last failure of each node that was tried. */
   public Map<URI, String> nodes() {
     return Collections.unmodifiableMap(nodes);
   }
 
   /**
-   * Whether a node may have done what was asked for. When this is false, nothing has happened. When
-   * it is true, repeat the request with the {@link RequestOption#idempotencyKey} that it had, or
-   * look.
+   * Returns whether a node may have applied the request. If false, nothing changed. If true, repeat
+   * the request with the same {@link RequestOption#idempotencyKey}, or read the current state.
    */
   public boolean mayHaveBeenDone() {
     return mayHaveBeenDone;

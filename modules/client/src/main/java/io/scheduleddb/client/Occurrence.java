@@ -2,23 +2,23 @@ package io.scheduleddb.client;
 
 import java.time.Instant;
 
-/** A delivery that was asked for, beside the schedule of its job. */
+/** An execution that was requested outside the job's schedule, by a trigger or a redelivery. */
 public final class Occurrence extends ApiObject {
   Occurrence(JsonObject json) {
     super(json);
   }
 
-  /** The job that makes it. */
+  /** Returns the job's ID. */
   public String jobId() {
     return requiredString("job_id");
   }
 
-  /** By which {@link Jobs#executions} shows it. */
+  /** Returns the scheduled time under which {@link Jobs#executions} lists the execution. */
   public Instant scheduledAt() {
     return requiredInstant("scheduled_at");
   }
 
-  /** The header {@code webhook-id} of its calls. */
+  /** Returns the {@code webhook-id} header of the execution's calls. */
   public String webhookId() {
     return requiredString("webhook_id");
   }

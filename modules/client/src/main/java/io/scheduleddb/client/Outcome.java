@@ -2,20 +2,20 @@ package io.scheduleddb.client;
 
 /** How an execution ended. */
 public enum Outcome {
-  /** The receiver answered 2xx. */
+  /** The receiver responded with a 2xx status. */
   COMPLETED,
-  /** The call failed for good. */
+  /** The call failed permanently. */
   FAILED,
-  /** The receiver didn't answer in time, in the last attempt. */
+  /** The last attempt timed out. */
   TIMEOUT,
-  /** Somebody cancelled it. */
+  /** The execution was cancelled. */
   CANCELLED,
-  /** It wasn't started, because an earlier one was still open. */
+  /** The execution did not start, because an earlier one was still open. */
   SKIPPED,
-  /** It wasn't started, because no node was up when it was due, or the job was paused. */
+  /** The execution did not start, because the cluster was down or the job was paused. */
   MISSED,
-  /** A node was lost during a call that mustn't be made twice. */
+  /** A node failed during an at-most-once call, which may or may not have arrived. */
   UNKNOWN,
-  /** A newer server has a word for it that this release doesn't know; {@code json()} has it. */
+  /** An outcome added by a newer server. The original value is in {@code json()}. */
   UNRECOGNIZED
 }

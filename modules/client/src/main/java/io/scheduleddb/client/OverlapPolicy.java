@@ -1,13 +1,13 @@
 package io.scheduleddb.client;
 
-/** What becomes of an occurrence that is due while an earlier one is open. */
+/** What happens when a job is due while its previous execution is still open. */
 public enum OverlapPolicy {
-  /** It is left out. */
+  /** Skips the new execution. */
   SKIP,
-  /** It starts beside the other. */
+  /** Runs both executions concurrently. */
   ALLOW,
-  /** One waits until the other has ended; further ones are left out. */
+  /** Starts the new execution when the previous one ends. Only one waits; others are skipped. */
   QUEUE,
-  /** The other one is cancelled. Its call may have arrived all the same. */
+  /** Cancels the previous execution, whose call may already have arrived. */
   REPLACE
 }

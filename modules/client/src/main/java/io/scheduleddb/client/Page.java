@@ -12,12 +12,12 @@ import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A part of a list.
+ * One page of a list.
  *
- * @param <T> what is listed
- * @param items may be none, although others follow
- * @param nextCursor names the next page; empty on the last one
- * @param json all that the server sent
+ * @param <T> the type of the items
+ * @param items the items, which may be empty even if more pages follow
+ * @param nextCursor the cursor of the next page, or empty on the last page
+ * @param json the complete response
  */
 public record Page<T>(List<T> items, Optional<String> nextCursor, JsonObject json) {
   static <T> Function<ApiResponse, Page<T>> of(String list, Function<JsonObject, T> item) {
@@ -28,7 +28,7 @@ public record Page<T>(List<T> items, Optional<String> nextCursor, JsonObject jso
     };
   }
 
-  /** The items of all pages. Each page is asked for when the one before is used up. */
+  /** Streams the items of all pages, fetching each page when the previous one is exhausted. */
   static <T> Stream<T> stream(Function<@Nullable String, Page<T>> pages) {
     Iterator<T> items =
         new Iterator<>() {

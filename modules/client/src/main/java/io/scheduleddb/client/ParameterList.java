@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Parameters of a query, in order; a name may come several times. */
+/** An ordered list of query parameters, in which a name may be repeated. */
 final class ParameterList {
   private final List<Map.Entry<String, Object>> all = new ArrayList<>();
 

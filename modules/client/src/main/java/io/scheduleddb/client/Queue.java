@@ -3,40 +3,43 @@ package io.scheduleddb.client;
 import java.time.Instant;
 import java.util.Optional;
 
-/** A queue: what is set for it, and how full it is. */
+/** A queue's settings and backlog. */
 public final class Queue extends ApiObject {
   Queue(JsonObject json) {
     super(json);
   }
 
-  /** Its name. */
+  /** Returns the queue's name. */
   public String name() {
     return requiredString("name");
   }
 
-  /** Whether nothing of it starts. */
+  /** Returns whether the queue is paused. */
   public boolean isPaused() {
     return json().bool("paused").orElse(false);
   }
 
-  /** How many calls may be under way at once; empty: any number. */
+  /** Returns the maximum number of concurrent calls, or empty if there is no limit. */
   public Optional<Integer> concurrency() {
     return json().integer("concurrency").map(Math::toIntExact);
   }
 
   /**
-   * How many occurrences are due and wait; 0 in the answer to a change, which doesn't count them.
+   * Returns the number of due executions that are waiting. It is 0 in the response to an update,
+   * which does not count them.
    */
   public long waiting() {
     return json().integer("waiting").orElse(0L);
   }
 
-  /** Since when the first of them has been waiting. */
+  /** Returns when the oldest waiting execution began to wait. */
   public Optional<Instant> waitingSince() {
     return json().instant("waiting_since");
   }
 
-  /** Nothing starts before, because a receiver asked for time. */
+  /**
+   * Returns the time until which the queue is on hold because a receiver sent {@code Retry-After}.
+   */
   public Optional<Instant> heldUntil() {
     return json().instant("held_until");
   }

@@ -6,41 +6,43 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a queue allows. What isn't set has no limit.
+ * The limits of a queue. A limit that is not set does not apply.
  *
  * <pre>{@code
  * client.queues().set("mail", new QueueLimits().rate(100, Duration.ofMinutes(1)).concurrency(10));
  * }</pre>
  *
- * <p>The methods change this object and return it.
+ * <p>This class is mutable: each setter returns the same instance.
  */
 public final class QueueLimits {
   private final Map<String, @Nullable Object> fields = new LinkedHashMap<>();
 
-  /** No limits, until a method sets one. */
+  /** Creates settings without limits. */
   public QueueLimits() {}
 
-  /** So many starts in a time, spread evenly over it. */
+  /** Limits the rate to {@code starts} calls in each period {@code per}, spread evenly. */
   public QueueLimits rate(int starts, Duration per) {
     return set("rate", Map.of("starts", starts, "per", per.toString()));
   }
 
-  /** So many calls under way at once. */
+  /** Sets the maximum number of concurrent calls. */
   public QueueLimits concurrency(int calls) {
     return set("concurrency", calls);
   }
 
-  /** So many jobs with the same concurrency key at once; default: 1. */
+  /** Sets how many jobs with the same concurrency key may run concurrently. The default is 1. */
   public QueueLimits keyConcurrency(int jobs) {
     return set("key_concurrency", jobs);
   }
 
-  /** The name of the secret that signs the calls of its jobs that name none. */
+  /**
+   * Sets the name of the secret that signs calls for jobs without a signing secret of their own.
+   */
   public QueueLimits signingSecret(String name) {
     return set("signing_secret", name);
   }
 
-  /** Any other field of a queue. */
+  /** Sets any other field of the queue. */
   public QueueLimits set(String name, @Nullable Object value) {
     fields.put(name, value);
     return this;

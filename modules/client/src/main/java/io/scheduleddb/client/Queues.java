@@ -2,7 +2,7 @@ package io.scheduleddb.client;
 
 import java.util.stream.Stream;
 
-/** Limits how many calls run at once, or start in a time, for all jobs of a queue together. */
+/** Manages queues, which limit the combined concurrency and rate of their jobs' calls. */
 public final class Queues {
   private final AsyncQueues async;
 
@@ -10,40 +10,40 @@ public final class Queues {
     this.async = async;
   }
 
-  /** The same without waiting. */
+  /** Returns the asynchronous form of these methods. */
   public AsyncQueues async() {
     return async;
   }
 
-  /** Shows a queue. Every name is that of one; it needs no creation. */
+  /** Returns a queue. Queues exist implicitly, so this succeeds for any valid name. */
   public Queue get(String name, RequestOption... options) {
     return Requests.await(async.get(name, options));
   }
 
-  /** Lists queues by name. The stream asks for a page whenever it needs one. */
+  /** Lists queues by name. The stream fetches pages lazily. */
   public Stream<Queue> list(RequestOption... options) {
     return Page.stream(cursor -> Requests.await(async.page(cursor, options)));
   }
 
-  /** Sets the limits of a queue, in the place of those that it has. */
+  /** Replaces the limits of a queue. */
   public Queue set(String name, QueueLimits limits, RequestOption... options) {
     return Requests.await(async.set(name, limits, options));
   }
 
-  /** Starts nothing of the queue until it is resumed. */
+  /** Pauses a queue. None of its calls start until it is resumed. */
   public Queue pause(String name, RequestOption... options) {
     return Requests.await(async.pause(name, options));
   }
 
-  /** Goes on with the queue. */
+  /** Resumes a paused queue. */
   public Queue resume(String name, RequestOption... options) {
     return Requests.await(async.resume(name, options));
   }
 
   /**
-   * Forgets what is set for the queue. Its jobs stay in it, without limits.
+   * Deletes a queue's settings. Its jobs stay in the queue, without limits.
    *
-   * @return whether something was set
+   * @return whether the queue had settings
    */
   public boolean delete(String name, RequestOption... options) {
     return Requests.await(async.delete(name, options));

@@ -3,50 +3,53 @@ package io.scheduleddb.client;
 import java.time.Duration;
 
 /**
- * What a single request has beside its content.
+ * An option for a single request.
  *
  * <pre>{@code
  * client.jobs().cancel("reminder-42", RequestOption.reason("paid"));
  * }</pre>
  *
- * <p>It changes the request before it is sent, so a lambda can set whatever {@link ApiRequest} has.
+ * <p>An option modifies the request before it is sent, so a lambda can use any setter of {@link
+ * ApiRequest}.
  */
 @FunctionalInterface
 public interface RequestOption {
-  /** Changes the request. */
+  /** Applies this option to a request. */
   void apply(ApiRequest request);
 
   /**
-   * Makes the change only if the job still has the revision that you read ({@link Job#revision()}).
-   * Otherwise the server refuses it with status 412.
+   * Makes the change conditional. If the job no longer has this revision, the server rejects the
+   * request with status 412.
+   *
+   * @param revision the {@link Job#revision()} that you read
    */
   static RequestOption ifRevision(long revision) {
     return request -> request.header("If-Match", "\"" + revision + "\"");
   }
 
   /**
-   * A key of your own, such as the number of an order. Without it, the client draws one for each
-   * call, which covers its own repetitions; with it, a program that was restarted can repeat the
-   * call as well.
+   * Sets your own idempotency key, such as an order number. By default, the client generates a key
+   * that covers only its own retries. With your own key, a program can also repeat the request
+   * safely after a restart.
    */
   static RequestOption idempotencyKey(String key) {
     return request -> request.idempotencyKey(key);
   }
 
-  /** How long to try, over all nodes. */
+  /** Sets the total time limit for all attempts on all nodes. */
   static RequestOption timeLimit(Duration limit) {
     return request -> request.timeLimit(limit);
   }
 
-  /** Why it is done; kept with the job or the execution. */
+  /** Sets the reason for the action, which is stored with the job or execution. */
   static RequestOption reason(String text) {
     return request -> request.field("reason", text);
   }
 
   /**
-   * Has the node that is asked answer a read by itself, without a word with the leader. That is
-   * faster, and works on a node that is cut off. The answer may lack what others did a moment ago,
-   * but nothing that this client has written or seen.
+   * Lets the node serve a read without contacting the leader. This is faster, and works during a
+   * network partition. The result may lack recent changes by other clients, but it includes
+   * everything that this client has written or read.
    */
   static RequestOption localRead() {
     return request -> request.parameter("consistency", "local");

@@ -9,12 +9,12 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Sends requests, and makes values or exceptions of what comes back. */
+/** Sends requests and converts their results to values or exceptions. */
 final class Requests {
   private static final int NOT_FOUND = 404;
 
-  /** Of requests for thousands of jobs, against one for a single job. */
-  private static final int LONGER = 12;
+  /** The factor by which the time limit is extended for batches and bulk actions. */
+  private static final int BULK_TIME_FACTOR = 12;
 
   private final NodeClient nodes;
   private final Duration timeLimit;
@@ -28,12 +28,12 @@ final class Requests {
     return send(request, timeLimit, reader);
   }
 
-  /** Of a request that takes a server longer. */
+  /** Sends a request with the extended time limit. */
   <T> CompletableFuture<T> sendLong(ApiRequest request, Function<ApiResponse, T> reader) {
-    return send(request, timeLimit.multipliedBy(LONGER), reader);
+    return send(request, timeLimit.multipliedBy(BULK_TIME_FACTOR), reader);
   }
 
-  // Both have no other end than the value.
+  // The ignored futures need no handling, because both callbacks report through the result.
   @SuppressWarnings("FutureReturnValueIgnored")
   private <T> CompletableFuture<T> send(
       ApiRequest request, Duration standard, Function<ApiResponse, T> reader) {
@@ -87,14 +87,16 @@ final class Requests {
     return send(request, Page.of(list, item));
   }
 
-  /** Whether there was something to delete; what an earlier try deleted counts. */
+  /**
+   * Sends a delete and returns whether the resource existed, counting an earlier attempt's delete.
+   */
   CompletableFuture<Boolean> delete(ApiRequest request) {
     return send(
         request.maybeMissing(),
-        response -> response.status() != NOT_FOUND || response.isAfterDoubt());
+        response -> response.status() != NOT_FOUND || response.followsLostResponse());
   }
 
-  /** Waits for an answer, and throws what went wrong as if it had been sent from this thread. */
+  /** Waits for a response, and rethrows a failure in the calling thread. */
   static <T> T await(CompletableFuture<T> answer) {
     try {
       return answer.get();
@@ -104,7 +106,7 @@ final class Requests {
       throw NoAnswerException.interrupted(e);
     } catch (ExecutionException e) {
       if (e.getCause() instanceof RuntimeException cause) {
-        // With the caller's lines in it, not those of the client's thread.
+        // Shows the caller's stack, not that of the HTTP client's thread.
         cause.fillInStackTrace();
         throw cause;
       }

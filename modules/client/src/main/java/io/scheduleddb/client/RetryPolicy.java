@@ -7,57 +7,59 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When a failed call is tried again. Without one, a job goes on for three days.
+ * Controls when failed calls are retried. A job without a policy retries for up to three days.
  *
  * <pre>{@code
  * RetryPolicy policy =
  *     new RetryPolicy().maxAttempts(3).initialBackoff(Duration.ofSeconds(10)).on("default", "404");
  * }</pre>
  *
- * <p>The methods change this object and return it.
+ * <p>This class is mutable: each setter returns the same instance.
  */
 public final class RetryPolicy {
   private final Map<String, @Nullable Object> fields = new LinkedHashMap<>();
 
-  /** Five attempts, the pauses of which begin with a second and double; change what you like. */
+  /** Creates a policy of five attempts, with a backoff that starts at one second and doubles. */
   public RetryPolicy() {
     maxAttempts(5);
   }
 
-  /** Attempts in all, 1 to 100. */
+  /** Sets the total number of attempts, from 1 to 100. A value of 1 disables retries. */
   public RetryPolicy maxAttempts(int attempts) {
     return set("max_attempts", attempts);
   }
 
-  /** The pause after the first attempt. */
+  /** Sets the delay after the first attempt. */
   public RetryPolicy initialBackoff(Duration pause) {
     return set("initial_backoff", pause.toString());
   }
 
-  /** How many times as long each further pause is. */
+  /** Sets the factor by which each delay exceeds the previous one. */
   public RetryPolicy multiplier(double multiplier) {
     return set("multiplier", multiplier);
   }
 
-  /** The longest pause. */
+  /** Sets the maximum delay between attempts. */
   public RetryPolicy maxBackoff(Duration pause) {
     return set("max_backoff", pause.toString());
   }
 
-  /** No retry later than this after the due instant. */
+  /** Sets how long after the scheduled time a retry may still start. */
   public RetryPolicy maxAge(Duration age) {
     return set("max_age", age.toString());
   }
 
   /**
-   * The failures that are tried again: statuses ({@code 404}), classes ({@code 5xx}) and ranges
-   * ({@code 500-504}) of them, errors such as {@code timeout}, and {@code default}.
+   * Sets the failures that are retried.
+   *
+   * @param failures statuses ({@code 404}), status classes ({@code 5xx}), status ranges ({@code
+   *     500-504}), error types such as {@code timeout}, or {@code default} for the default set
    */
   public RetryPolicy on(String... failures) {
     return set("on", List.of(failures));
   }
 
-  /** Any other field of {@code retry}. */
+  /** Sets any other field of {@code retry}. */
   public RetryPolicy set(String name, @Nullable Object value) {
     fields.put(name, value);
     return this;

@@ -17,7 +17,7 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client of Scheduled-DB.
+ * The entry point of the Java client.
  *
  * <pre>{@code
  * ScheduledDbClient client = ScheduledDbClient.of("http://localhost:8080");
@@ -30,11 +30,11 @@ import org.jspecify.annotations.Nullable;
  * System.out.println(job.id() + " is due at " + job.nextDue().orElseThrow());
  * }</pre>
  *
- * <p>Keep one for as long as the program runs. It may be used by any number of threads at once, and
- * has nothing to close: its connections and threads end by themselves.
+ * <p>Create one client and share it: it is thread-safe. It does not need to be closed, because idle
+ * connections and threads are released automatically.
  */
 public final class ScheduledDbClient {
-  /** The namespace of everything that names none. */
+  /** The namespace of requests that specify none. */
   static final String DEFAULT = "default";
 
   private final Requests requests;
@@ -50,48 +50,58 @@ public final class ScheduledDbClient {
   }
 
   /**
-   * A client that needs no key.
+   * Creates a client with default settings and no API key.
    *
-   * @param nodes the address of a node or a proxy, such as {@code http://localhost:8080}; several,
-   *     and the client goes on when one is lost
+   * @param nodes the base URLs of nodes or proxies, such as {@code http://localhost:8080}. If you
+   *     pass several, the client fails over between them.
+   * @throws IllegalArgumentException if there is no URL, or one is invalid
    */
   public static ScheduledDbClient of(String... nodes) {
     return builder(nodes).build();
   }
 
-  /** A client with settings; see {@link #of}. */
+  /**
+   * Returns a builder for a client with custom settings.
+   *
+   * @param nodes the base URLs, as for {@link #of}
+   */
   public static Builder builder(String... nodes) {
     return new Builder(nodes);
   }
 
-  /** Creates jobs, and looks after them. */
+  /** Returns the operations on jobs. */
   public Jobs jobs() {
     return jobs;
   }
 
-  /** What became of due instants. */
+  /** Returns the operations on executions across all jobs. */
   public Executions executions() {
     return executions;
   }
 
-  /** Limits for many jobs together. */
+  /** Returns the operations on queues. */
   public Queues queues() {
     return queues;
   }
 
-  /** Sends any request. */
+  /**
+   * Sends any request and waits for the response.
+   *
+   * @throws ApiException if the server rejects the request
+   * @throws NoAnswerException if no node responds within the time limit
+   */
   public ApiResponse send(ApiRequest request) {
     return Requests.await(sendAsync(request));
   }
 
-  /** Sends any request, and doesn't wait for its answer. */
+  /** Runs {@link #send} asynchronously. */
   public CompletableFuture<ApiResponse> sendAsync(ApiRequest request) {
     return requests.send(request, Function.identity());
   }
 
-  /** The settings of a client. The methods change this object and return it. */
+  /** Configures a client. Each setter returns the same instance. */
   public static final class Builder {
-    private static final Duration CONNECTING = Duration.ofSeconds(2);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
     private static final Pattern NAME = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
 
     private final List<URI> nodes = new ArrayList<>();
@@ -102,7 +112,7 @@ public final class ScheduledDbClient {
 
     private Builder(String... nodes) {
       if (nodes.length == 0) {
-        throw new IllegalArgumentException("a client needs the address of a node");
+        throw new IllegalArgumentException("at least one node URL is required");
       }
       for (String node : nodes) {
         this.nodes.add(address(node));
@@ -120,29 +130,35 @@ public final class ScheduledDbClient {
           return uri;
         }
         if (String.valueOf(uri.getAuthority()).contains("_")) {
-          hint = ". Java's HTTP client takes no host whose name has an underscore";
+          hint = ". Java's HTTP client does not support host names with an underscore";
         }
       } catch (IllegalArgumentException e) {
-        // Said below.
+        // Reported below.
       }
       throw new IllegalArgumentException(
-          "\"" + text + "\" must be like https://scheduler.example.com" + hint);
+          "\"" + text + "\" must be a URL such as https://scheduler.example.com" + hint);
     }
 
     static Duration positive(Duration limit) {
       if (limit.isNegative() || limit.isZero()) {
-        throw new IllegalArgumentException("a time limit must be positive, unlike " + limit);
+        throw new IllegalArgumentException("the time limit must be positive, but is " + limit);
       }
       return limit;
     }
 
     /**
-     * Works in this namespace; default: {@code default}. {@link ScheduledDbClient#send} does so,
-     * too: paths such as {@code /namespaces} or {@code /cluster} take a client without one.
+     * Sets the namespace of all requests. The default is {@code default}. It also applies to {@link
+     * ScheduledDbClient#send}, so cluster-wide paths such as {@code /namespaces} and {@code
+     * /cluster} need a client without a namespace.
+     *
+     * @throws IllegalArgumentException if the name is not a valid namespace name
      */
     public Builder namespace(String name) {
       if (!NAME.matcher(name).matches()) {
-        throw new IllegalArgumentException("no namespace can be called \"" + name + "\"");
+        throw new IllegalArgumentException(
+            "invalid namespace \""
+                + name
+                + "\": expected 1 to 63 lowercase letters, digits and inner hyphens");
       }
       namespace = name;
       return this;
@@ -161,44 +177,49 @@ public final class ScheduledDbClient {
     }
 
     /**
-     * How long to try a request, over all nodes; default: 10 seconds. Requests for thousands of
-     * jobs may take twelve times as long.
+     * Sets the total time limit for a request, over all attempts on all nodes. The default is 10
+     * seconds. Batches and bulk actions get twelve times as long.
      */
     public Builder timeLimit(Duration limit) {
       timeLimit = positive(limit);
       return this;
     }
 
-    /** Trusts the authorities of a PEM file, and no others; default: those that the JDK trusts. */
+    /**
+     * Trusts only the certificate authorities in a PEM file, instead of the JDK's trust store.
+     *
+     * @throws IllegalArgumentException if the file contains no readable certificate
+     */
     public Builder trust(Path authorities) {
       tls = ServerTrust.of(authorities);
       return this;
     }
 
     /**
-     * How to speak TLS, when more than {@link #trust} is needed, such as a certificate of its own.
+     * Sets the TLS context. Use this if {@link #trust} is not enough, for example for a client
+     * certificate.
      */
     public Builder sslContext(SSLContext context) {
       tls = context;
       return this;
     }
 
-    /** The client. */
+    /** Creates the client. */
     public ScheduledDbClient build() {
       HttpClient.Builder http =
           HttpClient.newBuilder()
               .version(HttpClient.Version.HTTP_1_1)
               .followRedirects(HttpClient.Redirect.NEVER)
-              .connectTimeout(CONNECTING);
+              .connectTimeout(CONNECT_TIMEOUT);
       if (tls != null) {
         http.sslContext(tls);
       } else if (nodes.stream().allMatch(each -> each.getScheme().equals("http"))) {
         http.sslContext(ServerTrust.none());
       }
       String path = namespace.equals(DEFAULT) ? "" : "/namespaces/" + namespace;
-      List<URI> places = nodes.stream().map(each -> URI.create(each + path)).toList();
+      List<URI> urls = nodes.stream().map(each -> URI.create(each + path)).toList();
       return new ScheduledDbClient(
-          new Requests(new NodeClient(http.build(), places, headers), timeLimit));
+          new Requests(new NodeClient(http.build(), urls, headers), timeLimit));
     }
   }
 }

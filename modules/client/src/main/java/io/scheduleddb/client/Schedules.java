@@ -6,7 +6,7 @@ import java.time.Period;
 import java.time.ZoneId;
 import java.util.Map;
 
-/** The fields that say when a job is due. */
+/** Builds the schedule fields of a job. */
 final class Schedules {
   private static final String ZONE = "time_zone";
 

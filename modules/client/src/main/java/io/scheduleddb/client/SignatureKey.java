@@ -14,15 +14,15 @@ import java.util.List;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** By what a signature is checked: a shared secret, or a public key. */
+/** A key that verifies signatures: a shared secret or a public key. */
 sealed interface SignatureKey {
   String SECRET_PREFIX = "whsec_";
   String PUBLIC_PREFIX = "whpk_";
 
-  /** With what the signatures of its kind begin. */
+  /** Returns the prefix of this key's signatures. */
   String version();
 
-  /** Whether this is a signature over both parts, made with this key. */
+  /** Returns whether this key produced the signature over {@code head} and {@code body}. */
   boolean hasSigned(String signature, String head, byte[] body);
 
   static SignatureKey of(String text) {
@@ -30,17 +30,17 @@ sealed interface SignatureKey {
       if (text.startsWith(PUBLIC_PREFIX)) {
         return ed25519(Base64.getDecoder().decode(text.substring(PUBLIC_PREFIX.length())));
       }
-      // Never in a message: what is no key here may be one elsewhere.
+      // The text never appears in a message, because it may be a valid secret elsewhere.
       String bare = text.startsWith(SECRET_PREFIX) ? text.substring(SECRET_PREFIX.length()) : text;
       byte[] secret = Base64.getDecoder().decode(bare.strip());
       if (secret.length > 0) {
         return new Secret(new SecretKeySpec(secret, Secret.ALGORITHM));
       }
     } catch (IllegalArgumentException e) {
-      // Said below.
+      // Reported below.
     }
     throw new IllegalArgumentException(
-        "a key to verify calls with is base64 behind whsec_ or whpk_, and this isn't");
+        "invalid verification key: expected whsec_ or whpk_ followed by base64");
   }
 
   static List<SignatureKey> of(JsonObject keySet) {
@@ -52,18 +52,18 @@ sealed interface SignatureKey {
 
   private static SignatureKey ed25519(byte[] point) {
     try {
-      byte[] encoded = new byte[PublicHalf.HEAD.length + point.length];
-      System.arraycopy(PublicHalf.HEAD, 0, encoded, 0, PublicHalf.HEAD.length);
-      System.arraycopy(point, 0, encoded, PublicHalf.HEAD.length, point.length);
-      return new PublicHalf(
-          KeyFactory.getInstance(PublicHalf.ALGORITHM)
+      byte[] encoded = new byte[Ed25519Key.HEAD.length + point.length];
+      System.arraycopy(Ed25519Key.HEAD, 0, encoded, 0, Ed25519Key.HEAD.length);
+      System.arraycopy(point, 0, encoded, Ed25519Key.HEAD.length, point.length);
+      return new Ed25519Key(
+          KeyFactory.getInstance(Ed25519Key.ALGORITHM)
               .generatePublic(new X509EncodedKeySpec(encoded)));
     } catch (GeneralSecurityException e) {
-      throw new IllegalArgumentException("this is no public key of Ed25519", e);
+      throw new IllegalArgumentException("invalid Ed25519 public key", e);
     }
   }
 
-  /** Signs and verifies. */
+  /** A shared HMAC secret. */
   record Secret(SecretKeySpec key) implements SignatureKey {
     private static final String ALGORITHM = "HmacSHA256";
 
@@ -92,11 +92,11 @@ sealed interface SignatureKey {
     }
   }
 
-  /** Only verifies. */
-  record PublicHalf(PublicKey key) implements SignatureKey {
+  /** An Ed25519 public key. */
+  record Ed25519Key(PublicKey key) implements SignatureKey {
     private static final String ALGORITHM = "Ed25519";
 
-    /** What stands before the 32 bytes of a key in X.509 (RFC 8410). */
+    /** The X.509 prefix of a 32-byte key (RFC 8410). */
     private static final byte[] HEAD = HexFormat.of().parseHex("302a300506032b6570032100");
 
     @Override
@@ -119,7 +119,7 @@ sealed interface SignatureKey {
         return verification.verify(
             Base64.getDecoder().decode(signature.substring(version().length())));
       } catch (GeneralSecurityException | IllegalArgumentException e) {
-        // No signature at all.
+        // The signature is malformed.
         return false;
       }
     }

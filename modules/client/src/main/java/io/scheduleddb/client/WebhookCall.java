@@ -9,51 +9,55 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call that a job makes, whether its payload comes in an envelope or alone. {@link
- * WebhookVerifier} makes one of a call that is signed.
+ * A call received from a job, with or without the payload envelope. To read a signed call, use
+ * {@link WebhookVerifier}.
  *
- * @param id stays the same when the call is repeated: do its work once
- * @param jobId the job that calls
- * @param scheduledAt when it was due
- * @param attempt 1 for the first
- * @param payload a map, a list, a string, a number, a boolean, or null; the text of a body that
- *     isn't JSON
+ * @param id the {@code webhook-id}, which is the same for every attempt; use it to deduplicate
+ * @param jobId the ID of the job
+ * @param scheduledAt the scheduled time
+ * @param attempt the attempt number, starting at 1
+ * @param payload a map, a list, a string, a number, a boolean, or null; for a body that is not
+ *     JSON, its text
  */
 public record WebhookCall(
     String id, String jobId, Instant scheduledAt, int attempt, @Nullable Object payload) {
   private static final Set<String> ENVELOPE =
       Set.of("job_id", "type", "timestamp", "scheduled_at", "attempt", "data");
 
-  /** Stands behind a namespace in {@code webhook-id}. */
+  /** Separates the namespace from the job ID in {@code webhook-id}. */
   private static final String SLASH = "%2F";
 
   /**
-   * Reads a call without asking who it is from, for receivers that only your nodes can reach.
+   * Reads a call without verifying its sender. Use this only if nothing but your nodes can reach
+   * the receiver.
    *
-   * @param body the bytes as they came
-   * @param header finds a header by its name in any case, such as {@code request::getHeader} of a
-   *     servlet
-   * @throws WebhookException when it isn't a call of Scheduled-DB
+   * @param body the raw request body
+   * @param header a case-insensitive header lookup, such as a servlet's {@code request::getHeader}
+   * @throws WebhookException if the request is not a Scheduled-DB call
    */
   public static WebhookCall read(byte[] body, Function<String, @Nullable String> header) {
     return read(body, new WebhookHeaders(header));
   }
 
   /**
-   * The same with the headers as a map, from names in any case to a text or a list of them.
+   * Reads a call without verifying its sender.
    *
-   * @throws WebhookException when it isn't a call of Scheduled-DB
+   * @param body the raw request body
+   * @param headers maps case-insensitive names to a string or a list of strings
+   * @throws WebhookException if the request is not a Scheduled-DB call
    */
   public static WebhookCall read(byte[] body, Map<String, ?> headers) {
     return read(body, WebhookHeaders.of(headers));
   }
 
-  /** All but the attempt comes from what a signature covers. */
+  /**
+   * Reads a call. Every field except the attempt number comes from data that a signature covers.
+   */
   static WebhookCall read(byte[] body, WebhookHeaders headers) {
     String id = headers.get("webhook-id");
     int at = id.lastIndexOf('@');
     try {
-      // A dot would end the id in what is signed.
+      // Dots are escaped, because a dot separates the parts of the signed content.
       String job = id.substring(0, Math.max(at, 0)).replace("%2E", ".");
       String jobId =
           job.substring(job.indexOf(SLASH) < 0 ? 0 : job.indexOf(SLASH) + SLASH.length());
@@ -88,21 +92,21 @@ public record WebhookCall(
     }
   }
 
-  /** Where the job is. */
+  /** Returns the job's namespace. */
   public String namespace() {
     int end = id.indexOf(SLASH);
     return end < 0 ? ScheduledDbClient.DEFAULT : id.substring(0, end);
   }
 
   /**
-   * The payload of a job that sends an object.
+   * Returns the payload as a JSON object.
    *
-   * @throws WebhookException when it is something else
+   * @throws WebhookException if the payload is not an object
    */
   public JsonObject fields() {
     if (payload instanceof Map<?, ?> fields) {
       return JsonObject.of(fields);
     }
-    throw new WebhookException("the payload of job \"" + jobId + "\" is no object: " + payload);
+    throw new WebhookException("the payload of job \"" + jobId + "\" is not an object: " + payload);
   }
 }

@@ -1,8 +1,8 @@
 package io.scheduleddb.client;
 
 /**
- * A call that mustn't be believed, or can't be read. The message is for the developer of the
- * receiver; the caller gets status 401 or 400, and no reason.
+ * Thrown when a call fails verification or cannot be read. The message is meant for the receiver's
+ * developer: respond to the caller with status 401 or 400, without the reason.
  */
 public final class WebhookException extends RuntimeException {
   private static final long serialVersionUID = 1L;

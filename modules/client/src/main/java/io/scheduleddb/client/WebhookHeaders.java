@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The headers of a call, as frameworks have them. */
+/** Adapts the ways in which frameworks expose request headers. */
 final class WebhookHeaders {
   private final Function<String, @Nullable String> find;
 
@@ -13,7 +13,7 @@ final class WebhookHeaders {
     this.find = find;
   }
 
-  /** From names, in any case, to values or lists of them. */
+  /** Wraps a map from case-insensitive names to values or lists of values. */
   static WebhookHeaders of(Map<String, ?> headers) {
     return new WebhookHeaders(wanted -> {
       for (Map.Entry<String, ?> header : headers.entrySet()) {
@@ -41,7 +41,9 @@ final class WebhookHeaders {
     String value = find.apply(name);
     if (value == null) {
       throw new WebhookException(
-          "the call has no header " + name + ": it isn't from Scheduled-DB, or lost it on its way");
+          "the call has no header "
+              + name
+              + ": it isn't from Scheduled-DB, or a proxy removed the header");
     }
     return value;
   }

@@ -9,19 +9,19 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that a call was signed with a known secret or key, and lately, as Standard Webhooks 1.0.0
- * has it.
+ * Verifies that a call is recent and was signed with a known secret or key, according to Standard
+ * Webhooks 1.0.0.
  *
  * <pre>{@code
  * WebhookVerifier verifier = WebhookVerifier.of(System.getenv("WEBHOOK_SECRET"));
  *
  * // For each call, with its body as byte[]:
  * WebhookCall call = verifier.verify(body, headers);
- * System.out.println(call.jobId() + " says " + call.payload());
+ * System.out.println(call.jobId() + " sent " + call.payload());
  * }</pre>
  *
- * <p>It needs the body as it came. A framework that has parsed the JSON can't give it back byte by
- * byte: ask it for {@code byte[]}.
+ * <p>Verification needs the raw body. Parsed JSON cannot be restored byte for byte, so have your
+ * framework provide the body as {@code byte[]}.
  */
 public final class WebhookVerifier {
   private static final Duration TOLERANCE = Duration.ofMinutes(5);
@@ -37,26 +37,27 @@ public final class WebhookVerifier {
   }
 
   /**
-   * Takes calls that are signed with any of these; two, while one replaces the other.
+   * Creates a verifier that accepts calls signed with any of these keys. Pass the old and the new
+   * key during a rotation.
    *
-   * @param keys secrets that begin with {@code whsec_}, or public keys that begin with {@code
+   * @param keys secrets that start with {@code whsec_}, or public keys that start with {@code
    *     whpk_}
-   * @throws IllegalArgumentException when one can't be read
+   * @throws IllegalArgumentException if a key is malformed
    */
   public static WebhookVerifier of(String... keys) {
     return of(List.of(keys).stream().map(SignatureKey::of).toList());
   }
 
   /**
-   * Takes calls that are signed with a public key of the nodes.
+   * Creates a verifier from the cluster's public keys.
    *
    * <pre>{@code
    * WebhookVerifier verifier =
    *     WebhookVerifier.of(client.send(ApiRequest.get("/signing-keys")).json());
    * }</pre>
    *
-   * @param keySet a JSON Web Key Set, as {@code GET /signing-keys} answers it
-   * @throws IllegalArgumentException when it has no key that signs calls
+   * @param keySet the JSON Web Key Set from {@code GET /signing-keys}
+   * @throws IllegalArgumentException if the set contains no key that signs calls
    */
   public static WebhookVerifier of(JsonObject keySet) {
     return of(SignatureKey.of(keySet));
@@ -64,39 +65,38 @@ public final class WebhookVerifier {
 
   private static WebhookVerifier of(List<SignatureKey> keys) {
     if (keys.isEmpty()) {
-      throw new IllegalArgumentException("there is no key to verify calls with");
+      throw new IllegalArgumentException("at least one verification key is required");
     }
     return new WebhookVerifier(keys, TOLERANCE, Clock.systemUTC());
   }
 
-  /** The same, with another limit on how long ago a call may have been sent; default: 5 minutes. */
+  /** Returns a copy with a different maximum age for calls. The default is 5 minutes. */
   public WebhookVerifier tolerance(Duration most) {
     return new WebhookVerifier(keys, most, clock);
   }
 
-  /** The same with another clock, for tests with calls that were recorded. */
+  /** Returns a copy that uses another clock, for tests with recorded calls. */
   public WebhookVerifier clock(Clock other) {
     return new WebhookVerifier(keys, tolerance, other);
   }
 
   /**
-   * Checks a call and reads it.
+   * Verifies a call and reads it.
    *
-   * @param body the bytes as they came
-   * @param headers from names in any case to a text or a list of them
-   * @throws WebhookException when it mustn't be believed; the message says why
+   * @param body the raw request body
+   * @param headers maps case-insensitive names to a string or a list of strings
+   * @throws WebhookException if verification fails; the message gives the reason
    */
   public WebhookCall verify(byte[] body, Map<String, ?> headers) {
     return verify(body, WebhookHeaders.of(headers));
   }
 
   /**
-   * Checks a call and reads it.
+   * Verifies a call and reads it.
    *
-   * @param body the bytes as they came
-   * @param header finds a header by its name in any case, such as {@code request::getHeader} of a
-   *     servlet
-   * @throws WebhookException when it mustn't be believed; the message says why
+   * @param body the raw request body
+   * @param header a case-insensitive header lookup, such as a servlet's {@code request::getHeader}
+   * @throws WebhookException if verification fails; the message gives the reason
    */
   public WebhookCall verify(byte[] body, Function<String, @Nullable String> header) {
     return verify(body, new WebhookHeaders(header));
@@ -114,19 +114,20 @@ public final class WebhookVerifier {
     String head = id + "." + time + ".";
     List<String> given = List.of(signatures.trim().split(" +"));
     if (!isSigned(given, head, body)) {
-      throw new WebhookException(SignatureDoubts.of(keys, given, head, body));
+      throw new WebhookException(SignatureDiagnosis.of(keys, given, head, body));
     }
     return WebhookCall.read(body, headers);
   }
 
   private void checkTime(String time) {
     if (!time.matches("\\d{1,12}")) {
-      throw new WebhookException("webhook-timestamp is no time: \"" + time + "\"");
+      throw new WebhookException(
+          "webhook-timestamp is not a Unix time in seconds: \"" + time + "\"");
     }
     Duration age = Duration.between(Instant.ofEpochSecond(Long.parseLong(time)), clock.instant());
     if (age.abs().compareTo(tolerance) > 0) {
       throw new WebhookException(
-          "the call was sent %d seconds %s, and %d are allowed: it is a copy of an old one, or a clock is wrong"
+          "the call was sent %d seconds %s, but the tolerance is %d seconds: it is a replay, or a clock is wrong"
               .formatted(
                   age.abs().toSeconds(),
                   age.isNegative() ? "in the future" : "ago",

@@ -1,7 +1,7 @@
 /**
- * The Java client of Scheduled-DB.
+ * The Java client for Scheduled-DB.
  *
- * <p>{@link io.scheduleddb.client.ScheduledDbClient} creates jobs and shows what became of them.
- * {@link io.scheduleddb.client.WebhookVerifier} is for the receivers that jobs call.
+ * <p>Use {@link io.scheduleddb.client.ScheduledDbClient} to create jobs and read their history, and
+ * {@link io.scheduleddb.client.WebhookVerifier} to verify calls in a receiver.
  */
 package io.scheduleddb.client;

@@ -19,14 +19,14 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** What the client sends, and what it makes of answers. */
+/** Tests the requests that the client sends and how it reads responses. */
 class ClientAnswersTest {
   private static Jobs jobs(ScriptedNode node) {
     return ScheduledDbClient.of(node.url()).jobs();
   }
 
   @Test
-  void sendsWhatWasSaid() throws IOException {
+  void sendsTheConfiguredFields() throws IOException {
     try (ScriptedNode node = new ScriptedNode(answer(201, "{\"id\":\"a\"}"))) {
       ScheduledDbClient.builder(node.url() + "/scheduler/")
           .apiKey("sdb_x\n")
@@ -73,9 +73,9 @@ class ClientAnswersTest {
     }
   }
 
-  /** A newer server has fields and words that this client has never heard of. */
+  /** A newer server can send fields and enum values that this client does not know. */
   @Test
-  void readsWhatItDoesntKnow() throws IOException {
+  void toleratesUnknownFieldsAndValues() throws IOException {
     String body =
         "{\"id\":\"a\",\"type\":\"recurring\",\"status\":\"dreaming\",\"dream\":{\"depth\":3},"
             + "\"payload\":{\"big\":123456789012345678901234567890}}";
@@ -90,7 +90,7 @@ class ClientAnswersTest {
   }
 
   @Test
-  void asksForAPageWhenItIsNeeded() throws IOException {
+  void fetchesPagesLazily() throws IOException {
     String empty = answer(200, "{\"jobs\":[],\"next_cursor\":\"c 2\"}");
     String first = answer(200, "{\"jobs\":[{\"id\":\"a\"}],\"next_cursor\":\"c1\"}");
     String last = answer(200, "{\"jobs\":[{\"id\":\"b\"}]}");
@@ -111,7 +111,7 @@ class ClientAnswersTest {
   }
 
   @Test
-  void tellsHowAJobDid() throws IOException {
+  void readsTheRecentOutcomesOfAJob() throws IOException {
     String failing = "{\"jobs\":[{\"last_outcome\":\"timeout\",\"consecutive_failures\":3},{}]}";
     try (ScriptedNode node = new ScriptedNode(answer(200, failing))) {
       JobFilter filter = new JobFilter().lastOutcome(Outcome.FAILED, Outcome.TIMEOUT);
@@ -126,7 +126,7 @@ class ClientAnswersTest {
   }
 
   @Test
-  void throwsWhatTheServerSays() throws IOException {
+  void throwsTheProblemDetailsOfTheServer() throws IOException {
     String problem =
         "{\"type\":\"/problems/invalid-request\",\"status\":400,\"detail\":\"/a is wrong\",\"errors\":"
             + "[{\"pointer\":\"/a\",\"detail\":\"is wrong\"},{\"pointer\":\"/b\",\"detail\":\"too\"}]}";
@@ -136,7 +136,7 @@ class ClientAnswersTest {
       assertEquals("/problems/invalid-request", refusal.type());
       assertEquals("400: /a is wrong; /b too", refusal.getMessage());
       assertEquals("/b", refusal.errors().get(1).pointer());
-      // Where the call stands, not where the answer came in.
+      // The stack trace shows the caller, not the thread that received the response.
       assertTrue(
           Arrays.stream(refusal.getStackTrace())
               .anyMatch(line ->
@@ -146,12 +146,12 @@ class ClientAnswersTest {
   }
 
   @Test
-  void saysWhenSomethingElseAnswers() throws IOException {
+  void reportsAResponseFromAnotherKindOfServer() throws IOException {
     try (ScriptedNode page = new ScriptedNode(answer(200, "<html>"));
         ScriptedNode moved = new ScriptedNode(answer(301, "", "Location: https://b.example/"))) {
       String strange = assertThrows(ApiException.class, () -> jobs(page).get("x")).getMessage();
       assertTrue(
-          strange.endsWith("answered with status 200 and no JSON; is it Scheduled-DB?"), strange);
+          strange.endsWith("responded with status 200 and no JSON; is it Scheduled-DB?"), strange);
       Jobs jobs = jobs(page);
       assertThrows(ApiException.class, () -> jobs.createAll(List.of(NewJob.in(Duration.ZERO))));
       String elsewhere = assertThrows(ApiException.class, () -> jobs(moved).get("x")).getMessage();
@@ -159,7 +159,7 @@ class ClientAnswersTest {
     }
   }
 
-  /** Any node may answer; the header has it wait until it has come as far as the client. */
+  /** The header makes the node wait until it has applied everything that the client has seen. */
   @Test
   void readsItsOwnWritesOnAnyNode() throws IOException {
     String late = answer(200, "{\"id\":\"a\"}", "Scheduled-Db-Index: 7");
@@ -169,7 +169,7 @@ class ClientAnswersTest {
       jobs.get("a", RequestOption.localRead());
       jobs.get("a", RequestOption.localRead());
       jobs.get("a", RequestOption.localRead());
-      // Such an answer is never behind: the cluster was restored, and counts anew.
+      // A linearizable read is never stale, so a lower index means that the cluster was restored.
       jobs.get("a");
       jobs.get("a", RequestOption.localRead());
       assertEquals(
@@ -232,7 +232,7 @@ class ClientAnswersTest {
   }
 
   @Test
-  void comparesAnswersByWhatTheySay() {
+  void comparesResponsesByContent() {
     Job job = new Job(JsonObject.parse("{\"id\":\"a\",\"labels\":{\"x\":\"y\"},\"payload\":null}"));
     assertEquals(new Job(JsonObject.parse(job.toString())), job);
     assertEquals(Map.of("x", "y"), job.labels());

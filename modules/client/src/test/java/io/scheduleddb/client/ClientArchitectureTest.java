@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** What fits into any program on Java 17. */
+/** Checks that the client can be added to any Java 17 program. */
 class ClientArchitectureTest {
   private static final String ROOT = "io/scheduleddb/client";
   private static final Module CLIENT = ScheduledDbClient.class.getModule();
@@ -31,7 +31,7 @@ class ClientArchitectureTest {
             .filter(each -> !each.modifiers().contains(Requires.Modifier.STATIC))
             .map(Requires::name)
             .collect(toSet()));
-    // With "transitive", modules that use the client wouldn't compile without the annotations.
+    // With "transitive", modules that use the client would need the annotations to compile.
     assertEquals(
         Set.of(Set.of(Requires.Modifier.STATIC)),
         client.requires().stream()
@@ -49,7 +49,7 @@ class ClientArchitectureTest {
     }
   }
 
-  /** The root is the top floor, and its packages don't know each other but for JSON. */
+  /** Subpackages do not depend on the root package or on each other, except on the JSON package. */
   @Test
   void packagesBelowDontKnowTheRoot() throws IOException {
     List<String> upwards = new ArrayList<>();

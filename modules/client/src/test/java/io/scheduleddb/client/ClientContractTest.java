@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** What the methods set, against what the server says that it takes. */
+/** Compares the fields that the client sets with the server's OpenAPI file. */
 class ClientContractTest {
   private static final Path CONTRACT = Path.of("../web/src/main/resources/META-INF/openapi.yaml");
   private static final Pattern SCHEMA = Pattern.compile("(?ms)^    JobRequest:$(.*?)^    \\w");

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Compiles the examples of the docs, as a program on Java 17 would have them. */
+/** Compiles the Javadoc examples for Java 17. */
 class ClientExamplesTest {
   private static final Pattern EXAMPLE =
       Pattern.compile("(?s)<pre>\\{@code\\n(.*?)\\n *\\* }</pre>");
@@ -49,7 +49,7 @@ class ClientExamplesTest {
     assertEquals("", said.toString());
   }
 
-  /** An example among what it may take for granted. */
+  /** Wraps an example in a class that declares the variables it assumes. */
   private static String program(int number, String example) {
     return """
     import io.scheduleddb.client.*;

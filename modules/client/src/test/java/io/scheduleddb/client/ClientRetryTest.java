@@ -1,6 +1,6 @@
 package io.scheduleddb.client;
 
-import static io.scheduleddb.client.ScriptedNode.BREAKS_OFF;
+import static io.scheduleddb.client.ScriptedNode.DISCONNECTS;
 import static io.scheduleddb.client.ScriptedNode.HANGS;
 import static io.scheduleddb.client.ScriptedNode.answer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
 
-/** Which requests are sent again, where, and when. */
+/** Tests which requests are retried, on which node, and when. */
 class ClientRetryTest {
   private static final String JOB = answer(201, "{\"id\":\"a\"}");
   private static final String UNAVAILABLE = answer(503, "{\"detail\":\"no leader\"}");
@@ -32,7 +32,7 @@ class ClientRetryTest {
 
   @Test
   void createsUnderTheSameKeyAgainWhenTheAnswerIsLost() throws IOException {
-    try (ScriptedNode node = new ScriptedNode(BREAKS_OFF, BREAKS_OFF, JOB)) {
+    try (ScriptedNode node = new ScriptedNode(DISCONNECTS, DISCONNECTS, JOB)) {
       assertEquals("a", client(node.url()).jobs().create(ANY).id());
       assertEquals(3, node.requests().size());
       assertEquals(
@@ -48,12 +48,12 @@ class ClientRetryTest {
   void asksTheNextNodeWhenOneIsGoneOrUnavailable() throws IOException {
     try (ScriptedNode ill = new ScriptedNode(UNAVAILABLE);
         ScriptedNode well = new ScriptedNode(JOB)) {
-      ScheduledDbClient client = client(ScriptedNode.nobody(), ill.url(), well.url());
+      ScheduledDbClient client = client(ScriptedNode.closedPort(), ill.url(), well.url());
       for (int i = 0; i < 5; i++) {
         client.jobs().create(ANY);
       }
       assertEquals(5, well.requests().size());
-      // It stays with the one that answered.
+      // The client keeps using the node that responded.
       assertTrue(ill.requests().size() <= 1, "requests: " + ill.requests().size());
     }
   }
@@ -68,13 +68,13 @@ class ClientRetryTest {
   }
 
   @Test
-  void waitsUntilItsNamespaceTakesMore() throws IOException {
+  void waitsUntilTheQuotaAllowsMore() throws IOException {
     try (ScriptedNode node = new ScriptedNode(limited(0), JOB);
         ScriptedNode other = new ScriptedNode(limited(0), JOB)) {
       assertEquals("a", client(node.url(), other.url()).jobs().create(ANY).id());
     }
     try (ScriptedNode node = new ScriptedNode(limited(30))) {
-      Jobs jobs = client(node.url(), ScriptedNode.nobody()).jobs();
+      Jobs jobs = client(node.url(), ScriptedNode.closedPort()).jobs();
       ApiException full = assertThrows(ApiException.class, () -> jobs.create(ANY));
       assertEquals(429, full.status());
       assertEquals("max_jobs is 2", full.detail());
@@ -90,10 +90,10 @@ class ClientRetryTest {
         "Content-Type: application/problem+json");
   }
 
-  /** Nobody knows whether it has been done, and twice would be wrong. */
+  /** The request may have been applied, and applying it twice would be wrong. */
   @Test
-  void leavesAloneWhatMayHaveArrivedAndMustntTwice() throws IOException {
-    try (ScriptedNode node = new ScriptedNode(BREAKS_OFF)) {
+  void doesNotRetryAnUnsafeRequestThatMayHaveArrived() throws IOException {
+    try (ScriptedNode node = new ScriptedNode(DISCONNECTS)) {
       Jobs jobs = client(node.url()).jobs();
       NoAnswerException lost =
           assertThrows(
@@ -105,11 +105,12 @@ class ClientRetryTest {
   }
 
   @Test
-  void repeatsEverythingThatSurelyHasntArrived() throws IOException {
+  void retriesAnyRequestThatCertainlyDidNotArrive() throws IOException {
     String done = answer(200, "{\"done\":1,\"refused\":0,\"refusals\":[]}");
     try (ScriptedNode node = new ScriptedNode(done)) {
       for (int i = 0; i < 4; i++) {
-        ScheduledDbClient client = client(ScriptedNode.nobody(), ScriptedNode.nobody(), node.url());
+        ScheduledDbClient client =
+            client(ScriptedNode.closedPort(), ScriptedNode.closedPort(), node.url());
         assertEquals(
             1, client.jobs().changeAll(new JobFilter().queue("mail"), BulkAction.TRIGGER).done());
       }
@@ -117,22 +118,23 @@ class ClientRetryTest {
   }
 
   @Test
-  void saysWhatEveryNodeSaidWhenTheTimeIsOver() throws IOException {
+  void reportsTheFailureOfEachNodeAtTheTimeLimit() throws IOException {
     try (ScriptedNode ill = new ScriptedNode(UNAVAILABLE)) {
-      String nobody = ScriptedNode.nobody();
-      Jobs jobs = client(Duration.ofMillis(300), nobody, ill.url()).jobs();
+      String closedPort = ScriptedNode.closedPort();
+      Jobs jobs = client(Duration.ofMillis(300), closedPort, ill.url()).jobs();
       NoAnswerException lost = assertThrows(NoAnswerException.class, () -> jobs.get("a"));
       assertEquals(2, lost.nodes().size());
       assertTrue(
           lost.getMessage().contains(ill.url() + ": status 503, no leader"), lost.getMessage());
-      assertTrue(lost.getMessage().contains(nobody + ": nobody listens there"), lost.getMessage());
-      Jobs nowhere = client(Duration.ofMillis(500), nobody).jobs();
+      assertTrue(
+          lost.getMessage().contains(closedPort + ": connection refused"), lost.getMessage());
+      Jobs nowhere = client(Duration.ofMillis(500), closedPort).jobs();
       assertFalse(
           assertThrows(NoAnswerException.class, () -> nowhere.create(ANY)).mayHaveBeenDone());
     }
   }
 
-  /** One that is paused, or behind a network that drops everything. */
+  /** The node could be suspended, or behind a network that drops all packets. */
   @Test
   void leavesANodeThatHangsWhileThereIsTimeForOthers() throws IOException {
     try (ScriptedNode stuck = new ScriptedNode(HANGS);
@@ -155,9 +157,9 @@ class ClientRetryTest {
   }
 
   @Test
-  void deletedIsWhatAnEarlierTryDeleted() throws IOException {
+  void countsADeleteByAnEarlierAttempt() throws IOException {
     String missing = answer(404, "{\"detail\":\"there is no job\"}");
-    try (ScriptedNode node = new ScriptedNode(BREAKS_OFF, missing, missing)) {
+    try (ScriptedNode node = new ScriptedNode(DISCONNECTS, missing, missing)) {
       Jobs jobs = client(node.url()).jobs();
       assertTrue(jobs.delete("a"));
       assertFalse(jobs.delete("a"));
@@ -165,16 +167,16 @@ class ClientRetryTest {
   }
 
   @Test
-  void tellsARefusalThatMayBeTheEchoOfASuccess() throws IOException {
+  void flagsARejectionThatMayFollowASuccess() throws IOException {
     String over = answer(409, "{\"detail\":\"job \\\"a\\\" is cancelled already\"}");
-    try (ScriptedNode node = new ScriptedNode(BREAKS_OFF, over, over)) {
+    try (ScriptedNode node = new ScriptedNode(DISCONNECTS, over, over)) {
       Jobs jobs = client(node.url()).jobs();
       assertTrue(assertThrows(ApiException.class, () -> jobs.cancel("a")).mayHaveBeenDone());
       assertFalse(assertThrows(ApiException.class, () -> jobs.cancel("a")).mayHaveBeenDone());
     }
   }
 
-  /** A status of 503 within a batch means that nobody knows. */
+  /** Status 503 for an item of a batch means that its result is unknown. */
   @Test
   void sendsABatchAgainUntilEveryJobIsKnown() throws IOException {
     String half =
@@ -207,9 +209,9 @@ class ClientRetryTest {
     }
   }
 
-  /** 64 are under way; the others learn at their turn that it is too late. */
+  /** With 64 requests in flight, the others time out while they wait for a permit. */
   @Test
-  void whatWaitsForItsTurnEndsInTime() throws IOException {
+  void queuedRequestsRespectTheTimeLimit() throws IOException {
     try (ScriptedNode node = new ScriptedNode(HANGS)) {
       AsyncJobs jobs = client(Duration.ofMillis(500), node.url()).jobs().async();
       List<CompletableFuture<Job>> all = new ArrayList<>();

@@ -21,7 +21,7 @@ import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A server whose certificate no public authority has signed. */
+/** Tests connections to a server whose certificate is not signed by a public CA. */
 class ClientTrustTest {
   private static final String PASSWORD = "changeit";
 
@@ -45,8 +45,8 @@ class ClientTrustTest {
       String said =
           assertThrows(NoAnswerException.class, () -> ScheduledDbClient.of(url).jobs().get("a"))
               .getMessage();
-      assertTrue(said.contains("no trust: "), said);
-      // Asking again wouldn't help.
+      assertTrue(said.contains("TLS handshake failed: "), said);
+      // The failure is immediate, because a retry would not help.
       assertTrue(System.nanoTime() - start < 8_000_000_000L);
     } finally {
       server.stop(0);
@@ -56,7 +56,7 @@ class ClientTrustTest {
         IllegalArgumentException.class, () -> ScheduledDbClient.builder("https://a").trust(none));
   }
 
-  /** The JDK has no other way to a certificate than its tool. */
+  /** The JDK can generate a certificate only with keytool. */
   private KeyStore keys() throws Exception {
     Path file = folder.resolve("keys.p12");
     List<String> command = new ArrayList<>();

@@ -18,12 +18,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A node that answers as a test says, or breaks off, or says nothing. */
+/** A fake node that sends scripted responses, disconnects or hangs. */
 final class ScriptedNode implements AutoCloseable {
-  /** Reads the request and ends the connection, as a node does that is killed. */
-  static final String BREAKS_OFF = "";
+  /** Reads the request and closes the connection, like a node that is killed. */
+  static final String DISCONNECTS = "";
 
-  /** Reads the request and says nothing. */
+  /** Reads the request and never responds. */
   static final String HANGS = "…";
 
   private final ServerSocket listener;
@@ -34,7 +34,7 @@ final class ScriptedNode implements AutoCloseable {
 
   record Request(String line, Map<String, String> headers, String body) {}
 
-  /** Gives one answer after the other, and the last one again and again. */
+  /** Sends the responses in order, and then keeps repeating the last. */
   ScriptedNode(String... answers) throws IOException {
     listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     this.answers.addAll(List.of(answers));
@@ -51,8 +51,8 @@ final class ScriptedNode implements AutoCloseable {
             body);
   }
 
-  /** An address at which nobody listens. */
-  static String nobody() throws IOException {
+  /** Returns a URL that refuses connections. */
+  static String closedPort() throws IOException {
     try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       return "http://127.0.0.1:" + free.getLocalPort();
     }
@@ -85,7 +85,7 @@ final class ScriptedNode implements AutoCloseable {
         Thread.ofVirtual().start(() -> serve(socket));
       }
     } catch (IOException e) {
-      // Closed.
+      // The listener was closed.
     }
   }
 
@@ -96,7 +96,7 @@ final class ScriptedNode implements AutoCloseable {
         requests.add(read(line, in));
         String said = answers.poll();
         String answer = said == null ? last : said;
-        if (answer.equals(BREAKS_OFF)) {
+        if (answer.equals(DISCONNECTS)) {
           return;
         }
         if (!answer.equals(HANGS)) {
@@ -104,7 +104,7 @@ final class ScriptedNode implements AutoCloseable {
         }
       }
     } catch (IOException e) {
-      // The client has gone.
+      // The client disconnected.
     } finally {
       open.remove(socket);
     }

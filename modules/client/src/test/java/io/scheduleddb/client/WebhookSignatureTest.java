@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Calls as a node sends them, signed by the library of Standard Webhooks. */
+/** Verifies calls that are signed by the Standard Webhooks reference library. */
 class WebhookSignatureTest {
   private static final String SECRET = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw";
   private static final String OTHER = "whsec_" + Base64.getEncoder().encodeToString(new byte[32]);
@@ -81,7 +81,7 @@ class WebhookSignatureTest {
   }
 
   @Test
-  void tellsTheNamespaceOfAJob() {
+  void readsTheNamespaceOfAJob() {
     Map<String, Object> headers = headers("");
     assertEquals("default", WebhookCall.read(bytes(ENVELOPE), headers).namespace());
     headers.put("Webhook-Id", "billing%2F" + ID);
@@ -101,7 +101,7 @@ class WebhookSignatureTest {
     assertEquals("a=1&b=2", WebhookCall.read(bytes("a=1&b=2"), headers).payload());
   }
 
-  /** While a secret is replaced, either side may be the first to change over. */
+  /** During a rotation, either the sender or the receiver may switch first. */
   @Test
   void takesEitherOfTwoSecretsAndEitherOfTwoSignatures() {
     String both = signature(OTHER, ENVELOPE) + " " + signature(SECRET, ENVELOPE);
@@ -130,27 +130,30 @@ class WebhookSignatureTest {
         WebhookVerifier.of(JsonObject.parse(set)).clock(Clock.fixed(NOW, ZoneOffset.UTC));
     bySet.verify(bytes(ENVELOPE), headers(signature));
     assertTrue(
-        refusal(bySet, ENVELOPE.replace("Ada", "Bob"), signature).contains("no signature fits"));
-    assertTrue(refusal(bySet, ENVELOPE, "v1a,!").contains("no signature fits"));
-    assertTrue(refusal(verifier(SECRET), ENVELOPE, signature).contains("v1a needs the public key"));
+        refusal(bySet, ENVELOPE.replace("Ada", "Bob"), signature).contains("no signature matches"));
+    assertTrue(refusal(bySet, ENVELOPE, "v1a,!").contains("no signature matches"));
+    assertTrue(
+        refusal(verifier(SECRET), ENVELOPE, signature).contains("v1a requires the public key"));
   }
 
-  /** The mistake that most people make first. */
+  /** This is the most common mistake in a new receiver. */
   @Test
-  void saysThatTheBodyWasParsedAndWrittenAgain() {
+  void detectsAReserializedBody() {
     String spaced = ENVELOPE.replace("\":", "\": ").replace(",\"", ",\n  \"");
     String said = refusal(verifier(SECRET), spaced, signature(SECRET, ENVELOPE));
-    assertTrue(said.startsWith("the body was parsed and written again"), said);
+    assertTrue(said.startsWith("the body was parsed and re-serialized"), said);
   }
 
   @Test
-  void saysWhatElseIsWrong() {
+  void explainsOtherVerificationFailures() {
     String signature = signature(SECRET, ENVELOPE);
-    assertTrue(refusal(verifier(OTHER), ENVELOPE, signature).contains("the secret is another one"));
-    assertTrue(refusal(verifier(SECRET), "", signature).contains("was it read before?"));
+    assertTrue(refusal(verifier(OTHER), ENVELOPE, signature).contains("the secret is wrong"));
+    assertTrue(refusal(verifier(SECRET), "", signature).contains("was the body already consumed?"));
     WebhookVerifier late =
         verifier(SECRET).clock(Clock.fixed(NOW.plusSeconds(301), ZoneOffset.UTC));
-    assertTrue(refusal(late, ENVELOPE, signature).contains("301 seconds ago, and 300 are allowed"));
+    assertTrue(
+        refusal(late, ENVELOPE, signature)
+            .contains("301 seconds ago, but the tolerance is 300 seconds"));
     late.tolerance(Duration.ofMinutes(6)).verify(bytes(ENVELOPE), headers(signature));
     Map<String, Object> unsigned = headers(signature);
     unsigned.remove("webhook-signature");
@@ -177,9 +180,9 @@ class WebhookSignatureTest {
     assertEquals("reminder.42", call.jobId());
   }
 
-  /** A wrong secret isn't repeated in a message, which ends in a log. */
+  /** An invalid secret is not echoed in the message, which may be logged. */
   @Test
-  void refusesKeysThatAreNone() {
+  void rejectsMalformedKeys() {
     for (String key : List.of("", "whsec_", "hunter2!", "whpk_AAAA")) {
       String said =
           assertThrows(IllegalArgumentException.class, () -> WebhookVerifier.of(key)).getMessage();

@@ -22,12 +22,12 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Assertions;
 
 /**
- * An HTTP server that takes the calls of jobs, keeps them, and answers as a test says: with 200
- * unless it says otherwise.
+ * An HTTP server that receives and records the calls of jobs. It responds with 200 unless the test
+ * configures another response.
  */
 public final class CallReceiver {
-  private static final int NOT_OURS = 400;
-  private static final int MOST_SHOWN = 20;
+  private static final int BAD_REQUEST = 400;
+  private static final int MAX_CALLS_SHOWN = 20;
 
   private final HttpServer server;
   private final ExecutorService threads =
@@ -44,28 +44,32 @@ public final class CallReceiver {
     try {
       server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     } catch (IOException e) {
-      throw new UncheckedIOException("the receiver has no port", e);
+      throw new UncheckedIOException("cannot open a port for the receiver", e);
     }
     server.createContext("/", this::handle);
     server.setExecutor(threads);
     server.start();
   }
 
-  /** The address of a path, for the {@code webhookUrl} of a job. */
+  /**
+   * Returns the URL of a path on this receiver, for use as a job's {@code webhookUrl}.
+   *
+   * @throws IllegalArgumentException if the path does not start with a slash
+   */
   public String url(String path) {
     if (!path.startsWith("/")) {
-      throw new IllegalArgumentException("a path begins with /, unlike \"" + path + "\"");
+      throw new IllegalArgumentException("path \"" + path + "\" must start with /");
     }
     return "http://127.0.0.1:" + server.getAddress().getPort() + path;
   }
 
   /**
-   * Answers the calls to a path with these statuses, one after the other, and all later ones with
-   * the last: {@code answer("/report", 503, 503, 200)} fails twice.
+   * Responds to successive calls to a path with these statuses, and then keeps repeating the last.
+   * For example, {@code answer("/report", 503, 503, 200)} fails twice.
    */
   public void answer(String path, int... statuses) {
     if (statuses.length == 0) {
-      throw new IllegalArgumentException("a status is missing");
+      throw new IllegalArgumentException("at least one status is required");
     }
     int[] all = statuses.clone();
     AtomicInteger next = new AtomicInteger();
@@ -73,29 +77,30 @@ public final class CallReceiver {
   }
 
   /**
-   * Answers the calls to a path as this function says. It runs while the job's call is under way,
-   * and may ask the node for something, such as another job.
+   * Responds to calls to a path with the result of a function. The function runs while the call is
+   * in flight, and may send requests to the node, for example to create another job. If it throws,
+   * the response has status 500.
    */
   public void answer(String path, Function<WebhookCall, ReceiverAnswer> answer) {
     answers.put(path, answer);
   }
 
-  /** All calls, in the order in which they were answered. */
+  /** Returns all calls, in the order of their responses. */
   public List<ReceivedCall> calls() {
     synchronized (calls) {
       return List.copyOf(calls);
     }
   }
 
-  /** The calls to a path, whatever its query was. */
+  /** Returns the calls to a path, ignoring query strings. */
   public List<ReceivedCall> calls(String path) {
     return calls().stream().filter(call -> path(call.path()).equals(path)).toList();
   }
 
   /**
-   * Fails unless there were so many calls to a path; the message shows those that there were.
+   * Asserts the number of calls to a path. The failure message lists the calls that were received.
    *
-   * @return these calls
+   * @return the calls to that path
    */
   public List<ReceivedCall> assertCalls(String path, int expected) {
     List<ReceivedCall> found = calls(path);
@@ -111,9 +116,11 @@ public final class CallReceiver {
       return " (there were none to any other path)";
     }
     String more =
-        calls.size() > MOST_SHOWN ? "\n  and %d more".formatted(calls.size() - MOST_SHOWN) : "";
+        calls.size() > MAX_CALLS_SHOWN
+            ? "\n  and %d more".formatted(calls.size() - MAX_CALLS_SHOWN)
+            : "";
     return calls.stream()
-        .limit(MOST_SHOWN)
+        .limit(MAX_CALLS_SHOWN)
         .map(call -> "\n  " + call)
         .collect(Collectors.joining("", ":", more));
   }
@@ -133,7 +140,7 @@ public final class CallReceiver {
       try {
         webhook = WebhookCall.read(body, headers);
       } catch (WebhookException e) {
-        send(exchange, ReceiverAnswer.of(NOT_OURS).body(e.getMessage() + "\n"));
+        send(exchange, ReceiverAnswer.of(BAD_REQUEST).body(e.getMessage() + "\n"));
         return;
       }
       ReceiverAnswer answer = answer(target, webhook);
@@ -151,7 +158,7 @@ public final class CallReceiver {
     }
   }
 
-  /** A function that fails is a receiver that fails. */
+  /** Runs the configured function, and turns its failure into status 500. */
   private ReceiverAnswer answer(String target, WebhookCall webhook) {
     try {
       return answers.getOrDefault(path(target), call -> ReceiverAnswer.of(200)).apply(webhook);
@@ -169,7 +176,7 @@ public final class CallReceiver {
     }
   }
 
-  /** Forgets all calls, and how to answer. */
+  /** Clears the recorded calls and the configured responses. */
   void reset() {
     answers.clear();
     synchronized (calls) {

@@ -17,8 +17,8 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code scheduled-db dev} as a child of this process. It ends by itself when this one is gone: its
- * standard input is closed then.
+ * Runs {@code scheduled-db dev} as a child process. The child exits when its standard input closes,
+ * so it never outlives this process.
  */
 final class NodeProcess {
   private static final int START_SECONDS = 60;
@@ -32,7 +32,7 @@ final class NodeProcess {
     this.url = url;
   }
 
-  /** Returns when the node takes requests. */
+  /** Starts a node and waits until it accepts requests. */
   static NodeProcess start(@Nullable Instant now) {
     return start(ProgramFinder.find(), now);
   }
@@ -59,9 +59,9 @@ final class NodeProcess {
   private static String url(Path program, Process process) {
     CompletableFuture<@Nullable String> line =
         CompletableFuture.supplyAsync(() -> firstLine(process), work -> daemon(work).start());
-    String said;
+    String printed;
     try {
-      said = line.get(START_SECONDS, TimeUnit.SECONDS);
+      printed = line.get(START_SECONDS, TimeUnit.SECONDS);
     } catch (TimeoutException | ExecutionException e) {
       throw new IllegalStateException(
           program + " dev didn't start within " + START_SECONDS + " seconds", e);
@@ -70,7 +70,7 @@ final class NodeProcess {
       throw new IllegalStateException("interrupted while " + program + " dev started", e);
     }
     try {
-      return JsonObject.parse(said == null ? "" : said).string("url").orElseThrow();
+      return JsonObject.parse(printed == null ? "" : printed).string("url").orElseThrow();
     } catch (RuntimeException e) {
       throw new IllegalStateException(
           program
@@ -100,7 +100,7 @@ final class NodeProcess {
     return url;
   }
 
-  /** Returns when it has deleted its data. */
+  /** Stops the node and waits until it has deleted its data. */
   void close() {
     process.destroy();
     try {

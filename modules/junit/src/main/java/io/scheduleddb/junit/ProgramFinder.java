@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the program {@code scheduled-db} on this machine. */
+/** Locates the {@code scheduled-db} executable. */
 final class ProgramFinder {
   static final String PROPERTY = "scheduled-db.program";
 
-  /** Without the prefix of the server's settings, of which it knows every one. */
+  /** Deliberately outside the server's settings prefix, under which it rejects unknown names. */
   static final String VARIABLE = "SCHEDULED_DB";
 
   private static final String NAME = "scheduled-db";
@@ -24,7 +24,7 @@ final class ProgramFinder {
     return find(System.getProperty(PROPERTY), System::getenv);
   }
 
-  /** What was named is taken, or refused; only without it is there a search. */
+  /** Uses the configured location if there is one, and only otherwise searches the path. */
   static Path find(@Nullable String property, Function<String, @Nullable String> environment) {
     String variable = environment.apply(VARIABLE);
     if (property != null && !property.isBlank()) {
@@ -53,8 +53,7 @@ final class ProgramFinder {
       program = program.resolve("bin").resolve(NAME);
     }
     if (!Files.isExecutable(program)) {
-      throw new IllegalStateException(
-          by + " names \"" + place + "\", but there is no program that can be run");
+      throw new IllegalStateException(by + " names \"" + place + "\", which is not an executable");
     }
     return program;
   }

@@ -8,14 +8,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call that a job has made.
+ * A call recorded by a {@link CallReceiver}.
  *
- * @param method such as {@code POST}
- * @param path with the query, as it was asked for
- * @param headers by their names in any case
- * @param body as it came
- * @param status how it was answered
- * @param webhook what the call says, as the client reads it
+ * @param method the HTTP method, such as {@code POST}
+ * @param path the request path, including the query string
+ * @param headers the headers, by case-insensitive name
+ * @param body the request body
+ * @param status the status of the response
+ * @param webhook the parsed call
  */
 public record ReceivedCall(
     String method,
@@ -25,32 +25,32 @@ public record ReceivedCall(
     int status,
     WebhookCall webhook) {
 
-  /** The job that made it. */
+  /** Returns the ID of the job that made the call. */
   public String jobId() {
     return webhook.jobId();
   }
 
-  /** When it was due. */
+  /** Returns the scheduled time. */
   public Instant scheduledAt() {
     return webhook.scheduledAt();
   }
 
-  /** 1 for the first. */
+  /** Returns the attempt number, starting at 1. */
   public int attempt() {
     return webhook.attempt();
   }
 
-  /** What the job sends: a map, a list, a string, a number, a boolean, or null. */
+  /** Returns the payload: a map, a list, a string, a number, a boolean, or null. */
   public @Nullable Object payload() {
     return webhook.payload();
   }
 
-  /** The payload of a job that sends an object. */
+  /** Returns the payload as a JSON object. */
   public JsonObject fields() {
     return webhook.fields();
   }
 
-  /** In a line, for messages of failed tests. */
+  /** Returns a one-line summary for assertion messages. */
   @Override
   public String toString() {
     return "%s %s by job \"%s\", due at %s, attempt %d, answered with %d"

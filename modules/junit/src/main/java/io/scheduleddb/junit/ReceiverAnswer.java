@@ -4,11 +4,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * How the receiver answers a call.
+ * The response of a {@link CallReceiver} to a call.
  *
- * @param status such as 200
- * @param headers such as {@code Retry-After}
- * @param body may be empty
+ * @param status the HTTP status, such as 200
+ * @param headers the response headers, such as {@code Retry-After}
+ * @param body the response body, which may be empty
  */
 public record ReceiverAnswer(int status, Map<String, String> headers, String body) {
   /** Copies the headers. */
@@ -16,19 +16,19 @@ public record ReceiverAnswer(int status, Map<String, String> headers, String bod
     headers = Map.copyOf(headers);
   }
 
-  /** An answer with nothing but a status. */
+  /** Creates a response without headers or body. */
   public static ReceiverAnswer of(int status) {
     return new ReceiverAnswer(status, Map.of(), "");
   }
 
-  /** The same with another header. */
+  /** Returns a copy with an additional header. */
   public ReceiverAnswer header(String name, String value) {
     Map<String, String> more = new LinkedHashMap<>(headers);
     more.put(name, value);
     return new ReceiverAnswer(status, more, body);
   }
 
-  /** The same with this body. */
+  /** Returns a copy with this body. */
   public ReceiverAnswer body(String text) {
     return new ReceiverAnswer(status, headers, text);
   }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Runs Scheduled-DB for tests, with a clock that they move and a receiver for the calls.
+ * A JUnit extension that runs a node with a manually advanced clock, and a receiver for its calls.
  *
  * <pre>{@code
  * @RegisterExtension
@@ -32,23 +32,23 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * }
  * }</pre>
  *
- * <p>In a static field it starts one node for all tests of the class, and before each of them it
- * deletes all jobs, forgets all calls, and sets the clock back. In an instance field it starts one
- * for each test. Tests that share a node can't run at the same time.
+ * <p>In a static field, the extension starts one node for the test class and calls {@link #reset()}
+ * before each test. In an instance field, it starts a node for each test. Tests that share a node
+ * must not run concurrently.
  *
- * <p>It needs the program {@code scheduled-db}, and looks for it in the system property {@code
- * scheduled-db.program}, in the environment variable {@code SCHEDULED_DB}, on the path, and in
- * {@code /usr/bin}.
+ * <p>The extension needs the {@code scheduled-db} executable. It checks the system property {@code
+ * scheduled-db.program}, the environment variable {@code SCHEDULED_DB}, the path, and {@code
+ * /usr/bin}, in that order.
  */
 public final class ScheduledDbExtension
     implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
-  /** Many calls on the way take long, and each may be one that has to time out. */
-  private static final Duration PATIENCE = Duration.ofMinutes(10);
+  /** Generous, because advancing the clock can make many calls, and each may have to time out. */
+  private static final Duration ADVANCE_TIMEOUT = Duration.ofMinutes(10);
 
   private final @Nullable Instant start;
   private @Nullable Running running;
 
-  /** How many classes run in each other that share the node: one, and those nested in it. */
+  /** The nesting depth of the running test classes that share the node. */
   private int classes;
 
   private record Running(NodeProcess node, ScheduledDbClient client, CallReceiver receiver) {}
@@ -57,20 +57,22 @@ public final class ScheduledDbExtension
     this.start = start;
   }
 
-  /** The clock stands at the time at which the node starts. */
+  /** Creates an extension whose clock starts at the time when the node starts. */
   public static ScheduledDbExtension start() {
     return new ScheduledDbExtension(null);
   }
 
   /**
-   * The clock stands at this instant when a test begins, such as {@code 2027-03-01T00:00:00Z}, so
-   * that weekdays and changes of clocks are the same whenever the test runs.
+   * Creates an extension whose clock starts at a fixed instant in every test, so that weekdays and
+   * daylight saving time do not depend on when the test runs.
+   *
+   * @param instant an ISO 8601 timestamp with an offset, such as {@code 2027-03-01T00:00:00Z}
    */
   public static ScheduledDbExtension startingAt(String instant) {
     return startingAt(OffsetDateTime.parse(instant).toInstant());
   }
 
-  /** The same with an instant. */
+  /** Creates an extension whose clock starts at this instant in every test. */
   public static ScheduledDbExtension startingAt(Instant instant) {
     return new ScheduledDbExtension(instant);
   }
@@ -126,22 +128,22 @@ public final class ScheduledDbExtension
     return running;
   }
 
-  /** A client of the node. */
+  /** Returns a client connected to the node. */
   public ScheduledDbClient client() {
     return running().client;
   }
 
-  /** The address of the node, for the program that is tested. */
+  /** Returns the node's base URL, for configuring the application under test. */
   public String url() {
     return running().node.url();
   }
 
-  /** Takes the calls of jobs. */
+  /** Returns the receiver that records the calls of jobs. */
   public CallReceiver receiver() {
     return running().receiver;
   }
 
-  /** What the clock of the node shows. It stands still until it is moved. */
+  /** Returns the node's current time, which changes only when the test advances it. */
   public Instant now() {
     return now(client().send(ApiRequest.get("/test/clock")).json());
   }
@@ -151,23 +153,27 @@ public final class ScheduledDbExtension
   }
 
   /**
-   * Moves the clock on, and returns when everything that was due on the way is delivered: first
-   * what was due first, with retries, limits and everything else.
+   * Advances the clock and waits until every call that became due has been made. Calls happen in
+   * scheduled order, and retries and limits apply as in production.
    *
-   * @return the calls that the {@link #receiver()} got on the way
+   * @return the calls that the {@link #receiver()} got during that time
    */
   public List<ReceivedCall> advance(Duration span) {
     return move(ApiRequest.post("/test/clock").field("advance", span.toString()));
   }
 
-  /** The same up to an instant. */
+  /**
+   * Advances the clock to an instant, in the same way as {@link #advance}.
+   *
+   * @return the calls that the {@link #receiver()} got during that time
+   */
   public List<ReceivedCall> advanceTo(Instant instant) {
     return move(ApiRequest.post("/test/clock").field("now", instant.toString()));
   }
 
   /**
-   * Moves the clock on as if the node had been down: what was due meanwhile is delivered, or not,
-   * as the misfire policies of the jobs say.
+   * Advances the clock as if the node had been down. Each job's misfire policy decides which of its
+   * overdue executions are delivered.
    *
    * @return the calls that the {@link #receiver()} got after the outage
    */
@@ -179,14 +185,17 @@ public final class ScheduledDbExtension
   private List<ReceivedCall> move(ApiRequest request) {
     CallReceiver receiver = receiver();
     int before = receiver.calls().size();
-    client().send(request.timeLimit(PATIENCE));
+    client().send(request.timeLimit(ADVANCE_TIMEOUT));
     List<ReceivedCall> calls = receiver.calls();
     return calls.subList(before, calls.size());
   }
 
   /**
-   * From now on each call to a URL that begins with {@code url} takes so long by the clock of the
-   * node, although its receiver answers at once. So a test can have calls overlap, or time out.
+   * Makes calls take a given time on the node's clock, even though their receiver responds
+   * immediately. Use this to test overlaps and timeouts.
+   *
+   * @param url a prefix of the URLs that are affected
+   * @param duration the simulated duration of each call
    */
   public void callsTake(String url, Duration duration) {
     client()
@@ -196,7 +205,7 @@ public final class ScheduledDbExtension
                 .field("duration", duration.toString()));
   }
 
-  /** Deletes all jobs, forgets all calls, and sets the clock to where it stood at the start. */
+  /** Deletes all jobs, clears the receiver, and resets the clock to its starting time. */
   public void reset() {
     client().send(ApiRequest.post("/test/reset").repeatable());
     receiver().reset();

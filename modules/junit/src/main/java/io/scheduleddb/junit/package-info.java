@@ -1,4 +1,4 @@
 /**
- * Runs Scheduled-DB in JUnit tests. Begin with {@link io.scheduleddb.junit.ScheduledDbExtension}.
+ * Runs Scheduled-DB in JUnit tests. Start with {@link io.scheduleddb.junit.ScheduledDbExtension}.
  */
 package io.scheduleddb.junit;

@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What tests get of calls, and how they have them answered. */
+/** Tests how calls are recorded and how responses are configured. */
 class CallReceiverTest {
   private static final Instant DUE = Instant.parse("2027-03-01T09:00:00Z");
 
@@ -44,7 +44,7 @@ class CallReceiverTest {
   }
 
   @Test
-  void keepsWhatACallSays() throws Exception {
+  void recordsTheDetailsOfACall() throws Exception {
     assertEquals(200, call("/report?daily=1", 2).statusCode());
     ReceivedCall call = receiver.assertCalls("/report", 1).get(0);
     assertEquals("report", call.jobId());
@@ -56,7 +56,7 @@ class CallReceiverTest {
   }
 
   @Test
-  void answersAsItIsToldAndThenAlwaysAsTheLastTime() throws Exception {
+  void respondsWithTheConfiguredStatusesAndRepeatsTheLast() throws Exception {
     receiver.answer("/report", 503, 204);
     assertEquals(503, call("/report", 1).statusCode());
     assertEquals(204, call("/report", 2).statusCode());
@@ -70,7 +70,7 @@ class CallReceiverTest {
   }
 
   @Test
-  void saysWhichCallsThereWereWhenATestFails() throws Exception {
+  void listsTheReceivedCallsWhenAnAssertionFails() throws Exception {
     String none =
         assertThrows(AssertionError.class, () -> receiver.assertCalls("/report", 1)).getMessage();
     assertEquals(
@@ -87,7 +87,7 @@ class CallReceiverTest {
   }
 
   @Test
-  void refusesWhatNoJobHasSent() throws Exception {
+  void rejectsRequestsThatAreNotCalls() throws Exception {
     HttpResponse<String> answer = send(HttpRequest.newBuilder(URI.create(receiver.url("/"))));
     assertEquals(400, answer.statusCode());
     assertTrue(answer.body().contains("webhook-id"), answer.body());

@@ -13,7 +13,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How the program is found and started; scripts stand for it. */
+/** Tests how the executable is found and started, using scripts as substitutes. */
 class NodeProcessTest {
   @TempDir private Path folder;
 
@@ -33,7 +33,7 @@ class NodeProcessTest {
   }
 
   @Test
-  void saysThatAnOlderReleaseDoesNotKnowTheCommand() throws IOException {
+  void reportsAReleaseWithoutTheDevCommand() throws IOException {
     Path program = program("exit 64");
     String message =
         assertThrows(IllegalStateException.class, () -> NodeProcess.start(program, null))
@@ -42,7 +42,7 @@ class NodeProcessTest {
   }
 
   @Test
-  void findsTheProgramThatWasNamedBeforeThatOnThePath() throws IOException {
+  void prefersTheConfiguredExecutableToThePath() throws IOException {
     Path program = program("exit 0");
     Path other = Files.createDirectories(folder.resolve("empty"));
     Map<String, String> onPath = Map.of("PATH", other + ":" + folder);

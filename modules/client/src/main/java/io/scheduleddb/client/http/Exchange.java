@@ -15,43 +15,43 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request over all its tries.
+ * One request and all its attempts.
  *
- * <p>One node is asked after the other, without a pause until each had its turn. There is one try
- * at a time, and each begins after the one before has ended, so the fields need no lock. A request
- * that mustn't arrive twice is sent again only when the node before surely hasn't got it.
+ * <p>Nodes are tried in turn, with a backoff only after each full round. Attempts never overlap, so
+ * the fields need no lock. A request that is not safe to repeat is retried only if it certainly did
+ * not reach the previous node.
  */
-// Each step ends in the next one, and the last one in the result.
+// Each callback starts the next step or completes the result, so no future needs handling.
 @SuppressWarnings("FutureReturnValueIgnored")
 final class Exchange {
   private static final long FIRST_PAUSE_MS = 50;
   private static final long LONGEST_PAUSE_MS = 2000;
 
-  /** For the end of an answer, when its beginning came at the last moment. */
+  /** Extra time to read the body of a response whose headers arrived just before the deadline. */
   private static final long GRACE_MS = 50;
 
-  /** Not now, from a node or from a proxy before it. */
+  /** The statuses with which a node or proxy reports that it is temporarily unavailable. */
   private static final Set<Integer> UNAVAILABLE = Set.of(502, 503, 504);
 
-  /** Later, from a node whose namespace has a limit or from a proxy; nothing has been done. */
+  /** Sent by a proxy, or by a node when a namespace is at its quota. The request had no effect. */
   private static final int TOO_MANY = 429;
 
   private final NodeClient client;
   private final HttpCall call;
   private final long deadline;
   private final CompletableFuture<HttpResult> result = new CompletableFuture<>();
-  private final Map<URI, String> said = new LinkedHashMap<>();
+  private final Map<URI, String> failures = new LinkedHashMap<>();
   private int node;
   private int tries;
   private boolean mayHaveArrived;
-  private final Set<URI> hopeless = new HashSet<>();
+  private final Set<URI> permanentlyFailed = new HashSet<>();
   private long wantedPauseMs;
   private @Nullable Throwable cause;
 
-  /** An answer that says itself that it isn't the last word; better than none. */
+  /** The last response that was valid but incomplete. It is returned if no better one arrives. */
   private HttpResult.@Nullable Answer open;
 
-  /** A node's word that a limit is reached. */
+  /** The last response in which a node reported an exceeded quota. */
   private HttpResult.@Nullable Answer limit;
 
   private volatile @Nullable CompletableFuture<?> current;
@@ -69,25 +69,25 @@ final class Exchange {
 
   void start() {
     result.whenComplete((done, thrown) -> {
-      CompletableFuture<?> underWay = current;
-      if (result.isCancelled() && underWay != null) {
-        underWay.cancel(true);
+      CompletableFuture<?> inFlight = current;
+      if (result.isCancelled() && inFlight != null) {
+        inFlight.cancel(true);
       }
     });
     ask();
   }
 
   private void ask() {
-    client.turns().start(this::isAsked);
+    client.turns().start(this::startAttempt);
   }
 
-  /** Sends the request to one node, unless it is too late. */
-  private boolean isAsked() {
+  /** Sends the request to one node unless time has run out, and returns whether it did. */
+  private boolean startAttempt() {
     if (result.isDone()) {
       return false;
     }
     if (isLate(0)) {
-      // It has waited for too long for its turn.
+      // The request waited too long for a permit.
       giveUp();
       return false;
     }
@@ -103,14 +103,14 @@ final class Exchange {
   private void askNode() {
     URI asked = client.nodes().get(node);
     long before = client.index().seen();
-    Duration limit = timeOfTry();
+    Duration limit = attemptTimeout();
     CompletableFuture<HttpResponse<byte[]>> sent = client.send(asked, call, limit);
     tries++;
     current = sent;
     if (result.isCancelled()) {
       sent.cancel(true);
     }
-    // The client's own limit, which knows whether there was a connection, ends with the headers.
+    // The HTTP client's own timeout distinguishes connect failures, but does not cover the body.
     sent.copy()
         .orTimeout(limit.toMillis() + GRACE_MS, TimeUnit.MILLISECONDS)
         .whenComplete((answer, thrown) -> {
@@ -118,7 +118,7 @@ final class Exchange {
             ended(asked, answer, thrown, before);
           } else {
             sent.cancel(true);
-            // This is the thread of all timers.
+            // Leave the timer thread, which all timeouts share.
             result.defaultExecutor().execute(() -> ended(asked, answer, thrown, before));
           }
         });
@@ -131,16 +131,18 @@ final class Exchange {
       if (answer != null) {
         answered(asked, answer, before);
       } else if (thrown != null) {
-        failed(asked, FailedTry.of(thrown));
+        failed(asked, FailedAttempt.of(thrown));
       }
     } catch (RuntimeException e) {
-      // Nobody else would hear of it.
+      // The exception would otherwise be lost.
       result.completeExceptionally(e);
     }
   }
 
-  /** With several nodes a third of it all, so that one that hangs leaves time for others. */
-  private Duration timeOfTry() {
+  /**
+   * Allows a third of the total limit if failover is possible, so a hung node cannot use it all.
+   */
+  private Duration attemptTimeout() {
     long left = Math.max(1, deadline - System.nanoTime());
     boolean isShared = call.isRepeatable() && client.nodes().size() > 1;
     return Duration.ofNanos(isShared ? Math.min(left, call.timeLimit().toNanos() / 3 + 1) : left);
@@ -152,7 +154,7 @@ final class Exchange {
     HttpResult.Answer answer =
         new HttpResult.Answer(asked, status, response.headers(), response.body(), mayHaveArrived);
     if (UNAVAILABLE.contains(status) || status == TOO_MANY) {
-      said.put(asked, RefusalText.of(status, response.body()));
+      failures.put(asked, RefusalText.of(status, response.body()));
       mayHaveArrived |= status != TOO_MANY;
     } else if (call.isOpen().test(answer)) {
       open = answer;
@@ -163,13 +165,13 @@ final class Exchange {
     }
     long wanted = retryAfterMs(response);
     if (status == TOO_MANY && isProblem(response)) {
-      // The other nodes would say the same.
+      // A quota applies on all nodes, so back off before the next attempt.
       limit = answer;
       wantedPauseMs = wanted;
       next(pauseMs(tries));
       return;
     }
-    // The soonest at which one of them can be asked again.
+    // Wait only until the first node can be retried.
     wantedPauseMs = wantedPauseMs == 0 ? wanted : Math.min(wantedPauseMs, wanted);
     next();
   }
@@ -184,16 +186,16 @@ final class Exchange {
     return value.matches("\\d{1,6}") ? Long.parseLong(value) * 1000 : 0;
   }
 
-  private void failed(URI asked, FailedTry failure) {
-    if (failure.isSilence()) {
-      // What it said before tells more.
-      said.putIfAbsent(asked, failure.reason());
+  private void failed(URI asked, FailedAttempt failure) {
+    if (failure.isResponseTimeout()) {
+      // An earlier error from this node is more informative than a timeout.
+      failures.putIfAbsent(asked, failure.reason());
     } else {
-      said.put(asked, failure.reason());
+      failures.put(asked, failure.reason());
     }
     mayHaveArrived |= failure.mayHaveArrived();
-    if (failure.isLasting()) {
-      hopeless.add(asked);
+    if (failure.isPermanent()) {
+      permanentlyFailed.add(asked);
     }
     cause = failure.cause();
     next();
@@ -208,7 +210,7 @@ final class Exchange {
     int nodes = client.nodes().size();
     node = (node + 1) % nodes;
     boolean isSafe = call.isRepeatable() || !mayHaveArrived;
-    if (!isSafe || isLate(pauseMs) || hopeless.size() == nodes) {
+    if (!isSafe || isLate(pauseMs) || permanentlyFailed.size() == nodes) {
       giveUp();
     } else if (pauseMs == 0) {
       ask();
@@ -217,7 +219,10 @@ final class Exchange {
     }
   }
 
-  /** Whether a try after this pause has no time to succeed; it would only raise doubts. */
+  /**
+   * Returns whether too little time would remain after this delay. An attempt that cannot finish
+   * would only make the result uncertain.
+   */
   private boolean isLate(long pauseMs) {
     long leastNanos = call.timeLimit().toNanos() / 20;
     return System.nanoTime() + pauseMs * 1_000_000 + leastNanos - deadline >= 0;
@@ -225,13 +230,15 @@ final class Exchange {
 
   private void giveUp() {
     List<HttpResult.Failure> all = new ArrayList<>();
-    said.forEach((each, reason) -> all.add(new HttpResult.Failure(each, reason)));
+    failures.forEach((each, reason) -> all.add(new HttpResult.Failure(each, reason)));
     HttpResult.Answer last = open == null && !mayHaveArrived ? limit : open;
     result.complete(
         last == null ? new HttpResult.Silence(all, tries, mayHaveArrived, cause) : last);
   }
 
-  /** After each round longer, and at least what the nodes ask for; a part of it is random. */
+  /**
+   * Returns an exponential backoff with jitter, which is at least the nodes' {@code Retry-After}.
+   */
   private long pauseMs(int round) {
     long longest = Math.min(LONGEST_PAUSE_MS, FIRST_PAUSE_MS << Math.min(round, 10));
     long pause = Math.max(wantedPauseMs, longest / 2);

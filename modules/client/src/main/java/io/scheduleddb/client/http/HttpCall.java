@@ -6,13 +6,13 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request to whichever node answers.
+ * A request that any node can serve.
  *
- * @param target path and query, as they are sent behind the address of a node
- * @param body null: none
- * @param isRepeatable whether it does no harm when it arrives more than once
- * @param timeLimit for all tries together
- * @param isOpen tells that an answer is good, but that the same request has to be sent again
+ * @param target the path and query, which are appended to a node's URL
+ * @param body null if there is none
+ * @param isRepeatable whether the request is safe to send more than once
+ * @param timeLimit the limit for all attempts together
+ * @param isOpen detects a valid but incomplete response, after which the request must be resent
  */
 public record HttpCall(
     String method,

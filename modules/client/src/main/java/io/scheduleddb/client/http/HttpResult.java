@@ -5,25 +5,26 @@ import java.net.http.HttpHeaders;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What came of a request. */
+/** The result of a request. */
 public sealed interface HttpResult {
   /**
-   * A node answered.
+   * A node responded.
    *
-   * @param isAfterDoubt whether an earlier try may have been done, although its answer was lost
+   * @param followsLostResponse whether an earlier attempt got no response and may have succeeded
    */
-  record Answer(URI node, int status, HttpHeaders headers, byte[] body, boolean isAfterDoubt)
+  record Answer(URI node, int status, HttpHeaders headers, byte[] body, boolean followsLostResponse)
       implements HttpResult {}
 
   /**
-   * No node could do it within the time.
+   * No node served the request within the time limit.
    *
-   * @param said the last that came of each node, in the order of the tries
-   * @param mayHaveArrived whether one of them may have done it all the same
+   * @param failures the last failure of each node, in the order tried
+   * @param mayHaveArrived whether a node may have applied the request anyway
    */
-  record Silence(List<Failure> said, int tries, boolean mayHaveArrived, @Nullable Throwable cause)
+  record Silence(
+      List<Failure> failures, int tries, boolean mayHaveArrived, @Nullable Throwable cause)
       implements HttpResult {}
 
-  /** What came of a node that was asked. */
+  /** The last failure of one node. */
   record Failure(URI node, String reason) {}
 }

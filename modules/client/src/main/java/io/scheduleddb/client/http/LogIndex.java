@@ -5,11 +5,10 @@ import java.net.http.HttpRequest;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * How much of the cluster's log this client has seen.
+ * The highest log index that this client has seen.
  *
- * <p>A read that a node answers by itself, without asking the leader, may be older than what the
- * client wrote through another node. The index that is sent with it has the node wait until it has
- * come as far. Other reads need none: they miss nothing that was acknowledged to anybody.
+ * <p>A local read can be older than a write that the client made through another node. Sending the
+ * index makes the node wait until it has caught up. Other reads are linearizable and need no index.
  */
 final class LogIndex {
   private static final String HEADER = "Scheduled-Db-Index";
@@ -28,9 +27,9 @@ final class LogIndex {
   }
 
   /**
-   * Remembers where the node was that answered.
+   * Records the index from a response.
    *
-   * @param before what had been seen when the request was sent
+   * @param before the index seen when the request was sent
    */
   void received(HttpCall call, HttpHeaders answer, long before) {
     long now = answer.firstValueAsLong(HEADER).orElse(-1);
@@ -38,7 +37,7 @@ final class LogIndex {
       return;
     }
     if (now < before && !isLocal(call)) {
-      // Such an answer is never behind, so this is another log: the cluster was restored.
+      // This kind of response is never stale, so the cluster was restored and has a new log.
       seen.set(now);
     } else {
       seen.accumulateAndGet(now, Math::max);

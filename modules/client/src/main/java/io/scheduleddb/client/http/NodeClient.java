@@ -12,35 +12,39 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** The nodes of a cluster, any of which answers any request. */
+/** Sends requests to a cluster, in which any node can serve any request. */
 public final class NodeClient {
-  /** Requests under way; the others wait. A server that answers within 10 ms does 6400 a second. */
-  private static final int AT_ONCE = 64;
+  /**
+   * The limit on requests in flight. At 10 ms per response, it allows 6,400 requests per second.
+   */
+  private static final int MAX_IN_FLIGHT = 64;
 
   private final HttpClient http;
   private final List<URI> nodes;
   private final Map<String, String> headers;
   private final LogIndex index = new LogIndex();
-  private final TurnQueue turns = new TurnQueue(AT_ONCE);
+  private final PermitQueue turns = new PermitQueue(MAX_IN_FLIGHT);
 
-  /** The one that answered last, which is asked first. */
+  /** The index of the node that responded last, which is tried first. */
   private volatile int preferred;
 
   /**
-   * @param nodes their addresses, with a path where a proxy has one
+   * Creates a client for these nodes.
+   *
+   * @param nodes the base URLs, which include a proxy's path prefix
    * @param headers sent with every request
    */
   public NodeClient(HttpClient http, List<URI> nodes, Map<String, String> headers) {
     this.http = http;
     this.nodes = List.copyOf(nodes);
     this.headers = Map.copyOf(headers);
-    // So that clients spread over the nodes.
+    // Spreads clients over the nodes.
     preferred = ThreadLocalRandom.current().nextInt(nodes.size());
   }
 
   /**
-   * Sends the request until a node has answered it or the time is over. Cancelling the future ends
-   * the try that is under way.
+   * Sends the request, retrying until a node responds or the time limit passes. Cancelling the
+   * future aborts the attempt in flight.
    */
   public CompletableFuture<HttpResult> send(HttpCall call) {
     Exchange exchange = new Exchange(this, call);
@@ -52,7 +56,7 @@ public final class NodeClient {
     return nodes;
   }
 
-  TurnQueue turns() {
+  PermitQueue turns() {
     return turns;
   }
 

@@ -4,7 +4,7 @@ import io.scheduleddb.client.json.JsonReader;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
-/** What a node, or a proxy before it, says when it can't answer now. */
+/** Describes a response in which a node or proxy reports that it cannot serve the request now. */
 final class RefusalText {
   private RefusalText() {}
 
@@ -15,7 +15,7 @@ final class RefusalText {
         return "status " + status + ", " + detail;
       }
     } catch (IllegalArgumentException e) {
-      // A proxy's page: the status says it all.
+      // A proxy's error page adds nothing to the status.
     }
     return "status " + status;
   }

@@ -13,11 +13,11 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
-/** By what a server is known. */
+/** Creates the TLS contexts that verify servers. */
 public final class ServerTrust {
   private ServerTrust() {}
 
-  /** Believes the authorities of a PEM file, and no others. */
+  /** Returns a context that trusts only the certificate authorities in a PEM file. */
   public static SSLContext of(Path authorities) {
     try {
       KeyStore store = KeyStore.getInstance("PKCS12");
@@ -39,7 +39,9 @@ public final class ServerTrust {
     }
   }
 
-  /** For connections without TLS: saves the time to read all authorities that the JDK knows. */
+  /**
+   * Returns a context that trusts nothing, so that plain HTTP clients skip loading the trust store.
+   */
   public static SSLContext none() {
     try {
       return context(new TrustManager[0]);

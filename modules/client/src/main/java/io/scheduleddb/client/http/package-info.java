@@ -1,2 +1,2 @@
-/** One request over several nodes: what is sent, and what came back. */
+/** The HTTP transport, with retries and failover between nodes. */
 package io.scheduleddb.client.http;

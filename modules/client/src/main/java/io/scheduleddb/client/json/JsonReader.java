@@ -10,16 +10,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads JSON as RFC 8259 has it, and nothing else: no comments, no trailing commas, no name twice.
+ * A strict RFC 8259 parser, which rejects comments, trailing commas and duplicate names.
  *
- * <p>Objects become maps in their order, arrays lists, whole numbers {@link Long} or {@link
- * BigInteger}, and other numbers {@link BigDecimal}, so that no digit is lost.
+ * <p>Objects become ordered maps and arrays become lists. Integers become {@link Long} or {@link
+ * BigInteger} and other numbers {@link BigDecimal}, so no precision is lost.
  */
 public final class JsonReader {
-  /** More than any answer has: the server takes payloads of 32 levels. */
+  /** Deeper than any response: the server limits payloads to 32 levels. */
   static final int MAX_DEPTH = 100;
 
-  /** Digits of a number; reading longer ones takes more than linear time. */
+  /** The maximum length of a number, because parsing takes superlinear time. */
   static final int MAX_NUMBER = 1000;
 
   private static final int LONG_DIGITS = 18;
@@ -33,9 +33,10 @@ public final class JsonReader {
   }
 
   /**
-   * The value that is written there.
+   * Parses a JSON value.
    *
-   * @throws IllegalArgumentException when it isn't one JSON value; the message says where
+   * @throws IllegalArgumentException if the text is not exactly one JSON value; the message gives
+   *     the position
    */
   public static @Nullable Object read(String text) {
     JsonReader reader = new JsonReader(text);
@@ -43,7 +44,7 @@ public final class JsonReader {
     Object value = reader.value();
     reader.skipSpace();
     if (reader.at < text.length()) {
-      throw reader.wrong("something follows the value");
+      throw reader.syntaxError("unexpected content after the value");
     }
     return value;
   }
@@ -62,7 +63,7 @@ public final class JsonReader {
 
   private Object nested(boolean isObject) {
     if (++depth > MAX_DEPTH) {
-      throw wrong("more than " + MAX_DEPTH + " levels");
+      throw syntaxError("more than " + MAX_DEPTH + " levels");
     }
     at++;
     skipSpace();
@@ -79,22 +80,22 @@ public final class JsonReader {
     do {
       skipSpace();
       if (peek() != '"') {
-        throw wrong("a name in quotes is missing");
+        throw syntaxError("expected a quoted name");
       }
       String name = string();
       skipSpace();
       if (!take(':')) {
-        throw wrong("':' is missing");
+        throw syntaxError("expected ':'");
       }
       skipSpace();
       if (fields.containsKey(name)) {
-        throw wrong("\"" + name + "\" comes twice");
+        throw syntaxError("\"" + name + "\" is a duplicate name");
       }
       fields.put(name, value());
       skipSpace();
     } while (take(','));
     if (!take('}')) {
-      throw wrong("',' or '}' is missing");
+      throw syntaxError("expected ',' or '}'");
     }
     return Collections.unmodifiableMap(fields);
   }
@@ -110,14 +111,14 @@ public final class JsonReader {
       skipSpace();
     } while (take(','));
     if (!take(']')) {
-      throw wrong("',' or ']' is missing");
+      throw syntaxError("expected ',' or ']'");
     }
     return Collections.unmodifiableList(items);
   }
 
   private @Nullable Object word(String word, @Nullable Object value) {
     if (!text.startsWith(word, at)) {
-      throw wrong("no JSON value");
+      throw syntaxError("expected a JSON value");
     }
     at += word.length();
     return value;
@@ -146,7 +147,7 @@ public final class JsonReader {
 
   private Number number(String digits, boolean isWhole) {
     if (digits.length() > MAX_NUMBER) {
-      throw wrong("a number has more than " + MAX_NUMBER + " digits");
+      throw syntaxError("a number has more than " + MAX_NUMBER + " digits");
     }
     if (isWhole && digits.length() <= LONG_DIGITS) {
       return Long.valueOf(digits);
@@ -156,7 +157,7 @@ public final class JsonReader {
         return new BigDecimal(digits);
       }
     } catch (NumberFormatException e) {
-      throw wrong("a number has too large an exponent");
+      throw syntaxError("a number has too large an exponent");
     }
     BigInteger whole = new BigInteger(digits);
     return whole.bitLength() < Long.SIZE ? (Number) whole.longValue() : whole;
@@ -168,7 +169,8 @@ public final class JsonReader {
       at++;
     }
     if (at == start) {
-      throw wrong(start > 0 && start < text.length() ? "no JSON value" : "the text ends too early");
+      throw syntaxError(
+          start > 0 && start < text.length() ? "expected a JSON value" : "unexpected end of input");
     }
   }
 
@@ -182,7 +184,7 @@ public final class JsonReader {
         return escaped == null ? rest : escaped.append(rest).toString();
       }
       if (c < ' ') {
-        throw wrong("a control character in a string isn't escaped");
+        throw syntaxError("a control character in a string isn't escaped");
       }
       if (c == '\\') {
         escaped = escaped == null ? new StringBuilder() : escaped;
@@ -192,7 +194,7 @@ public final class JsonReader {
     }
   }
 
-  /** The character that is meant; ends on the last one that was read. */
+  /** Decodes an escape sequence, and leaves the position on its last character. */
   private char escape() {
     char c = peek();
     int known = "\"\\/bfnrt".indexOf(c);
@@ -200,7 +202,7 @@ public final class JsonReader {
       return "\"\\/\b\f\n\r\t".charAt(known);
     }
     if (c != 'u') {
-      throw wrong("there is no escape \\" + c);
+      throw syntaxError("invalid escape \\" + c);
     }
     int code = 0;
     for (int i = 0; i < 4; i++) {
@@ -208,7 +210,7 @@ public final class JsonReader {
       char each = peek();
       int digit = each < 128 ? Character.digit(each, 16) : -1;
       if (digit < 0) {
-        throw wrong("\\u needs four hexadecimal digits");
+        throw syntaxError("\\u needs four hexadecimal digits");
       }
       code = code * 16 + digit;
     }
@@ -229,12 +231,12 @@ public final class JsonReader {
 
   private char peek() {
     if (at >= text.length()) {
-      throw wrong("the text ends too early");
+      throw syntaxError("unexpected end of input");
     }
     return text.charAt(at);
   }
 
-  private IllegalArgumentException wrong(String what) {
-    return new IllegalArgumentException("no valid JSON at character " + at + ": " + what);
+  private IllegalArgumentException syntaxError(String what) {
+    return new IllegalArgumentException("invalid JSON at character " + at + ": " + what);
   }
 }

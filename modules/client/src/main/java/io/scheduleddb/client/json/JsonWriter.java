@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Writes what {@link JsonReader} gives, and other numbers, maps and lists, as compact JSON. */
+/** Writes maps, lists, strings, numbers, booleans and null as compact JSON. */
 public final class JsonWriter {
   private final StringBuilder text = new StringBuilder();
   private int depth;
@@ -12,9 +12,9 @@ public final class JsonWriter {
   private JsonWriter() {}
 
   /**
-   * The value as JSON.
+   * Returns the value as JSON.
    *
-   * @throws IllegalArgumentException when there is something in it that JSON doesn't have
+   * @throws IllegalArgumentException if the value contains something that JSON cannot represent
    */
   public static String write(@Nullable Object value) {
     JsonWriter writer = new JsonWriter();
@@ -81,7 +81,7 @@ public final class JsonWriter {
     try {
       text.append(new BigDecimal(number.toString()));
     } catch (NumberFormatException e) {
-      throw new IllegalArgumentException("JSON has no number " + number, e);
+      throw new IllegalArgumentException("JSON cannot represent the number " + number, e);
     }
   }
 
@@ -91,7 +91,7 @@ public final class JsonWriter {
       char c = value.charAt(i);
       if (c == '"' || c == '\\') {
         text.append('\\').append(c);
-      } else if (c < ' ' || isAlone(value, i)) {
+      } else if (c < ' ' || isUnpairedSurrogate(value, i)) {
         text.append("\\u%04x".formatted((int) c));
       } else {
         text.append(c);
@@ -100,8 +100,8 @@ public final class JsonWriter {
     text.append('"');
   }
 
-  /** Whether this is half of a character; UTF-8 would make a question mark of it. */
-  private static boolean isAlone(String value, int i) {
+  /** Returns whether this is an unpaired surrogate, which UTF-8 would encode as a question mark. */
+  private static boolean isUnpairedSurrogate(String value, int i) {
     char c = value.charAt(i);
     if (Character.isHighSurrogate(c)) {
       return i + 1 == value.length() || !Character.isLowSurrogate(value.charAt(i + 1));

@@ -1,2 +1,2 @@
-/** JSON as plain values of the JDK. */
+/** Converts between JSON and plain JDK values. */
 package io.scheduleddb.client.json;

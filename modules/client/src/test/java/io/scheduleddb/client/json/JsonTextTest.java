@@ -21,7 +21,7 @@ class JsonTextTest {
   private static final int VALUES = 3000;
   private static final String SPECIAL = "{}[]\",:\\-.e01n \u0001";
 
-  /** What is read is what was written, with every digit; white space makes no difference. */
+  /** A round trip preserves every digit, regardless of whitespace. */
   @Test
   void readsWhatItWrites() {
     long seed = Long.getLong("seed", 20260601);
@@ -34,9 +34,9 @@ class JsonTextTest {
     }
   }
 
-  /** Text with one character changed is read as something or refused, and nothing else happens. */
+  /** Text with one changed character either parses or is rejected with a position. */
   @Test
-  void refusesWithAPlaceOrReads() {
+  void parsesOrReportsThePosition() {
     long seed = Long.getLong("seed", 20260602);
     Random random = new Random(seed);
     int refused = 0;
@@ -49,7 +49,7 @@ class JsonTextTest {
       } catch (IllegalArgumentException e) {
         refused++;
         assertTrue(
-            e.getMessage().startsWith("no valid JSON at character "),
+            e.getMessage().startsWith("invalid JSON at character "),
             () -> "-Dseed=" + seed + ": " + e);
       }
     }
@@ -82,7 +82,7 @@ class JsonTextTest {
     };
   }
 
-  /** Control characters, quotes, halves of characters, and everything else. */
+  /** Generates a string with control characters, quotes and unpaired surrogates. */
   private static String string(Random random) {
     StringBuilder text = new StringBuilder();
     for (int i = random.nextInt(8); i > 0; i--) {
@@ -124,7 +124,7 @@ class JsonTextTest {
         "1e99999999999",
         "\uFEFF1"
       })
-  void refusesWhatIsNoJson(String text) {
+  void rejectsInvalidJson(String text) {
     assertThrows(IllegalArgumentException.class, () -> JsonReader.read(text));
   }
 
@@ -155,7 +155,7 @@ class JsonTextTest {
   }
 
   @Test
-  void saysWhatItCantWrite() {
+  void reportsUnsupportedValues() {
     assertThrows(IllegalArgumentException.class, () -> JsonWriter.write(new Object()));
     assertThrows(IllegalArgumentException.class, () -> JsonWriter.write(Map.of(1, 2)));
     List<Object> itself = new ArrayList<>(Arrays.asList(1, null));
@@ -163,9 +163,9 @@ class JsonTextTest {
     assertThrows(IllegalArgumentException.class, () -> JsonWriter.write(itself));
   }
 
-  /** UTF-8 has no halves of characters; as escapes they survive. */
+  /** UTF-8 cannot encode unpaired surrogates, but escapes preserve them. */
   @Test
-  void escapesHalvesOfCharacters() {
+  void escapesUnpairedSurrogates() {
     String half = "😀".substring(0, 1);
     assertEquals("\"a\\ud83db\"", JsonWriter.write("a" + half + "b"));
     assertEquals("\"\\ud83d\"", JsonWriter.write(half));

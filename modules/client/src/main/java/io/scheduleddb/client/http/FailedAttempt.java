@@ -11,48 +11,48 @@ import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLHandshakeException;
 
 /**
- * Why a node didn't answer.
+ * The reason why an attempt got no response.
  *
- * @param mayHaveArrived whether it may have the request
- * @param isLasting whether asking again can't help
+ * @param mayHaveArrived whether the node may have received the request
+ * @param isPermanent whether retrying is pointless
  */
-record FailedTry(String reason, boolean mayHaveArrived, boolean isLasting, Throwable cause) {
-  static FailedTry of(Throwable thrown) {
+record FailedAttempt(String reason, boolean mayHaveArrived, boolean isPermanent, Throwable cause) {
+  static FailedAttempt of(Throwable thrown) {
     Throwable cause = thrown;
     while (cause instanceof CompletionException && cause.getCause() != null) {
       cause = cause.getCause();
     }
     if (cause instanceof HttpConnectTimeoutException) {
-      return new FailedTry("no connection in time", false, false, cause);
+      return new FailedAttempt("connection timed out", false, false, cause);
     }
     if (cause instanceof ConnectException) {
-      return new FailedTry(refusal(cause), false, false, cause);
+      return new FailedAttempt(refusal(cause), false, false, cause);
     }
     if (cause instanceof SSLHandshakeException) {
-      return new FailedTry("no trust: " + deepest(cause), false, true, cause);
+      return new FailedAttempt("TLS handshake failed: " + deepest(cause), false, true, cause);
     }
     if (cause instanceof HttpTimeoutException || cause instanceof TimeoutException) {
-      return new FailedTry("no answer in time", true, false, cause);
+      return new FailedAttempt("response timed out", true, false, cause);
     }
     boolean isExpected = cause instanceof IOException;
-    return new FailedTry("the connection broke: " + deepest(cause), true, !isExpected, cause);
+    return new FailedAttempt("the connection failed: " + deepest(cause), true, !isExpected, cause);
   }
 
-  /** Whether it took the request and didn't react. */
-  boolean isSilence() {
+  /** Returns whether the request was sent and then timed out. */
+  boolean isResponseTimeout() {
     return cause instanceof TimeoutException
         || cause instanceof HttpTimeoutException && mayHaveArrived;
   }
 
-  /** The JDK's client has no message for either. */
+  /** Describes a connection failure, for which the JDK's client provides no message. */
   private static String refusal(Throwable thrown) {
     for (Throwable each = thrown; each != null; each = each.getCause()) {
       if (each instanceof UnresolvedAddressException || each instanceof UnknownHostException) {
-        return "its name isn't known";
+        return "unknown host";
       }
     }
     String message = thrown.getMessage();
-    return message == null ? "nobody listens there" : message;
+    return message == null ? "connection refused" : message;
   }
 
   private static String deepest(Throwable thrown) {

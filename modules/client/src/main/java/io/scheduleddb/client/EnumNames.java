@@ -2,24 +2,26 @@ package io.scheduleddb.client;
 
 import java.util.Locale;
 
-/** The words of the API, and the constants that stand for them. */
-final class Words {
-  private Words() {}
+/** Converts between enum constants and their names in the API. */
+final class EnumNames {
+  private EnumNames() {}
 
   static String of(Enum<?> constant) {
     return constant.name().toLowerCase(Locale.ROOT);
   }
 
-  /** The word of a constant that has one. */
+  /** Returns the API name of a constant, and rejects the placeholder for unknown values. */
   static <E extends Enum<E>> String known(E constant, E unrecognized) {
     if (constant == unrecognized) {
       throw new IllegalArgumentException(
-          constant + " has no word that the server knows; say yours by parameter(name, value)");
+          constant + " cannot be sent to the server; use parameter(name, value) instead");
     }
     return of(constant);
   }
 
-  /** The constant with this word, or another one when a newer server has a new word. */
+  /**
+   * Returns the constant with this API name, or {@code unrecognized} for a newer server's value.
+   */
   static <E extends Enum<E>> E constant(Class<E> type, String word, E unrecognized) {
     for (E each : type.getEnumConstants()) {
       if (of(each).equals(word)) {

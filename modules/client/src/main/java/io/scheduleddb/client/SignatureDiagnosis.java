@@ -5,32 +5,35 @@ import io.scheduleddb.client.json.JsonWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Says why no signature fits, as well as can be told from outside. */
-final class SignatureDoubts {
-  private SignatureDoubts() {}
+/** Determines the most likely reason why no signature matches. */
+final class SignatureDiagnosis {
+  private SignatureDiagnosis() {}
 
   static String of(List<SignatureKey> keys, List<String> given, String head, byte[] body) {
     if (given.stream()
         .noneMatch(each -> keys.stream().anyMatch(k -> each.startsWith(k.version())))) {
-      return "the call is signed in another way: %s needs %s"
+      return "the call uses a different signature scheme: %s requires %s"
           .formatted(
               given.get(0).startsWith("v1a,") ? "v1a" : "v1",
               given.get(0).startsWith("v1a,")
-                  ? "the public key, which GET /signing-keys has"
-                  : "the secret, which begins with whsec_");
+                  ? "the public key from GET /signing-keys"
+                  : "the secret that starts with whsec_");
     }
     if (body.length == 0) {
-      return "no signature fits an empty body: was it read before?";
+      return "no signature matches the empty body: was the body already consumed?";
     }
-    if (wasWrittenAgain(keys, given, head, body)) {
-      return "the body was parsed and written again: the signature fits its content, but not its"
-          + " bytes. Verify the bytes as they came, before a framework reads them";
+    if (wasReserialized(keys, given, head, body)) {
+      return "the body was parsed and re-serialized: the signature matches its content, but not its"
+          + " bytes. Verify the raw bytes before a framework parses them";
     }
-    return "no signature fits: the secret is another one, or the body was changed on its way";
+    return "no signature matches: the secret is wrong, or the body was modified in transit";
   }
 
-  /** The server sends compact JSON; most frameworks write the same with other white space. */
-  private static boolean wasWrittenAgain(
+  /**
+   * Detects a re-serialized body: the server sends compact JSON, and frameworks change its
+   * whitespace.
+   */
+  private static boolean wasReserialized(
       List<SignatureKey> keys, List<String> given, String head, byte[] body) {
     try {
       byte[] compact =

@@ -5,22 +5,22 @@ import java.util.Deque;
 import java.util.function.BooleanSupplier;
 
 /**
- * Lets so many requests be under way at once. Each needs a connection of its own, and a server is
- * faster with few that are busy than with thousands. Nobody blocks: what waits is started by the
- * thread that ends another one.
+ * A non-blocking semaphore that limits the requests in flight. Each request needs its own
+ * connection, and a server is faster with a few busy connections than with thousands. A waiting
+ * request is started by the thread that finishes another.
  */
-final class TurnQueue {
+final class PermitQueue {
   private final Deque<BooleanSupplier> waiting = new ArrayDeque<>();
   private int free;
 
-  TurnQueue(int free) {
+  PermitQueue(int free) {
     this.free = free;
   }
 
   /**
-   * Starts the task now or later.
+   * Starts a task as soon as a permit is free.
    *
-   * @param task says whether it has begun; it doesn't when nobody wants its result any more
+   * @param task returns false if it did not start, because its result is no longer needed
    */
   void start(BooleanSupplier task) {
     synchronized (this) {
@@ -35,7 +35,7 @@ final class TurnQueue {
     }
   }
 
-  /** A task that had begun is over. */
+  /** Releases the permit of a task that started. */
   void end() {
     BooleanSupplier next;
     do {
