@@ -47,10 +47,11 @@ public final class JobWriter {
     out.close('}');
   }
 
-  /// Writes whether a job is retrying and, if so, its next attempt.
+  /// Writes the next attempt of a job that is retrying. Other jobs get no `retrying` field, so that
+  /// a 1.0 node accepts them back in a `PUT` during a rolling upgrade.
   public static void writeRetry(@Nullable PendingRetry retry, JsonBuffer out) {
-    out.name("retrying").truth(retry != null);
     if (retry != null) {
+      out.name("retrying").truth(true);
       out.name("next_attempt_at").instant(retry.nextAttemptAt());
       out.name("attempts_made").number(retry.attemptsMade());
       out.name("attempts_limit").number(retry.attemptsLimit());
