@@ -195,32 +195,48 @@ public final class ReplicatedJobService implements JobService {
       if (stored == null) {
         checkCapacity(1);
       }
-      long index = dues.index();
-      Command.ReplaceJob replace = amendments.replacement(draft, stored, from, LogClient.trace());
-      if (stored != null && !replace.job().spec().isDueAs(stored.spec())) {
-        pauses.settle(id, expected, from);
+      try {
+        if (replace(draft, stored, from, expected) instanceof Reply.Stored answer) {
+          return answer;
+        }
+        // The leader's clock was ahead of this node's, or a deposed leader's may have been.
+        from = from.plus(DeliveryFence.CLOCKS_APART);
+      } catch (ProblemException refusal) {
+        boolean deleted =
+            refusal.problem().kind() == Problem.Kind.NOT_FOUND
+                && stored != null
+                && reader.job(stored.number()) == null;
+        // A replacement doesn't need the old job, unless the caller asked for that very one.
+        if (!deleted || expected instanceof Precondition.SameJob) {
+          throw refusal;
+        }
       }
-      Command command =
-          dues.reckoned(index, replace.job().spec(), LogClient.given(id, expected, replace));
-      if (requests.submit(command) instanceof Reply.Stored answer) {
-        return answer;
-      }
-      // The leader was ahead of this node's clock, or was deposed and may have been further ahead.
-      from = from.plus(DeliveryFence.CLOCKS_APART);
     }
     throw new ProblemException(
         Problem.Kind.UNAVAILABLE, "job \"" + id + "\" changes too fast; nothing was changed");
+  }
+
+  private Reply replace(JobDraft draft, @Nullable Job stored, Instant from, Precondition expected) {
+    long index = dues.index();
+    Command.ReplaceJob replace = amendments.replacement(draft, stored, from, LogClient.trace());
+    Precondition pinned = stored == null ? expected : expected.pinnedTo(stored);
+    if (stored != null && !replace.job().spec().isDueAs(stored.spec())) {
+      pauses.settle(replace.id(), pinned, from);
+    }
+    Command command = LogClient.given(replace.id(), pinned, replace);
+    return requests.submit(dues.reckoned(index, replace.job().spec(), command));
   }
 
   @Override
   public Reply.Cancelled cancel(JobId id, @Nullable String reason, Precondition expected) {
     // A node that lags would take the job for one that is on time.
     requests.catchUp(Consistency.LINEARIZABLE);
-    pauses.settle(id, expected, clock.instant());
+    Precondition pinned = expected.pinnedTo(requests.job(id));
+    pauses.settle(id, pinned, clock.instant());
     // One that is stored only now may have instants behind it that this request knows nothing of.
     List<Instant> passed = new MisfireRules(dues).passed(requests.job(id), clock.instant());
     Command.CancelJob cancel = new Command.CancelJob(id, reason, List.of(), passed);
-    return (Reply.Cancelled) requests.submit(id, expected, cancel);
+    return (Reply.Cancelled) requests.submit(id, pinned, cancel);
   }
 
   @Override
@@ -239,7 +255,7 @@ public final class ReplicatedJobService implements JobService {
     Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
     Instant at = Objects.requireNonNull(UnknownZones.nextOr(now, () -> beside(job.spec(), now)));
     Command.TriggerJob trigger = new Command.TriggerJob(id, at, overlap, reason, key, List.of());
-    return (Reply.Placed) requests.submit(id, expected, trigger);
+    return (Reply.Placed) requests.submit(id, expected.pinnedTo(job), trigger);
   }
 
   /// The first millisecond from `at` on that the schedule doesn't name.

@@ -54,26 +54,22 @@ record BoundJobService(BoundJobs jobs) implements JobService {
 
   @Override
   public Preview previewReplacement(JobDraft draft, Precondition expected, int count) {
-    jobs.requireReplaceable(draft);
-    return jobs.all().previewReplacement(draft, expected, count);
+    return jobs.all().previewReplacement(draft, jobs.requireReplaceable(draft, expected), count);
   }
 
   @Override
   public Reply.Stored replace(JobDraft draft, Precondition expected) {
-    jobs.requireReplaceable(draft);
-    return jobs.all().replace(draft, expected);
+    return jobs.all().replace(draft, jobs.requireReplaceable(draft, expected));
   }
 
   @Override
   public Reply.Cancelled cancel(JobId id, @Nullable String reason, Precondition expected) {
-    jobs.require(id);
-    return jobs.all().cancel(id, reason, expected);
+    return jobs.all().cancel(id, reason, jobs.require(id, expected));
   }
 
   @Override
   public void delete(JobId id, Precondition expected) {
-    jobs.require(id);
-    jobs.all().delete(id, expected);
+    jobs.all().delete(id, jobs.require(id, expected));
   }
 
   @Override
@@ -83,8 +79,7 @@ record BoundJobService(BoundJobs jobs) implements JobService {
       @Nullable String reason,
       @Nullable IdempotencyKey key,
       Precondition expected) {
-    jobs.require(id);
-    return jobs.all().trigger(id, overlap, reason, key, expected);
+    return jobs.all().trigger(id, overlap, reason, key, jobs.require(id, expected));
   }
 
   @Override

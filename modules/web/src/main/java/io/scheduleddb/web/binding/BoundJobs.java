@@ -11,6 +11,7 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobNotices;
 import io.scheduleddb.api.job.NoticeRule;
 import io.scheduleddb.api.job.Queue;
+import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
@@ -74,6 +75,12 @@ record BoundJobs(JobService all, KeyBinding binding, boolean masks) {
     var _ = job(id, Consistency.LEADER);
   }
 
+  /// Refuses to change a job that the key doesn't cover. Returns `expected`, pinned to the job that
+  /// was checked.
+  Precondition require(JobId id, Precondition expected) {
+    return expected.pinnedTo(job(id, Consistency.LEADER));
+  }
+
   /// Refuses a new job that the key wouldn't cover.
   void require(JobDraft draft) {
     if (!binding.covers(draft.get(JobSchema.QUEUE), draft.get(JobSchema.LABELS, Map.of()))) {
@@ -110,14 +117,20 @@ record BoundJobs(JobService all, KeyBinding binding, boolean masks) {
     return rule != null && rule.url() != null && SecretText.hasSecret(rule.url());
   }
 
-  /// Refuses to put a draft in the place of a job that the key doesn't cover.
-  void requireReplaceable(JobDraft draft) {
+  /// Refuses to put a draft in the place of a job that the key doesn't cover. Returns `expected`,
+  /// narrowed so that the replacement can't reach a job that is created after this check.
+  Precondition requireReplaceable(JobDraft draft, Precondition expected) {
     require(draft);
     JobId id = draft.id();
     Job before = id == null ? null : found(id);
     if (before != null && !binding.covers(before.spec())) {
       throw forbidden("job \"" + id + "\" isn't covered by it");
     }
+    if (before != null) {
+      return expected.pinnedTo(before);
+    }
+    boolean creates = binding.isBound() && expected instanceof Precondition.None;
+    return creates ? new Precondition.Absent() : expected;
   }
 
   private @Nullable Job found(JobId id) {

@@ -17,14 +17,12 @@ record BoundPauseService(BoundJobs jobs, PauseService all) implements PauseServi
       @Nullable Misfire misfire,
       @Nullable String reason,
       Precondition expected) {
-    jobs.require(id);
-    return all.pause(id, until, misfire, reason, expected);
+    return all.pause(id, until, misfire, reason, jobs.require(id, expected));
   }
 
   @Override
   public Job resume(
       JobId id, @Nullable Misfire misfire, @Nullable String reason, Precondition expected) {
-    jobs.require(id);
-    return all.resume(id, misfire, reason, expected);
+    return all.resume(id, misfire, reason, jobs.require(id, expected));
   }
 }

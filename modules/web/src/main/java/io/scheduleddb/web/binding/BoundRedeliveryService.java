@@ -21,8 +21,7 @@ record BoundRedeliveryService(BoundJobs jobs, RedeliveryService all) implements 
       @Nullable String reason,
       @Nullable IdempotencyKey key,
       Precondition expected) {
-    jobs.require(id);
-    return all.redeliver(id, due, reason, key, expected);
+    return all.redeliver(id, due, reason, key, jobs.require(id, expected));
   }
 
   @Override
@@ -51,8 +50,7 @@ record BoundRedeliveryService(BoundJobs jobs, RedeliveryService all) implements 
 
   @Override
   public Backfilled backfill(JobId id, Backfill backfill, Precondition expected) {
-    jobs.require(id);
-    return all.backfill(id, backfill, expected);
+    return all.backfill(id, backfill, jobs.require(id, expected));
   }
 
   @Override

@@ -11,12 +11,14 @@ import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.service.DeliveryService;
 import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.api.service.PauseService;
+import io.scheduleddb.api.service.SelectedJob;
 import io.scheduleddb.web.job.BulkForm;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Iterator;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /// Applies a bulk action to one job, or predicts the result for a dry run. Both throw a
 /// [ProblemException] if the job's state doesn't allow the action.
@@ -27,16 +29,24 @@ record BulkChange(
     DeliveryService deliveries,
     InstantSource clock) {
 
-  void apply(JobId id) {
-    Precondition any = Precondition.none();
+  /// @param selected null for a job that the request named by its id
+  void apply(JobId id, @Nullable SelectedJob selected) {
+    if (selected == null) {
+      apply(id, Precondition.none());
+    } else {
+      selected.change(jobs, expected -> apply(id, expected));
+    }
+  }
+
+  private void apply(JobId id, Precondition expected) {
     switch (form.action()) {
-      case PAUSE -> pauses.pause(id, null, null, form.reason(), any);
-      case RESUME -> pauses.resume(id, null, form.reason(), any);
-      case TRIGGER -> jobs.trigger(id, null, form.reason(), null, any);
-      case RETRY -> deliveries.retryNow(id, null, any);
-      case CANCEL -> jobs.cancel(id, form.reason(), any);
-      case DELETE -> jobs.delete(id, any);
-      case MOVE -> JobReplaceEndpoints.patched(jobs, id, any, this::movePatch);
+      case PAUSE -> pauses.pause(id, null, null, form.reason(), expected);
+      case RESUME -> pauses.resume(id, null, form.reason(), expected);
+      case TRIGGER -> jobs.trigger(id, null, form.reason(), null, expected);
+      case RETRY -> deliveries.retryNow(id, null, expected);
+      case CANCEL -> jobs.cancel(id, form.reason(), expected);
+      case DELETE -> jobs.delete(id, expected);
+      case MOVE -> JobReplaceEndpoints.patched(jobs, id, expected, this::movePatch);
     }
   }
 

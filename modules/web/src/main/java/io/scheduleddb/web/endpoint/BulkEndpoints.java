@@ -8,6 +8,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.service.NodeServices;
+import io.scheduleddb.api.service.SelectedJob;
 import io.scheduleddb.web.access.Permission;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
@@ -16,7 +17,7 @@ import io.scheduleddb.web.http.QueryParameters;
 import io.scheduleddb.web.job.BulkForm;
 import io.scheduleddb.web.json.JsonBuffer;
 import io.scheduleddb.web.json.Scalars;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -48,8 +49,9 @@ public final class BulkEndpoints {
 
   private BulkEndpoints() {}
 
+  /// @param matched the jobs that a filter selected; empty if the request lists ids
   /// @param next the position of the next page, or null on the last page
-  private record Selection(List<JobId> ids, @Nullable Long next) {}
+  private record Selection(List<JobId> ids, Map<JobId, SelectedJob> matched, @Nullable Long next) {}
 
   public static ApiResponse run(ApiRequest request) {
     boolean dryRun = request.query().truth("dry_run");
@@ -66,7 +68,7 @@ public final class BulkEndpoints {
     if (dryRun) {
       selection.ids.forEach(id -> attempt(id, change::check, refusals));
     } else {
-      applyConcurrently(selection.ids, change, refusals);
+      applyConcurrently(selection.ids, id -> change.apply(id, selection.matched.get(id)), refusals);
       int done = selection.ids.size() - refusals.size();
       BulkLog.write(request, Scalars.word(form.action()), done, refusals.size(), form.reason());
     }
@@ -85,9 +87,9 @@ public final class BulkEndpoints {
     int limit = query.count("limit", ListResponse.MAX_LIMIT, ListResponse.MAX_LIMIT);
     ResultPage<Job, Long> page =
         request.parts().scheduling().jobs(filter, Cursor.number(query), limit, request.caughtUp());
-    List<JobId> ids = new ArrayList<>();
-    page.items().forEachRemaining(job -> ids.add(job.id()));
-    return new Selection(ids, page.next());
+    Map<JobId, SelectedJob> matched = new LinkedHashMap<>();
+    page.items().forEachRemaining(job -> matched.put(job.id(), SelectedJob.of(job, filter)));
+    return new Selection(List.copyOf(matched.keySet()), matched, page.next());
   }
 
   private static Selection listed(List<String> ids, ApiRequest request) {
@@ -99,17 +101,18 @@ public final class BulkEndpoints {
     var _ = request.caughtUp();
     return new Selection(
         ids.stream().distinct().map(id -> new JobId(request.namespace().qualify(id))).toList(),
+        Map.of(),
         null);
   }
 
   private static void applyConcurrently(
-      List<JobId> ids, BulkChange change, Map<JobId, String> refusals) {
+      List<JobId> ids, Consumer<JobId> change, Map<JobId, String> refusals) {
     Semaphore permits = new Semaphore(MAX_CONCURRENT_JOBS);
     AuditedRequest audited = AuditedRequest.CURRENT.isBound() ? AuditedRequest.CURRENT.get() : null;
     Consumer<JobId> apply =
         audited == null
-            ? change::apply
-            : id -> ScopedValue.where(AuditedRequest.CURRENT, audited).run(() -> change.apply(id));
+            ? change
+            : id -> ScopedValue.where(AuditedRequest.CURRENT, audited).run(() -> change.accept(id));
     try (ExecutorService workers = Executors.newVirtualThreadPerTaskExecutor()) {
       for (JobId id : ids) {
         permits.acquireUninterruptibly();
