@@ -1,7 +1,7 @@
 CREATE TABLE api_key (
   id   TEXT PRIMARY KEY,
   body BLOB NOT NULL
-, namespace TEXT NOT NULL DEFAULT 'default') STRICT, WITHOUT ROWID;
+, namespace TEXT NOT NULL DEFAULT 'default', checksum INTEGER) STRICT, WITHOUT ROWID;
 CREATE TABLE attempt (
   job           INTEGER NOT NULL,
   due           INTEGER NOT NULL,
@@ -14,7 +14,7 @@ CREATE TABLE attempt (
   http_status   INTEGER NOT NULL,
   excerpt       TEXT,
   error_type    INTEGER,
-  error_message TEXT, waited_ms INTEGER, retry_after_ms INTEGER,
+  error_message TEXT, waited_ms INTEGER, retry_after_ms INTEGER, checksum INTEGER,
   PRIMARY KEY (job, due, number)
 ) STRICT, WITHOUT ROWID;
 CREATE TABLE audit (
@@ -36,7 +36,7 @@ CREATE TABLE calendar (
   revision    INTEGER NOT NULL,
   created_at  INTEGER NOT NULL,
   updated_at  INTEGER NOT NULL
-) STRICT;
+, checksum INTEGER) STRICT;
 CREATE TABLE calendar_change (
   calendar TEXT PRIMARY KEY,
   revision INTEGER NOT NULL,
@@ -52,13 +52,13 @@ CREATE TABLE delivery_state (
   reason        TEXT,
   term          INTEGER,
   started_until INTEGER
-) STRICT;
+, checksum INTEGER) STRICT;
 CREATE TABLE idempotency_key (
   key         TEXT PRIMARY KEY,
   job         INTEGER NOT NULL,
   fingerprint TEXT,
   used_at     INTEGER NOT NULL
-, due INTEGER) STRICT, WITHOUT ROWID;
+, due INTEGER, checksum INTEGER) STRICT, WITHOUT ROWID;
 CREATE TABLE job (
   number      INTEGER PRIMARY KEY,
   id          TEXT NOT NULL UNIQUE,
@@ -70,19 +70,19 @@ CREATE TABLE job (
   updated_at  INTEGER NOT NULL,
   revision    INTEGER NOT NULL,
   reason      TEXT
-, zone_data TEXT, pause_until INTEGER, pause_misfire INTEGER, last_outcome INTEGER, failures INTEGER NOT NULL DEFAULT 0, told INTEGER NOT NULL DEFAULT 0) STRICT;
+, zone_data TEXT, pause_until INTEGER, pause_misfire INTEGER, last_outcome INTEGER, failures INTEGER NOT NULL DEFAULT 0, told INTEGER NOT NULL DEFAULT 0, checksum INTEGER) STRICT;
 CREATE TABLE job_behind (
   job INTEGER PRIMARY KEY
 ) STRICT;
 CREATE TABLE job_calendar (
   calendar TEXT NOT NULL,
-  job      INTEGER NOT NULL,
+  job      INTEGER NOT NULL, checksum INTEGER,
   PRIMARY KEY (calendar, job)
 ) STRICT, WITHOUT ROWID;
 CREATE TABLE job_label (
   key   TEXT NOT NULL,
   value TEXT NOT NULL,
-  job   INTEGER NOT NULL,
+  job   INTEGER NOT NULL, checksum INTEGER,
   PRIMARY KEY (key, value, job)
 ) STRICT, WITHOUT ROWID;
 CREATE TABLE ledger (
@@ -90,7 +90,7 @@ CREATE TABLE ledger (
   due         INTEGER NOT NULL,
   outcome     INTEGER NOT NULL,
   recorded_at INTEGER NOT NULL,
-  reason      TEXT, origin INTEGER NOT NULL DEFAULT 0,
+  reason      TEXT, origin INTEGER NOT NULL DEFAULT 0, checksum INTEGER,
   PRIMARY KEY (job, due)
 ) STRICT, WITHOUT ROWID;
 CREATE TABLE meta (
@@ -98,7 +98,7 @@ CREATE TABLE meta (
   term        INTEGER NOT NULL,
   idx         INTEGER NOT NULL,
   next_number INTEGER NOT NULL
-, next_namespace INTEGER NOT NULL DEFAULT 1) STRICT;
+, next_namespace INTEGER NOT NULL DEFAULT 1, checksum INTEGER) STRICT;
 CREATE TABLE namespace (
   name             TEXT PRIMARY KEY,
   number           INTEGER NOT NULL,
@@ -113,7 +113,7 @@ CREATE TABLE namespace (
   deleting         INTEGER NOT NULL,
   created_at       INTEGER NOT NULL,
   updated_at       INTEGER NOT NULL
-, max_bytes INTEGER NOT NULL DEFAULT 0) STRICT, WITHOUT ROWID;
+, max_bytes INTEGER NOT NULL DEFAULT 0, checksum INTEGER) STRICT, WITHOUT ROWID;
 CREATE TABLE namespace_usage (
   namespace INTEGER NOT NULL,
   kind      INTEGER NOT NULL,
@@ -130,14 +130,14 @@ CREATE TABLE notice (
   kind     INTEGER NOT NULL,
   outcome  INTEGER NOT NULL,
   failures INTEGER NOT NULL,
-  at       INTEGER NOT NULL,
+  at       INTEGER NOT NULL, checksum INTEGER,
   PRIMARY KEY (url, alarm, idx, job, due)
 ) STRICT, WITHOUT ROWID;
 CREATE TABLE notice_default (
   one        INTEGER PRIMARY KEY CHECK (one = 1),
   on_failure TEXT,
   on_success TEXT
-) STRICT;
+, checksum INTEGER) STRICT;
 CREATE TABLE queue (
   name            TEXT PRIMARY KEY,
   starts          INTEGER,
@@ -147,21 +147,21 @@ CREATE TABLE queue (
   paused          INTEGER NOT NULL,
   reason          TEXT,
   next_start      INTEGER NOT NULL DEFAULT 0
-, signing_secret TEXT, on_failure TEXT, on_success TEXT) STRICT, WITHOUT ROWID;
+, signing_secret TEXT, on_failure TEXT, on_success TEXT, checksum INTEGER) STRICT, WITHOUT ROWID;
 CREATE TABLE queue_hold (
   queue TEXT PRIMARY KEY,
   until INTEGER NOT NULL
-) STRICT, WITHOUT ROWID;
+, checksum INTEGER) STRICT, WITHOUT ROWID;
 CREATE TABLE secret (
   name TEXT PRIMARY KEY,
   body BLOB NOT NULL
-) STRICT, WITHOUT ROWID;
+, checksum INTEGER) STRICT, WITHOUT ROWID;
 CREATE TABLE slot_entry (
   slot    INTEGER NOT NULL,
   at      INTEGER NOT NULL,
   job     INTEGER NOT NULL,
   due     INTEGER NOT NULL,
-  attempt INTEGER NOT NULL, origin INTEGER NOT NULL DEFAULT 0, wanted_overlap INTEGER, tried INTEGER NOT NULL DEFAULT 0, wanted_reason TEXT,
+  attempt INTEGER NOT NULL, origin INTEGER NOT NULL DEFAULT 0, wanted_overlap INTEGER, tried INTEGER NOT NULL DEFAULT 0, wanted_reason TEXT, checksum INTEGER,
   PRIMARY KEY (slot, at, job, due)
 ) STRICT, WITHOUT ROWID;
 CREATE TABLE slot_grant (
@@ -170,7 +170,7 @@ CREATE TABLE slot_grant (
   owners          TEXT NOT NULL,
   fence           INTEGER NOT NULL,
   uncertain_until INTEGER
-) STRICT;
+, checksum INTEGER) STRICT;
 CREATE TABLE spec (
   number      INTEGER PRIMARY KEY,
   fingerprint TEXT,
@@ -180,7 +180,7 @@ CREATE TABLE spec (
   name        TEXT,
   url         TEXT,
   body        BLOB NOT NULL
-) STRICT;
+, checksum INTEGER) STRICT;
 CREATE TABLE status_count (
   namespace INTEGER NOT NULL,
   status    INTEGER NOT NULL,
@@ -197,7 +197,7 @@ CREATE TABLE turn (
   asked    INTEGER NOT NULL,
   stage    INTEGER NOT NULL,
   tried    INTEGER NOT NULL,
-  rank     INTEGER NOT NULL,
+  rank     INTEGER NOT NULL, checksum INTEGER,
   PRIMARY KEY (job, due)
 ) STRICT, WITHOUT ROWID;
 CREATE TABLE zone_data (

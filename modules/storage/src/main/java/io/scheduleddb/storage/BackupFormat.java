@@ -152,8 +152,8 @@ public final class BackupFormat {
     DatabaseFiles.requireSound(file, session);
     Found found = Objects.requireNonNull(session.sql(LOAD).first(Found::read), "no label");
     int schema = Schema.version(session);
-    // What an older one looks like to this code, nobody knows any more.
-    boolean comparable = schema == Schema.CURRENT;
+    // The digests of other schemas can't be reproduced.
+    boolean comparable = schema == Schema.CURRENT || schema == ContentHash.BASE_SCHEMA;
     if (comparable && !found.digest.equals(ContentHash.of(session, LABEL))) {
       throw SqliteStorageException.unsuitable(
           file, "is damaged: its content doesn't have the digest that it was made with");

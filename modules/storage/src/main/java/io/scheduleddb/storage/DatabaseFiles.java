@@ -3,6 +3,7 @@ package io.scheduleddb.storage;
 import io.scheduleddb.storage.sqlite.Schema;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.SqliteStorageException;
+import io.scheduleddb.storage.table.IntegrityCheck;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -44,12 +45,18 @@ final class DatabaseFiles {
         });
   }
 
-  /// Reads every page.
+  /// Verifies every page and every row checksum of a copy. A finding is reported as an unsuitable
+  /// file, not as corruption: it says nothing about the store of the node that received the copy.
   static void requireSound(Path file, Session session) {
-    String verdict = session.ask("PRAGMA quick_check(1)");
-    if (!verdict.equals("ok")) {
-      throw SqliteStorageException.refused("check", file, verdict);
+    try {
+      IntegrityCheck.verify(session);
+    } catch (SqliteStorageException e) {
+      throw e.isCorrupt() ? SqliteStorageException.refused("check", file, finding(file, e)) : e;
     }
+  }
+
+  private static String finding(Path file, SqliteStorageException e) {
+    return String.valueOf(e.getMessage()).replace(file.toString(), "the file");
   }
 
   /// What `look` finds in a file that nothing is to be changed in.

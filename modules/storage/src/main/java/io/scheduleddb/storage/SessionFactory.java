@@ -3,6 +3,7 @@ package io.scheduleddb.storage;
 import io.scheduleddb.storage.sqlite.Schema;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.SqliteStorageException;
+import io.scheduleddb.storage.table.IntegrityCheck;
 import io.scheduleddb.storage.table.OldSpecMigration;
 import io.scheduleddb.storage.table.UsageMigration;
 import java.io.IOException;
@@ -45,6 +46,7 @@ final class SessionFactory {
     session.ask("PRAGMA journal_size_limit = " + options.walPages() * 4096L);
     session.useTransactions();
     schema.migrate(OldSpecMigration::run, UsageMigration::run);
+    session.use(IntegrityCheck::backfill);
   }
 
   /// A session that can't change anything.

@@ -5,6 +5,7 @@ import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.storage.sqlite.LongReads;
 import io.scheduleddb.storage.sqlite.Schema;
 import io.scheduleddb.storage.table.ContentHash;
+import io.scheduleddb.storage.table.IntegrityCheck;
 import io.scheduleddb.storage.table.MetaTable;
 import java.util.Objects;
 
@@ -44,6 +45,14 @@ final class SqliteFrozenState implements FrozenState {
   @Override
   public String hash() {
     return read.use(ContentHash::of);
+  }
+
+  @Override
+  public void verify() {
+    read.use(session -> {
+      IntegrityCheck.verify(session);
+      return true;
+    });
   }
 
   @Override

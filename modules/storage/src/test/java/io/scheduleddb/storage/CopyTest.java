@@ -18,6 +18,7 @@ import io.scheduleddb.api.access.KeySecret;
 import io.scheduleddb.api.access.Scope;
 import io.scheduleddb.api.audit.AuditEntry;
 import io.scheduleddb.api.audit.AuditedRequest;
+import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.delivery.Notice;
 import io.scheduleddb.api.delivery.QueueTicket;
@@ -39,9 +40,11 @@ import io.scheduleddb.api.store.CalendarStore;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.JobStore.KeyUse;
 import io.scheduleddb.api.telemetry.Telemetry;
+import io.scheduleddb.storage.sqlite.CheckedTable;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.SharedLockTest;
 import io.scheduleddb.storage.sqlite.SqliteStorageException;
+import io.scheduleddb.storage.table.CheckedTables;
 import io.scheduleddb.storage.table.ContentHash;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -103,6 +106,7 @@ class CopyTest {
       writer.calendars().put(new Calendar("closed", StoreSamples.EXCLUSIONS, "d", 7, at(1), at(2)));
       writer.calendars().follow(new CalendarStore.Change("closed", 7, 1));
       writer.calendars().behind(number, true);
+      writer.put(new DeliveryState.Paused(at(1), "why", 3, at(2)));
       Notice.Place place = new Notice.Place("http://a", true, 7, number, at(1));
       writer.notices().add(new Notice(place, Notice.Kind.MISSED, Outcome.MISSED, 2, at(2)));
       writer.notices().defaults(new JobNotices(new NoticeRule("http://b"), null));
@@ -206,7 +210,7 @@ class CopyTest {
     other.close();
   }
 
-  /// But the trace, which a node of the first version doesn't keep.
+  /// Except for the trace and the row checksums, which older nodes don't have.
   @Test
   void everyColumnOfEveryTableIsInTheDigest() throws SQLException, IOException {
     SqliteJobStore store = filled("a.db", 20);
@@ -224,12 +228,34 @@ class CopyTest {
         Files.deleteIfExists(changed);
         Files.copy(file, changed);
         change(changed, table, column);
-        boolean counts = !(table + "." + column).equals("spec.trace");
+        boolean counts = !(table + "." + column).equals("spec.trace") && !column.equals("checksum");
         assertEquals(counts, !before.equals(hash(changed)), table + "." + column);
       }
     }
     assertEquals(
         tables, new TreeSet<>(ContentHash.TABLES.stream().map(ContentHash.Table::name).toList()));
+  }
+
+  @Test
+  void aChangeOfAnyCoveredColumnFailsVerification() throws SQLException, IOException {
+    filled("a.db", 20).close();
+    Path file = directory.resolve("a.db");
+    DatabaseFiles.check(file);
+    Path changed = directory.resolve("changed.db");
+    for (CheckedTable table : CheckedTables.ALL) {
+      for (List<String> columns :
+          List.of(table.columns(), table.searchColumns(), List.of("checksum"))) {
+        for (String column : columns) {
+          Files.deleteIfExists(changed);
+          Files.copy(file, changed);
+          change(changed, table.name(), column);
+          assertThrows(
+              SqliteStorageException.class,
+              () -> DatabaseFiles.check(changed),
+              table.name() + "." + column);
+        }
+      }
+    }
   }
 
   /// Changes the value of a column in one row, whatever its type and whether or not it is null.

@@ -42,6 +42,7 @@ class StoreHistoryTest {
         () -> "seed " + seed);
     assertEquals("", Dump.ask(one, ORPHANS), () -> "seed " + seed);
     assertEquals("ok\n", Dump.ask(one, "PRAGMA integrity_check"));
+    DatabaseFiles.check(one);
   }
 
   private static final String ORPHANS =

@@ -9,7 +9,8 @@ public interface FrozenState extends AutoCloseable {
   int schema();
 
   /// A digest of everything that equal replicas share, in hexadecimal: the same on every replica at
-  /// this position with this [#schema]. Takes as long as the store is large. One thread.
+  /// this position with this [#schema]. If it has a hyphen, the part before it is also the same
+  /// across schemas. Takes as long as the store is large. One thread.
   String hash();
 
   /// Reads all content and throws a `StorageException` if any of it is damaged. Takes as long as

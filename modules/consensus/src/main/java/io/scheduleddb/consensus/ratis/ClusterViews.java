@@ -63,7 +63,9 @@ public final class ClusterViews {
 
   private ClusterView.@Nullable Content content() {
     PeerMessages.Content latest = contents.latest();
-    return latest.index() == 0 ? null : new ClusterView.Content(latest.index(), latest.hash());
+    // Only the part that every release computes, so that a mixed cluster shows one value.
+    String shown = latest.hash().split("-", 2)[0];
+    return latest.index() == 0 ? null : new ClusterView.Content(latest.index(), shown);
   }
 
   /// Sets a further source of [ClusterView#trouble], which is used when the log has none.

@@ -7,8 +7,15 @@ import org.jspecify.annotations.Nullable;
 
 /// A row of a result, read column after column in the order of the query.
 public final class Row {
+  private static final @Nullable Object[] NONE = {};
+
   private final SqlStatement statement;
   private int read;
+
+  /// The columns that [#verify] has fetched, and how many of them have been consumed.
+  private @Nullable Object[] verified = NONE;
+
+  private int consumed;
 
   Row(SqlStatement statement) {
     this.statement = statement;
@@ -17,17 +24,48 @@ public final class Row {
   /// Another row is read from its first column on.
   void begin() {
     read = 0;
+    verified = NONE;
+    consumed = 0;
+  }
+
+  /// Fetches the next columns, which must be [CheckedTable#selectList], and compares them with
+  /// their checksum before anything decodes them. They are then read as usual, without the
+  /// checksum.
+  ///
+  /// @throws SqliteStorageException if they don't match
+  public Row verify(CheckedTable table) {
+    verified = values(table.columns().size());
+    consumed = 0;
+    if (!table.matches(verified, statement.readNumberOrNull(read++))) {
+      throw statement.damaged(
+          "a row of table %s (%s %s) doesn't match its checksum"
+              .formatted(table.name(), table.columns().getFirst(), verified[0]));
+    }
+    return this;
+  }
+
+  /// Reads the next columns by their declared types.
+  @Nullable Object[] values(int count) {
+    @Nullable Object[] values = new Object[count];
+    for (int i = 0; i < count; i++) {
+      values[i] = statement.readValue(read++);
+    }
+    return values;
+  }
+
+  private boolean isFetched() {
+    return consumed < verified.length;
   }
 
   public long number() {
+    if (isFetched()) {
+      return verified[consumed++] instanceof Long value ? value : 0;
+    }
     return statement.readNumber(read++);
   }
 
   public @Nullable Long numberOrNull() {
-    int column = read++;
-    long value = statement.readNumber(column);
-    // Only a zero can stand for NULL: asking costs a call into SQLite.
-    return value == 0 && statement.isNull(column) ? null : (Long) value;
+    return isFetched() ? (Long) verified[consumed++] : statement.readNumberOrNull(read++);
   }
 
   public double real() {
@@ -35,11 +73,12 @@ public final class Row {
   }
 
   public @Nullable String textOrNull() {
-    return statement.readText(read++);
+    return isFetched() ? (String) verified[consumed++] : statement.readText(read++);
   }
 
   public byte[] bytes() {
-    return Objects.requireNonNull(statement.readBytes(read++), "NULL in a NOT NULL column");
+    byte[] value = isFetched() ? (byte[]) verified[consumed++] : statement.readBytes(read++);
+    return Objects.requireNonNull(value, "NULL in a NOT NULL column");
   }
 
   public int code() {
@@ -72,7 +111,11 @@ public final class Row {
     return value == null ? null : Duration.ofMillis(value);
   }
 
-  public void skip(int columns) {
-    read += columns;
+  /// Skips columns; returns this row.
+  public Row skip(int columns) {
+    int fetched = Math.min(columns, verified.length - consumed);
+    consumed += fetched;
+    read += columns - fetched;
+    return this;
   }
 }

@@ -6,7 +6,9 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -270,16 +272,27 @@ public final class Session implements AutoCloseable {
     }
   }
 
-  /// Passes the values of each row on, as SQLite has them. Prepared for this once.
+  /// Returns an exception that reports corruption of this database.
+  public SqliteStorageException damaged(String finding) {
+    return SqliteStorageException.damaged(file, finding);
+  }
+
+  /// Passes on the values of each row, as SQLite has them, except for the row's checksum. The query
+  /// is prepared for this call only.
   public void forEachRow(String query, Consumer<@Nullable Object[]> row) {
     begin();
     try (Statement statement = connection.createStatement();
         ResultSet rows = statement.executeQuery(query)) {
-      int columns = rows.getMetaData().getColumnCount();
+      List<Integer> columns = new ArrayList<>();
+      for (int column = 1; column <= rows.getMetaData().getColumnCount(); column++) {
+        if (!rows.getMetaData().getColumnName(column).equals("checksum")) {
+          columns.add(column);
+        }
+      }
       while (rows.next()) {
-        @Nullable Object[] values = new Object[columns];
-        for (int i = 0; i < columns; i++) {
-          values[i] = rows.getObject(i + 1);
+        @Nullable Object[] values = new Object[columns.size()];
+        for (int i = 0; i < values.length; i++) {
+          values[i] = rows.getObject(columns.get(i));
         }
         row.accept(values);
       }

@@ -1,5 +1,6 @@
 package io.scheduleddb.storage.sqlite;
 
+import io.scheduleddb.api.Invariant;
 import java.nio.file.Path;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -27,6 +28,15 @@ public final class SqlStatement {
   private final @Nullable Object[] values;
   private int bound;
 
+  /// The declared type of each result column; looked up when it is first needed.
+  private ColumnType @Nullable [] types;
+
+  private enum ColumnType {
+    INTEGER,
+    TEXT,
+    BLOB
+  }
+
   SqlStatement(String text, Path file, PreparedStatement statement) throws SQLException {
     this.text = text;
     this.file = file;
@@ -40,7 +50,7 @@ public final class SqlStatement {
     return this;
   }
 
-  private SqlStatement bind(@Nullable Object value) {
+  SqlStatement bind(@Nullable Object value) {
     values[bound++] = value;
     return this;
   }
@@ -73,6 +83,12 @@ public final class SqlStatement {
 
   public SqlStatement flag(boolean value) {
     return number(value ? 1 : 0);
+  }
+
+  /// Binds the checksum of the values bound so far, which must be the covered columns of `table`.
+  public SqlStatement checksum(CheckedTable table) {
+    Invariant.check(bound == table.width(), "a value for each covered column", text);
+    return number(table.checksum(values));
   }
 
   /// Runs a statement that changes rows; returns how many.
@@ -155,6 +171,40 @@ public final class SqlStatement {
     }
   }
 
+  /// Reads a column of a table by its declared type, as a `Long`, `String`, `byte[]` or null.
+  @Nullable Object readValue(int column) {
+    return switch (typeOf(column)) {
+      case INTEGER -> readNumberOrNull(column);
+      case TEXT -> readText(column);
+      case BLOB -> readBytes(column);
+    };
+  }
+
+  private ColumnType typeOf(int column) {
+    if (types == null) {
+      types = new ColumnType[ask(DB::column_count)];
+    }
+    if (types[column] == null) {
+      String declared = read((db, row) -> db.column_decltype(row, column));
+      try {
+        types[column] = ColumnType.valueOf(String.valueOf(declared));
+      } catch (IllegalArgumentException e) {
+        throw damaged("its schema has a column of type " + declared);
+      }
+    }
+    return types[column];
+  }
+
+  @Nullable Long readNumberOrNull(int column) {
+    long value = readNumber(column);
+    // Only a zero can stand for NULL: asking costs a call into SQLite.
+    return value == 0 && isNull(column) ? null : (Long) value;
+  }
+
+  SqliteStorageException damaged(String finding) {
+    return SqliteStorageException.damaged(file, finding);
+  }
+
   double readReal(int column) {
     try {
       return statement.pointer.safeRunDouble((db, row) -> db.column_double(row, column));
@@ -179,7 +229,7 @@ public final class SqlStatement {
     }
   }
 
-  boolean isNull(int column) {
+  private boolean isNull(int column) {
     return ask((db, row) -> db.column_type(row, column)) == Codes.SQLITE_NULL;
   }
 

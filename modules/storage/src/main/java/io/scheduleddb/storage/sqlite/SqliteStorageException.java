@@ -45,12 +45,19 @@ public final class SqliteStorageException extends StorageException {
     return new SqliteStorageException(0, file + " " + verdict, null);
   }
 
+  /// Reports corruption that was found by a check rather than by SQLite.
+  static SqliteStorageException damaged(Path file, String finding) {
+    return new SqliteStorageException(
+        SQLiteErrorCode.SQLITE_CORRUPT.code, file + " is damaged: " + finding, null);
+  }
+
   /// Whether the disk is full.
   public boolean isFull() {
     return primary() == SQLiteErrorCode.SQLITE_FULL.code;
   }
 
   /// Whether the file is damaged, or no database at all.
+  @Override
   public boolean isCorrupt() {
     return primary() == SQLiteErrorCode.SQLITE_CORRUPT.code
         || primary() == SQLiteErrorCode.SQLITE_NOTADB.code;

@@ -14,13 +14,14 @@ import org.jspecify.annotations.Nullable;
 
 /// API keys.
 public final class ApiKeyTable implements ApiKeyStore.Reader, ApiKeyStore.Writer {
-  private static final String BY_ID = "SELECT body FROM api_key WHERE id = ?";
-  private static final String PAGE = "SELECT body FROM api_key WHERE id > ? ORDER BY id LIMIT ?";
+  private static final String BY_ID = CheckedTables.API_KEY.select() + "WHERE id = ?";
+  private static final String PAGE =
+      CheckedTables.API_KEY.select() + "WHERE id > ? ORDER BY id LIMIT ?";
   private static final String PAGE_OF_NAMESPACE =
-      "SELECT body FROM api_key INDEXED BY api_key_by_namespace"
-          + " WHERE namespace = ? AND id > ? ORDER BY id LIMIT ?";
+      CheckedTables.API_KEY.select()
+          + "INDEXED BY api_key_by_namespace WHERE namespace = ? AND id > ? ORDER BY id LIMIT ?";
   private static final String COUNT = "SELECT count(*) FROM api_key";
-  private static final String PUT = "INSERT INTO api_key (id, namespace, body) VALUES (?, ?, ?)";
+  private static final String PUT = "INSERT " + CheckedTables.API_KEY.into();
   private static final String REMOVE = "DELETE FROM api_key WHERE id = ?";
 
   private final Session session;
@@ -50,7 +51,7 @@ public final class ApiKeyTable implements ApiKeyStore.Reader, ApiKeyStore.Writer
   }
 
   private static ApiKey read(Row row) {
-    return ApiKeyCodec.read(row.bytes());
+    return ApiKeyCodec.read(row.verify(CheckedTables.API_KEY).skip(1).bytes());
   }
 
   @Override
@@ -63,7 +64,13 @@ public final class ApiKeyTable implements ApiKeyStore.Reader, ApiKeyStore.Writer
     remove(key.id());
     NamespaceName owner = key.binding().owner();
     UsageTable.resized(session, owner, Usage.Kind.KEYS, 0, StoredSize.of(key));
-    session.sql(PUT).text(key.id()).text(owner.value()).bytes(ApiKeyCodec.toBytes(key)).run();
+    session
+        .sql(PUT)
+        .text(key.id())
+        .bytes(ApiKeyCodec.toBytes(key))
+        .text(owner.value())
+        .checksum(CheckedTables.API_KEY)
+        .run();
   }
 
   @Override

@@ -20,11 +20,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Calendars, which jobs use them, and which of these may not stand yet where they have them.
 public final class CalendarTable implements CalendarStore.Reader, CalendarStore.Writer {
-  private static final String COLUMNS =
-      "name, exclusions, description, revision, created_at, updated_at";
-  private static final String BY_NAME = "SELECT " + COLUMNS + " FROM calendar WHERE name = ?";
+  private static final String BY_NAME = CheckedTables.CALENDAR.select() + "WHERE name = ?";
   private static final String PAGE =
-      "SELECT " + COLUMNS + " FROM calendar WHERE name > ? ORDER BY name LIMIT ?";
+      CheckedTables.CALENDAR.select() + "WHERE name > ? ORDER BY name LIMIT ?";
   private static final String NAMES =
       "SELECT name FROM calendar WHERE name > ? ORDER BY name LIMIT ?";
 
@@ -38,11 +36,10 @@ public final class CalendarTable implements CalendarStore.Reader, CalendarStore.
   private static final String HAS = "SELECT 1 FROM calendar WHERE name = ?";
   private static final String NEWEST =
       "SELECT revision FROM calendar ORDER BY revision DESC LIMIT 1";
-  private static final String PUT =
-      "INSERT OR REPLACE INTO calendar (" + COLUMNS + ") VALUES (?, ?, ?, ?, ?, ?)";
+  private static final String PUT = "INSERT OR REPLACE " + CheckedTables.CALENDAR.into();
   private static final String REMOVE = "DELETE FROM calendar WHERE name = ?";
 
-  private static final String USE = "INSERT INTO job_calendar (calendar, job) VALUES (?, ?)";
+  private static final String USE = "INSERT " + CheckedTables.JOB_CALENDAR.into();
   private static final String USE_NO_MORE =
       "DELETE FROM job_calendar WHERE calendar = ? AND job = ?";
   private static final String USERS =
@@ -98,6 +95,7 @@ public final class CalendarTable implements CalendarStore.Reader, CalendarStore.
   }
 
   private static Calendar read(Row row) {
+    row.verify(CheckedTables.CALENDAR);
     return new Calendar(
         row.text(),
         Exclusions.parse(row.text()),
@@ -129,6 +127,7 @@ public final class CalendarTable implements CalendarStore.Reader, CalendarStore.
         .number(calendar.revision())
         .instant(calendar.createdAt())
         .instant(calendar.updatedAt())
+        .checksum(CheckedTables.CALENDAR)
         .run();
   }
 
@@ -143,7 +142,7 @@ public final class CalendarTable implements CalendarStore.Reader, CalendarStore.
   /// A job that uses calendars was stored.
   void add(Job job) {
     for (String name : job.spec().exclude().calendars()) {
-      session.sql(USE).text(name).number(job.number()).run();
+      session.sql(USE).text(name).number(job.number()).checksum(CheckedTables.JOB_CALENDAR).run();
     }
   }
 

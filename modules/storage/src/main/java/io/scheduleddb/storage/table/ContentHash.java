@@ -1,5 +1,8 @@
 package io.scheduleddb.storage.table;
 
+import static java.util.Map.entry;
+
+import io.scheduleddb.storage.sqlite.Schema;
 import io.scheduleddb.storage.sqlite.Session;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -7,6 +10,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// A digest of everything that equal replicas share: every column of every table, in the order of
@@ -17,9 +21,18 @@ import org.jspecify.annotations.Nullable;
 /// nothing that a replica does depends on it. A node of the first version passes over it in the
 /// log, so after an upgrade some replicas have it of a job and others don't.
 ///
+/// Row checksums are left out too: they follow from the content.
+///
+/// The digest has two parts, `base-additions`. The base covers the tables and columns of release
+/// 1.0 and equals the digest that 1.0 computes, so the nodes of a rolling upgrade show the same
+/// value and the backups of 1.0 stay verifiable. The additions cover everything newer.
+///
 /// Replicas compare digests of one schema: what is changed here needs a new one, or the nodes that
 /// run the other version look as if their content differed.
 public final class ContentHash {
+  /// The schema of release 1.0, whose digest has no additions.
+  public static final int BASE_SCHEMA = 20;
+
   /// Each table with its key. A test holds this against the schema.
   public static final List<Table> TABLES =
       List.of(
@@ -51,6 +64,35 @@ public final class ContentHash {
           new Table("notice", "url, alarm, idx, job, due"),
           new Table("notice_default", "one"));
 
+  /// How many of each table's leading columns belong to the base. This never changes.
+  private static final Map<String, Integer> BASE_COLUMNS =
+      Map.ofEntries(
+          entry("meta", 5),
+          entry("job", 16),
+          entry("zone_data", 2),
+          entry("spec", 7),
+          entry("job_label", 3),
+          entry("status_count", 3),
+          entry("namespace", 13),
+          entry("slot_entry", 9),
+          entry("slot_grant", 5),
+          entry("ledger", 6),
+          entry("attempt", 14),
+          entry("deleted_job", 1),
+          entry("idempotency_key", 5),
+          entry("calendar", 6),
+          entry("job_calendar", 2),
+          entry("calendar_change", 3),
+          entry("job_behind", 1),
+          entry("queue", 11),
+          entry("queue_hold", 2),
+          entry("turn", 10),
+          entry("api_key", 2),
+          entry("secret", 2),
+          entry("audit", 10),
+          entry("notice", 9),
+          entry("notice_default", 3));
+
   private final MessageDigest digest = sha256();
   private final ByteBuffer number = ByteBuffer.allocate(Long.BYTES);
 
@@ -76,21 +118,41 @@ public final class ContentHash {
   /// The same, with what a query more gives before it.
   public static String of(Session session, String query) {
     ContentHash hash = new ContentHash();
-    session.forEachRow(query, hash::row);
+    session.forEachRow(query, values -> hash.row(values, 0, values.length));
     return hash.content(session);
   }
 
   private String content(Session session) {
+    boolean onlyBase = Schema.version(session) == BASE_SCHEMA;
+    ContentHash additions = new ContentHash();
     for (Table table : TABLES) {
-      text(table.name);
-      session.forEachRow(table.query(), this::row);
+      int base = BASE_COLUMNS.getOrDefault(table.name, 0);
+      if (base > 0) {
+        text(table.name);
+      } else if (onlyBase) {
+        continue;
+      }
+      additions.text(table.name);
+      session.forEachRow(
+          table.query(),
+          values -> {
+            row(values, 0, base);
+            additions.row(values, base, values.length);
+          });
     }
+    return onlyBase ? hex() : hex() + "-" + additions.hex();
+  }
+
+  private String hex() {
     return HexFormat.of().formatHex(digest.digest());
   }
 
-  private void row(@Nullable Object[] values) {
-    digest.update((byte) 'r');
-    for (Object value : values) {
+  private void row(@Nullable Object[] values, int from, int to) {
+    if (from < to) {
+      digest.update((byte) 'r');
+    }
+    for (int i = from; i < to; i++) {
+      Object value = values[i];
       switch (value) {
         case null -> digest.update((byte) '0');
         case Number whole when whole instanceof Integer || whole instanceof Long -> {

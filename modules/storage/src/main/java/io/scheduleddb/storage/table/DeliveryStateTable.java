@@ -9,10 +9,8 @@ import java.util.Objects;
 
 /// The cluster-wide delivery pause. The table is empty until the first pause.
 public record DeliveryStateTable(Session session) {
-  private static final String LOAD =
-      "SELECT paused, since, reason, term, started_until FROM delivery_state";
-  private static final String STORE =
-      "INSERT OR REPLACE INTO delivery_state VALUES (1, ?, ?, ?, ?, ?)";
+  private static final String LOAD = CheckedTables.DELIVERY_STATE.select();
+  private static final String STORE = "INSERT OR REPLACE " + CheckedTables.DELIVERY_STATE.into();
 
   public DeliveryState load() {
     return Objects.requireNonNullElse(
@@ -20,19 +18,20 @@ public record DeliveryStateTable(Session session) {
   }
 
   private static DeliveryState read(Row row) {
-    return row.flag()
+    return row.verify(CheckedTables.DELIVERY_STATE).skip(1).flag()
         ? new DeliveryState.Paused(
             row.instant(), row.textOrNull(), row.number(), row.instantOrNull())
         : new DeliveryState.Active(row.instantOrNull());
   }
 
   public void store(DeliveryState state) {
-    SqlStatement store = session.sql(STORE);
+    SqlStatement store = session.sql(STORE).number(1);
     switch (state) {
       case DeliveryState.Active(Instant resumedAt) ->
-          store.flag(false).instant(resumedAt).nothing().nothing().nothing().run();
+          store.flag(false).instant(resumedAt).nothing().nothing().nothing();
       case DeliveryState.Paused(Instant since, String reason, long term, Instant startedUntil) ->
-          store.flag(true).instant(since).text(reason).number(term).instant(startedUntil).run();
+          store.flag(true).instant(since).text(reason).number(term).instant(startedUntil);
     }
+    store.checksum(CheckedTables.DELIVERY_STATE).run();
   }
 }

@@ -8,15 +8,13 @@ import org.jspecify.annotations.Nullable;
 
 /// Grants. A handful at a time: slots near now, and what an outage left behind.
 public final class GrantTable {
-  private static final String COLUMNS = "slot, epoch, owners, fence, uncertain_until";
-  private static final String BY_SLOT = "SELECT " + COLUMNS + " FROM slot_grant WHERE slot = ?";
-  private static final String ALL = "SELECT " + COLUMNS + " FROM slot_grant ORDER BY slot";
-  private static final String PUT =
-      "INSERT OR REPLACE INTO slot_grant (" + COLUMNS + ") VALUES (?, ?, ?, ?, ?)";
+  private static final String BY_SLOT = CheckedTables.SLOT_GRANT.select() + "WHERE slot = ?";
+  private static final String ALL = CheckedTables.SLOT_GRANT.select() + "ORDER BY slot";
+  private static final String PUT = "INSERT OR REPLACE " + CheckedTables.SLOT_GRANT.into();
   private static final String REMOVE = "DELETE FROM slot_grant WHERE slot = ?";
   private static final String REMOVE_CERTAIN =
       "DELETE FROM slot_grant WHERE epoch = ? AND uncertain_until IS NULL";
-  private static final String DISOWN = "UPDATE slot_grant SET owners = '' WHERE epoch = ?";
+  private static final String OF_EPOCH = CheckedTables.SLOT_GRANT.select() + "WHERE epoch = ?";
 
   private final Session session;
 
@@ -55,6 +53,7 @@ public final class GrantTable {
         .text(String.join("\n", grant.owners()))
         .number(grant.fence())
         .instant(grant.uncertainUntil())
+        .checksum(CheckedTables.SLOT_GRANT)
         .run();
   }
 
@@ -66,10 +65,13 @@ public final class GrantTable {
   public void release(long epoch) {
     forget();
     session.sql(REMOVE_CERTAIN).number(epoch).run();
-    session.sql(DISOWN).number(epoch).run();
+    for (Grant grant : session.sql(OF_EPOCH).number(epoch).all(GrantTable::read)) {
+      put(new Grant(grant.slot(), epoch, List.of(), grant.fence(), grant.uncertainUntil()));
+    }
   }
 
   private static Grant read(Row row) {
+    row.verify(CheckedTables.SLOT_GRANT);
     return new Grant(
         row.number(), row.number(), owners(row.text()), row.number(), row.instantOrNull());
   }

@@ -1,19 +1,15 @@
 package io.scheduleddb.storage.table;
 
 import io.scheduleddb.api.store.JobStore.KeyUse;
+import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Session;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /// Idempotency keys.
 public final class IdempotencyKeyTable {
-  private static final String BY_KEY =
-      "SELECT job, due, fingerprint FROM idempotency_key WHERE key = ?";
-  private static final String PUT =
-      """
-      INSERT OR REPLACE INTO idempotency_key (key, job, due, fingerprint, used_at)
-      VALUES (?, ?, ?, ?, ?)\
-      """;
+  private static final String BY_KEY = CheckedTables.IDEMPOTENCY_KEY.select() + "WHERE key = ?";
+  private static final String PUT = "INSERT OR REPLACE " + CheckedTables.IDEMPOTENCY_KEY.into();
   private static final String PURGE =
       """
       DELETE FROM idempotency_key WHERE key IN (
@@ -27,10 +23,12 @@ public final class IdempotencyKeyTable {
   }
 
   public @Nullable KeyUse use(String key) {
-    return session
-        .sql(BY_KEY)
-        .text(key)
-        .first(row -> new KeyUse(row.number(), row.instantOrNull(), row.textOrNull()));
+    return session.sql(BY_KEY).text(key).first(IdempotencyKeyTable::read);
+  }
+
+  private static KeyUse read(Row row) {
+    row.verify(CheckedTables.IDEMPOTENCY_KEY).skip(1);
+    return new KeyUse(row.number(), row.instantOrNull(), row.textOrNull());
   }
 
   public void put(String key, KeyUse use, Instant usedAt) {
@@ -41,6 +39,7 @@ public final class IdempotencyKeyTable {
         .instant(use.due())
         .text(use.fingerprint())
         .instant(usedAt)
+        .checksum(CheckedTables.IDEMPOTENCY_KEY)
         .run();
   }
 

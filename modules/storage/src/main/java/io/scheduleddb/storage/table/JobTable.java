@@ -27,9 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class JobTable {
   /// What [#read] reads, from `job JOIN spec`.
   static final String COLUMNS =
-      "number, status, next_due, occurrences, created_at, updated_at, revision, reason, "
-          + "trace, pause_until, pause_misfire, last_outcome, failures,"
-          + " told, body";
+      CheckedTables.JOB.selectList() + ", " + CheckedTables.SPEC.selectList();
 
   private static final String SELECT =
       "SELECT " + COLUMNS + " FROM job CROSS JOIN spec USING (number) WHERE ";
@@ -46,24 +44,23 @@ public final class JobTable {
   private static final String INSERT =
       """
       INSERT INTO job (number, id, status, recurring, next_due, occurrences,
-        created_at, updated_at, revision, reason, zone_data)
-      VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)\
+        created_at, updated_at, revision, reason, zone_data, checksum)
+      VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)\
       """;
-  private static final String INSERT_LABEL =
-      "INSERT INTO job_label (key, value, job) VALUES (?, ?, ?)";
+  private static final String INSERT_LABEL = "INSERT " + CheckedTables.JOB_LABEL.into();
 
   /// Apart from [#MOVE], because an update that names a column of an index rewrites the index.
   private static final String TOUCH =
       """
       UPDATE job SET next_due = ?, occurrences = ?, updated_at = ?, revision = ?, reason = ?,
-        zone_data = coalesce(?, zone_data)
+        zone_data = coalesce(?, zone_data), checksum = ?
       WHERE number = ?\
       """;
 
   private static final String MOVE =
       """
       UPDATE job SET next_due = ?, occurrences = ?, updated_at = ?, revision = ?, reason = ?,
-        zone_data = coalesce(?, zone_data), status = ?
+        zone_data = coalesce(?, zone_data), checksum = ?, status = ?
       WHERE number = ?\
       """;
 
@@ -98,7 +95,11 @@ public final class JobTable {
   }
 
   public @Nullable Job job(JobId id) {
-    return session.sql(BY_ID).text(id.value()).first(JobTable::read);
+    Job job = session.sql(BY_ID).text(id.value()).first(JobTable::read);
+    if (job != null && !job.id().equals(id)) {
+      throw session.damaged("the index of job ids maps " + id.value() + " to another job");
+    }
+    return job;
   }
 
   public @Nullable Job job(long number) {
@@ -172,10 +173,14 @@ public final class JobTable {
         .number(job.revision())
         .text(job.reason())
         .text(zoneData)
+        .number(checksum(job, job))
         .run();
     TraceContext trace = job.trace();
     specs.insert(job.number(), fingerprint, trace == null ? null : trace.traceparent(), job.spec());
-    job.spec().labels().forEach((key, value) -> label(INSERT_LABEL, job, key, value));
+    job.spec()
+        .labels()
+        .forEach((key, value) ->
+            label(INSERT_LABEL, job, key, value).checksum(CheckedTables.JOB_LABEL).run());
     calendars.add(job);
     if (job.pause() != null) {
       pause(job);
@@ -224,7 +229,8 @@ public final class JobTable {
             .instant(after.updatedAt())
             .number(after.revision())
             .text(after.reason())
-            .text(Objects.equals(before.nextDue(), after.nextDue()) ? null : zoneData);
+            .text(Objects.equals(before.nextDue(), after.nextDue()) ? null : zoneData)
+            .number(checksum(before, after));
     if (moves) {
       update.number(EnumCodes.STATUS.of(after.status()));
     }
@@ -239,19 +245,46 @@ public final class JobTable {
   }
 
   public void delete(Job job) {
-    job.spec().labels().forEach((key, value) -> label(DELETE_LABEL, job, key, value));
+    job.spec().labels().forEach((key, value) -> label(DELETE_LABEL, job, key, value).run());
     calendars.remove(job);
     specs.delete(job.number());
     int deleted = session.sql(DELETE).number(job.number()).run();
     Invariant.check(deleted == 1, "delete of a job that isn't stored", job.number());
   }
 
-  private void label(String change, Job job, String key, String value) {
-    session.sql(change).text(key).text(value).number(job.number()).run();
+  private SqlStatement label(String change, Job job, String key, String value) {
+    return session.sql(change).text(key).text(value).number(job.number());
+  }
+
+  /// Returns the checksum of the row that was inserted for `inserted` and is now in state `job`. It
+  /// is computed from verified values, so an update can't hide damage in another column.
+  private static long checksum(Job inserted, Job job) {
+    Instant nextDue = job.nextDue();
+    Pause pause = job.pause();
+    Misfire misfire = pause == null ? null : pause.misfire();
+    Outcome last = job.streak().last();
+    @Nullable Object[] values = {
+      job.number(),
+      (long) EnumCodes.STATUS.of(job.status()),
+      nextDue == null ? null : nextDue.toEpochMilli(),
+      job.occurrences(),
+      inserted.createdAt().toEpochMilli(),
+      job.updatedAt().toEpochMilli(),
+      job.revision(),
+      job.reason(),
+      pause == null ? null : pause.until().toEpochMilli(),
+      misfire == null ? null : (long) EnumCodes.MISFIRE.of(misfire),
+      last == null ? null : (long) EnumCodes.OUTCOME.of(last),
+      (long) job.streak().failures(),
+      job.streak().told() ? 1L : 0L,
+      inserted.id().value(),
+      inserted.spec().schedule().recurring() ? 1L : 0L
+    };
+    return CheckedTables.JOB.checksum(values);
   }
 
   static Job read(Row row) {
-    long number = row.number();
+    long number = row.verify(CheckedTables.JOB).number();
     JobStatus status = EnumCodes.STATUS.word(row.code());
     Instant nextDue = row.instantOrNull();
     long occurrences = row.number();
@@ -259,9 +292,9 @@ public final class JobTable {
     Instant updatedAt = row.instant();
     long revision = row.number();
     String reason = row.textOrNull();
-    String trace = row.textOrNull();
     Pause pause = readPause(row);
     Streak streak = readStreak(row);
+    String trace = row.verify(CheckedTables.SPEC).skip(1).textOrNull();
     JobSpec spec = JobSpecCodec.read(row.bytes());
     return new Job(
         number,
@@ -282,7 +315,7 @@ public final class JobTable {
     Long last = row.numberOrNull();
     int failures = row.code();
     boolean told = row.flag();
-    return last == null && failures == 0
+    return last == null && failures == 0 && !told
         ? Streak.NONE
         : new Streak(last == null ? null : EnumCodes.OUTCOME.word(last.intValue()), failures, told);
   }

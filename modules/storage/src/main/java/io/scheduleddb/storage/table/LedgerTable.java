@@ -21,19 +21,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Outcomes and attempts. An open occurrence has no outcome, but may have attempts.
 public final class LedgerTable {
-  private static final String RECORD =
-      """
-      INSERT OR IGNORE INTO ledger (job, due, outcome, recorded_at, reason, origin)
-      VALUES (?, ?, ?, ?, ?, ?)\
-      """;
-  private static final String OUTCOME = "SELECT outcome FROM ledger WHERE job = ? AND due = ?";
-  private static final String RECORD_ATTEMPT =
-      """
-      INSERT OR IGNORE INTO attempt (job, due, number, node, fence, lateness_ms,
-        started_at, ended_at, http_status, excerpt, error_type, error_message, waited_ms,
-        retry_after_ms)
-      VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)\
-      """;
+  private static final String RECORD = "INSERT OR IGNORE " + CheckedTables.LEDGER.into();
+  private static final String OUTCOME = CheckedTables.LEDGER.select() + "WHERE job = ? AND due = ?";
+  private static final String RECORD_ATTEMPT = "INSERT OR IGNORE " + CheckedTables.ATTEMPT.into();
 
   /// The parts come in the order of their keys and are merged: a page costs what it shows. What is
   /// to make up for the past is shown before it has been tried. The history of a deleted job is
@@ -78,6 +68,7 @@ public final class LedgerTable {
             .instant(recordedAt)
             .text(reason)
             .number(EnumCodes.ORIGIN.of(entry.cause().origin()))
+            .checksum(CheckedTables.LEDGER)
             .run()
         > 0;
   }
@@ -87,7 +78,7 @@ public final class LedgerTable {
         .sql(OUTCOME)
         .number(job)
         .instant(due)
-        .first(row -> EnumCodes.OUTCOME.word(row.code()));
+        .first(row -> EnumCodes.OUTCOME.word(row.verify(CheckedTables.LEDGER).skip(2).code()));
   }
 
   /// Stores an attempt; returns false, and changes nothing, if its number is taken.
@@ -111,6 +102,7 @@ public final class LedgerTable {
             .text(result.errorMessage())
             .millis(attempt.waited().isZero() ? null : attempt.waited())
             .millis(result.retryAfter())
+            .checksum(CheckedTables.ATTEMPT)
             .run()
         > 0;
   }

@@ -9,13 +9,13 @@ import org.jspecify.annotations.Nullable;
 /// What the database is at: the last applied position, and the numbers of the next job and the next
 /// namespace. Held in memory while a transaction runs and stored once at its end.
 public final class MetaTable {
-  private static final String LOAD = "SELECT term, idx, next_number, next_namespace FROM meta";
+  private static final String LOAD = CheckedTables.META.select();
 
   /// Those of earlier schemas have it, too.
   private static final String POSITION = "SELECT term, idx FROM meta";
 
   private static final String STORE =
-      "UPDATE meta SET term = ?, idx = ?, next_number = ?, next_namespace = ?";
+      "UPDATE meta SET term = ?2, idx = ?3, next_number = ?4, next_namespace = ?5, checksum = ?6 WHERE one = ?1";
 
   private final Session session;
   private State stored;
@@ -52,10 +52,12 @@ public final class MetaTable {
       LogPosition position = current.position;
       session
           .sql(STORE)
+          .number(1)
           .number(position.term())
           .number(position.index())
           .number(current.nextNumber)
           .number(current.nextNamespace)
+          .checksum(CheckedTables.META)
           .run();
     }
   }
@@ -72,6 +74,7 @@ public final class MetaTable {
 
   private record State(LogPosition position, long nextNumber, long nextNamespace) {
     static State read(Row row) {
+      row.verify(CheckedTables.META).skip(1);
       return new State(new LogPosition(row.number(), row.number()), row.number(), row.number());
     }
   }

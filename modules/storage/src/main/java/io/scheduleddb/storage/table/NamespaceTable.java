@@ -24,24 +24,15 @@ import org.jspecify.annotations.Nullable;
 /// Namespaces. The writer remembers them, because each new job asks for its own; what creating jobs
 /// changes of them is stored once, at the end of the transaction.
 public final class NamespaceTable implements NamespaceStore.Writer {
-  private static final String COLUMNS =
-      "name, max_jobs, create_starts, create_period_ms, call_starts, call_period_ms, concurrency,"
-          + " max_bytes, deleting, created_at, updated_at";
-  private static final String SELECT = "SELECT " + COLUMNS + ", number, next_job, next_create";
-  private static final String BY_NAME = SELECT + " FROM namespace WHERE name = ?";
+  private static final String BY_NAME = CheckedTables.NAMESPACE.select() + "WHERE name = ?";
   private static final String PAGE =
-      SELECT + " FROM namespace WHERE name > ? ORDER BY name LIMIT ?";
+      CheckedTables.NAMESPACE.select() + "WHERE name > ? ORDER BY name LIMIT ?";
   private static final String DELETING =
-      SELECT + " FROM namespace WHERE deleting = 1 ORDER BY name LIMIT 1";
+      CheckedTables.NAMESPACE.select() + "WHERE deleting = 1 ORDER BY name LIMIT 1";
   private static final String WITH_BYTE_QUOTA =
-      SELECT + " FROM namespace WHERE max_bytes > 0 ORDER BY name";
+      CheckedTables.NAMESPACE.select() + "WHERE max_bytes > 0 ORDER BY name";
   private static final String COUNT = "SELECT count(*) FROM namespace";
-  private static final String PUT =
-      "INSERT OR REPLACE INTO namespace ("
-          + COLUMNS
-          + ", number, next_job, next_create) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
-  private static final String COUNTERS =
-      "UPDATE namespace SET next_job = ?, next_create = ? WHERE name = ?";
+  private static final String PUT = "INSERT OR REPLACE " + CheckedTables.NAMESPACE.into();
   private static final String REMOVE = "DELETE FROM namespace WHERE name = ?";
   private static final String JOBS =
       "SELECT number FROM job WHERE number BETWEEN ? AND ? ORDER BY number LIMIT ?";
@@ -115,6 +106,11 @@ public final class NamespaceTable implements NamespaceStore.Writer {
             ? new Line(namespace, number(namespace.name()), 0, 0)
             : new Line(namespace, before.number, before.nextJob, before.nextCreate);
     known.put(namespace.name(), line);
+    write(line);
+  }
+
+  private void write(Line line) {
+    Namespace namespace = line.namespace;
     Quota quota = namespace.quota();
     SqlStatement put = session.sql(PUT).text(namespace.name().value()).number(quota.maxJobs());
     rate(put, quota.createRate());
@@ -127,6 +123,7 @@ public final class NamespaceTable implements NamespaceStore.Writer {
         .number(line.number)
         .number(line.nextJob)
         .number(line.nextCreate)
+        .checksum(CheckedTables.NAMESPACE)
         .run();
   }
 
@@ -249,8 +246,7 @@ public final class NamespaceTable implements NamespaceStore.Writer {
   /// Stores what the transaction has counted.
   public void store() {
     for (NamespaceName name : counted) {
-      Line line = Objects.requireNonNull(known.get(name));
-      session.sql(COUNTERS).number(line.nextJob).number(line.nextCreate).text(name.value()).run();
+      write(Objects.requireNonNull(known.get(name)));
     }
     counted.clear();
   }
@@ -261,7 +257,7 @@ public final class NamespaceTable implements NamespaceStore.Writer {
   }
 
   private static Line read(Row row) {
-    NamespaceName name = new NamespaceName(row.text());
+    NamespaceName name = new NamespaceName(row.verify(CheckedTables.NAMESPACE).text());
     Quota quota = new Quota(row.number(), readRate(row), readRate(row), row.code(), row.number());
     Namespace namespace = new Namespace(name, quota, row.flag(), row.instant(), row.instant());
     return new Line(namespace, row.number(), row.number(), row.number());

@@ -15,11 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /// What somebody is still to be told, and who is told where no job and no queue says it.
 public final class NoticeTable implements NoticeStore.Reader, NoticeStore.Writer {
-  private static final String ADD =
-      """
-      INSERT OR REPLACE INTO notice (url, alarm, idx, job, due, kind, outcome, failures, at)
-      VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)\
-      """;
+  private static final String ADD = "INSERT OR REPLACE " + CheckedTables.NOTICE.into();
   private static final String REMOVE =
       "DELETE FROM notice WHERE url = ? AND alarm = ? AND (idx, job, due) <= (?, ?, ?)";
 
@@ -30,16 +26,15 @@ public final class NoticeTable implements NoticeStore.Reader, NoticeStore.Writer
       ORDER BY url, alarm LIMIT 1\
       """;
 
-  private static final String COLUMNS =
-      "SELECT url, alarm, idx, job, due, kind, outcome, failures, at FROM notice ";
+  private static final String COLUMNS = CheckedTables.NOTICE.select();
   private static final String NOTICES =
       COLUMNS + "WHERE url = ? AND alarm = ? ORDER BY idx, job, due LIMIT ?";
   private static final String LAST =
       COLUMNS + "WHERE url = ? AND alarm = ? ORDER BY idx DESC, job DESC, due DESC LIMIT 1";
   private static final String COUNT = "SELECT count(*) FROM notice WHERE url = ? AND alarm = ?";
-  private static final String DEFAULTS = "SELECT on_failure, on_success FROM notice_default";
+  private static final String DEFAULTS = CheckedTables.NOTICE_DEFAULT.select();
   private static final String SET_DEFAULTS =
-      "INSERT OR REPLACE INTO notice_default (one, on_failure, on_success) VALUES (1, ?, ?)";
+      "INSERT OR REPLACE " + CheckedTables.NOTICE_DEFAULT.into();
 
   private final Session session;
 
@@ -67,6 +62,7 @@ public final class NoticeTable implements NoticeStore.Reader, NoticeStore.Writer
         .number(EnumCodes.OUTCOME.of(notice.outcome()))
         .number(notice.failures())
         .instant(notice.at())
+        .checksum(CheckedTables.NOTICE)
         .run();
   }
 
@@ -127,6 +123,7 @@ public final class NoticeTable implements NoticeStore.Reader, NoticeStore.Writer
   }
 
   private static Notice readNotice(Row row) {
+    row.verify(CheckedTables.NOTICE);
     Place place = new Place(row.text(), row.flag(), row.number(), row.number(), row.instant());
     return new Notice(
         place,
@@ -140,7 +137,10 @@ public final class NoticeTable implements NoticeStore.Reader, NoticeStore.Writer
   public JobNotices defaults() {
     JobNotices known = defaults;
     if (known == null) {
-      JobNotices stored = session.sql(DEFAULTS).first(NoticeTable::read);
+      JobNotices stored =
+          session
+              .sql(DEFAULTS)
+              .first(row -> read(row.verify(CheckedTables.NOTICE_DEFAULT).skip(1)));
       known = stored == null ? JobNotices.NONE : stored;
       defaults = known;
     }
@@ -149,7 +149,13 @@ public final class NoticeTable implements NoticeStore.Reader, NoticeStore.Writer
 
   @Override
   public void defaults(JobNotices notices) {
-    session.sql(SET_DEFAULTS).text(text(notices.onFailure())).text(text(notices.onSuccess())).run();
+    session
+        .sql(SET_DEFAULTS)
+        .number(1)
+        .text(text(notices.onFailure()))
+        .text(text(notices.onSuccess()))
+        .checksum(CheckedTables.NOTICE_DEFAULT)
+        .run();
     defaults = notices;
   }
 

@@ -70,7 +70,7 @@ public final class OldSpecMigration {
     String fingerprint = row.textOrNull();
     String trace = row.textOrNull();
     JobSpec spec = OldSpecColumns.read(row, id);
-    specs.insert(last, fingerprint, trace, spec);
+    specs.migrate(last, fingerprint, trace, spec);
     jobs++;
     length += spec.length();
     return length < pageLength;

@@ -15,22 +15,20 @@ import org.jspecify.annotations.Nullable;
 
 /// What is set for queues.
 public final class QueueTable {
-  private static final String COLUMNS =
-      "name, starts, period_ms, concurrency, key_concurrency, paused, reason, signing_secret,"
-          + " on_failure, on_success";
-  private static final String BY_NAME = "SELECT " + COLUMNS + " FROM queue WHERE name = ?";
+  private static final String BY_NAME = CheckedTables.QUEUE.select() + "WHERE name = ?";
 
   /// The instant of the next start stays.
   private static final String PUT =
-      "INSERT INTO queue ("
-          + COLUMNS
+      "INSERT "
+          + CheckedTables.QUEUE.into()
           + """
-          ) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+
           ON CONFLICT DO UPDATE SET starts = excluded.starts, period_ms = excluded.period_ms,
             concurrency = excluded.concurrency, key_concurrency = excluded.key_concurrency,
             paused = excluded.paused, reason = excluded.reason,
             signing_secret = excluded.signing_secret,
-            on_failure = excluded.on_failure, on_success = excluded.on_success\
+            on_failure = excluded.on_failure, on_success = excluded.on_success,
+            checksum = excluded.checksum\
           """;
 
   private static final String REMOVE = "DELETE FROM queue WHERE name = ?";
@@ -39,9 +37,8 @@ public final class QueueTable {
   private static final String NEXT_START = "SELECT next_start FROM queue WHERE name = ?";
   private static final String RESERVE = "UPDATE queue SET next_start = ? WHERE name = ?";
 
-  private static final String HELD = "SELECT until FROM queue_hold WHERE queue = ?";
-  private static final String HOLD =
-      "INSERT OR REPLACE INTO queue_hold (queue, until) VALUES (?, ?)";
+  private static final String HELD = CheckedTables.QUEUE_HOLD.select() + "WHERE queue = ?";
+  private static final String HOLD = "INSERT OR REPLACE " + CheckedTables.QUEUE_HOLD.into();
   private static final String LET_GO = "DELETE FROM queue_hold WHERE queue = ?";
   private static final String FORGET_HOLDS = "DELETE FROM queue_hold WHERE until < ?";
 
@@ -98,6 +95,7 @@ public final class QueueTable {
         .text(queue.signingSecret())
         .text(NoticeTable.text(queue.notices().onFailure()))
         .text(NoticeTable.text(queue.notices().onSuccess()))
+        .checksum(CheckedTables.QUEUE)
         .run();
   }
 
@@ -121,14 +119,17 @@ public final class QueueTable {
   }
 
   public @Nullable Instant heldUntil(String name) {
-    return session.sql(HELD).text(name).first(Row::instantOrNull);
+    return session
+        .sql(HELD)
+        .text(name)
+        .first(row -> row.verify(CheckedTables.QUEUE_HOLD).skip(1).instantOrNull());
   }
 
   public void hold(String name, @Nullable Instant until) {
     if (until == null) {
       session.sql(LET_GO).text(name).run();
     } else {
-      session.sql(HOLD).text(name).instant(until).run();
+      session.sql(HOLD).text(name).instant(until).checksum(CheckedTables.QUEUE_HOLD).run();
     }
   }
 
@@ -144,7 +145,7 @@ public final class QueueTable {
   }
 
   private static Queue read(Row row) {
-    String name = row.text();
+    String name = row.verify(CheckedTables.QUEUE).text();
     Long starts = row.numberOrNull();
     var period = row.millisOrNull();
     return new Queue(

@@ -13,12 +13,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Who stands in line.
 public final class QueueTicketTable {
-  private static final String COLUMNS =
-      "job, due, queue, key, priority, since, asked, stage, tried";
-  private static final String SELECT = "SELECT " + COLUMNS + " FROM turn WHERE ";
+  private static final String SELECT = CheckedTables.TURN.select() + "WHERE ";
   private static final String BY_OCCURRENCE = SELECT + "job = ? AND due = ?";
-  private static final String PUT =
-      "INSERT OR REPLACE INTO turn (" + COLUMNS + ", rank) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
+  private static final String PUT = "INSERT OR REPLACE " + CheckedTables.TURN.into();
   private static final String REMOVE = "DELETE FROM turn WHERE job = ? AND due = ?";
   private static final String IN_QUEUE =
       SELECT + "queue = ? AND stage = ? ORDER BY rank, job, due LIMIT ?";
@@ -65,6 +62,7 @@ public final class QueueTicketTable {
         .number(EnumCodes.STAGE.of(ticket.stage()))
         .flag(ticket.tried())
         .number(ticket.rank())
+        .checksum(CheckedTables.TURN)
         .run();
   }
 
@@ -162,7 +160,7 @@ public final class QueueTicketTable {
   }
 
   private static QueueTicket read(Row row) {
-    long job = row.number();
+    long job = row.verify(CheckedTables.TURN).number();
     Instant due = row.instant();
     String queue = row.text();
     String key = row.textOrNull();

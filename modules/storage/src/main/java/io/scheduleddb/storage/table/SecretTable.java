@@ -14,15 +14,16 @@ import org.jspecify.annotations.Nullable;
 
 /// Secrets.
 public final class SecretTable implements SecretStore.Reader, SecretStore.Writer {
-  private static final String BY_NAME = "SELECT body FROM secret WHERE name = ?";
-  private static final String PAGE = "SELECT body FROM secret WHERE name > ? ORDER BY name LIMIT ?";
+  private static final String BY_NAME = CheckedTables.SECRET.select() + "WHERE name = ?";
+  private static final String PAGE =
+      CheckedTables.SECRET.select() + "WHERE name > ? ORDER BY name LIMIT ?";
 
   /// The [StoredSize] of a row, in SQL.
   static final String BYTES = StoredSize.RESOURCE + " + length(body)";
 
   private static final String SIZE = "SELECT " + BYTES + " FROM secret WHERE name = ?";
   private static final String COUNT = "SELECT count(*) FROM secret";
-  private static final String PUT = "INSERT OR REPLACE INTO secret (name, body) VALUES (?, ?)";
+  private static final String PUT = "INSERT OR REPLACE " + CheckedTables.SECRET.into();
   private static final String REMOVE = "DELETE FROM secret WHERE name = ?";
 
   private final Session session;
@@ -42,7 +43,7 @@ public final class SecretTable implements SecretStore.Reader, SecretStore.Writer
   }
 
   private static Secret read(Row row) {
-    return SecretCodec.read(row.bytes());
+    return SecretCodec.read(row.verify(CheckedTables.SECRET).skip(1).bytes());
   }
 
   @Override
@@ -53,7 +54,12 @@ public final class SecretTable implements SecretStore.Reader, SecretStore.Writer
   @Override
   public void put(Secret secret) {
     resize(secret.name(), StoredSize.of(secret));
-    session.sql(PUT).text(secret.name()).bytes(SecretCodec.toBytes(secret)).run();
+    session
+        .sql(PUT)
+        .text(secret.name())
+        .bytes(SecretCodec.toBytes(secret))
+        .checksum(CheckedTables.SECRET)
+        .run();
   }
 
   @Override

@@ -18,11 +18,9 @@ import org.jspecify.annotations.Nullable;
 /// Slot entries: what is pending, in the order of delivery.
 public final class SlotTable {
   /// What [#read] reads.
-  static final String COLUMNS =
-      "slot, at, job, due, attempt, origin, wanted_overlap, tried, wanted_reason";
+  static final String COLUMNS = CheckedTables.SLOT_ENTRY.selectList();
 
-  private static final String PUT =
-      "INSERT INTO slot_entry (" + COLUMNS + ") VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)";
+  private static final String PUT = "INSERT " + CheckedTables.SLOT_ENTRY.into();
   private static final String REMOVE =
       """
       DELETE FROM slot_entry
@@ -61,17 +59,16 @@ public final class SlotTable {
 
   /// The size comes first, so that a job that is too much isn't read.
   private static final String DUE =
-      """
-      SELECT slot, at, e.job, due, attempt, origin, wanted_overlap, tried, wanted_reason,
-        octet_length(spec.body),
-      """
+      "SELECT "
+          + COLUMNS
+          + ", octet_length(spec.body), "
           + JobTable.COLUMNS
           + """
 
-          FROM slot_entry e CROSS JOIN job ON job.number = e.job
+          FROM slot_entry CROSS JOIN job ON job.number = slot_entry.job
             CROSS JOIN spec USING (number)
-          WHERE slot = ? AND (at, e.job, due) > (?, ?, ?)
-          ORDER BY at, e.job, due LIMIT ?\
+          WHERE slot = ? AND (at, job, due) > (?, ?, ?)
+          ORDER BY at, job, due LIMIT ?\
           """;
 
   private static final String COMING =
@@ -92,6 +89,7 @@ public final class SlotTable {
     (overlap == null ? put.nothing() : put.number(EnumCodes.OVERLAP.of(overlap)))
         .number(cause.before())
         .text(cause.reason())
+        .checksum(CheckedTables.SLOT_ENTRY)
         .run();
   }
 
@@ -184,7 +182,7 @@ public final class SlotTable {
   }
 
   static SlotEntry read(Row row) {
-    long slot = row.number();
+    long slot = row.verify(CheckedTables.SLOT_ENTRY).number();
     Instant at = row.instant();
     return new SlotEntry(slot, at, row.number(), row.instant(), row.code(), readCause(row));
   }

@@ -4,16 +4,21 @@ import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.schema.JobSpecCodec;
 import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Session;
+import io.scheduleddb.storage.sqlite.SqlStatement;
 import org.jspecify.annotations.Nullable;
 
 /// What jobs are: their specs as bytes, with the columns that SQL searches. The bytes are always
 /// those of the codec of now, never a copy from the log: equal replicas hold equal ones.
 final class SpecTable {
-  private static final String INSERT =
+  private static final String INSERT = "INSERT " + CheckedTables.SPEC.into();
+
+  /// For schema 16, which has no checksums yet.
+  private static final String MIGRATE =
       """
-      INSERT INTO spec (number, fingerprint, trace, zone, queue, name, url, body)
+      INSERT INTO spec (number, trace, body, fingerprint, zone, queue, name, url)
       VALUES (?, ?, ?, ?, ?, ?, ?, ?)\
       """;
+
   private static final String FINGERPRINT = "SELECT fingerprint FROM spec WHERE number = ?";
   private static final String DELETE = "DELETE FROM spec WHERE number = ?";
 
@@ -25,17 +30,26 @@ final class SpecTable {
 
   /// @param fingerprint of the request that created the job, as its `trace`
   void insert(long number, @Nullable String fingerprint, @Nullable String trace, JobSpec spec) {
-    session
-        .sql(INSERT)
+    bind(INSERT, number, fingerprint, trace, spec).checksum(CheckedTables.SPEC).run();
+  }
+
+  /// Inserts a spec into the table of schema 16.
+  void migrate(long number, @Nullable String fingerprint, @Nullable String trace, JobSpec spec) {
+    bind(MIGRATE, number, fingerprint, trace, spec).run();
+  }
+
+  private SqlStatement bind(
+      String sql, long number, @Nullable String fingerprint, @Nullable String trace, JobSpec spec) {
+    return session
+        .sql(sql)
         .number(number)
-        .text(fingerprint)
         .text(trace)
+        .bytes(JobSpecCodec.bytes(spec))
+        .text(fingerprint)
         .text(spec.schedule().zone())
         .text(spec.placement().queue())
         .text(spec.name())
-        .text(spec.target().isCalled() ? spec.target().url() : null)
-        .bytes(JobSpecCodec.bytes(spec))
-        .run();
+        .text(spec.target().isCalled() ? spec.target().url() : null);
   }
 
   @Nullable String fingerprint(long number) {

@@ -1,0 +1,104 @@
+package io.scheduleddb.storage.sqlite;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.Stream;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
+
+/// A table whose rows have a `checksum` column, and the columns that it covers.
+///
+/// The low 32 bits are the CRC32C of `columns` and are verified whenever a row is read. The high 32
+/// bits are the CRC32C of `searchColumns`, which hot queries don't fetch; only a full scan verifies
+/// them. The encoding is a storage format and must never change. NULL contributes nothing, so a
+/// nullable column can be appended to either list without rewriting the stored rows.
+///
+/// @param key the primary key, separated by commas
+/// @param required false if rows that were written before checksums existed are left without one
+public record CheckedTable(
+    String name, String key, List<String> columns, List<String> searchColumns, boolean required) {
+  private static final int NUMBER = 1;
+  private static final int BYTES = 2;
+
+  public CheckedTable {
+    columns = List.copyOf(columns);
+    searchColumns = List.copyOf(searchColumns);
+  }
+
+  /// Describes a table; `columns` are separated by commas.
+  public static CheckedTable of(String name, String key, String columns) {
+    return new CheckedTable(name, key, names(columns), List.of(), true);
+  }
+
+  /// Adds columns that only a full scan verifies.
+  public CheckedTable searchedBy(String names) {
+    return new CheckedTable(name, key, columns, names(names), required);
+  }
+
+  /// Leaves existing rows without a checksum when the store is migrated.
+  public CheckedTable withoutBackfill() {
+    return new CheckedTable(name, key, columns, searchColumns, false);
+  }
+
+  static List<String> names(String list) {
+    return List.of(list.split(",\\s*"));
+  }
+
+  /// Returns the select list that [Row#verify] expects.
+  public String selectList() {
+    return String.join(", ", columns) + ", " + name + ".checksum";
+  }
+
+  /// Returns a query for [#selectList], to be followed by a condition.
+  public String select() {
+    return "SELECT " + selectList() + " FROM " + name + " ";
+  }
+
+  /// Returns `INTO table (...) VALUES (...)` for the covered columns and the checksum.
+  public String into() {
+    return "INTO %s (%s, checksum) VALUES (?%s)"
+        .formatted(name, String.join(", ", covered()), ", ?".repeat(covered().size()));
+  }
+
+  List<String> covered() {
+    return Stream.concat(columns.stream(), searchColumns.stream()).toList();
+  }
+
+  int width() {
+    return columns.size() + searchColumns.size();
+  }
+
+  /// Returns the checksum of a row.
+  ///
+  /// @param values `columns`, then `searchColumns`: each a `Long`, `String`, `byte[]` or null
+  public long checksum(@Nullable Object[] values) {
+    long low = Integer.toUnsignedLong(crc(values, 0, columns.size()));
+    return searchColumns.isEmpty()
+        ? (int) low // Signed, so that SQLite stores it in four bytes.
+        : (long) crc(values, columns.size(), width()) << Integer.SIZE | low;
+  }
+
+  /// Returns whether the values of `columns` match a stored checksum.
+  boolean matches(@Nullable Object[] values, @Nullable Long stored) {
+    return stored == null ? !required : stored.intValue() == crc(values, 0, columns.size());
+  }
+
+  private static int crc(@Nullable Object[] values, int from, int to) {
+    CRC32C crc = new CRC32C();
+    ByteBuffer headers = ByteBuffer.allocate((to - from) * (2 + Long.BYTES));
+    for (int i = from; i < to; i++) {
+      Object value = values[i];
+      if (value instanceof Long number) {
+        headers.put((byte) (i - from)).put((byte) NUMBER).putLong(number);
+      } else if (value != null) {
+        byte[] bytes =
+            value instanceof String text ? text.getBytes(StandardCharsets.UTF_8) : (byte[]) value;
+        headers.put((byte) (i - from)).put((byte) BYTES).putLong(bytes.length);
+        crc.update(bytes);
+      }
+    }
+    crc.update(headers.array(), 0, headers.position());
+    return (int) crc.getValue();
+  }
+}

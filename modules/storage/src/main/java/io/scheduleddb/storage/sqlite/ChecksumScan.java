@@ -1,0 +1,134 @@
+package io.scheduleddb.storage.sqlite;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Reads all rows of a [CheckedTable], to verify their checksums or to compute missing ones. The
+/// session must be entered.
+public final class ChecksumScan {
+  /// Limits of one transaction of a backfill, which bound the heap and the write-ahead log.
+  private static final int PAGE_ROWS = 10_000;
+
+  private static final long PAGE_BYTES = 8 << 20;
+
+  private final Session session;
+  private final CheckedTable table;
+  private final int keyWidth;
+  private final String select;
+  private final String keyParameters;
+
+  /// A row as it is stored.
+  ///
+  /// @param key the values of its primary key
+  /// @param computed the checksum of its values
+  /// @param stored its `checksum` column
+  public record Scanned(
+      CheckedTable table,
+      List<@Nullable Object> key,
+      long computed,
+      @Nullable Long stored,
+      long bytes) {
+    boolean isDamaged() {
+      return stored == null ? table.required() : stored != computed;
+    }
+
+    @Override
+    public String toString() {
+      return "row " + key + " of table " + table.name();
+    }
+  }
+
+  public ChecksumScan(Session session, CheckedTable table) {
+    this.session = session;
+    this.table = table;
+    keyWidth = CheckedTable.names(table.key()).size();
+    keyParameters = "(" + String.join(", ", Collections.nCopies(keyWidth, "?")) + ")";
+    select =
+        "SELECT %s, checksum FROM %s".formatted(String.join(", ", table.covered()), table.name());
+  }
+
+  /// Returns up to `limit` rows that don't match their checksums.
+  public List<Scanned> damaged(int limit) {
+    List<Scanned> found = new ArrayList<>();
+    int[] keyColumns = keyColumns();
+    session
+        .sql(select + " NOT INDEXED")
+        .each(row -> {
+          Scanned scanned = read(row, keyColumns);
+          if (scanned.isDamaged()) {
+            found.add(scanned);
+          }
+          return found.size() < limit;
+        });
+    return found;
+  }
+
+  /// Computes the checksum of every row that has none. Commits after each page, so an interrupted
+  /// backfill resumes at the next start.
+  public void backfill() {
+    for (List<Scanned> page = page(null); !page.isEmpty(); page = page(page.getLast())) {
+      page.stream().filter(row -> row.stored == null).forEach(this::accept);
+      session.commit();
+      session.moveLog();
+    }
+  }
+
+  private List<Scanned> page(@Nullable Scanned after) {
+    String order = " ORDER BY " + table.key() + " LIMIT " + PAGE_ROWS;
+    SqlStatement query =
+        after == null
+            ? session.sql(select + order)
+            : bindKey(session.sql(select + where(">") + order), after);
+    List<Scanned> page = new ArrayList<>();
+    int[] keyColumns = keyColumns();
+    long[] bytes = {0};
+    query.each(row -> {
+      page.add(read(row, keyColumns));
+      bytes[0] += page.getLast().bytes;
+      return bytes[0] < PAGE_BYTES;
+    });
+    return page;
+  }
+
+  /// Stores the checksum of the row's current values.
+  public void accept(Scanned row) {
+    String update = "UPDATE " + table.name() + " SET checksum = ?" + where("=");
+    bindKey(session.sql(update).number(row.computed), row).run();
+  }
+
+  /// Deletes the row.
+  public void delete(Scanned row) {
+    bindKey(session.sql("DELETE FROM " + table.name() + where("=")), row).run();
+  }
+
+  private String where(String comparison) {
+    return " WHERE (" + table.key() + ") " + comparison + " " + keyParameters;
+  }
+
+  private static SqlStatement bindKey(SqlStatement statement, Scanned row) {
+    row.key.forEach(statement::bind);
+    return statement;
+  }
+
+  private int[] keyColumns() {
+    return CheckedTable.names(table.key()).stream().mapToInt(table.covered()::indexOf).toArray();
+  }
+
+  private Scanned read(Row row, int[] keyColumns) {
+    @Nullable Object[] values = row.values(table.width());
+    @Nullable Object[] key = new Object[keyWidth];
+    for (int i = 0; i < keyWidth; i++) {
+      key[i] = values[keyColumns[i]];
+    }
+    long bytes = 0;
+    for (Object value : values) {
+      bytes += value instanceof byte[] blob ? blob.length : Long.BYTES;
+      bytes += value instanceof String text ? text.length() : 0;
+    }
+    return new Scanned(
+        table, Arrays.asList(key), table.checksum(values), row.numberOrNull(), bytes);
+  }
+}

@@ -1,0 +1,106 @@
+package io.scheduleddb.storage.table;
+
+import io.scheduleddb.storage.sqlite.CheckedTable;
+import java.util.List;
+
+/// The tables with row checksums. The order of the columns is part of the storage format: append
+/// new ones, and never reorder them. Every statement that changes a covered column must also store
+/// the new checksum; otherwise every replica takes the row for damaged.
+public final class CheckedTables {
+  public static final CheckedTable META =
+      CheckedTable.of("meta", "one", "one, term, idx, next_number, next_namespace");
+  public static final CheckedTable JOB =
+      CheckedTable.of(
+              "job",
+              "number",
+              "number, status, next_due, occurrences, created_at, updated_at, revision, reason,"
+                  + " pause_until, pause_misfire, last_outcome, failures, told")
+          .searchedBy("id, recurring");
+  public static final CheckedTable SPEC =
+      CheckedTable.of("spec", "number", "number, trace, body")
+          .searchedBy("fingerprint, zone, queue, name, url");
+  public static final CheckedTable JOB_LABEL =
+      CheckedTable.of("job_label", "key, value, job", "key, value, job");
+  public static final CheckedTable SLOT_ENTRY =
+      CheckedTable.of(
+          "slot_entry",
+          "slot, at, job, due",
+          "slot, at, job, due, attempt, origin, wanted_overlap, tried, wanted_reason");
+  public static final CheckedTable SLOT_GRANT =
+      CheckedTable.of("slot_grant", "slot", "slot, epoch, owners, fence, uncertain_until");
+  public static final CheckedTable TURN =
+      CheckedTable.of(
+          "turn", "job, due", "job, due, queue, key, priority, since, asked, stage, tried, rank");
+  public static final CheckedTable QUEUE =
+      CheckedTable.of(
+          "queue",
+          "name",
+          "name, starts, period_ms, concurrency, key_concurrency, paused, reason, signing_secret,"
+              + " on_failure, on_success");
+  public static final CheckedTable QUEUE_HOLD =
+      CheckedTable.of("queue_hold", "queue", "queue, until");
+  public static final CheckedTable CALENDAR =
+      CheckedTable.of(
+          "calendar", "name", "name, exclusions, description, revision, created_at, updated_at");
+  public static final CheckedTable JOB_CALENDAR =
+      CheckedTable.of("job_calendar", "calendar, job", "calendar, job");
+  public static final CheckedTable NAMESPACE =
+      CheckedTable.of(
+          "namespace",
+          "name",
+          "name, max_jobs, create_starts, create_period_ms, call_starts, call_period_ms,"
+              + " concurrency, max_bytes, deleting, created_at, updated_at, number, next_job,"
+              + " next_create");
+  public static final CheckedTable SECRET = CheckedTable.of("secret", "name", "name, body");
+  public static final CheckedTable API_KEY =
+      CheckedTable.of("api_key", "id", "id, body").searchedBy("namespace");
+  public static final CheckedTable NOTICE =
+      CheckedTable.of(
+          "notice",
+          "url, alarm, idx, job, due",
+          "url, alarm, idx, job, due, kind, outcome, failures, at");
+  public static final CheckedTable NOTICE_DEFAULT =
+      CheckedTable.of("notice_default", "one", "one, on_failure, on_success");
+  public static final CheckedTable IDEMPOTENCY_KEY =
+      CheckedTable.of("idempotency_key", "key", "key, job, due, fingerprint, used_at");
+  public static final CheckedTable DELIVERY_STATE =
+      CheckedTable.of("delivery_state", "one", "one, paused, since, reason, term, started_until");
+
+  /// History is most of a large store and expires by itself, so an upgrade doesn't rewrite it.
+  public static final CheckedTable LEDGER =
+      CheckedTable.of("ledger", "job, due", "job, due, outcome, recorded_at, reason, origin")
+          .withoutBackfill();
+
+  public static final CheckedTable ATTEMPT =
+      CheckedTable.of(
+              "attempt",
+              "job, due, number",
+              "job, due, number, node, fence, lateness_ms, started_at, ended_at, http_status,"
+                  + " excerpt, error_type, error_message, waited_ms, retry_after_ms")
+          .withoutBackfill();
+
+  public static final List<CheckedTable> ALL =
+      List.of(
+          META,
+          JOB,
+          SPEC,
+          JOB_LABEL,
+          SLOT_ENTRY,
+          SLOT_GRANT,
+          TURN,
+          QUEUE,
+          QUEUE_HOLD,
+          CALENDAR,
+          JOB_CALENDAR,
+          NAMESPACE,
+          SECRET,
+          API_KEY,
+          NOTICE,
+          NOTICE_DEFAULT,
+          IDEMPOTENCY_KEY,
+          DELIVERY_STATE,
+          LEDGER,
+          ATTEMPT);
+
+  private CheckedTables() {}
+}
