@@ -2,6 +2,8 @@ package io.scheduleddb.web.endpoint;
 
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.job.QueuePlacement;
+import io.scheduleddb.api.log.Replicator.Consistency;
+import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.api.service.Explanation;
 import io.scheduleddb.api.service.InsightService;
 import io.scheduleddb.api.service.JobSimulation;
@@ -16,6 +18,7 @@ import io.scheduleddb.web.job.SimulationForm;
 import io.scheduleddb.web.json.JsonBuffer;
 import io.scheduleddb.web.json.LocalTimeWriter;
 import java.time.Instant;
+import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
 /// Everything that says what jobs do, and why.
@@ -27,6 +30,10 @@ public final class InsightEndpoints {
     Instant at = query.instant("at");
     InsightService insight = exchange.parts().services().insight();
     Explanation why = insight.explain(exchange.id(), at, exchange.caughtUp());
+    Instant exact = executionInSameSecond(why, exchange.parts().scheduling());
+    if (exact != null) {
+      why = insight.explain(exchange.id(), exact, Consistency.LOCAL);
+    }
     JsonBuffer out = new JsonBuffer().open('{');
     LocalNames.write("job_id", why.job().id().value(), out);
     LocalTimeWriter local = LocalTimeWriter.of(why.job().spec().schedule());
@@ -48,6 +55,22 @@ public final class InsightEndpoints {
       ExecutionWriter.write(why.execution(), webhookId, out);
     }
     return ApiResponse.ok(out.close('}'));
+  }
+
+  /// Scheduled times have milliseconds, but the dashboard and the CLI display whole seconds. If
+  /// nothing is due at a whole second, returns a scheduled time within that second; otherwise null.
+  private static @Nullable Instant executionInSameSecond(Explanation why, JobService jobs) {
+    if (why.verdict() != Explanation.Verdict.NOT_DUE || why.at().getNano() != 0) {
+      return null;
+    }
+    Instant end = why.at().plusSeconds(1);
+    if (why.after() != null && why.after().isBefore(end)) {
+      return why.after();
+    }
+    // Triggered executions, and those of an earlier schedule, are only in the history.
+    Iterator<Execution> latest = jobs.executions(why.job().id(), end, 1, Consistency.LOCAL).items();
+    Instant due = latest.hasNext() ? latest.next().due() : null;
+    return due != null && due.isAfter(why.at()) && due.isBefore(end) ? due : null;
   }
 
   private static void neighbour(
