@@ -1,147 +1,214 @@
-// The frame around the pages: who is signed in, where one is, and how to get elsewhere.
+// The application shell: session, routing and navigation.
 import { html, render, useEffect, useState } from './standalone.module.js';
-import { ask, get, session } from './api.js';
-import { Choice, enter } from './choice.js';
+import { get, request, session } from './api.js';
+import { ConnectionBanner, DeliveryPauseBanner } from './banners.js';
+import { Calendars } from './calendars.js';
+import { Cluster } from './cluster.js';
+import { useConnection } from './connection.js';
+import { Dialogs, Toasts } from './dialogs.js';
+import { Failures } from './failures.js';
+import { JobPage } from './job.js';
+import { Jobs } from './jobs.js';
 import { isAll } from './namespace.js';
-import { Dialogs, Toasts } from './parts.js';
-import { comeBack, forget, renew, SignIn } from './sign-in.js';
+import { NamespaceMenu, withNamespaces } from './namespace-menu.js';
+import { Namespaces } from './namespaces.js';
+import { Overview } from './overview.js';
+import { ActionButton, Empty, Loaded, Page } from './parts.js';
+import { Queues } from './queues.js';
+import { completeSignIn, forgetProvider, renewSession, SignIn } from './sign-in.js';
+import { Timeline } from './timeline.js';
+import { useData } from './use-data.js';
+
+const HEARTBEAT_SECONDS = 5;
 
 /**
- * A page's module comes when the page is looked at first, or when the browser has time for it.
- * `listed` says who finds it in the menu.
+ * @typedef {object} Route
+ * @property {string} page the first segment of the URL fragment
+ * @property {string[]} rest the remaining segments
+ * @property {URLSearchParams} search
+ *
+ * @typedef {object} Permissions
+ * @property {boolean} write
+ * @property {boolean} trigger
+ * @property {boolean} admin
+ * @property {boolean} all the key isn't restricted to some jobs
+ * @property {boolean} manage may change the cluster
+ * @property {boolean} cluster may see cluster-wide data
+ * @property {boolean} overview cluster-wide statistics match the selected namespace
+ *
+ * @typedef {object} PageProps
+ * @property {Route} route
+ * @property {Permissions} can
+ * @property {import('./banners.js').Deliveries} deliveries
+ * @property {() => void} onNamespacesChange
  */
-const page = (name, text, load, listed = () => true) => ({ name, text, load, listed });
-const several = who => who.namespaces.length > 1;
-const seesCluster = who => who.sees_cluster;
 
+const hasSeveralNamespaces = user => user.namespaces.length > 1;
+const seesCluster = user => user.sees_cluster;
+
+/** `inMenu` decides which users see the menu entry; by default, all do. */
 const PAGES = [
-  page('now', 'Now', () => import('./now.js').then(module => module.Now)),
-  page('timeline', 'Timeline', () => import('./timeline.js').then(module => module.Timeline), seesCluster),
-  page('jobs', 'Jobs', () => import('./jobs.js').then(module => module.Jobs)),
-  page('failures', 'Failures', () => import('./failures.js').then(module => module.Failures)),
-  page('queues', 'Queues', () => import('./queues.js').then(module => module.Queues)),
-  page('calendars', 'Calendars', () => import('./calendars.js').then(module => module.Calendars)),
-  page('namespaces', 'Namespaces', () => import('./namespaces.js').then(module => module.Namespaces), several),
-  page('cluster', 'Cluster', () => import('./cluster.js').then(module => module.Cluster), seesCluster),
+  { name: 'now', label: 'Overview', component: Overview },
+  { name: 'timeline', label: 'Timeline', component: Timeline, inMenu: seesCluster },
+  { name: 'jobs', label: 'Jobs', component: Jobs, detail: JobPage },
+  { name: 'failures', label: 'Failures', component: Failures },
+  { name: 'queues', label: 'Queues', component: Queues },
+  { name: 'calendars', label: 'Calendars', component: Calendars },
+  { name: 'namespaces', label: 'Namespaces', component: Namespaces, inMenu: hasSeveralNamespaces },
+  { name: 'cluster', label: 'Cluster', component: Cluster, inMenu: seesCluster },
 ];
-const JOB = page('job', 'Job', () => import('./job.js').then(module => module.JobPage));
 
-const loaded = new Map();
+const NotFound = () => html`
+  <${Page} title="Page not found">
+    <div class="panel"><${Empty}>The dashboard has no such page. <a href="#/now">Go to the overview</a><//></div>
+  <//>`;
 
-// Before anything is painted.
-document.documentElement.dataset.theme = localStorage.getItem('theme') || '';
+/** @returns {Route} */
+function currentRoute() {
+  const [, path, search] = /^#?\/?([^?]*)\??(.*)$/.exec(location.hash);
+  const [page, ...rest] = path.split('/').filter(Boolean);
+  try {
+    return { page: page || 'now', rest: rest.map(decodeURIComponent), search: new URLSearchParams(search) };
+  } catch {
+    return { page: 'malformed', rest: [], search: new URLSearchParams() };
+  }
+}
 
-function Loaded({ of, ...given }) {
-  const [, again] = useState(0);
+/** @returns {Route} */
+function useRoute() {
+  const [route, setRoute] = useState(currentRoute());
   useEffect(() => {
-    loaded.has(of.name) || of.load().then(component => {
-      loaded.set(of.name, component);
-      again(1);
-    });
-  }, [of]);
-  const Component = loaded.get(of.name);
-  return Component ? html`<${Component} ...${given} />` : null;
+    const navigate = () => {
+      setRoute(currentRoute());
+      // Changing a filter also changes the URL, but must not take the focus away from the filter.
+      if (!document.activeElement.closest('[role=search]')) {
+        document.querySelector('#title')?.focus({ preventScroll: true });
+      }
+      scrollTo(0, 0);
+    };
+    addEventListener('hashchange', navigate);
+    return () => removeEventListener('hashchange', navigate);
+  }, []);
+  return route;
 }
 
-function place() {
-  const [path, search = ''] = location.hash.replace(/^#\/?/, '').split('?');
-  const [page, ...rest] = path.split('/');
-  return { page: page || 'now', rest: rest.map(decodeURIComponent), search: new URLSearchParams(search) };
+/** @param {KeyboardEvent} event */
+function focusSearchOnSlash(event) {
+  if (event.key !== '/' || /INPUT|TEXTAREA|SELECT/.test(event.target.tagName)) {
+    return;
+  }
+  event.preventDefault();
+  const search = document.querySelector('input[type=search]');
+  if (search) {
+    search.focus();
+  } else {
+    location.hash = '#/jobs';
+  }
 }
 
-function Theme() {
+/** @returns {Permissions} */
+function permissions(user) {
+  const has = scope => user.scopes.includes(scope) || user.scopes.includes('admin');
+  return {
+    write: has('write'),
+    trigger: has('trigger'),
+    admin: has('admin'),
+    all: !user.bound,
+    manage: user.manages_cluster,
+    cluster: user.sees_cluster,
+    overview: user.sees_cluster && (isAll() || !hasSeveralNamespaces(user)),
+  };
+}
+
+function ThemeSelect() {
   const [theme, setTheme] = useState(localStorage.getItem('theme') || '');
   useEffect(() => {
     document.documentElement.dataset.theme = theme;
     localStorage.setItem('theme', theme);
   }, [theme]);
   return html`
-    <label>Colours <select aria-label="Colours" value=${theme} onChange=${event => setTheme(event.target.value)}>
-      <option value="">as the system</option><option value="light">light</option><option value="dark">dark</option>
+    <label>Theme <select aria-label="Theme" value=${theme} onChange=${event => setTheme(event.target.value)}>
+      <option value="">System</option><option value="light">Light</option><option value="dark">Dark</option>
     </select></label>`;
 }
 
-function App() {
-  const [who, setWho] = useState(null);
-  const [at, setAt] = useState(place());
-  const [failure, setFailure] = useState(null);
-  const [refusal, setRefusal] = useState(null);
-  const look = () => get('/session').then(enter).then(setWho, setFailure);
-  useEffect(() => {
-    session.lost = () => renew().catch(look);
-    comeBack().catch(setRefusal).then(() => {
-      setAt(place());
-      return look();
-    });
-    const move = () => {
-      setAt(place());
-      document.querySelector('#title')?.focus({ preventScroll: true });
-      scrollTo(0, 0);
-    };
-    const key = event => {
-      if (event.key === '/' && !/INPUT|TEXTAREA|SELECT/.test(event.target.tagName)) {
-        event.preventDefault();
-        const search = document.querySelector('input[type=search]');
-        search ? search.focus() : location.hash = '#/jobs';
-      }
-    };
-    addEventListener('hashchange', move);
-    addEventListener('keydown', key);
-    return () => {
-      removeEventListener('hashchange', move);
-      removeEventListener('keydown', key);
-    };
-  }, []);
-  const signOut = () => {
-    forget();
-    return ask('DELETE', '/session').then(look);
+/** @param {{user: object, onSignOut: () => Promise<void>, onNamespacesChange: () => void}} props */
+function Shell({ user, onSignOut, onNamespacesChange }) {
+  const route = useRoute();
+  // This request is also the heartbeat that detects connection loss on pages that don't refresh their data.
+  const deliveries = useData(() => get('/deliveries'), [], HEARTBEAT_SECONDS);
+  const can = permissions(user);
+  const page = PAGES.find(({ name }) => name === route.page);
+  const component = (route.rest.length > 0 && page?.detail) || page?.component || NotFound;
+  const skipNavigation = event => {
+    event.preventDefault();
+    document.querySelector('#title').focus();
   };
-  if (!who) {
-    return failure && html`<main><div class="notice bad" role="alert">${failure.message}</div></main>`;
-  }
-  if (!who.scopes) {
-    return html`<${SignIn} who=${who} failure=${refusal} onDone=${found => enter(found).then(setWho)} />`;
-  }
-  if (who.signed_in && !who.scopes.length) {
-    return html`
-      <main class="sign-in"><div class="notice" role="alert">
-        You are signed in as ${who.name}, but have no role here. Ask whoever looks after Scheduled-DB for one.
-        <button onClick=${signOut}>Sign out</button>
-      </div></main>`;
-  }
-  const may = scope => who.scopes.includes(scope) || who.scopes.includes('admin');
-  const can = {
-    write: may('write'),
-    trigger: may('trigger'),
-    admin: who.scopes.includes('admin'),
-    all: !who.bound,
-    manage: who.manages_cluster,
-    cluster: who.sees_cluster,
-    // What is counted over all jobs is no figure of one namespace.
-    overview: who.sees_cluster && (isAll() || !several(who)),
-  };
-  const current = PAGES.find(({ name }) => name === at.page) || PAGES[0];
-  const shown = current.name === 'jobs' && at.rest.length ? JOB : current;
   return html`
-    <a class="skip" href="#title" onClick=${event => { event.preventDefault(); document.querySelector('#title').focus(); }}>Skip to the page</a>
+    <a class="skip" href="#title" onClick=${skipNavigation}>Skip to content</a>
     <div class="frame">
       <header class="side">
         <a class="brand" href="#/now"><img src="icon.svg" alt="" />Scheduled-DB</a>
-        <${Choice} who=${who} />
+        <${NamespaceMenu} user=${user} />
         <nav aria-label="Pages">
-          ${PAGES.filter(({ listed }) => listed(who)).map(({ name, text }) => html`
-            <a href="#/${name}" aria-current=${name === current.name ? 'page' : undefined}>${text}</a>`)}
+          ${PAGES.filter(({ inMenu }) => !inMenu || inMenu(user)).map(({ name, label }) => html`
+            <a href="#/${name}" aria-current=${name === route.page ? 'page' : undefined}>${label}</a>`)}
         </nav>
         <div class="foot">
-          <${Theme} />
-          ${who.signed_in && html`<div>${who.name}${!can.write && ' (read only)'} <button class="plain" onClick=${signOut}>Sign out</button></div>`}
-          <div>${who.node_id} · ${who.version}</div>
+          <${ThemeSelect} />
+          ${user.signed_in && html`
+            <div>
+              ${user.name}${!can.write && ' (read only)'} <${ActionButton} class="plain" run=${onSignOut}>Sign out<//>
+            </div>`}
+          <div class="phone-off">${user.node_id} · ${user.version}</div>
         </div>
       </header>
-      <main><${Loaded} key=${current.name + at.rest.join('/')} of=${shown} at=${at} can=${can} onChange=${look} /></main>
-    </div>
-    <${Toasts} /><${Dialogs} />`;
+      <main>
+        <${ConnectionBanner} />
+        <${DeliveryPauseBanner} deliveries=${deliveries} can=${can} />
+        <${component} key=${[route.page, ...route.rest].join('/')} route=${route} can=${can} deliveries=${deliveries}
+          onNamespacesChange=${onNamespacesChange} />
+      </main>
+    </div>`;
 }
 
-render(html`<${App} />`, document.body);
-addEventListener('load', () => setTimeout(() => [...PAGES, JOB].forEach(({ load }) => load()), 1_000));
+/** @param {{signInError: Error|null}} props */
+function App({ signInError }) {
+  const source = useData(() => get('/session').then(withNamespaces), []);
+  const { data: user, reload } = source;
+  const { lostAt } = useConnection();
+  session.onExpired = () => renewSession().catch(reload);
+
+  // The shell has its own heartbeat. Without it, polling the session detects when the server is back.
+  const needsPolling = !user?.scopes?.length && Boolean(lostAt || source.error);
+  useEffect(() => {
+    const timer = needsPolling && setInterval(reload, HEARTBEAT_SECONDS * 1_000);
+    return () => clearInterval(timer);
+  }, [needsPolling]);
+
+  const signOut = async () => {
+    forgetProvider();
+    await request('DELETE', '/session');
+    reload();
+  };
+  if (!user) {
+    return html`<main><${ConnectionBanner} /><${Loaded} source=${source} /></main>`;
+  }
+  if (!user.scopes) {
+    return html`<${SignIn} user=${user} initialError=${signInError} onSignedIn=${reload} />`;
+  }
+  if (user.signed_in && !user.scopes.length) {
+    return html`
+      <main class="sign-in"><div class="notice" role="alert">
+        You are signed in as ${user.name}, but you have no role. Ask your Scheduled-DB administrator for access.
+        ${' '}<${ActionButton} run=${signOut}>Sign out<//>
+      </div></main>`;
+  }
+  return html`<${Shell} user=${user} onSignOut=${signOut} onNamespacesChange=${reload} />`;
+}
+
+// Apply the theme before the first paint.
+document.documentElement.dataset.theme = localStorage.getItem('theme') || '';
+addEventListener('keydown', focusSearchOnSlash);
+completeSignIn().then(() => null, error => error).then(signInError =>
+  render(html`<${App} signInError=${signInError} /><${Toasts} /><${Dialogs} />`, document.body));

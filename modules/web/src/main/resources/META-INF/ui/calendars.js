@@ -1,83 +1,140 @@
-// Calendars: the days on which jobs don't run.
+// The Calendars page: the days on which jobs don't run.
 import { html, useState } from './standalone.module.js';
-import { ask, get } from './api.js';
-import { moment } from './format.js';
+import { find, get, request } from './api.js';
+import { confirm, toast } from './dialogs.js';
+import { dateTime, plural } from './format.js';
 import { isAll, linkOf } from './namespace.js';
-import { confirm, Empty, Failure, NamespaceCell, Page, Panel, tell, useData } from './parts.js';
+import { ActionButton, Empty, ErrorNotice, Loaded, NamespaceCell, Page, Panel } from './parts.js';
+import { useData } from './use-data.js';
 
-const path = name => `/calendars/${encodeURIComponent(name)}`;
+const calendarPath = name => `/calendars/${encodeURIComponent(name)}`;
 
-export function Calendars({ at, can }) {
-  const { data, error, again } = useData(() => get('/calendars?limit=100'), []);
-  const [chosen] = at.rest;
-  const all = data?.calendars || [];
-  const load = event => {
-    const [file] = event.target.files;
-    const name = file.name.replace(/\.\w+$/, '').replace(/[^A-Za-z0-9._~-]+/g, '-');
-    file.text()
-      .then(text => ask('PUT', path(name), text, { 'Content-Type': 'text/calendar' }))
-      .then(() => tell(`The calendar ${name} was stored.`), refusal => tell(refusal.message))
-      .then(again);
+/** @param {string} [name] the selected calendar; by default, the first */
+async function load(name) {
+  const { calendars } = await get('/calendars?limit=100');
+  return { calendars, selected: name && !isAll() ? await get(calendarPath(name)) : calendars[0] };
+}
+
+/**
+ * Stores a file as the calendar of the same name, after confirmation if that calendar exists.
+ * @param {File} file
+ */
+async function importFile(file) {
+  const name = file.name.replace(/\.\w+$/, '').replace(/[^A-Za-z0-9._~-]+/g, '-');
+  const store = async () => {
+    // The bytes are sent unchanged. Decoding them here would corrupt a file that isn't UTF-8.
+    await request('PUT', calendarPath(name), file, { 'Content-Type': 'text/calendar' });
+    toast(`The calendar ${name} was imported.`);
+    location.hash = `#${calendarPath(name)}`;
   };
-  const remove = async name => {
-    if (await confirm({ title: `Delete ${name}?`, action: 'Delete' })) {
-      await ask('DELETE', path(name)).then(() => (tell(`${name} was deleted.`), location.hash = '#/calendars'), refusal => tell(refusal.message));
-      again();
+  if (!await find(calendarPath(name))) {
+    return store();
+  }
+  return confirm({
+    title: `Replace the calendar ${name}?`,
+    text: 'The file replaces all of its dates and rules. This affects every job that uses the calendar.',
+    action: 'Replace',
+    run: store,
+  });
+}
+
+/** @param {import('./app.js').PageProps} props */
+export function Calendars({ route: { rest: [name] }, can }) {
+  const source = useData(() => load(name), [name]);
+  const [importError, setImportError] = useState(null);
+  const canEdit = can.write && can.all && !isAll();
+  const upload = async ({ target: input }) => {
+    const [file] = input.files;
+    setImportError(null);
+    if (file) {
+      await importFile(file).then(source.reload, setImportError);
+      // Otherwise, selecting the same file again fires no change event.
+      input.value = '';
     }
   };
-  const upload = can.write && can.all && !isAll() && html`
-    <label class="button first">Load an .ics file<input type="file" accept=".ics,text/calendar" hidden onChange=${load} /></label>`;
+  const remove = calendar => confirm({
+    title: `Delete the calendar ${calendar}?`,
+    action: 'Delete',
+    run: async () => {
+      await request('DELETE', calendarPath(calendar));
+      toast(`${calendar} was deleted.`);
+      location.hash = '#/calendars';
+      source.reload();
+    },
+  });
+  const content = ({ calendars, selected }) => {
+    if (!selected) {
+      return html`
+        <div class="panel"><${Empty}>
+          No calendars. A job skips the days of the calendars that it lists in <code>exclude_calendars</code>.
+        <//></div>`;
+    }
+    return isAll() ? html`<${CalendarList} calendars=${calendars} />` : html`
+      <div class="row">${calendars.map(each => html`
+        <a class="button ${each.name === selected.name ? 'first' : ''}" href="#${calendarPath(each.name)}">
+          ${each.name}
+        </a>`)}</div>
+      <${Year} key=${selected.name} calendar=${selected} onDelete=${canEdit && (() => remove(selected.name))} />`;
+  };
+  const actions = canEdit && html`
+    <label class="button first">
+      Import an .ics file<input type="file" accept=".ics,text/calendar" hidden onChange=${upload} />
+    </label>`;
   return html`
-    <${Page} title="Calendars" actions=${upload}>
-      <${Failure} error=${error} />
-      ${data && (all.length === 0 ? html`<div class="panel"><${Empty}>There are none. Jobs leave out the days of the calendars that they name in <code>exclude_calendars</code>.<//></div>` : isAll() ? html`<${Everywhere} all=${all} />` : html`
-        <div class="row">${all.map(each => html`
-          <a class="button ${each.name === (chosen || all[0].name) ? 'first' : ''}" href="#${path(each.name)}">${each.name}</a>`)}</div>
-        <${Year} key=${chosen || all[0].name} calendar=${all.find(each => each.name === chosen) || all[0]}
-          onDelete=${can.write && can.all && remove} />`)}
+    <${Page} title="Calendars" actions=${actions}>
+      <${ErrorNotice} error=${importError} />
+      <${Loaded} source=${source} render=${content} />
     <//>`;
 }
 
-/** Those of all namespaces, each of which shows its own. */
-const Everywhere = ({ all }) => html`
-  <${Panel} title=${all.length === 1 ? '1 calendar' : `${all.length} calendars`} flush>
+/** @param {{calendars: object[]}} props the calendars of all namespaces */
+const CalendarList = ({ calendars }) => html`
+  <${Panel} title=${plural(calendars.length, 'calendar')} flush>
     <div class="scroll"><table>
-      <thead><tr><th>Namespace</th><th>Calendar</th><th>Changed</th></tr></thead>
-      <tbody>${all.map(each => html`
+      <thead><tr><th>Namespace</th><th>Calendar</th><th>Updated</th></tr></thead>
+      <tbody>${calendars.map(each => html`
         <tr>
           <${NamespaceCell} of=${each} />
-          <td><a class="main" href=${linkOf(each, `#${path(each.name)}`)}>${each.name}</a>${each.description && html`<div class="sub">${each.description}</div>`}</td>
-          <td class="tight">${moment(each.updated_at)}</td>
+          <td>
+            <a class="main" href=${linkOf(each, `#${calendarPath(each.name)}`)}>${each.name}</a>
+            ${each.description && html`<div class="sub">${each.description}</div>`}
+          </td>
+          <td class="tight">${dateTime(each.updated_at)}</td>
         </tr>`)}</tbody>
     </table></div>
   <//>`;
 
+/** @param {{calendar: object, onDelete: (() => Promise<void>)|false}} props */
 function Year({ calendar, onDelete }) {
   const [year, setYear] = useState(new Date().getFullYear());
-  const { data, error } = useData(() => get(`${path(calendar.name)}/days?year=${year}`), [year]);
-  const off = new Set(data?.days || []);
+  const source = useData(() => get(`${calendarPath(calendar.name)}/days?year=${year}`), [year, calendar.updated_at]);
+  const actions = html`
+    ${[year - 1, year + 1].map(other => html`<button onClick=${() => setYear(other)}>${other}</button>`)}
+    ${onDelete && html`<${ActionButton} class="danger" run=${onDelete}>Delete<//>`}`;
+  const days = source.data?.days;
   return html`
-    <${Panel} title="${calendar.name}, ${year}" actions=${html`
-      <button onClick=${() => setYear(year - 1)}>${year - 1}</button><button onClick=${() => setYear(year + 1)}>${year + 1}</button>
-      ${onDelete && html`<button class="danger" onClick=${() => onDelete(calendar.name)}>Delete</button>`}`}>
-      <${Failure} error=${error} />
+    <${Panel} title="${calendar.name}, ${year}" actions=${actions}>
       ${calendar.description && html`<p>${calendar.description}</p>`}
-      <p class="muted">Jobs that use it don't run on the ${off.size} marked days. Changed ${moment(calendar.updated_at)}.</p>
-      <div class="year">${Array.from({ length: 12 }, (_, month) => html`<${Month} year=${year} month=${month} off=${off} />`)}</div>
+      ${!days ? html`<${Loaded} source=${source} />` : html`
+        <p class="muted">${plural(days.length, 'excluded day')}. Updated ${dateTime(calendar.updated_at)}.</p>
+        <div class="year">${Array.from({ length: 12 }, (_, month) => html`
+          <${Month} year=${year} month=${month} excluded=${new Set(days)} />`)}</div>`}
     <//>`;
 }
 
-function Month({ year, month, off }) {
+/** @param {{year: number, month: number, excluded: Set<string>}} props `month` is zero-based */
+function Month({ year, month, excluded }) {
   const first = new Date(Date.UTC(year, month, 1));
-  const days = new Date(Date.UTC(year, month + 1, 0)).getUTCDate();
+  const length = new Date(Date.UTC(year, month + 1, 0)).getUTCDate();
   const name = first.toLocaleDateString(undefined, { month: 'long', timeZone: 'UTC' });
-  const date = day => `${year}-${String(month + 1).padStart(2, '0')}-${String(day).padStart(2, '0')}`;
+  const cell = day => excluded.has(new Date(Date.UTC(year, month, day)).toISOString().slice(0, 10))
+    ? html`<li class="off" aria-label="${day}, excluded">${day}</li>`
+    : html`<li>${day}</li>`;
   return html`
     <section class="month" aria-label=${name}><b>${name}</b>
       <ol>
         ${Array.from({ length: (first.getUTCDay() + 6) % 7 }, () => html`<li aria-hidden="true"></li>`)}
-        ${Array.from({ length: days }, (_, i) => html`
-          <li class=${off.has(date(i + 1)) ? 'off' : ''} aria-label=${off.has(date(i + 1)) ? `${i + 1}, left out` : undefined}>${i + 1}</li>`)}
+        ${Array.from({ length }, (_, i) => cell(i + 1))}
       </ol>
     </section>`;
 }

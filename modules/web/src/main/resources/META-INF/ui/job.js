@@ -1,136 +1,158 @@
-// One job: what it does next, what it did, and why.
+// A job's page: its settings, next executions and history.
 import { html, useState } from './standalone.module.js';
-import { get, jobPath, query } from './api.js';
-import { away, duration, instant, moment, schedule, ZONE } from './format.js';
-import { confirm, Empty, Failure, Page, Panel, State, tell, useData } from './parts.js';
-import { Executions } from './failures.js';
-import { JobForm } from './form.js';
-import { act } from './jobs.js';
+import { get, jobLink, jobPath, post, query, request } from './api.js';
+import { confirm, toast } from './dialogs.js';
+import { Executions } from './executions.js';
+import { Explain } from './explain.js';
+import { dateTime, duration, plural, relative } from './format.js';
+import { loadJob } from './job-api.js';
+import { EditJob, NewJob } from './job-form.js';
+import { indent } from './json-text.js';
+import { ActionButton, Empty, Loaded, Page, Panel } from './parts.js';
+import { describeSchedule } from './schedule-text.js';
+import { JobStatus } from './status.js';
+import { displayZone, offsetName } from './time.js';
+import { useData } from './use-data.js';
 
-export function JobPage({ at, can }) {
-  const [id] = at.rest;
-  return id === 'new' && at.search.get('id') === null
-    ? html`<${Page} title="New job"><${JobForm} from=${at.search.get('like')} /><//>`
-    : html`<${Shown} id=${id} can=${can} edits=${at.search.has('edit')} />`;
+const FINAL_STATUSES = ['completed', 'failed', 'timeout', 'cancelled'];
+
+/** @param {import('./app.js').PageProps} props */
+export function JobPage({ route: { rest: [id], search }, can }) {
+  if (id === 'new' && !search.has('id')) {
+    return html`<${NewJob} cloneOf=${search.get('like')} />`;
+  }
+  return search.has('edit') ? html`<${EditJob} id=${id} />` : html`<${JobDetails} id=${id} can=${can} />`;
 }
 
-const load = id => Promise.all([
-  get(jobPath(id)),
-  get(`${jobPath(id)}/next?count=8`),
-  get(`${jobPath(id)}/executions?limit=30`),
-]);
+/** @param {string} id */
+async function load(id) {
+  const [stored, { next }, { executions }] = await Promise.all([
+    loadJob(id),
+    get(`${jobPath(id)}/next?count=8`),
+    get(`${jobPath(id)}/executions?limit=30`),
+  ]);
+  return { ...stored, next, executions };
+}
 
-function Shown({ id, can, edits }) {
-  const { data, error, again } = useData(() => load(id), [id], 5);
-  if (!data) {
-    return html`<${Page} title=${id}><${Failure} error=${error} /><//>`;
-  }
-  const [job, next, history] = data;
-  const zone = job.time_zone || ZONE;
-  const over = ['completed', 'failed', 'timeout', 'cancelled'].includes(job.status);
-
-  const run = async (action, word, done) => {
-    const ask = action === 'delete' || action === 'cancel';
-    if (ask && !await confirm({ title: `${word} ${job.name || id}?`, action: word, text: action === 'delete' ? 'Its history is gone, too.' : null })) {
-      return;
-    }
-    await act(action, jobPath(id)).then(() => tell(`${job.name || id}: ${done}.`), refusal => tell(refusal.message));
-    action === 'delete' ? location.hash = '#/jobs' : again();
-  };
-  const button = (action, word, done) => html`<button class=${action === 'delete' ? 'danger' : ''} onClick=${() => run(action, word, done)}>${word}</button>`;
-  const actions = html`
-    ${can.trigger && button('trigger', 'Run now', 'a run was started')}
-    ${can.write && !over && (job.status === 'paused' ? button('resume', 'Resume', 'goes on') : button('pause', 'Pause', 'paused'))}
-    ${can.write && html`<a class="button" href="#${jobPath(id)}?edit=1">Edit</a>`}
-    ${can.write && !over && button('cancel', 'Cancel', 'cancelled')}
-    ${can.write && button('delete', 'Delete', 'deleted')}`;
-
-  if (edits) {
-    return html`<${Page} title="Edit ${job.name || id}"><${JobForm} job=${job} /><//>`;
-  }
-  return html`
-    <${Page} title=${job.name || id} actions=${actions}>
+/** @param {{id: string, can: import('./app.js').Permissions}} props */
+function JobDetails({ id, can }) {
+  const source = useData(() => load(id), [id], 5);
+  const [explained, setExplained] = useState(null);
+  const content = ({ job, settings, next, executions }) => {
+    const zone = displayZone(job.time_zone);
+    return html`
       <div class="row">
-        <${State} of=${job.status} />
+        <${JobStatus} job=${job} />
         ${job.name && html`<code>${id}</code>`}
         ${job.reason && html`<span class="muted">${job.reason}</span>`}
-        ${job.paused_until && html`<span class="muted">until ${moment(job.paused_until, zone)}</span>`}
+        ${job.paused_until && html`<span class="muted">until ${dateTime(job.paused_until, zone)}</span>`}
       </div>
       <div class="columns">
         <div class="stack">
-          <${Panel} title="Details"><${Facts} job=${job} /><//>
-          <${Why} id=${id} zone=${zone} />
+          <${Panel} title="Details"><${Settings} job=${job} payload=${settings.get('payload')} zone=${zone} /><//>
+          <${Explain} id=${id} zone=${zone} execution=${explained} />
         </div>
-        <${Panel} title="Next runs" flush>
-          ${next.next.length === 0 ? html`<${Empty}>There are none.<//>` : html`
-            <table><thead><tr><th>${zone}</th><td></td></tr></thead><tbody>${next.next.map((due, i) => html`
-              <tr><td>${moment(due.scheduled_at, zone, true)}${clockChange(next.next, i, zone)}</td><td class="tight muted">${away(due.scheduled_at)}</td></tr>`)}</tbody></table>`}
-        <//>
+        <${NextExecutions} job=${job} next=${next} zone=${zone} />
       </div>
-      <${Panel} title="History" flush><${Executions} all=${history.executions} zone=${zone} can=${can} onChange=${again} /><//>
+      <${Panel} title="History" flush>
+        <${Executions} executions=${executions} job=${job} zone=${zone} can=${can} onChange=${source.reload}
+          onExplain=${execution => setExplained({ ...execution })} />
+      <//>`;
+  };
+  const job = source.data?.job;
+  const actions = job && html`<${Actions} job=${job} can=${can} onChange=${source.reload} />`;
+  return html`
+    <${Page} title=${job?.name || id} actions=${actions}><${Loaded} source=${source} render=${content} /><//>`;
+}
+
+/** @param {{job: object, can: import('./app.js').Permissions, onChange: () => void}} props */
+function Actions({ job, can, onChange }) {
+  const name = job.name || job.id;
+  const path = jobPath(job.id);
+  const active = !FINAL_STATUSES.includes(job.status);
+  const send = async (action, result) => {
+    await post(`${path}/${action}`).finally(onChange);
+    toast(`${name}: ${result}.`);
+  };
+  const button = (label, action, result) =>
+    html`<${ActionButton} key=${action} run=${() => send(action, result)}>${label}<//>`;
+  const cancel = () => confirm({
+    title: `Cancel ${name}?`,
+    text: 'The job stops permanently. Its history is kept.',
+    action: 'Cancel',
+    run: () => send('cancel', 'cancelled'),
+  });
+  const remove = () => confirm({
+    title: `Delete ${name}?`,
+    text: 'The job and its history are permanently deleted.',
+    action: 'Delete',
+    run: async () => {
+      await request('DELETE', path);
+      toast(`${name}: deleted.`);
+      location.hash = '#/jobs';
+    },
+  });
+  // Triggering a retrying job would add a second execution. A retry keeps the execution and its webhook-id.
+  const run = job.retrying ? button('Retry now', 'retry', 'retry started') : button('Run now', 'trigger', 'triggered');
+  const toggle = job.status === 'paused' ? button('Resume', 'resume', 'resumed') : button('Pause', 'pause', 'paused');
+  return html`
+    ${can.trigger && job.status !== 'cancelled' && run}
+    ${can.write && html`
+      ${active && toggle}
+      <a class="button" href=${jobLink(job.id, { edit: 1 })}>Edit</a>
+      <a class="button" href="#/jobs/new${query({ like: job.id })}">Clone</a>
+      ${active && html`<${ActionButton} run=${cancel}>Cancel<//>`}
+      <${ActionButton} class="danger" run=${remove}>Delete<//>`}`;
+}
+
+/** @param {{job: object, next: {scheduled_at: string}[], zone: string}} props */
+function NextExecutions({ job, next, zone }) {
+  const times = next.map(each => each.scheduled_at);
+  const followsTransition = i => i > 0 && offsetName(times[i], zone) !== offsetName(times[i - 1], zone);
+  const none = job.status === 'paused' ? 'None while the job is paused.' : 'No executions are scheduled.';
+  return html`
+    <${Panel} title="Next executions" flush>
+      ${times.length === 0 ? html`<${Empty}>${none}<//>` : html`
+        <table>
+          <thead><tr><th>Scheduled time (${zone})</th><td></td></tr></thead>
+          <tbody>${times.map((time, i) => html`
+            <tr>
+              <td>
+                ${dateTime(time, zone, true)} ${followsTransition(i) && html`<span class="tag">DST change</span>`}
+              </td>
+              <td class="tight muted">${relative(time)}</td>
+            </tr>`)}</tbody>
+        </table>`}
     <//>`;
 }
 
-/** A remark where the clock was changed since the run before. */
-function clockChange(all, i, zone) {
-  const offset = each => new Intl.DateTimeFormat('en', { timeZone: zone, timeZoneName: 'longOffset' })
-    .formatToParts(new Date(each.scheduled_at)).find(part => part.type === 'timeZoneName').value;
-  try {
-    return i > 0 && offset(all[i]) !== offset(all[i - 1]) ? html` <span class="tag">after the clock change</span>` : null;
-  } catch {
-    return null;
-  }
-}
+/** @param {{url?: string, after?: number}} rule */
+const notification = ({ url, after }) => html`
+  ${url ? html`<code>${url}</code>` : 'The queue\'s URL'}${after > 1 && `, after ${after} consecutive failures`}`;
 
-const notice = ({ url, after }) => html`<code>${url || 'as its queue'}</code>${after > 1 ? `, after ${after} in a row` : ''}`;
-
-function Facts({ job }) {
+/** @param {{job: object, payload?: string, zone: string}} props `payload` is JSON text */
+function Settings({ job, payload, zone }) {
+  const labels = Object.entries(job.labels || {}).map(([key, value]) => `${key}:${value}`);
   const rows = [
-    ['When', schedule(job)],
+    ['Schedule', job.timestamp
+      ? html`<span title=${job.timestamp}>Once, ${dateTime(job.timestamp, zone, true)}</span>`
+      : describeSchedule(job)],
     ['Time zone', job.time_zone],
-    ['Except on', job.exclude_calendars?.join(', ')],
-    ['Calls', job.webhook_url ? html`<code>${job.webhook_method || 'POST'} ${job.webhook_url}</code>` : 'nobody'],
+    ['Exclusion calendars', job.exclude_calendars?.join(', ')],
+    ['Receiver', job.webhook_url ? html`<code>${job.webhook_method || 'POST'} ${job.webhook_url}</code>` : 'None'],
     ['Queue', job.queue && html`<a href="#/jobs${query({ queue: job.queue })}">${job.queue}</a>`],
-    ['Labels', Object.keys(job.labels || {}).length ? Object.entries(job.labels).map(([key, value]) => html`
-      <a class="tag" href="#/jobs${query({ label: `${key}:${value}` })}">${key}:${value}</a>`) : null],
+    ['Labels', labels.length > 0 && labels.map(label => html`
+      <a class="tag" href="#/jobs${query({ label })}">${label}</a>`)],
     ['Timeout', job.timeout && duration(job.timeout)],
-    ['On failure', job.on_failure && notice(job.on_failure)],
-    ['On success', job.on_success && notice(job.on_success)],
-    ['Paused after', job.pause_after_failures && `${job.pause_after_failures} failures in a row`],
+    ['On failure', job.on_failure && notification(job.on_failure)],
+    ['On success', job.on_success && notification(job.on_success)],
+    ['Pause after', job.pause_after_failures && plural(job.pause_after_failures, 'consecutive failure')],
     ['Description', job.description],
-    ['Created', moment(job.created_at, job.time_zone)],
+    ['Created', dateTime(job.created_at, zone)],
   ];
   return html`
-    <dl class="facts">${rows.filter(([, value]) => value).map(([name, value]) => html`<dt>${name}</dt><dd>${value}</dd>`)}</dl>
-    ${job.payload !== undefined && html`<p class="muted">Payload</p><pre>${JSON.stringify(job.payload, null, 2)}</pre>`}`;
-}
-
-/** Asks why a job ran, didn't run, or won't. */
-function Why({ id, zone }) {
-  const [time, setTime] = useState('');
-  const [answer, setAnswer] = useState(null);
-  const [error, setError] = useState(null);
-  const submit = event => {
-    event.preventDefault();
-    const at = instant(time, zone).toISOString();
-    get(`${jobPath(id)}/explain${query({ at })}`).then(found => (setAnswer(found), setError(null)), setError);
-  };
-  return html`
-    <${Panel} title="Why did it run, or not?">
-      <form class="row" onSubmit=${submit}>
-        <input type="datetime-local" step="1" aria-label="At what time" value=${time} required
-          onInput=${event => setTime(event.target.value)} />
-        <button>Explain</button><small>${zone}</small>
-      </form>
-      <${Failure} error=${error} />
-      ${answer && html`
-        <div role="status">
-          <p><b>${answer.summary}</b></p>
-          <ul class="plain">${answer.reasons.map(reason => html`<li>${reason.text}</li>`)}</ul>
-          <p class="muted">
-            ${answer.before && html`Before that it was due at ${moment(answer.before.scheduled_at, zone, true)}. `}
-            ${answer.after && html`After that it is due at ${moment(answer.after.scheduled_at, zone, true)}.`}
-          </p>
-        </div>`}
-    <//>`;
+    <dl class="facts">
+      ${rows.filter(([, value]) => value).map(([name, value]) => html`<dt>${name}</dt><dd>${value}</dd>`)}
+    </dl>
+    ${payload !== undefined && html`<p class="muted">Payload</p><pre tabindex="0">${indent(payload)}</pre>`}`;
 }

@@ -1,27 +1,28 @@
-// Which namespace is looked at. The address of the page says it, so that links lead there: ?namespace=billing#/jobs.
-// Whoever goes to another one loads the page anew: nothing that is under way goes on there.
+// The selected namespace. It is part of the URL (?namespace=billing#/jobs), so links preserve it. Switching
+// namespaces reloads the page, which keeps a multi-request action from continuing in the wrong namespace.
 
 export const DEFAULT = 'default';
-/** Stands for all at once: lists of them can be read, and each row knows where it belongs. */
+/** Selects all namespaces. Only lists are available, and each row names its namespace. */
 export const ALL = '-';
 
-export const looked = () => new URLSearchParams(location.search).get('namespace') || DEFAULT;
-export const isAll = () => looked() === ALL;
+export const currentNamespace = () => new URLSearchParams(location.search).get('namespace') || DEFAULT;
+export const isAll = () => currentNamespace() === ALL;
 
-/** The address of a page in a namespace. */
+/** @type {(namespace: string, hash: string) => string} the URL of a page in a namespace */
 export const link = (namespace, hash) =>
   `./${namespace === DEFAULT ? '' : `?namespace=${encodeURIComponent(namespace)}`}${hash}`;
 
-/** Leads from a row to a page about it, which is in the row's own namespace. */
+/** @type {(row: {namespace?: string}, hash: string) => string} the URL of a page in the row's namespace */
 export const linkOf = ({ namespace = DEFAULT }, hash) => isAll() ? link(namespace, hash) : hash;
 
-const inside = (namespace, path) => `/namespaces/${encodeURIComponent(namespace)}${path}`;
+const prefixed = (namespace, path) => `/namespaces/${encodeURIComponent(namespace)}${path}`;
 
-/** Where the API has what a row is about. */
-export const pathOf = ({ namespace = DEFAULT }, path) => isAll() ? inside(namespace, path) : path;
+/** @type {(row: {namespace?: string}, path: string) => string} an API path in the row's namespace */
+export const pathOf = ({ namespace = DEFAULT }, path) => isAll() ? prefixed(namespace, path) : path;
 
-/** What isn't here concerns the whole cluster, or the namespace is already named. */
-const LOCAL = /^\/(jobs|executions|queues|calendars|secrets|keys|simulate)\b/;
+/** All other paths are cluster-wide or already include a namespace. */
+const NAMESPACED = /^\/(jobs|executions|queues|calendars|secrets|keys|simulate)\b/;
 
-/** Where the API has `path` in the namespace that is looked at. */
-export const located = path => looked() === DEFAULT || !LOCAL.test(path) ? path : inside(looked(), path);
+/** @type {(path: string) => string} an API path in the selected namespace */
+export const inCurrentNamespace = path =>
+  currentNamespace() === DEFAULT || !NAMESPACED.test(path) ? path : prefixed(currentNamespace(), path);

@@ -1,59 +1,44 @@
-// What all pages are made of.
-import { html, useEffect, useRef, useState } from './standalone.module.js';
-import { count, mark } from './format.js';
-import { DEFAULT, isAll, looked } from './namespace.js';
+// Components that all pages share.
+import { html, useEffect, useState } from './standalone.module.js';
+import { ConnectionError } from './api.js';
+import { useConnection } from './connection.js';
+import { toast } from './dialogs.js';
+import { count, timeOfDay } from './format.js';
+import { currentNamespace, DEFAULT, isAll } from './namespace.js';
 
-const STATES = {
-  pending: ['calm', 'Pending'],
-  in_progress: ['busy', 'Running'],
-  paused: ['warn', 'Paused'],
-  completed: ['good', 'Completed'],
-  failed: ['bad', 'Failed'],
-  timeout: ['bad', 'Timed out'],
-  cancelled: ['calm', 'Cancelled'],
-  skipped: ['warn', 'Skipped'],
-  missed: ['warn', 'Missed'],
-  unknown: ['warn', 'Unknown'],
-};
-
-export function State({ of }) {
-  const [kind, word] = STATES[of] || ['calm', of];
-  return html`<span class="state ${kind}">${word}</span>`;
-}
-
-/** What `load` answers, again and again while the page is looked at. */
-export function useData(load, inputs, seconds = 0) {
-  const [state, setState] = useState({});
-  const [turn, setTurn] = useState(0);
-  useEffect(() => {
-    let gone = false;
-    const run = () => load().then(
-      data => gone || setState({ data }),
-      error => gone || setState(before => ({ ...before, error })));
-    run();
-    const timer = seconds && setInterval(() => document.hidden || run(), seconds * 1_000);
-    return () => {
-      gone = true;
-      clearInterval(timer);
-    };
-  }, [...inputs, turn]);
-  return { ...state, again: () => setTurn(n => n + 1) };
-}
-
+/** @param {{title: string, actions?: any, children?: any}} props */
 export function Page({ title, actions, children }) {
-  const heading = useRef();
   useEffect(() => {
-    const place = isAll() ? ['All namespaces'] : looked() === DEFAULT ? [] : [looked()];
-    document.title = [title, ...place, 'Scheduled-DB'].join(' · ');
+    const namespace = isAll() ? 'All namespaces' : currentNamespace();
+    document.title = [title, namespace !== DEFAULT && namespace, 'Scheduled-DB'].filter(Boolean).join(' · ');
   }, [title]);
   return html`
     <div class="head">
-      <h1 ref=${heading} tabindex="-1" id="title">${title}</h1><span class="grow"></span>
+      <h1 tabindex="-1" id="title">${title}</h1><span class="grow"></span>
       <div class="row">${actions}</div>
     </div>
     ${children}`;
 }
 
+/**
+ * Renders loaded data. Until the data arrives it shows a loading indicator or the error. If a later refresh fails
+ * or the connection is lost, it keeps the data and marks it as stale.
+ * @template T
+ * @param {{source: import('./use-data.js').Source<T>, render: (data: T) => any}} props
+ */
+export function Loaded({ source: { data, error, loadedAt }, render }) {
+  const { lostAt } = useConnection();
+  if (data === undefined) {
+    return error ? html`<${ErrorNotice} error=${error} />` : html`<div class="empty" role="status">Loading…</div>`;
+  }
+  const stale = Boolean(error || lostAt);
+  const cause = error && !(error instanceof ConnectionError) ? ` Refresh failed: ${error.message}` : '';
+  return html`
+    ${stale && html`<div class="notice warn" role="status">Stale data, loaded at ${timeOfDay(loadedAt)}.${cause}</div>`}
+    <div class="stack ${stale ? 'stale' : ''}">${render(data)}</div>`;
+}
+
+/** @param {{title: string, actions?: any, children?: any, flush?: boolean}} props `flush` removes the padding */
 export function Panel({ title, actions, children, flush }) {
   return html`
     <section class="panel" aria-label=${title}>
@@ -62,102 +47,58 @@ export function Panel({ title, actions, children, flush }) {
     </section>`;
 }
 
-export const Failure = ({ error }) =>
+/**
+ * A button for an asynchronous action. It is disabled while the action runs, so a double click can't repeat it, and
+ * it shows a failure as a toast.
+ * @param {{run: () => Promise<any>, children?: any, class?: string}} props
+ */
+export function ActionButton({ run, children, ...attributes }) {
+  const [busy, setBusy] = useState(false);
+  const click = () => {
+    setBusy(true);
+    run().catch(error => toast(error.message)).finally(() => setBusy(false));
+  };
+  return html`<button type="button" disabled=${busy} onClick=${click} ...${attributes}>${children}</button>`;
+}
+
+/** @param {{error?: Error|null}} props */
+export const ErrorNotice = ({ error }) =>
   error ? html`<div class="notice bad" role="alert">${error.message}</div>` : null;
 
-/** Where the thing of a row is, in lists of all namespaces. */
-export const NamespaceCell = ({ of }) =>
-  isAll() ? html`<td class="namespace" title=${of.namespace || DEFAULT}>${of.namespace || DEFAULT}</td>` : null;
+/** The namespace column, shown only in lists of all namespaces. */
+export const NamespaceHeader = () => isAll() ? html`<th>Namespace</th>` : null;
+
+/** @param {{of: {namespace?: string}}} props */
+export const NamespaceCell = ({ of: { namespace = DEFAULT } }) =>
+  isAll() ? html`<td class="namespace" title=${namespace}>${namespace}</td>` : null;
 
 export const Empty = ({ children }) => html`<div class="empty">${children}</div>`;
 
+/** @param {{value: number|string, label: string, href?: string, bad?: boolean}} props */
 export function Tile({ value, label, href, bad }) {
-  const kind = `tile ${bad ? 'bad' : ''}`;
-  const inner = html`<b>${typeof value === 'number' ? count(value) : value}</b><span>${label}</span>`;
-  return href ? html`<a class=${kind} href=${href}>${inner}</a>` : html`<div class=${kind}>${inner}</div>`;
+  const classes = `tile ${bad ? 'bad' : ''}`;
+  const content = html`<b>${typeof value === 'number' ? count(value) : value}</b><span>${label}</span>`;
+  return href ? html`<a class=${classes} href=${href}>${content}</a>` : html`<div class=${classes}>${content}</div>`;
 }
 
+/** @param {{label: string, options: [string, string][], value: string, onChange: (key: string) => void}} props */
 export function Tabs({ label, options, value, onChange }) {
   return html`
     <div class="tabs" role="group" aria-label=${label}>
       ${options.map(([key, text]) => html`
-        <button type="button" aria-pressed=${String(key === value)} onClick=${() => onChange(key)}>${text}</button>`)}
+        <button type="button" aria-pressed=${String(key === value)}
+          onClick=${() => key !== value && onChange(key)}>${text}</button>`)}
     </div>`;
 }
 
-/** Bars over time: `bars` have a `value`, and may have `failed`, `crowded`, a `text` and an `href`. */
-export function Bars({ bars, label, from, to }) {
-  const most = Math.max(1, ...bars.map(bar => bar.value));
-  const width = 1_000 / Math.max(1, bars.length);
-  const height = value => value === 0 ? 0 : Math.max(2, value / most * 138);
+/**
+ * A text filter that is applied on Enter or blur. It keeps the typed text while the page refreshes.
+ * @param {{label: string, placeholder?: string, value?: string, onChange: (value: string) => void}} props
+ */
+export function FilterInput({ label, placeholder = label, value = '', onChange }) {
+  const [text, setText] = useState(value);
+  useEffect(() => setText(value), [value]);
   return html`
-    <div class="most">${count(bars.length ? most : 0)}</div>
-    <svg class="chart" viewBox="0 0 1000 150" preserveAspectRatio="none" role="img" aria-label=${label}>
-      <line class="grid" x1="0" y1="11" x2="1000" y2="11" vector-effect="non-scaling-stroke" />
-      <line x1="0" y1="149.5" x2="1000" y2="149.5" vector-effect="non-scaling-stroke" />
-      ${bars.map((bar, i) => html`
-        <g>
-          <rect class="bar ${bar.crowded ? 'crowded' : ''}" x=${i * width + width * .1} width=${width * .8}
-            y=${149 - height(bar.value)} height=${height(bar.value)} />
-          ${bar.failed > 0 && html`<rect class="failed" x=${i * width + width * .1} width=${width * .8}
-            y=${149 - height(bar.failed)} height=${height(bar.failed)} />`}
-          <rect class="hit" x=${i * width} width=${width} y="0" height="149"
-            onClick=${() => bar.href && (location.hash = bar.href)}><title>${bar.text}</title></rect>
-        </g>`)}
-    </svg>
-    <div class="axis">${[0, 1, 2, 3, 4].map(part => html`<span>${mark(from, to, part / 4)}</span>`)}</div>`;
-}
-
-const toasts = { show: () => {} };
-
-export const tell = text => toasts.show(text);
-
-export function Toasts() {
-  const [shown, setShown] = useState([]);
-  toasts.show = text => {
-    const toast = { text };
-    setShown(all => [...all, toast]);
-    setTimeout(() => setShown(all => all.filter(each => each !== toast)), 6_000);
-  };
-  return html`<div class="toasts" role="status" aria-live="polite">${shown.map(each => html`<div>${each.text}</div>`)}</div>`;
-}
-
-const dialogs = { open: () => {} };
-
-/** Asks before something is done; answers what was typed, or true, or null when it was called off. */
-export const confirm = question => new Promise(resolve => dialogs.open({ ...question, resolve }));
-
-export function Dialogs() {
-  const [question, setQuestion] = useState(null);
-  const [typed, setTyped] = useState('');
-  const box = useRef();
-  dialogs.open = next => {
-    setTyped(next.value || '');
-    setQuestion(next);
-  };
-  useEffect(() => {
-    if (question) {
-      box.current.showModal();
-    }
-  }, [question]);
-  const close = answer => {
-    question.resolve(answer);
-    setQuestion(null);
-  };
-  return question && html`
-    <dialog ref=${box} aria-labelledby="question" onCancel=${() => close(null)}>
-      <form onSubmit=${event => { event.preventDefault(); close(question.input ? typed : true); }}>
-        <h2 id="question">${question.title}</h2>
-        ${question.text && html`<div>${question.text}</div>`}
-        ${question.input && html`
-          <label class="field">${question.input}
-            <input value=${typed} onInput=${event => setTyped(event.target.value)} required=${question.required}
-              pattern=${question.pattern} title=${question.pattern} autofocus />
-          </label>`}
-        <div class="row">
-          <button class="first ${question.danger ? 'danger-first' : ''}">${question.action}</button>
-          <button type="button" onClick=${() => close(null)}>Back</button>
-        </div>
-      </form>
-    </dialog>`;
+    <input class="short" aria-label=${label} placeholder=${placeholder} value=${text}
+      onInput=${event => setText(event.target.value)} onChange=${event => onChange(event.target.value.trim())} />`;
 }

@@ -1,65 +1,101 @@
-// Queues: what waits in them, and what holds it back.
+// The Queues page: limits and backlogs.
 import { html } from './standalone.module.js';
-import { ask, get, post, query } from './api.js';
-import { away, count, duration, moment } from './format.js';
-import { isAll, linkOf, pathOf } from './namespace.js';
-import { confirm, Empty, Failure, NamespaceCell, Page, Panel, tell, useData } from './parts.js';
+import { get, post, query, request } from './api.js';
+import { confirm, toast } from './dialogs.js';
+import { count, dateTime, period, plural, relative } from './format.js';
+import { linkOf, pathOf } from './namespace.js';
+import { ActionButton, Empty, Loaded, NamespaceCell, NamespaceHeader, Page, Panel } from './parts.js';
+import { useData } from './use-data.js';
 
-const path = queue => pathOf(queue, `/queues/${encodeURIComponent(queue.name)}`);
+const queuePath = queue => pathOf(queue, `/queues/${encodeURIComponent(queue.name)}`);
 
-export function Queues({ at, can }) {
-  const { data, error, again } = useData(() => get('/queues?limit=1000'), [], 5);
-  const only = at.search.get('name');
-  const queues = (data?.queues || []).filter(queue => !only || queue.name === only);
-  const done = (promise, text) => promise.then(() => tell(text), refusal => tell(refusal.message)).then(again);
-  const pause = queue => done(post(`${path(queue)}/pause`), `${queue.name} is paused.`);
-  const resume = queue => done(post(`${path(queue)}/resume`), `${queue.name} goes on.`);
-  const limit = async queue => {
-    const answer = await confirm({
-      title: `Limit ${queue.name}`,
-      input: 'Calls at once; empty for no limit',
-      value: queue.concurrency ? String(queue.concurrency) : '',
-      action: 'Save',
-    });
-    if (answer !== null) {
-      const { paused, ...settings } = queue;
-      const concurrency = answer.trim() ? Number(answer) : null;
-      await done(ask('PUT', path(queue), { ...settings, concurrency }), `The limit of ${queue.name} was changed.`);
-    }
+/** @param {import('./app.js').PageProps} props */
+export function Queues({ route, can }) {
+  const source = useData(() => get('/queues?limit=1000'), [], 5);
+  const only = route.search.get('name');
+  const content = data => {
+    const queues = data.queues.filter(queue => !only || queue.name === only);
+    return html`
+      <${Panel} title=${plural(queues.length, 'queue')} flush>
+        ${queues.length === 0
+          ? html`<${Empty}>No queues. To create one, set a job's <code>queue</code> field.<//>`
+          : html`
+            <div class="scroll"><table>
+              <thead><tr>
+                <${NamespaceHeader} /><th>Queue</th><th>Limits</th>
+                <th class="number">Waiting</th><th class="number">In flight</th><td></td>
+              </tr></thead>
+              <tbody>${queues.map(queue => html`
+                <${Row} key=${queuePath(queue)} queue=${queue} can=${can} onChange=${source.reload} />`)}</tbody>
+            </table></div>`}
+      <//>`;
   };
   return html`
     <${Page} title="Queues" actions=${only && html`<a class="button" href="#/queues">Show all</a>`}>
-      <${Failure} error=${error} />
-      ${data && html`
-        <${Panel} title=${queues.length === 1 ? '1 queue' : `${count(queues.length)} queues`} flush>
-          ${queues.length === 0 ? html`<${Empty}>There are none. A job makes one by its field <code>queue</code>.<//>` : html`
-            <div class="scroll"><table>
-              <thead><tr>${isAll() && html`<th>Namespace</th>`}<th>Queue</th><th>Limits</th><th class="number">Waiting</th><th class="number">In flight</th><td></td></tr></thead>
-              <tbody>${queues.map(queue => html`
-                <tr key=${path(queue)}>
-                  <${NamespaceCell} of=${queue} />
-                  <td><a class="main" href=${linkOf(queue, `#/jobs${query({ queue: queue.name })}`)}>${queue.name}</a>
-                    ${queue.paused && html`<div class="state warn">paused${queue.reason ? `: ${queue.reason}` : ''}</div>`}
-                    ${queue.held_until && html`<div class="state warn">its receiver asked to wait until ${moment(queue.held_until)}</div>`}</td>
-                  <td>${limits(queue)}</td>
-                  <td class="number">${count(queue.waiting)}${queue.waiting_since && html`<div class="sub">since ${away(queue.waiting_since)}</div>`}</td>
-                  <td class="number">${queue.in_flight === undefined ? '–' : count(queue.in_flight)}</td>
-                  <td class="tight">${can.write && html`
-                    <button class="plain" onClick=${() => limit(queue)}>Limit</button>
-                    ${queue.paused || queue.held_until
-                      ? html`<button class="plain" onClick=${() => resume(queue)}>Resume</button>`
-                      : html`<button class="plain" onClick=${() => pause(queue)}>Pause</button>`}`}</td>
-                </tr>`)}</tbody>
-            </table></div>`}
-        <//>`}
+      <${Loaded} source=${source} render=${content} />
     <//>`;
 }
 
-function limits({ rate, concurrency, key_concurrency: keys }) {
-  const all = [
-    rate && `${count(rate.starts)} in ${duration(rate.per)}`,
-    concurrency && `${count(concurrency)} at once`,
-    keys > 1 && `${keys} with the same key`,
-  ].filter(Boolean);
-  return all.length ? all.join(', ') : html`<span class="muted">none</span>`;
+/** @param {{queue: object, can: import('./app.js').Permissions, onChange: () => void}} props */
+function Row({ queue, can, onChange }) {
+  const [label, action, result] = queue.paused || queue.held_until
+    ? ['Resume', 'resume', 'was resumed']
+    : ['Pause', 'pause', 'is paused'];
+  const toggle = async () => {
+    await post(`${queuePath(queue)}/${action}`);
+    toast(`${queue.name} ${result}.`);
+    onChange();
+  };
+  return html`
+    <tr>
+      <${NamespaceCell} of=${queue} />
+      <td>
+        <a class="main" href=${linkOf(queue, `#/jobs${query({ queue: queue.name })}`)}>${queue.name}</a>
+        ${queue.paused && html`<div class="state warn wrap">Paused${queue.reason && `: ${queue.reason}`}</div>`}
+        ${queue.held_until && html`
+          <div class="state warn wrap">Throttled by the receiver until ${dateTime(queue.held_until)}</div>`}
+      </td>
+      <td>${describeLimits(queue) || html`<span class="muted">None</span>`}</td>
+      <td class="number">
+        ${count(queue.waiting)}
+        ${queue.waiting_since && html`<div class="sub">oldest: ${relative(queue.waiting_since)}</div>`}
+      </td>
+      <td class="number">${queue.in_flight === undefined ? '–' : count(queue.in_flight)}</td>
+      <td class="tight">${can.write && html`
+        <${ActionButton} class="plain" run=${() => editConcurrency(queue).then(onChange)}>Limit<//>
+        <${ActionButton} class="plain" run=${toggle}>${label}<//>`}</td>
+    </tr>`;
 }
+
+/**
+ * PUT replaces the whole queue and has no If-Match, so the other settings are read again just before saving.
+ * @param {object} queue
+ */
+function editConcurrency(queue) {
+  let expected = queue.concurrency;
+  return confirm({
+    title: `Concurrency limit of ${queue.name}`,
+    input: { label: 'Maximum concurrent calls', type: 'number', min: 1, placeholder: 'No limit', value: expected },
+    action: 'Save',
+    run: async text => {
+      const concurrency = text ? Number(text) : undefined;
+      const { paused, ...latest } = await get(queuePath(queue));
+      if (latest.concurrency !== expected) {
+        expected = latest.concurrency;
+        const change = expected ? `changed the limit to ${expected}` : 'removed the limit';
+        throw new Error(`Someone else ${change} while you were editing it. Save again to overwrite their change.`);
+      }
+      if (concurrency !== expected) {
+        await request('PUT', queuePath(queue), { ...latest, concurrency });
+      }
+      toast(`The limit of ${queue.name} was saved.`);
+    },
+  });
+}
+
+/** @type {(queue: object) => string} */
+const describeLimits = ({ rate, concurrency, key_concurrency: perKey }) => [
+  rate && `${plural(rate.starts, 'call')} per ${period(rate.per)}`,
+  concurrency && plural(concurrency, 'concurrent call'),
+  perKey > 1 && `${perKey} per concurrency key`,
+].filter(Boolean).join(', ');

@@ -1,71 +1,85 @@
-// Who one is: by an API key, or by what the company signs people in with.
+// Sign-in with an API key or through an OpenID Connect identity provider.
 import { html, useEffect, useState } from './standalone.module.js';
-import { ask } from './api.js';
+import { post } from './api.js';
+import { ConnectionBanner } from './banners.js';
+import { ErrorNotice } from './parts.js';
 
-const MEMORY = 'sign-in';
-const BY_PROVIDER = 'signed-in-by-provider';
+// Keys in sessionStorage.
+const PENDING_SIGN_IN = 'sign-in';
+const USES_PROVIDER = 'signed-in-by-provider';
 
-/** Where an identity provider sends the browser back to. */
-const here = () => location.origin + location.pathname;
+const returnUrl = () => location.origin + location.pathname;
 
-function leave() {
-  return ask('POST', '/session/sign-in', { return_url: here() }).then(({ url, memory }) => {
-    sessionStorage.setItem(MEMORY, JSON.stringify({ memory, at: location.search + location.hash }));
-    location.assign(url);
+async function redirectToProvider() {
+  const { url, memory } = await post('/session/sign-in', { return_url: returnUrl() });
+  sessionStorage.setItem(PENDING_SIGN_IN, JSON.stringify({ memory, at: location.search + location.hash }));
+  location.assign(url);
+}
+
+/** Completes the sign-in if the identity provider has just redirected to this page. */
+export async function completeSignIn() {
+  const callback = new URLSearchParams(location.search);
+  if (!callback.has('state')) {
+    return;
+  }
+  const pending = JSON.parse(sessionStorage.getItem(PENDING_SIGN_IN) || '{}');
+  sessionStorage.removeItem(PENDING_SIGN_IN);
+  history.replaceState(null, '', location.pathname + (pending.at || ''));
+  if (!callback.has('code')) {
+    const reason = callback.get('error_description') || callback.get('error');
+    throw new Error(reason || 'The identity provider rejected the sign-in.');
+  }
+  await post('/session', {
+    code: callback.get('code'),
+    state: callback.get('state'),
+    memory: pending.memory || 'none',
+    return_url: returnUrl(),
   });
+  sessionStorage.setItem(USES_PROVIDER, 'yes');
 }
 
-/** Ends a sign-in when the browser has just come back from the identity provider; else there is nothing to wait for. */
-export function comeBack() {
-  const answer = new URLSearchParams(location.search);
-  const began = JSON.parse(sessionStorage.getItem(MEMORY) || '{}');
-  if (!answer.has('state')) {
-    return Promise.resolve();
+/** Replaces an expired token. The identity provider usually issues a new one without prompting the user. */
+export async function renewSession() {
+  if (!sessionStorage.getItem(USES_PROVIDER)) {
+    throw new Error('Only a session from an identity provider can be renewed.');
   }
-  sessionStorage.removeItem(MEMORY);
-  history.replaceState(null, '', location.pathname + (began.at || ''));
-  if (!answer.has('code')) {
-    return Promise.reject(new Error(answer.get('error_description') || answer.get('error') || 'The identity provider refused.'));
-  }
-  return ask('POST', '/session', {
-    code: answer.get('code'), state: answer.get('state'), memory: began.memory || 'none', return_url: here(),
-  }).then(() => sessionStorage.setItem(BY_PROVIDER, 'yes'));
+  forgetProvider();
+  await redirectToProvider();
 }
 
-/** A token of the identity provider has expired: mostly it gives out the next one without a question. */
-export function renew() {
-  const possible = sessionStorage.getItem(BY_PROVIDER);
-  sessionStorage.removeItem(BY_PROVIDER);
-  return possible ? leave() : Promise.reject(new Error('There is nothing to renew.'));
-}
+export const forgetProvider = () => sessionStorage.removeItem(USES_PROVIDER);
 
-export const forget = () => sessionStorage.removeItem(BY_PROVIDER);
-
-export function SignIn({ who, failure, onDone }) {
+/** @param {{user: object, initialError: Error|null, onSignedIn: () => void}} props */
+export function SignIn({ user, initialError, onSignedIn }) {
   const [key, setKey] = useState('');
-  const [error, setError] = useState(failure);
+  const [error, setError] = useState(initialError);
   useEffect(() => {
     document.title = 'Sign in · Scheduled-DB';
   }, []);
   const submit = event => {
     event.preventDefault();
-    ask('POST', '/session', { key: key.trim() }).then(onDone, setError);
+    post('/session', { key: key.trim() }).then(onSignedIn, setError);
   };
-  const provider = who.identity_provider;
+  const provider = user.identity_provider;
   return html`
     <main class="sign-in">
       <form onSubmit=${submit}>
         <h1>Scheduled-DB</h1>
-        ${error && html`<div class="notice bad" role="alert">${error.message}</div>`}
+        <${ConnectionBanner} />
+        <${ErrorNotice} error=${error} />
         ${provider && html`
-          <button type="button" class="first" autofocus onClick=${() => leave().catch(setError)}>Sign in with ${new URL(provider.issuer).host}</button>
+          <button type="button" class="first" autofocus onClick=${() => redirectToProvider().catch(setError)}>
+            Sign in with ${new URL(provider.issuer).host}
+          </button>
           <p class="or">or</p>`}
         <label class="field">API key
           <input type="password" autocomplete="current-password" value=${key} required autofocus=${!provider}
             onInput=${event => setKey(event.target.value)} />
         </label>
         <button class=${provider ? '' : 'first'}>Sign in</button>
-        <small>Keys are made with <code>POST /keys</code>. One with the scope <code>read</code> shows everything and changes nothing.</small>
+        <small>
+          Create a key with <code>scheduled-db keys create</code>. The <code>read</code> scope gives read-only access.
+        </small>
       </form>
     </main>`;
 }

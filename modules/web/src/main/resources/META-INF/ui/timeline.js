@@ -1,93 +1,112 @@
-// What is due when, over all jobs.
+// The Timeline page: upcoming executions of all jobs.
 import { html, useState } from './standalone.module.js';
 import { get, query } from './api.js';
-import { away, count, moment } from './format.js';
+import { BarChart } from './chart.js';
+import { count, dateTime, plural, relative } from './format.js';
 import { ALL, link } from './namespace.js';
-import { Bars, Empty, Failure, Page, Panel, Tabs, useData } from './parts.js';
+import { Empty, Loaded, Page, Panel, Tabs } from './parts.js';
+import { useData } from './use-data.js';
 
-const HOUR = 3_600_000;
-const RANGES = { '6': ['6 hours', 72], '24': ['24 hours', 96], '168': ['7 days', 84], '744': ['31 days', 93] };
+const HOUR_MS = 3_600_000;
+const MAX_BUSIEST = 8;
+/** By length in hours: the label and the number of buckets. */
+const RANGES = { 6: ['6 hours', 72], 24: ['24 hours', 96], 168: ['7 days', 84], 744: ['31 days', 93] };
 
-/** Where the clock is changed in this zone, within a range. */
-function clockChanges(from, to) {
-  const changes = [];
-  for (let at = from; at < to; at += HOUR) {
-    const before = new Date(at).getTimezoneOffset();
-    if (before !== new Date(at + HOUR).getTimezoneOffset()) {
-      changes.push(at + HOUR);
+/** @type {(from: number, to: number) => number[]} DST transitions in the browser's zone, rounded up to an hour */
+function dstTransitions(from, to) {
+  const transitions = [];
+  for (let at = from; at < to; at += HOUR_MS) {
+    if (new Date(at).getTimezoneOffset() !== new Date(at + HOUR_MS).getTimezoneOffset()) {
+      transitions.push(at + HOUR_MS);
     }
   }
-  return changes;
+  return transitions;
 }
 
-export function Timeline({ can }) {
-  return can.overview ? html`<${Runs} />` : html`
-    <${Page} title="Timeline">
-      <div class="panel"><${Empty}>The timeline counts the runs of all namespaces together. ${can.cluster && html`<a href=${link(ALL, '#/timeline')}>Show it</a>`}<//></div>
-    <//>`;
+/** @param {number} hours */
+function load(hours) {
+  const [, parts] = RANGES[hours];
+  const bucketMs = hours * HOUR_MS / parts;
+  // Buckets are aligned to their length, such as a quarter of an hour, so the first one has already begun.
+  const from = new Date(Math.floor(Date.now() / bucketMs) * bucketMs);
+  const to = new Date(Number(from) + hours * HOUR_MS);
+  return get(`/timeline${query({ from: from.toISOString(), to: to.toISOString(), parts })}`);
 }
 
-function Runs() {
-  const [hours, setHours] = useState('24');
-  const [all, setAll] = useState(false);
-  const load = () => {
-    const parts = RANGES[hours][1];
-    const part = hours * HOUR / parts;
-    // Parts begin at the full quarter of an hour, and so on: the first one is under way.
-    const from = new Date(Math.floor(Date.now() / part) * part);
-    const to = new Date(Number(from) + hours * HOUR);
-    return get(`/timeline${query({ from: from.toISOString(), to: to.toISOString(), parts })}`);
-  };
-  const { data, error } = useData(load, [hours], 60);
-  const bars = data ? shown(data, all) : [];
-  const frequent = data ? data.frequent.reduce((sum, each) => sum + each, 0) : 0;
-  const busiest = bars.filter(bar => bar.value > 0).sort((a, b) => b.value - a.value).slice(0, 8);
-  const total = bars.reduce((sum, bar) => sum + bar.value, 0);
-  const choice = html`<${Tabs} label="Span" value=${hours} onChange=${setHours}
-    options=${Object.entries(RANGES).map(([key, [text]]) => [key, text])} />`;
-  return html`
-    <${Page} title="Timeline" actions=${choice}>
-      <${Failure} error=${error} />
-      ${data && html`
-        <${Panel} title="${count(total)} runs to come">
-          ${total === 0 ? html`<${Empty}>Nothing is due.<//>` : html`
-            <${Bars} bars=${bars} label="Runs in each part of the time to come" from=${bars[0].from} to=${bars.at(-1).to} />`}
-          ${frequent > 0 && html`
-            <p><label><input type="checkbox" checked=${all} onChange=${() => setAll(!all)} /> Include the ${count(frequent)} runs of frequent jobs</label></p>`}
-          ${!data.complete && html`<p class="muted">There are more recurring jobs than could be counted: the figures are too low.</p>`}
-          ${clockChanges(Date.parse(data.from), Number(bars.at(-1).to)).map(at => html`
-            <p class="notice">The clock is changed on ${moment(at)}.</p>`)}
-        <//>
-        ${busiest.length > 0 && html`
-          <${Panel} title="Busiest moments" flush>
-            <div class="scroll"><table>
-              <thead><tr><th>From</th><th>Until</th><th class="number">Runs</th><td></td></tr></thead>
-              <tbody>${busiest.map(bar => html`
-                <tr>
-                  <td>${moment(bar.from)} <span class="muted">${away(bar.from)}</span></td>
-                  <td>${moment(bar.to)}</td>
-                  <td class="number">${count(bar.value)}</td>
-                  <td class="tight"><a href=${bar.href}>Show the jobs</a></td>
-                </tr>`)}</tbody>
-            </table></div>
-          <//>`}`}
-    <//>`;
-}
-
-function shown({ from, step_ms: step, runs: others, frequent }, all) {
-  const runs = others.map((value, i) => all ? value + frequent[i] : value);
-  const most = Math.max(...runs);
-  const mean = runs.reduce((sum, each) => sum + each, 0) / runs.length;
-  return runs.map((value, i) => {
-    const start = new Date(Date.parse(from) + i * step);
-    const end = new Date(Number(start) + step);
+/** @type {(timeline: object, includeFrequent: boolean) => (import('./chart.js').Bar & {from: Date, to: Date})[]} */
+function barsOf({ from, step_ms: stepMs, runs, frequent }, includeFrequent) {
+  const values = runs.map((value, i) => includeFrequent ? value + frequent[i] : value);
+  const max = Math.max(...values);
+  const mean = values.reduce((sum, value) => sum + value, 0) / values.length;
+  return values.map((value, i) => {
+    const start = new Date(Date.parse(from) + i * stepMs);
+    const end = new Date(Number(start) + stepMs);
     return {
       value,
       from: start,
       to: end,
-      crowded: value > 10 && value === most && value > 3 * mean,
-      text: `${moment(start)}: ${count(value)}`,
+      peak: value > 10 && value === max && value > 3 * mean,
+      text: `${dateTime(start)}: ${count(value)}`,
       href: `#/jobs${query({ sort: 'next_due', due_from: start.toISOString(), due_to: end.toISOString() })}`,
     };
   });
+}
+
+/** @param {import('./app.js').PageProps} props */
+export function Timeline({ can }) {
+  return can.overview ? html`<${ClusterTimeline} />` : html`
+    <${Page} title="Timeline">
+      <div class="panel"><${Empty}>
+        The timeline is cluster-wide. ${can.cluster && html`<a href=${link(ALL, '#/timeline')}>Show all namespaces</a>`}
+      <//></div>
+    <//>`;
+}
+
+function ClusterTimeline() {
+  const [hours, setHours] = useState('24');
+  const [includeFrequent, setIncludeFrequent] = useState(false);
+  const source = useData(() => load(Number(hours)), [hours], 60);
+  const content = timeline => {
+    const bars = barsOf(timeline, includeFrequent);
+    const [from, to] = [bars[0].from, bars.at(-1).to];
+    const total = bars.reduce((sum, bar) => sum + bar.value, 0);
+    const frequent = timeline.frequent.reduce((sum, value) => sum + value, 0);
+    return html`
+      <${Panel} title=${plural(total, 'upcoming execution')}>
+        ${total === 0
+          ? html`<${Empty}>No executions are scheduled in this range.<//>`
+          : html`<${BarChart} bars=${bars} label="Upcoming executions over time" from=${from} to=${to} />`}
+        ${frequent > 0 && html`
+          <p><label>
+            <input type="checkbox" checked=${includeFrequent} onChange=${() => setIncludeFrequent(!includeFrequent)} />
+            ${' '}Include ${plural(frequent, 'execution')} of high-frequency jobs
+          </label></p>`}
+        ${!timeline.complete && html`
+          <p class="muted">There are too many recurring jobs to count them all, so the actual numbers are higher.</p>`}
+        ${dstTransitions(Number(from), Number(to)).map(at => html`
+          <p class="notice">A daylight saving time transition occurs in the hour before ${dateTime(at)}.</p>`)}
+      <//>
+      ${total > 0 && html`<${Busiest} bars=${bars} />`}`;
+  };
+  const options = Object.entries(RANGES).map(([key, [label]]) => [key, label]);
+  const actions = html`<${Tabs} label="Time range" value=${hours} onChange=${setHours} options=${options} />`;
+  return html`<${Page} title="Timeline" actions=${actions}><${Loaded} source=${source} render=${content} /><//>`;
+}
+
+/** @param {{bars: ReturnType<typeof barsOf>}} props */
+function Busiest({ bars }) {
+  const busiest = bars.filter(bar => bar.value > 0).sort((a, b) => b.value - a.value).slice(0, MAX_BUSIEST);
+  return html`
+    <${Panel} title="Busiest periods" flush>
+      <div class="scroll"><table>
+        <thead><tr><th>From</th><th>To</th><th class="number">Executions</th><td></td></tr></thead>
+        <tbody>${busiest.map(bar => html`
+          <tr>
+            <td>${dateTime(bar.from)} <span class="muted">${relative(bar.from)}</span></td>
+            <td>${dateTime(bar.to)}</td>
+            <td class="number">${count(bar.value)}</td>
+            <td class="tight"><a href=${bar.href}>Show jobs</a></td>
+          </tr>`)}</tbody>
+      </table></div>
+    <//>`;
 }

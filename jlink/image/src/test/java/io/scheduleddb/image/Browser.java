@@ -5,8 +5,10 @@ import io.scheduleddb.testkit.cluster.ExternalProgram;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -21,11 +23,11 @@ import org.openqa.selenium.chrome.ChromeOptions;
 import org.openqa.selenium.logging.LogType;
 import org.openqa.selenium.logging.LoggingPreferences;
 
-/// Chromium, used as a person does: by what stands on the page.
+/// Drives Chromium like a user would, finding elements by their visible text or label.
 final class Browser implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
-  /// Whatever can be clicked and says `%s`, or is called so.
+  /// Matches a clickable element whose text or accessible name is `%s`.
   private static final String BUTTON =
       "//*[self::button or self::a or self::label or self::input]"
           + "[normalize-space(.)=\"%1$s\" or @aria-label=\"%1$s\"]";
@@ -77,7 +79,7 @@ final class Browser implements AutoCloseable {
     return load("/ui/#/" + page);
   }
 
-  /// Opens a page of a namespace, by a link such as notices have.
+  /// Opens a page of a namespace, using the link format of notifications.
   Browser open(String namespace, String page) {
     return load("/ui?namespace=" + namespace + "#/" + page);
   }
@@ -99,13 +101,13 @@ final class Browser implements AutoCloseable {
     return this;
   }
 
-  /// Answers a question.
+  /// Clicks a button in the open dialog.
   Browser confirm(String name) throws Exception {
     use("//dialog" + BUTTON.formatted(name), WebElement::click);
     return this;
   }
 
-  /// Types a text in the place of the one that is there, and leaves the field.
+  /// Replaces a field's text and moves the focus to the next element.
   Browser type(String field, String text) throws Exception {
     use(
         FIELD.formatted(field),
@@ -113,7 +115,7 @@ final class Browser implements AutoCloseable {
     return this;
   }
 
-  /// Sets a field that the browser has keys of its own for, such as a time.
+  /// Sets a field that doesn't accept plain typing, such as a date and time.
   Browser set(String field, String value) throws Exception {
     String script =
         "const set = Object.getOwnPropertyDescriptor(HTMLInputElement.prototype, 'value').set;"
@@ -123,9 +125,45 @@ final class Browser implements AutoCloseable {
     return this;
   }
 
-  /// Waits until the page says this.
+  /// Waits until the page shows this text.
   Browser sees(String text) throws Exception {
     await(() -> text().contains(text), text);
+    return this;
+  }
+
+  /// Waits until the page no longer shows this text.
+  Browser stopsSeeing(String text) throws Exception {
+    await(() -> !text().contains(text), "end of " + text);
+    return this;
+  }
+
+  /// Returns the current value of an input.
+  String value(String field) throws Exception {
+    StringBuilder value = new StringBuilder();
+    use(FIELD.formatted(field), input -> value.append(input.getDomProperty("value")));
+    return value.toString();
+  }
+
+  /// Selects the option of a menu whose label starts with this text.
+  Browser select(String field, String option) throws Exception {
+    use(
+        "//select[@aria-label=\"%s\"]/option[starts-with(normalize-space(.),\"%s\")]"
+            .formatted(field, option),
+        WebElement::click);
+    return this;
+  }
+
+  /// Selects a file in the page's file input.
+  Browser upload(Path file) throws Exception {
+    By input = By.cssSelector("input[type=file]");
+    await(() -> !driver.findElements(input).isEmpty(), "file input");
+    driver.findElement(input).sendKeys(file.toString());
+    return this;
+  }
+
+  /// Sets the browser's time zone for pages that are opened afterwards.
+  Browser inZone(String zone) {
+    driver.executeCdpCommand("Emulation.setTimezoneOverride", Map.of("timezoneId", zone));
     return this;
   }
 
@@ -150,14 +188,13 @@ final class Browser implements AutoCloseable {
     return driver.findElement(By.tagName("body")).getText();
   }
 
-  /// Waits for an element and uses it. When the page replaces it in between, it is looked for
-  /// again.
+  /// Waits for an element and uses it, retrying if the page replaces it in between.
   private void use(String path, Consumer<WebElement> action) throws Exception {
     await(
         () -> {
           Optional<WebElement> shown =
               driver.findElements(By.xpath(path)).stream()
-                  .filter(WebElement::isDisplayed)
+                  .filter(element -> element.isDisplayed() && element.isEnabled())
                   .findFirst();
           shown.ifPresent(action);
           return shown.isPresent();
@@ -165,8 +202,8 @@ final class Browser implements AutoCloseable {
         path);
   }
 
-  /// What people who can't see the page, or use no mouse, would stumble over.
-  List<?> obstacles() throws IOException {
+  /// Returns the accessibility violations that axe finds on the page.
+  List<?> accessibilityViolations() throws IOException {
     if (Boolean.TRUE.equals(driver.executeScript("return !window.axe"))) {
       try (InputStream axe = Browser.class.getResourceAsStream("/axe.min.js")) {
         byte[] script = Objects.requireNonNull(axe, "axe.min.js").readAllBytes();
@@ -181,15 +218,15 @@ final class Browser implements AutoCloseable {
     return (List<?>) Objects.requireNonNull(found);
   }
 
-  /// What the page complained about.
-  List<String> complaints() {
+  /// Returns the warnings and errors in the browser's console.
+  List<String> consoleErrors() {
     return driver.manage().logs().get(LogType.BROWSER).getAll().stream()
         .map(Object::toString)
         .filter(entry -> !entry.contains("favicon"))
         .toList();
   }
 
-  Browser colours(String scheme) {
+  Browser theme(String scheme) {
     driver.executeScript("document.documentElement.dataset.theme = arguments[0]", scheme);
     return this;
   }

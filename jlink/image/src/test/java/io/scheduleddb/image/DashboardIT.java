@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What people do in the dashboard, in a real browser.
+/// Common tasks in the dashboard, performed in a real browser.
 @Timeout(300)
 class DashboardIT {
   private static final int REMINDERS = 500;
@@ -54,7 +54,7 @@ class DashboardIT {
     browser = new Browser(node.url());
   }
 
-  /// The same all day long.
+  /// Returns the same instant for the whole day.
   private static Instant tomorrow() {
     return Instant.now().truncatedTo(ChronoUnit.DAYS).plus(40, ChronoUnit.HOURS);
   }
@@ -73,21 +73,22 @@ class DashboardIT {
   }
 
   @Test
-  void sendsTheFailedJobsOfACustomerAgain() throws Exception {
+  void redeliversTheFailedExecutionsOfACustomer() throws Exception {
     create(
         "{\"id\":\"invoice\",\"delay\":\"0s\",\"retry\":{\"max_attempts\":1},\"labels\":{\"customer\":\"42\"},"
             + "\"webhook_url\":\""
             + receiver.url("/broken")
             + "\"}");
     NodeUnderTest.until(() -> api.get("/jobs/invoice").body().contains("\"status\":\"failed\""));
-    browser.open("failures").type("Label", "customer:42").sees("answered 500");
+    browser.open("failures").type("Label", "customer:42").sees("1 attempt");
     receiver.on("/broken", Behaviour.status(204));
-    browser.click("Redeliver all").confirm("Redeliver").sees("1 are delivered again.");
+    browser.click("Redeliver all").sees("Redeliver 1 execution?").confirm("Redeliver");
+    browser.sees("1 execution queued for redelivery.");
     NodeUnderTest.until(() -> api.get("/jobs/invoice").body().contains("\"completed\""));
   }
 
   @Test
-  void tellsWhyTheReportDidNotRun() throws Exception {
+  void explainsWhyTheReportDidNotRun() throws Exception {
     String calendar = "{\"time_zone\":\"UTC\",\"dates\":[\"2030-12-25\"]}";
     assertEquals(201, api.send("PUT", "/calendars/holidays", calendar, Map.of()).status());
     create(
@@ -98,9 +99,10 @@ class DashboardIT {
     browser
         .open("jobs/report")
         .sees("Every day at 02:30")
-        .set("At what time", "2030-12-25T02:30:00")
+        .set("Time to explain", "2030-12-25T02:30:00")
         .click("Explain")
-        .sees("holidays");
+        .sees("Next scheduled time: Dec 26, 2030");
+    assertTrue(browser.text().split("holidays").length > 2, "in the details and the explanation");
   }
 
   @Test
@@ -115,7 +117,7 @@ class DashboardIT {
   @Test
   void movesFiveHundredReminders() throws Exception {
     browser.open("jobs").type("Label", "kind:reminder").sees("500 found").click("Move");
-    browser.type("By how much?", "1h").confirm("Move").sees("500 moved.");
+    browser.sees("Move 500 jobs?").type("Move by", "1h").confirm("Move").sees("500 moved.");
     Instant moved = tomorrow.plus(1, ChronoUnit.HOURS);
     assertTrue(api.get("/jobs/reminder-77").body().contains("\"next_due\":\"" + text(moved)));
   }
@@ -125,7 +127,7 @@ class DashboardIT {
   }
 
   @Test
-  void makesAJobForTheLastWorkingDayOfEachMonth() throws Exception {
+  void createsAJobForTheLastWorkingDayOfEachMonth() throws Exception {
     browser
         .open("jobs/new")
         .click("Rule")
@@ -148,13 +150,13 @@ class DashboardIT {
           "{\"id\":\"wave-%d\",\"delay\":\"2h\",\"webhook_url\":\"%s\"}"
               .formatted(i, receiver.url("/campain")));
     }
-    browser.open("jobs").type("Search for an id, a name or a URL", "CAMPAIN").sees("3 found");
+    browser.open("jobs").type("Search by id, name or URL", "CAMPAIN").sees("3 found");
     browser.click("Cancel").confirm("Cancel").sees("3 cancelled.");
     assertTrue(api.get("/jobs/wave-2").body().contains("\"status\":\"cancelled\""));
   }
 
   @Test
-  void looksAfterTheJobsOfOneTeam() throws Exception {
+  void managesTheJobsOfOneTeam() throws Exception {
     assertFalse(browser.open("jobs").sees("found").has("Namespace: default"));
     browser.open("namespaces?new=1").type("Name", "billing").type("Jobs", "9").click("Create");
     browser.sees("9 jobs");
@@ -162,20 +164,20 @@ class DashboardIT {
         "{\"id\":\"invoices\",\"delay\":\"1h\",\"webhook_url\":\"" + receiver.url("/") + "\"}";
     assertEquals(201, api.post("/namespaces/billing/jobs", job).status());
 
-    browser.open("billing", "now").sees("jobs stored, of 9");
-    assertEquals(List.of(), browser.obstacles());
+    browser.open("billing", "now").sees("Stored jobs (limit 9)");
+    assertEquals(List.of(), browser.accessibilityViolations());
     browser.click("Jobs").sees("1 found");
     browser.click("Namespace: billing").click("All namespaces").sees("Namespace Job");
     browser.click("invoices").click("Pause").sees("invoices: paused.");
     assertTrue(api.get("/namespaces/billing/jobs/invoices").body().contains("\"paused\""));
 
     browser.open("namespaces").click("billing", "Delete").sees("This deletes 1 job ");
-    browser.type("Type its name", "billing").confirm("Delete").sees("billing is deleted.");
+    browser.type("Type its name", "billing").confirm("Delete").sees("billing was deleted.");
     assertEquals(404, api.get("/namespaces/billing").status());
   }
 
   @Test
-  void deletesNoNamespaceInThePlaceOfACalendarCalledTwoDots() throws Exception {
+  void deletingACalendarNamedTwoDotsDoesNotDeleteItsNamespace() throws Exception {
     assertEquals(201, api.send("PUT", "/namespaces/dots", "{}", Map.of()).status());
     String calendar = "{\"yearly\":[\"12-25\"]}";
     assertEquals(
@@ -187,7 +189,7 @@ class DashboardIT {
   }
 
   @Test
-  void everybodyCanUseEveryPage() throws Exception {
+  void everyPageIsAccessibleAndLogsNoErrors() throws Exception {
     create("{\"id\":\"shown\",\"interval\":\"1h\",\"webhook_url\":\"" + receiver.url("/") + "\"}");
     List<String> pages =
         List.of(
@@ -202,20 +204,23 @@ class DashboardIT {
             "namespaces",
             "namespaces?new=1",
             "cluster");
-    List<String> obstacles = new ArrayList<>();
+    var _ = browser.consoleErrors(); // Discards the entries of earlier tests.
+    List<String> violations = new ArrayList<>();
     for (String page : pages) {
-      browser.open(page).sees("Scheduled-DB");
+      browser.open(page).sees("Scheduled-DB").stopsSeeing("Loading");
       for (String scheme : List.of("light", "dark")) {
-        browser.colours(scheme);
-        browser.obstacles().forEach(each -> obstacles.add(page + ", " + scheme + ": " + each));
+        browser.theme(scheme);
+        browser
+            .accessibilityViolations()
+            .forEach(each -> violations.add(page + ", " + scheme + ": " + each));
       }
     }
-    assertEquals(List.of(), obstacles);
-    assertEquals(List.of(), browser.complaints());
+    assertEquals(List.of(), violations);
+    assertEquals(List.of(), browser.consoleErrors());
   }
 
   @Test
-  void whoMayOnlyReadSignsInAndSeesNoButtons() throws Exception {
+  void aReadOnlyUserSignsInAndSeesNoActions() throws Exception {
     Path file = Files.writeString(folder.resolve("admin.key"), "the-key-of-the-administrator");
     Map<String, String> settings = Map.of("ADMIN_KEY_FILE", file.toString(), "NODE_ID", "n2");
     try (ServerProcess guarded = ServerProcess.started(IMAGE, folder.resolve("guarded"), settings);

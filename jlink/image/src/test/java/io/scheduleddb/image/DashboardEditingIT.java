@@ -1,0 +1,187 @@
+package io.scheduleddb.image;
+
+import static io.scheduleddb.image.NodeUnderTest.until;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.scheduleddb.testkit.cluster.ApiClient;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The dashboard's forms change only what the user edited. The browser is in Europe/Berlin, where
+/// 02:00 to 03:00 is skipped on 2037-03-29 and repeated on 2037-10-25.
+@Timeout(300)
+class DashboardEditingIT {
+  private static final String PAYLOAD = "{\"order\":1234567890123456789,\"price\":19.90}";
+
+  @TempDir private static Path folder;
+  private static NodeUnderTest node;
+  private static ApiClient api;
+  private static Browser browser;
+
+  @BeforeAll
+  static void start() throws Exception {
+    Browser.requireInstalled();
+    node = new NodeUnderTest(folder);
+    api = node.api;
+    browser = new Browser(node.node.url()).inZone("Europe/Berlin");
+  }
+
+  @AfterAll
+  static void stop() {
+    try (NodeUnderTest _ = node;
+        Browser _ = browser) {}
+  }
+
+  private static void send(String method, String path, String body) throws Exception {
+    ApiClient.Answer response = api.send(method, path, body, Map.of());
+    assertTrue(response.isOk(), response.body());
+  }
+
+  private static @Nullable Object field(String path, String name) throws Exception {
+    return api.get(path).json().get(name);
+  }
+
+  private static void assertStored(String id, String json) throws Exception {
+    String job = api.get("/jobs/" + id).body();
+    assertTrue(job.contains(json), job);
+  }
+
+  private static void save() throws Exception {
+    browser.click("Save").sees("The job was saved.").sees("History");
+  }
+
+  @Test
+  void editingACompletedJobDoesNotRunItAgain() throws Exception {
+    node.create("done", "\"timestamp\":\"2020-01-01T00:00:00.719Z\"", "/done");
+    until(() -> "completed".equals(field("/jobs/done", "status")));
+    browser.open("jobs/done?edit=1").type("Name", "Renamed");
+    save();
+    browser.click("Edit").type("Payload", PAYLOAD).click("Save").sees("19.90").sees("History");
+    assertEquals("Renamed", field("/jobs/done", "name"));
+    assertEquals("completed", field("/jobs/done", "status"));
+    assertEquals("2020-01-01T00:00:00.719Z", field("/jobs/done", "timestamp"));
+
+    browser.set("Time to explain", "2020-01-01T01:00:00").click("Explain").sees("00:00:00.719Z");
+    assertFalse(browser.text().contains("Next scheduled time"), browser.text());
+
+    browser.open("jobs?q=done").click("Select done").click("Move").sees("No jobs can be moved.");
+    assertEquals(1, node.receiver.received().stream().filter(c -> c.job().equals("done")).count());
+  }
+
+  @Test
+  void untouchedFieldsKeepTheirExactValues() throws Exception {
+    send(
+        "PUT",
+        "/jobs/exact",
+        """
+        {"timestamp":"2037-10-25T01:30:00.500Z","payload":%s,"description":" two\\r\\nlines",
+         "labels":{"owner":"Ada Lovelace","old":"x"}}\
+        """
+            .formatted(PAYLOAD));
+    browser.open("jobs/exact?edit=1").type("Name", "Exact").click("Remove label 1");
+    browser.click("Add label").type("Label 2 key", "team").type("Label 2 value", "R and D: east");
+    save();
+    browser.sees("1234567890123456789").sees("19.90").sees("(UTC+01:00)");
+    assertStored("exact", "\"payload\":" + PAYLOAD);
+    assertEquals("2037-10-25T01:30:00.500Z", field("/jobs/exact", "timestamp"));
+    assertEquals(" two\r\nlines", field("/jobs/exact", "description"));
+    assertEquals(
+        Map.of("owner", "Ada Lovelace", "team", "R and D: east"), field("/jobs/exact", "labels"));
+  }
+
+  @Test
+  void anEditedPayloadReplacesTheOldOneAndACloneCopiesEverySetting() throws Exception {
+    send(
+        "PUT",
+        "/jobs/quartz",
+        """
+        {"cron_expression":"0 0 9 ? * MON","cron_dialect":"quartz","retry":{"max_attempts":7},
+         "webhook_url":"%s","webhook_headers":{"X-Team":"a"},"payload":{"removed":1}}\
+        """
+            .formatted(node.receiver.url("/")));
+    String payload = "{\"2\":1.0e400,\"1\":null,\"text\":\"a, \\\"b\\\": {c}\"}";
+    browser.open("jobs/quartz?edit=1").sees("9:00:00").type("Payload", payload);
+    save();
+    browser.click("Clone").type("Id", "copy").click("Create").sees("The job was created.");
+    for (String id : new String[] {"quartz", "copy"}) {
+      assertStored(id, "\"payload\":" + payload);
+      assertStored(id, "\"X-Team\":\"a\"");
+      assertStored(id, "\"max_attempts\":7");
+    }
+  }
+
+  @Test
+  void aSkippedTimeIsRejectedAndARepeatedOneOffersBothInstants() throws Exception {
+    browser.open("jobs/new").type("Id", "dst").type("Payload", PAYLOAD);
+    browser.set("When", "2037-03-29T02:30:00").click("Create").sees("doesn't exist in Europe/");
+    browser.set("When", "2037-10-25T02:30:00").select("This time occurs twice", "Second");
+    browser.click("Create").sees("The job was created.");
+    assertStored("dst", "\"timestamp\":\"2037-10-25T01:30:00");
+    assertStored("dst", "\"payload\":" + PAYLOAD);
+
+    browser.click("Edit").click("Interval").type("When", "1h");
+    save();
+    assertEquals("PT1H", field("/jobs/dst", "interval"));
+  }
+
+  @Test
+  void aConcurrentEditIsExplainedAndBothChangesSurvive() throws Exception {
+    send("PUT", "/jobs/shared", "{\"cron_expression\":\"0 9 * * *\"}");
+    browser.open("jobs/shared?edit=1").type("Name", "Mine");
+    send("PATCH", "/jobs/shared", "{\"cron_expression\":\"0 5 * * *\"}");
+    browser.click("Save").sees("changed while you were editing").sees("\"0 5 * * *\"");
+    assertEquals("Mine", browser.value("Name"));
+    assertNotEquals("Mine", field("/jobs/shared", "name"));
+
+    // A new revision without an edit, as after each execution, is not a conflict.
+    send("POST", "/jobs/shared/pause", "{}");
+    save();
+    assertEquals("Mine", field("/jobs/shared", "name"));
+    assertEquals("0 5 * * *", field("/jobs/shared", "cron_expression"));
+  }
+
+  @Test
+  void queueAndNamespaceFormsKeepConcurrentChanges() throws Exception {
+    send("PUT", "/queues/mail", "{\"concurrency\":5}");
+    browser.open("queues").click("mail", "Limit").type("Maximum concurrent calls", "7");
+    send("PUT", "/queues/mail", "{\"concurrency\":6,\"key_concurrency\":3}");
+    browser.confirm("Save").sees("changed the limit to 6").confirm("Save").sees("was saved.");
+    String queue = api.get("/queues/mail").body();
+    assertTrue(queue.contains("\"concurrency\":7,\"key_concurrency\":3"), queue);
+
+    send("PUT", "/namespaces/team", "{\"max_jobs\":5}");
+    browser.open("namespaces/team").type("Jobs", "7");
+    send("PUT", "/namespaces/team", "{\"max_jobs\":6,\"concurrency\":3}");
+    browser.click("Save").sees("Someone else set 6 jobs").click("Save");
+    browser.sees("7 jobs").sees("3 concurrent calls");
+  }
+
+  @Test
+  void importingACalendarAsksBeforeReplacingOne() throws Exception {
+    send("PUT", "/calendars/closed", "{\"yearly\":[\"12-25\"]}");
+    Path file =
+        Files.writeString(
+            folder.resolve("closed.ics"),
+            """
+            BEGIN:VCALENDAR
+            BEGIN:VEVENT
+            UID:1
+            DTSTART;VALUE=DATE:20370101
+            END:VEVENT
+            END:VCALENDAR
+            """);
+    browser.open("calendars").upload(file).sees("Replace the calendar closed?");
+    assertTrue(api.get("/calendars/closed").body().contains("12-25"));
+    browser.confirm("Replace").sees("was imported.").sees("0 excluded days");
+  }
+}

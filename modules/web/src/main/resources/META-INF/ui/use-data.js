@@ -1,0 +1,58 @@
+// Loads a page's data and keeps it up to date.
+import { useEffect, useRef, useState } from './standalone.module.js';
+import { useConnection } from './connection.js';
+
+/**
+ * @template T
+ * @typedef {object} Source
+ * @property {T} [data] the last successful result for the current inputs
+ * @property {Date} [loadedAt] when `data` was loaded
+ * @property {Error} [error] set if the last load failed; `data` is then stale
+ * @property {() => void} reload
+ */
+
+/**
+ * Calls `load` when the inputs change, after a lost connection returns, and periodically while the tab is visible.
+ * @template T
+ * @param {() => Promise<T>} load
+ * @param {any[]} inputs JSON values that identify the data; data for other inputs is never returned
+ * @param {number} [refreshSeconds] the delay between loads; 0 disables periodic loads
+ * @returns {Source<T>}
+ */
+export function useData(load, inputs, refreshSeconds = 0) {
+  const key = JSON.stringify(inputs);
+  const [state, setState] = useState({});
+  const [reloads, setReloads] = useState(0);
+  const { reconnects } = useConnection();
+  const latestLoad = useRef();
+  latestLoad.current = load;
+
+  useEffect(() => {
+    let active = true;
+    let loading = false;
+    const run = async () => {
+      if (loading) {
+        return;
+      }
+      loading = true;
+      const update = await latestLoad.current().then(
+        data => () => ({ key, data, loadedAt: new Date() }),
+        error => previous => ({ ...(previous.key === key && previous), key, error }));
+      loading = false;
+      if (active) {
+        setState(update);
+      }
+    };
+    const refresh = () => refreshSeconds && !document.hidden && run();
+    run();
+    const timer = refreshSeconds && setInterval(refresh, refreshSeconds * 1_000);
+    document.addEventListener('visibilitychange', refresh);
+    return () => {
+      active = false;
+      clearInterval(timer);
+      document.removeEventListener('visibilitychange', refresh);
+    };
+  }, [key, reloads, reconnects]);
+
+  return { ...(state.key === key && state), reload: () => setReloads(n => n + 1) };
+}
