@@ -13,6 +13,7 @@ import io.scheduleddb.api.store.TemporaryStores;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.api.telemetry.Tracing;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
+import io.scheduleddb.scheduler.config.SearchExecutor;
 import io.scheduleddb.scheduler.coordination.CalendarCache;
 import io.scheduleddb.scheduler.coordination.DeliveryFence;
 import io.scheduleddb.scheduler.coordination.Inbox;
@@ -33,6 +34,7 @@ import io.scheduleddb.scheduler.policy.DueTimes;
 import io.scheduleddb.scheduler.policy.FollowingOccurrences;
 import io.scheduleddb.scheduler.policy.RetryRules;
 import io.scheduleddb.scheduler.policy.ThrottledReceivers;
+import io.scheduleddb.scheduler.search.DeferredSearches;
 import io.scheduleddb.scheduler.service.Explainer;
 import io.scheduleddb.scheduler.service.JobAdmission;
 import io.scheduleddb.scheduler.service.JobIdGenerator;
@@ -137,7 +139,8 @@ public final class Scheduler {
     fence.connect(replicator::mayDeliver);
     CommandSender outbox = new CommandSender(replicator, inbox);
     DueTimes dues = new DueTimes(calendars);
-    Dispatcher dispatcher = dispatcher(outbox, dues, courier, tracing, sharing);
+    DeferredSearches searches = new DeferredSearches(store.reader(), calendars);
+    Dispatcher dispatcher = dispatcher(outbox, searches, courier, tracing, sharing);
     LogClient requests = new LogClient(replicator, store.reader());
     JobIdGenerator ids = new JobIdGenerator(clock, random);
     JobAdmission admission = new JobAdmission(options.defaults(), ids, dues, requests, courier);
@@ -167,12 +170,17 @@ public final class Scheduler {
             new ReplicatedOverviewService(requests, options.slots(), dues, deliveries, clock),
             new ReplicatedNamespaceService(requests),
             new ReplicatedDeliveryService(requests));
-    return new Running(dispatcher, services, fence, inbox, sharing);
+    return new Running(dispatcher, services, fence, inbox, sharing, searches);
   }
 
   private Dispatcher dispatcher(
-      CommandSender outbox, DueTimes dues, Courier courier, Tracing tracing, CallSharing sharing) {
+      CommandSender outbox,
+      DeferredSearches searches,
+      Courier courier,
+      Tracing tracing,
+      CallSharing sharing) {
     JobStore.Reader reader = store.reader();
+    DueTimes dues = new DueTimes(calendars, searches);
     SlotReader streams = new SlotReader(reader);
     CallTracker calls =
         new CallTracker(
@@ -186,9 +194,10 @@ public final class Scheduler {
         options,
         inbox,
         outbox,
-        LeaderTasks.of(options, reader, dues, outbox),
+        LeaderTasks.of(options, reader, dues, searches, outbox),
         new SlotGranter(options, reader, streams, outbox, tracing, sharing::owners),
-        new DueEntryProcessor(options, reader, streams, dues, holds, fence, outbox, calls),
+        new DueEntryProcessor(
+            options, reader, streams, dues, searches, holds, fence, outbox, calls),
         new AttemptEvaluator(options.node(), retries, telemetry),
         sharing);
   }
@@ -210,14 +219,17 @@ public final class Scheduler {
     private final DeliveryFence fence;
     private final Inbox inbox;
     private final CallSharing sharing;
+    private final DeferredSearches searches;
 
     Running(
         Dispatcher dispatcher,
         Services services,
         DeliveryFence fence,
         Inbox inbox,
-        CallSharing sharing) {
+        CallSharing sharing,
+        DeferredSearches searches) {
       this.sharing = sharing;
+      this.searches = searches;
       this.dispatcher = dispatcher;
       this.services = services;
       this.fence = fence;
@@ -233,6 +245,12 @@ public final class Scheduler {
     /// first step.
     public void onWork(Runnable wake) {
       inbox.onMessage(wake);
+    }
+
+    /// Sets where expensive schedule searches run; by default within [#step]. Once, before the
+    /// first step.
+    public void searchOn(SearchExecutor executor) {
+      searches.runOn(executor);
     }
 
     /// Does what can be done at `now`, without waiting; returns when to call again if `onWork`

@@ -29,6 +29,7 @@ final class DispatchLoop implements AutoCloseable {
 
   void start() {
     scheduler.onWork(this::wake);
+    scheduler.searchOn(new BackgroundSearches(this::wake));
     thread.start();
   }
 

@@ -36,8 +36,8 @@ record CalendarReader(SqliteJobStore store) implements CalendarStore.Reader {
   }
 
   @Override
-  public CalendarStore.@Nullable Change change() {
-    return this.<CalendarStore.@Nullable Change>read(CalendarTable::change);
+  public List<CalendarStore.Change> changes(String after, int limit) {
+    return read(table -> table.changes(after, limit));
   }
 
   @Override

@@ -79,18 +79,19 @@ class CalendarStoreTest extends StoreContract {
   @Test
   void remembersWhatIsToBeFollowed() {
     CalendarStore.Reader reader = store.reader().calendars();
-    assertNull(reader.change());
+    assertEquals(List.of(), reader.changes("", 9));
     writeCalendars(calendars -> {
       calendars.follow(new Change("b", 7, 0));
       calendars.follow(new Change("a", 8, 0));
       calendars.follow(new Change("a", 8, 5));
       assertEquals(new Change("b", 7, 0), calendars.change("b"));
     });
-    assertEquals(new Change("a", 8, 5), reader.change());
+    assertEquals(List.of(new Change("a", 8, 5)), reader.changes("", 1));
+    assertEquals(List.of(new Change("b", 7, 0)), reader.changes("a", 9));
     writeCalendars(calendars -> calendars.followed("a"));
-    assertEquals(new Change("b", 7, 0), reader.change());
+    assertEquals(List.of(new Change("b", 7, 0)), reader.changes("", 9));
     writeCalendars(calendars -> calendars.remove("b"));
-    assertNull(reader.change());
+    assertEquals(List.of(), reader.changes("", 9));
   }
 
   @Test

@@ -31,8 +31,8 @@ public interface CalendarStore {
     /// The numbers of the jobs that use a calendar, in order, those behind `after`.
     List<Long> users(String calendar, long after, int limit);
 
-    /// A change that jobs are still to follow; null when there is none.
-    @Nullable Change change();
+    /// Returns the pending changes of the calendars after `after`, ordered by name.
+    List<Change> changes(String after, int limit);
 
     /// The numbers of single jobs that may not stand where their calendars have them, in order.
     List<Long> behind(int limit);

@@ -1,101 +1,186 @@
 package io.scheduleddb.scheduler.coordination;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.schedule.Calendar;
 import io.scheduleddb.api.schedule.Exclusions;
 import io.scheduleddb.api.schedule.JobExclusions;
+import io.scheduleddb.api.schedule.NamespacePermits;
+import io.scheduleddb.api.schedule.WorkMeter;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.calculus.ExcludedTimes;
-import java.lang.ref.SoftReference;
+import java.time.Instant;
+import java.time.zone.ZoneRulesException;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Calendars as this node's store has them, each read once until one of them changes. Any thread.
+/// The calendars of this node's store, prepared for lookups and bounded in size. Thread-safe.
 ///
-/// One may have ten thousand days, and nobody limits how many there are: when the heap gets full,
-/// those that weren't asked for lately are forgotten, and read again.
-///
-/// What is read goes to the map that was there before the reading began, and a change puts another
-/// in its place after its commit: so what was read too early is never found again.
+/// Every committed change raises the *version*. A calendar that was read before its latest change
+/// isn't cached. A change affects no other calendar, so one namespace can't empty the cache.
 public final class CalendarCache {
+  /// Room for the largest calendars that one job can name.
+  private static final long MAX_BYTES = 16L << 20;
+
+  /// With more changed calendars than this, all calendars count as changed.
+  private static final int MAX_TRACKED_CHANGES = 10_000;
+
   private final LongSupplier applied;
   private final Function<String, @Nullable Calendar> stored;
-  private volatile Known known;
 
-  /// @param index up to where the log had been applied at least, when anything of this was read
-  private record Known(long index, Map<String, SoftReference<Ready>> byName) {}
+  /// Parsing takes many times the memory of its result, so a namespace reads one at a time.
+  private final NamespacePermits reading = new NamespacePermits(1);
 
-  /// A calendar, made ready once for each zone in which it is asked.
-  private record Ready(Exclusions exclusions, Map<String, ExcludedTimes> byZone) {
-    ExcludedTimes in(String jobZone) {
-      String zone = exclusions.isInJobZone() ? jobZone : exclusions.zone();
-      return byZone.computeIfAbsent(zone, _ -> ExcludedTimes.of(exclusions.forJobIn(jobZone)));
-    }
-  }
+  // Guarded by this.
+  private final PreparedCalendars prepared = new PreparedCalendars(MAX_BYTES);
+  private final Map<String, Long> changedIn = new HashMap<>();
+  private long allChangedIn;
+  private long version;
+
+  private volatile long index;
 
   /// @param applied the index up to which the store has applied the log
   public CalendarCache(LongSupplier applied, Function<String, @Nullable Calendar> stored) {
     this.applied = applied;
     this.stored = stored;
-    this.known = anew();
+    this.index = applied.getAsLong();
   }
 
-  /// That of a store.
+  /// Returns a cache for the calendars of `store`.
   public static CalendarCache of(JobStore store) {
     return new CalendarCache(
         () -> store.applied().index(), name -> store.reader().calendars().calendar(name));
   }
 
-  private Known anew() {
-    return new Known(applied.getAsLong(), new ConcurrentHashMap<>());
+  /// Reports a committed change of these calendars. Called by the thread that applies the log.
+  public void changed(Collection<String> names) {
+    forget(names);
+    index = applied.getAsLong();
   }
 
-  /// A calendar has changed in the store, or all has.
+  /// Reports that the whole store was replaced.
   public void changed() {
-    known = anew();
+    forgetAll();
+    index = applied.getAsLong();
   }
 
-  /// Whatever is asked from now on is answered by calendars that are no older than this log entry.
+  private synchronized void forget(Collection<String> names) {
+    version++;
+    for (String name : names) {
+      prepared.remove(name);
+      changedIn.put(name, version);
+    }
+    if (changedIn.size() > MAX_TRACKED_CHANGES) {
+      forgetAll();
+    }
+  }
+
+  private synchronized void forgetAll() {
+    allChangedIn = ++version;
+    changedIn.clear();
+    prepared.clear();
+  }
+
+  /// Returns a log index. Later lookups use calendars that are at least as new as that entry.
   public long index() {
-    return known.index;
+    return index;
   }
 
+  /// Returns the current version, for [#changedSince].
+  public synchronized long version() {
+    return version;
+  }
+
+  /// Returns whether any of these calendars may have changed after version `since`.
+  public synchronized boolean changedSince(List<String> names, long since) {
+    return names.stream().anyMatch(name -> changedIn.getOrDefault(name, allChangedIn) > since);
+  }
+
+  /// Returns whether a calendar exists.
   public boolean has(String name) {
-    return known.byName.containsKey(name) || stored.apply(name) != null;
+    try {
+      return find(name) != null;
+    } catch (ZoneRulesException e) {
+      return true;
+    }
   }
 
-  /// What is excluded of a schedule: by each of its calendars, in their order, then by itself.
-  ///
-  /// @param jobZone where days of calendars are that have no zone of their own
+  /// Returns whether a calendar excludes an instant for jobs in `jobZone`.
+  public boolean excludes(String name, String jobZone, Instant at) {
+    ExcludedTimes times = find(name);
+    return times != null && times.forJobIn(jobZone).end(at) != null;
+  }
+
+  /// Returns the exclusions of a job: its calendars in order, then its own. A missing calendar
+  /// excludes nothing; the log refuses a job that names one.
   public List<ExcludedTimes> times(JobExclusions exclude, String jobZone) {
-    Exclusions own = exclude.own();
     if (exclude.isNothing()) {
       return List.of();
     }
-    List<ExcludedTimes> times = new ArrayList<>(exclude.calendars().size() + 1);
-    exclude.calendars().forEach(name -> add(name, jobZone, times));
+    List<ExcludedTimes> all = new ArrayList<>(exclude.calendars().size() + 1);
+    for (String name : exclude.calendars()) {
+      ExcludedTimes times = find(name);
+      if (times != null) {
+        all.add(times.forJobIn(jobZone));
+      }
+    }
+    Exclusions own = exclude.own();
     if (own != null) {
-      times.add(ExcludedTimes.of(own));
+      all.add(ExcludedTimes.of(own));
+    }
+    return all;
+  }
+
+  private @Nullable ExcludedTimes find(String name) {
+    ExcludedTimes times = cached(name);
+    if (times != null) {
+      return times;
+    }
+    WorkMeter meter = WorkMeter.current();
+    meter.loading();
+    NamespaceName namespace = NamespaceName.of(name);
+    reading.acquire(namespace);
+    try {
+      times = cached(name);
+      if (times != null) {
+        return times;
+      }
+      // The caller's meter may block, so it is charged after the permit has been returned.
+      times = WorkMeter.NONE.<@Nullable ExcludedTimes>measure(() -> load(name));
+    } finally {
+      reading.release(namespace);
+    }
+    if (times != null) {
+      meter.loaded(times.bytes());
+      // Reading costs about one step per prepared byte.
+      meter.charge((int) times.bytes());
     }
     return times;
   }
 
-  /// One that isn't there excludes nothing: a request may name it, which the log refuses then.
-  private void add(String name, String jobZone, List<ExcludedTimes> times) {
-    Known now = known;
-    SoftReference<Ready> kept = now.byName.get(name);
-    Ready found = kept == null ? null : kept.get();
-    Calendar calendar = found == null ? stored.apply(name) : null;
-    if (calendar != null) {
-      found = new Ready(calendar.exclusions(), new ConcurrentHashMap<>());
-      now.byName.put(name, new SoftReference<>(found));
+  private @Nullable ExcludedTimes load(String name) {
+    long before = version();
+    Calendar calendar = stored.apply(name);
+    if (calendar == null) {
+      return null;
     }
-    if (found != null) {
-      times.add(found.in(jobZone));
+    ExcludedTimes times = ExcludedTimes.of(calendar.exclusions());
+    cache(name, times, before);
+    return times;
+  }
+
+  private synchronized @Nullable ExcludedTimes cached(String name) {
+    return prepared.get(name);
+  }
+
+  private synchronized void cache(String name, ExcludedTimes times, long readIn) {
+    if (!changedSince(List.of(name), readIn)) {
+      prepared.put(name, times);
     }
   }
 }

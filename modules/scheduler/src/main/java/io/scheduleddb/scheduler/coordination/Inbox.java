@@ -73,8 +73,8 @@ public final class Inbox {
     /// Deliveries were paused or resumed.
     record DeliveryStateChanged() implements Message {}
 
-    /// Calendars have changed.
-    record CalendarsChanged() implements Message {}
+    /// A calendar was stored or deleted.
+    record CalendarsChanged(String name) implements Message {}
 
     /// Single jobs may not stand where their calendars have them.
     record JobsBehind() implements Message {}

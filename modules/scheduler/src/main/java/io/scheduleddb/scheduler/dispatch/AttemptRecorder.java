@@ -41,22 +41,31 @@ public final class AttemptRecorder {
     gone.clear();
   }
 
-  /// A call starts: a recurring job whose newest occurrence it is for goes on to the next.
-  void started(InFlightAttempt flight) {
+  /// Returns the commands that move a recurring job to its next occurrence when this call starts;
+  /// empty if the call isn't for the job's newest occurrence. Changes nothing.
+  List<Command> advance(InFlightAttempt flight) {
     Job job = flight.job();
     Instant due = flight.entry().due();
-    if (job.spec().schedule().recurring() && due.equals(job.nextDue())) {
-      Occurrence started = new Occurrence(job.number(), due);
-      // A call that was withheld starts again, and the first advance may still be on its way.
-      if (advancing.putIfAbsent(started, new ArrayList<>(1)) == null) {
-        long index = dues.index();
-        Instant next = dues.after(job, due, 0);
-        Command advance = new Command.AdvanceJob(job.number(), due, next);
-        outbox.send(dues.reckoned(index, job.spec(), advance));
-        if (UnknownZones.stays(due, next)) {
-          outbox.send(UnknownZones.pause(job));
-        }
-      }
+    boolean newest = job.spec().schedule().recurring() && due.equals(job.nextDue());
+    // A call that was withheld starts again, and the first advance may still be in flight.
+    if (!newest || advancing.containsKey(new Occurrence(job.number(), due))) {
+      return List.of();
+    }
+    long index = dues.index();
+    Instant next = dues.after(job, due, 0);
+    Command advance =
+        dues.reckoned(index, job.spec(), new Command.AdvanceJob(job.number(), due, next));
+    return UnknownZones.stays(due, next)
+        ? List.of(advance, UnknownZones.pause(job))
+        : List.of(advance);
+  }
+
+  /// Sends the result of [#advance] for a call that starts.
+  void started(InFlightAttempt flight, List<Command> advance) {
+    if (!advance.isEmpty()) {
+      advancing.put(
+          new Occurrence(flight.job().number(), flight.entry().due()), new ArrayList<>(1));
+      advance.forEach(outbox::send);
     }
   }
 

@@ -75,12 +75,14 @@ public final class CallTracker {
   boolean start(InFlightAttempt flight, Grant grant, @Nullable TraceContext trace) {
     Job job = flight.job();
     SlotEntry entry = flight.entry();
+    // First, because it may be deferred.
+    List<Command> advance = reports.advance(flight);
     holds.aboutToStart(entry.at());
     if (!holds.start(job.id(), job.spec().placement().queue(), entry.due())) {
       return false;
     }
     found(entry);
-    reports.started(flight);
+    reports.started(flight, advance);
     Tracing.Sending sending = tracing.sending(job, entry, grant, trace);
     Courier.Ongoing call =
         courier.deliver(

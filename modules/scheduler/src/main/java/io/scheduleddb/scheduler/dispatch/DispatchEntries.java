@@ -8,6 +8,8 @@ import io.scheduleddb.api.store.JobStore.DueJob;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.scheduler.leader.SlotReader;
 import io.scheduleddb.scheduler.policy.MisfireRules;
+import io.scheduleddb.scheduler.search.DeferredSearches;
+import io.scheduleddb.scheduler.search.SearchDeferredException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -39,6 +41,7 @@ final class DispatchEntries {
   private final SchedulerOptions options;
   private final SlotReader streams;
   private final CallLimiter places;
+  private final DeferredSearches searches;
   private final PunctualQueue scheduled;
   private final DueQueue backlog;
   private final CatchUpQueue catchUp;
@@ -49,7 +52,9 @@ final class DispatchEntries {
   private final int[] counts = new int[EntryState.values().length];
   private Instant aheadAt = Instant.MIN;
 
-  DispatchEntries(SchedulerOptions options, SlotReader streams, CallLimiter places) {
+  DispatchEntries(
+      SchedulerOptions options, SlotReader streams, CallLimiter places, DeferredSearches searches) {
+    this.searches = searches;
     this.options = options;
     this.streams = streams;
     this.places = places;
@@ -67,6 +72,7 @@ final class DispatchEntries {
     delayed.clear();
     blocked.clear();
     locked.clear();
+    searches.clear();
     places.forgetWaiting();
     aheadAt = Instant.MIN;
   }
@@ -181,6 +187,14 @@ final class DispatchEntries {
     }
   }
 
+  /// Lets an entry wait for a background search in the schedule of its job.
+  void awaitSearch(SlotEntry entry, SearchDeferredException cause) {
+    if (move(entry, EntryState.SEARCHING)) {
+      catchUp.ended(entry);
+      searches.defer(entry, cause, () -> wake(entry, EntryState.SEARCHING));
+    }
+  }
+
   /// The call for an entry starts.
   void start(SlotEntry entry) {
     move(entry, EntryState.IN_FLIGHT);
@@ -224,6 +238,7 @@ final class DispatchEntries {
       streams.count(entry.slot(), -1);
       forget(entry);
       catchUp.settled(entry);
+      searches.release(entry);
     }
     return state != null;
   }
@@ -253,6 +268,7 @@ final class DispatchEntries {
   /// What waits for its instant, or for an earlier occurrence of its job, doesn't keep others from
   /// being read: what it waits for may be among those.
   void refill(Instant now) {
+    searches.poll(now);
     delayed.take(now).forEach(entry -> wake(entry, EntryState.DELAYED));
     if (!now.isBefore(aheadAt)) {
       readAhead(now);
@@ -296,6 +312,7 @@ final class DispatchEntries {
         - in(EntryState.SCHEDULED)
         - in(EntryState.CATCHING_UP)
         - in(EntryState.DELAYED)
+        - in(EntryState.SEARCHING)
         - in(EntryState.BLOCKED);
   }
 

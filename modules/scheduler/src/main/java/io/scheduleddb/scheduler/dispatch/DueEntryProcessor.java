@@ -19,6 +19,8 @@ import io.scheduleddb.scheduler.policy.DispatchDecision;
 import io.scheduleddb.scheduler.policy.DispatchRules;
 import io.scheduleddb.scheduler.policy.DueTimes;
 import io.scheduleddb.scheduler.policy.UnknownZones;
+import io.scheduleddb.scheduler.search.DeferredSearches;
+import io.scheduleddb.scheduler.search.SearchDeferredException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -43,6 +45,7 @@ public final class DueEntryProcessor {
   private final JobStore.Reader reader;
   private final SlotReader streams;
   private final DueTimes dues;
+  private final DeferredSearches searches;
   private final JobLocks holds;
   private final DispatchRules judge;
   private final CommandSender outbox;
@@ -64,6 +67,7 @@ public final class DueEntryProcessor {
       JobStore.Reader reader,
       SlotReader streams,
       DueTimes dues,
+      DeferredSearches searches,
       JobLocks holds,
       DeliveryFence fence,
       CommandSender outbox,
@@ -71,14 +75,15 @@ public final class DueEntryProcessor {
     this.reader = reader;
     this.streams = streams;
     this.dues = dues;
+    this.searches = searches;
     this.holds = holds;
     this.judge = new DispatchRules(reader, dues, holds);
     this.outbox = outbox;
     this.fence = fence;
     this.namespaces = new NamespaceLimiter(reader.namespaces());
     this.places = new CallLimiter(options, namespaces);
-    this.entries = new DispatchEntries(options, streams, places);
-    this.leftovers = new SpilledEntries(options, streams, entries, places);
+    this.entries = new DispatchEntries(options, streams, places, searches);
+    this.leftovers = new SpilledEntries(options, streams, entries, places, searches);
     this.calls = calls;
     this.gate = new QueueGate(reader.queues());
   }
@@ -223,7 +228,14 @@ public final class DueEntryProcessor {
 
   private void start(DueQueue.Waiting due, Instant now, long epoch) {
     String place = places.admitted(due.entry());
-    String taken = starts(due, now, epoch);
+    String taken = null;
+    try {
+      taken = starts(due, now, epoch);
+    } catch (SearchDeferredException deferred) {
+      if (leftovers.keepsForSearch(due.entry(), deferred.job().namespace())) {
+        entries.awaitSearch(due.entry(), deferred);
+      }
+    }
     if (place != null && !place.equals(taken)) {
       entries.passOn(place);
     }
@@ -374,8 +386,7 @@ public final class DueEntryProcessor {
       }
       return null;
     }
-    if (!calls.start(flight, grant, streams.trace(entry.slot()))) {
-      var _ = places.leave(flight);
+    if (!startCall(flight, grant)) {
       entries.lock(entry);
       return null;
     }
@@ -388,6 +399,24 @@ public final class DueEntryProcessor {
       entries.passOn(namespace);
     }
     return flight.host();
+  }
+
+  /// Starts a call, or returns its permits if its job is locked or its search is deferred.
+  private boolean startCall(InFlightAttempt flight, Grant grant) {
+    boolean started = false;
+    try {
+      started = calls.start(flight, grant, streams.trace(flight.entry().slot()));
+      return started;
+    } finally {
+      if (!started) {
+        var _ = places.leave(flight);
+      }
+    }
+  }
+
+  /// Returns the number of background searches that are queued or running.
+  int searches() {
+    return searches.size();
   }
 
   private static String host(Job job) {

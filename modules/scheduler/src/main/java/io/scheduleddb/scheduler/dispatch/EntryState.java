@@ -15,6 +15,7 @@ import java.util.Set;
 /// | `BLOCKED` | the end of an earlier occurrence of its job |
 /// | `HOST_BUSY` | a free call at its host, or in its namespace |
 /// | `LOCKED` | the log, which has a command on its job |
+/// | `SEARCHING` | a background search in the schedule of its job |
 /// | `JUDGED` | nothing: it is being decided what becomes of it |
 /// | `IN_FLIGHT` | the end of its call |
 /// | `SETTLING` | the log, which then removes it |
@@ -26,6 +27,7 @@ enum EntryState {
   BLOCKED,
   HOST_BUSY,
   LOCKED,
+  SEARCHING,
   JUDGED,
   IN_FLIGHT,
   SETTLING;
@@ -37,7 +39,7 @@ enum EntryState {
   boolean leadsTo(EntryState next) {
     return switch (this) {
       case SCHEDULED, BACKLOG, CATCHING_UP -> next == JUDGED;
-      case DELAYED, BLOCKED, HOST_BUSY, LOCKED -> next == SCHEDULED;
+      case DELAYED, BLOCKED, HOST_BUSY, LOCKED, SEARCHING -> next == SCHEDULED;
       case JUDGED -> DECISIONS.contains(next);
       case IN_FLIGHT -> next == SETTLING || next == SCHEDULED;
       case SETTLING -> false;

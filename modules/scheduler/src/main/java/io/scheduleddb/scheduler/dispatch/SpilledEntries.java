@@ -1,10 +1,13 @@
 package io.scheduleddb.scheduler.dispatch;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.store.JobStore.DueJob;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.scheduler.leader.SlotReader;
+import io.scheduleddb.scheduler.search.DeferredSearches;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -24,6 +27,10 @@ final class SpilledEntries {
   /// time at most.
   private static final Duration PAUSE = Duration.ofMillis(100);
 
+  /// Entries that wait for a background search count like those of a host, by namespace.
+  private static final String SEARCHES = "searches ";
+
+  private final DeferredSearches searches;
   private final SchedulerOptions options;
   private final SlotReader streams;
   private final DispatchEntries entries;
@@ -40,7 +47,12 @@ final class SpilledEntries {
   private Instant next = Instant.MIN;
 
   SpilledEntries(
-      SchedulerOptions options, SlotReader streams, DispatchEntries entries, CallLimiter places) {
+      SchedulerOptions options,
+      SlotReader streams,
+      DispatchEntries entries,
+      CallLimiter places,
+      DeferredSearches searches) {
+    this.searches = searches;
     this.options = options;
     this.streams = streams;
     this.entries = entries;
@@ -61,12 +73,20 @@ final class SpilledEntries {
     return false;
   }
 
+  /// Returns whether an entry may wait in memory for a background search; see [#keeps].
+  boolean keepsForSearch(SlotEntry entry, NamespaceName namespace) {
+    return searches.size(namespace) == 0 || keeps(entry, SEARCHES + namespace);
+  }
+
   private int room(String host) {
-    int waiting = places.waiting() + entries.catchUp().waiting();
+    int waiting = places.waiting() + entries.catchUp().waiting() + searches.size();
     return options.maxBuffered() - waiting - waiting(host);
   }
 
   private int waiting(String host) {
+    if (host.startsWith(SEARCHES)) {
+      return searches.size(new NamespaceName(host.substring(SEARCHES.length())));
+    }
     return places.waiting(host) + entries.catchUp().waiting(host);
   }
 
@@ -122,10 +142,7 @@ final class SpilledEntries {
     List<DueJob> page =
         cursor == null ? List.of() : streams.reread(cursor, options.maxInFlightBytes());
     for (DueJob due : page) {
-      Target target = due.job().spec().target();
-      // A job that calls nobody waits for no host.
-      String host =
-          places.place(due.job(), target.isCalled() ? HostLimiter.host(target.url()) : "", wanted);
+      String host = place(due.job());
       Integer room = entries.isHeld(due.entry()) ? null : wanted.get(host);
       if (room != null && room == 0) {
         first.put(host, due.entry());
@@ -142,6 +159,16 @@ final class SpilledEntries {
       cursor = page.getLast().entry();
     }
     keepSlots();
+  }
+
+  /// Returns what the entries of a job were left for, among the things that are being read.
+  private String place(Job job) {
+    String search = SEARCHES + job.id().namespace();
+    Target target = job.spec().target();
+    // A job without a URL waits for no host.
+    return wanted.containsKey(search)
+        ? search
+        : places.place(job, target.isCalled() ? HostLimiter.host(target.url()) : "", wanted);
   }
 
   private void keepSlots() {

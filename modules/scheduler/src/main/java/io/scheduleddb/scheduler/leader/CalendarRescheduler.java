@@ -1,137 +1,221 @@
 package io.scheduleddb.scheduler.leader;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Reply;
-import io.scheduleddb.api.store.CalendarStore;
 import io.scheduleddb.api.store.CalendarStore.Change;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.policy.DueTimes;
+import io.scheduleddb.scheduler.search.DeferredSearches;
+import io.scheduleddb.scheduler.search.SearchDeferredException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.zone.ZoneRulesException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Has jobs follow their calendars, while this node leads: reckons anew when each of them is due,
-/// and moves those that are due at another instant.
+/// Moves jobs whose calendars have changed to their new due instants, while this node leads.
 ///
-/// What is to be done stands in the store, and how far it has come: a page of jobs at a time, and
-/// the next page only when the log has settled all of this one. So it goes on wherever the
-/// leadership goes, and doing a page again does nothing. Deliveries come first: a few jobs are
-/// reckoned in a step.
+/// The store has the pending changes and their progress. A change is processed one page of jobs at
+/// a time, and the next page begins when the log has applied all of this one. A new leader
+/// therefore continues where the old one stopped, and repeating a page does nothing.
+///
+/// Each namespace has its own page, so slow searches in one don't delay another. Deliveries come
+/// first: only a few jobs are checked per step.
 public final class CalendarRescheduler {
-  private static final int PAGE = 256;
+  private static final int PAGE_JOBS = 256;
+  private static final int JOBS_PER_STEP = 16;
+  private static final int MAX_PAGES = 8;
+  private static final int CHANGES_PER_STEP = 256;
+  private static final int MAX_SINGLES = 4_096;
 
-  /// One takes some microseconds, or a few milliseconds when its calendars exclude nearly all.
-  private static final int AT_ONCE = 16;
-
-  /// When to look again at jobs that couldn't be moved: most are on their way just now.
+  /// When to check single jobs again that couldn't be moved, usually because a call is starting.
   private static final Duration PAUSE = Duration.ofMillis(100);
 
   private final JobStore.Reader reader;
   private final DueTimes dues;
+  private final DeferredSearches searches;
   private final CommandSender outbox;
-  private final Queue<Due> jobs = new ArrayDeque<>();
+  private final Queue<Check> ready = new ArrayDeque<>();
+  private final Map<NamespaceName, Page> pages = new LinkedHashMap<>();
 
-  /// Commands on their way, each with what is to be reckoned once more if the log refuses it.
-  private final Map<Command, List<Due>> sent = new HashMap<>();
+  /// The jobs that the store lists individually and that are being checked.
+  private final Set<Long> singles = new HashSet<>();
 
-  private @Nullable Command page;
-  private boolean wanted;
-  private Instant singlesAt = Instant.MIN;
+  /// Moves in flight, with the checks to repeat if the log refuses them.
+  private final Map<Command, List<Check>> sent = new HashMap<>();
 
-  /// A job that is to be reckoned.
+  /// The calendar after which to continue looking for changes; null: there is no need to look.
+  private @Nullable String scanAfter;
+
+  private boolean scanAgain;
+  private @Nullable Instant singlesAt;
+  private Instant singlesReadAt = Instant.MIN;
+
+  /// Some of the jobs that use a changed calendar.
+  private static final class Page {
+    private final Command.FollowCalendar progress;
+    private int open;
+
+    Page(Command.FollowCalendar progress, int open) {
+      this.progress = progress;
+      this.open = open;
+    }
+  }
+
+  /// A job whose next due instant must be recomputed.
   ///
-  /// @param single noted by itself, until the log is told that it stands right
-  private record Due(long job, boolean single) {}
+  /// @param page null for a job that the store lists individually until the log confirms it
+  private record Check(long job, @Nullable Page page) {}
 
-  public CalendarRescheduler(JobStore.Reader reader, DueTimes dues, CommandSender outbox) {
+  public CalendarRescheduler(
+      JobStore.Reader reader, DueTimes dues, DeferredSearches searches, CommandSender outbox) {
     this.reader = reader;
     this.dues = dues;
+    this.searches = searches;
     this.outbox = outbox;
   }
 
-  /// Forgets what is under way: another epoch begins, and looks into the store.
+  /// Forgets all work in progress: a new epoch begins with what the store has.
   public void begin() {
-    jobs.clear();
+    ready.clear();
+    pages.clear();
+    singles.clear();
     sent.clear();
-    page = null;
-    singlesAt = Instant.MIN;
-    wanted = true;
+    singlesReadAt = Instant.MIN;
+    look();
   }
 
-  /// Something is to be done.
+  /// Notes that the store may have new work.
   public void look() {
-    wanted = true;
+    scanAgain = true;
+    singlesAt = Instant.MIN;
   }
 
-  /// The log has settled a command. It refuses to move a job that has changed since.
+  /// Handles the log's reply to a command. It refuses to move a job that has changed since.
   public void answered(Command command, Reply reply) {
-    List<Due> again = sent.remove(command);
-    if (again != null && reply instanceof Reply.Refused) {
-      jobs.addAll(again);
+    if (command instanceof Command.FollowCalendar) {
+      scanAgain |= pages.values().removeIf(page -> page.open == 0 && page.progress.equals(command));
+      return;
+    }
+    for (Check check : Objects.requireNonNullElse(sent.remove(command), List.<Check>of())) {
+      if (reply instanceof Reply.Refused) {
+        ready.add(check);
+      } else {
+        finish(check);
+      }
     }
   }
 
-  /// Does a little; returns when to call again, null: when something has happened.
+  /// Does a little work. Returns when to call again, or null if only an event brings more work.
   public @Nullable Instant step(Instant now) {
-    for (int i = 0; i < AT_ONCE && !jobs.isEmpty(); i++) {
-      reckon(jobs.remove(), now);
+    searches.poll(now);
+    for (int i = 0; i < JOBS_PER_STEP && !ready.isEmpty(); i++) {
+      check(ready.remove(), now);
+      searches.poll(now);
     }
-    if (!jobs.isEmpty()) {
-      return now;
+    if (ready.isEmpty()) {
+      readSingles(now);
+      readChanges();
     }
-    if (!sent.isEmpty() || !wanted) {
-      return null;
-    }
-    if (page != null) {
-      Command done = page;
-      page = null;
-      send(done, List.of());
-      return null;
-    }
-    return turn(now);
+    boolean scanning = (scanAfter != null || scanAgain) && pages.size() < MAX_PAGES;
+    return !ready.isEmpty() || scanning ? now : singlesAt;
   }
 
-  /// Takes the next page: jobs that are to be looked at by themselves, and some of a calendar.
-  private @Nullable Instant turn(Instant now) {
-    CalendarStore.Reader calendars = reader.calendars();
-    boolean early = now.isBefore(singlesAt) && !now.plus(PAUSE).isBefore(singlesAt);
-    List<Long> singles = calendars.behind(PAGE);
-    if (!singles.isEmpty() && !early) {
-      singles.forEach(job -> jobs.add(new Due(job, true)));
-      singlesAt = now.plus(PAUSE);
+  private void readSingles(Instant now) {
+    if (singlesAt == null) {
+      return;
     }
-    Change change = calendars.change();
-    if (change != null) {
-      List<Long> users = calendars.users(change.calendar(), change.through(), PAGE);
-      users.forEach(job -> jobs.add(new Due(job, false)));
-      Long through = users.size() < PAGE ? null : users.getLast();
-      page = new Command.FollowCalendar(change.calendar(), change.revision(), through);
+    if (!now.isBefore(singlesReadAt) && now.isBefore(singlesReadAt.plus(PAUSE))) {
+      singlesAt = singlesReadAt.plus(PAUSE);
+      return;
     }
-    wanted = !singles.isEmpty() || change != null;
-    return !wanted ? null : jobs.isEmpty() && page == null ? singlesAt : now;
+    singlesAt = null;
+    int limit = Math.min(MAX_SINGLES, singles.size() + PAGE_JOBS);
+    for (long job : reader.calendars().behind(limit)) {
+      singlesReadAt = now;
+      if (singles.size() < MAX_SINGLES && singles.add(job)) {
+        ready.add(new Check(job, null));
+      }
+    }
   }
 
-  private void reckon(Due due, Instant now) {
-    Job job = reader.job(due.job);
+  /// Opens a page for each namespace that has a pending change and no page yet.
+  private void readChanges() {
+    if (scanAfter == null && scanAgain) {
+      scanAfter = "";
+      scanAgain = false;
+    }
+    if (scanAfter == null || pages.size() == MAX_PAGES) {
+      return;
+    }
+    List<Change> changes = reader.calendars().changes(scanAfter, CHANGES_PER_STEP);
+    for (Change change : changes) {
+      if (pages.size() == MAX_PAGES) {
+        return;
+      }
+      scanAfter = change.calendar();
+      if (!pages.containsKey(NamespaceName.of(change.calendar()))) {
+        open(change);
+      }
+    }
+    if (changes.size() < CHANGES_PER_STEP) {
+      scanAfter = null;
+    }
+  }
+
+  private void open(Change change) {
+    List<Long> users = reader.calendars().users(change.calendar(), change.through(), PAGE_JOBS);
+    Long through = users.size() < PAGE_JOBS ? null : users.getLast();
+    Page page =
+        new Page(
+            new Command.FollowCalendar(change.calendar(), change.revision(), through),
+            users.size());
+    pages.put(NamespaceName.of(change.calendar()), page);
+    users.forEach(job -> ready.add(new Check(job, page)));
+    if (users.isEmpty()) {
+      outbox.send(page.progress);
+    }
+  }
+
+  private void check(Check check, Instant now) {
+    Job job = reader.job(check.job);
     long index = dues.index();
-    Instant next = job == null ? null : next(job, now);
-    if (job != null && (due.single || !Objects.equals(next, job.nextDue()))) {
-      send(dues.move(index, job, next), List.of(due));
+    Instant next;
+    try {
+      next = job == null ? null : next(job, now);
+    } catch (SearchDeferredException deferred) {
+      searches.defer(check, deferred, () -> ready.add(check));
+      return;
+    }
+    searches.release(check);
+    if (job != null && (check.page == null || !Objects.equals(next, job.nextDue()))) {
+      Command move = dues.move(index, job, next);
+      sent.computeIfAbsent(move, _ -> new ArrayList<>(1)).add(check);
+      outbox.send(move);
+    } else {
+      finish(check);
     }
   }
 
-  private void send(Command command, List<Due> again) {
-    sent.put(command, again);
-    outbox.send(command);
+  private void finish(Check check) {
+    if (check.page == null) {
+      singles.remove(check.job);
+      singlesAt = Instant.MIN;
+    } else if (--check.page.open == 0) {
+      outbox.send(check.page.progress);
+    }
   }
 
   /// The next occurrence of a job, in place of the pending one; that one when its time has come.

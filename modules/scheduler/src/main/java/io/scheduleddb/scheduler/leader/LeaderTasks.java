@@ -3,6 +3,7 @@ package io.scheduleddb.scheduler.leader;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.scheduler.policy.DueTimes;
+import io.scheduleddb.scheduler.search.DeferredSearches;
 
 /// What a leader does now and then, beside granting slots and starting calls.
 public record LeaderTasks(
@@ -12,9 +13,13 @@ public record LeaderTasks(
     NoticeSender notices,
     DeliveryPauseWatch deliveryPause) {
   public static LeaderTasks of(
-      SchedulerOptions options, JobStore.Reader reader, DueTimes dues, CommandSender outbox) {
+      SchedulerOptions options,
+      JobStore.Reader reader,
+      DueTimes dues,
+      DeferredSearches searches,
+      CommandSender outbox) {
     return new LeaderTasks(
-        new CalendarRescheduler(reader, dues, outbox),
+        new CalendarRescheduler(reader, dues, searches, outbox),
         new QueueReleaser(reader, outbox),
         new PauseTimer(reader, outbox),
         new NoticeSender(reader, outbox, options.defaults().notices()),

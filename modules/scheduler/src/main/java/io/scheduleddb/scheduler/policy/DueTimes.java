@@ -5,15 +5,14 @@ import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Precondition;
-import io.scheduleddb.api.schedule.Exclusions;
-import io.scheduleddb.api.schedule.JobExclusions;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.service.Explanation.Code;
 import io.scheduleddb.api.service.Explanation.Reason;
 import io.scheduleddb.api.store.JobStore;
-import io.scheduleddb.calculus.ExcludedTimes;
 import io.scheduleddb.calculus.ScheduleCalculator;
 import io.scheduleddb.scheduler.coordination.CalendarCache;
+import io.scheduleddb.scheduler.search.DirectSearches;
+import io.scheduleddb.scheduler.search.DueSource;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,9 +22,16 @@ import org.jspecify.annotations.Nullable;
 /// side and for services; the log's side is told instants, and never asks.
 public final class DueTimes {
   private final CalendarCache calendars;
+  private final DueSource source;
 
+  /// Creates an instance that searches on the calling thread.
   public DueTimes(CalendarCache calendars) {
+    this(calendars, new DirectSearches(calendars));
+  }
+
+  public DueTimes(CalendarCache calendars, DueSource source) {
     this.calendars = calendars;
+    this.source = source;
   }
 
   /// Occurrences that one log entry records as missed; a longer outage takes several.
@@ -33,23 +39,18 @@ public final class DueTimes {
 
   /// The first due instant of a job after `after`; null when there is none.
   public @Nullable Instant next(JobSpec spec, Instant after) {
-    return ScheduleCalculator.next(spec, after, excluded(spec));
+    return source.search(spec, null).next(after);
   }
 
   /// The first `count` due instants of a job after `after`, fewer when it ends before.
   public List<Instant> next(JobSpec spec, Instant after, int count) {
-    return ScheduleCalculator.next(spec, after, excluded(spec), count);
-  }
-
-  private List<ExcludedTimes> excluded(JobSpec spec) {
-    return calendars.times(spec.exclude(), zone(spec));
-  }
-
-  /// The zone of a job; exact intervals have none of their own, but `exclude` may name one.
-  private static String zone(JobSpec spec) {
-    String zone = spec.schedule().zone();
-    Exclusions own = spec.exclude().own();
-    return zone != null ? zone : own != null ? own.zone() : "UTC";
+    List<Instant> all = new ArrayList<>(count);
+    DueSource.Search search = source.search(spec, null);
+    Instant due = after;
+    while (all.size() < count && (due = search.next(due)) != null) {
+      all.add(due);
+    }
+    return all;
   }
 
   /// Whether the schedule has an occurrence at this instant.
@@ -73,24 +74,12 @@ public final class DueTimes {
 
   /// What excludes an instant, as a user knows it; null when nothing does.
   public @Nullable String exclusion(JobSpec spec, Instant at) {
-    JobExclusions exclude = spec.exclude();
-    for (String name : exclude.calendars()) {
-      if (excludes(new JobExclusions(List.of(name), null), zone(spec), at)) {
-        return "calendar \"" + name + "\"";
-      }
-    }
-    return excludes(new JobExclusions(List.of(), exclude.own()), zone(spec), at)
-        ? "the job's own exclude"
-        : null;
+    return source.exclusion(spec, at);
   }
 
   /// Whether a calendar excludes an instant, for jobs in this zone.
   public boolean excludes(String calendar, String zone, Instant at) {
-    return excludes(new JobExclusions(List.of(calendar), null), zone, at);
-  }
-
-  private boolean excludes(JobExclusions exclude, String zone, Instant at) {
-    return calendars.times(exclude, zone).stream().anyMatch(times -> times.end(at) != null);
+    return calendars.excludes(calendar, zone, at);
   }
 
   /// What [#reckoned] is to be given for what is reckoned from now on.
@@ -120,9 +109,10 @@ public final class DueTimes {
   /// instant that isn't taken. An occurrence that was cancelled may have had it, or one that a user
   /// triggered.
   public @Nullable Instant free(Job job, Instant after, JobStore.Reader reader) {
-    Instant next = next(job.spec(), after);
+    DueSource.Search search = source.search(job.spec(), after);
+    Instant next = search.next(after);
     while (next != null && !next.equals(job.nextDue()) && isTaken(job, next, reader)) {
-      next = next(job.spec(), next);
+      next = search.next(next);
     }
     return next;
   }
@@ -186,6 +176,7 @@ public final class DueTimes {
   /// However many occurrences the job may still have: what falls into a pause isn't counted.
   public Span span(JobSpec spec, Instant first, Instant until) {
     List<Instant> all = new ArrayList<>();
+    DueSource.Search search = source.search(spec, until);
     Instant next = first;
     while (next != null
         && !next.isAfter(until)
@@ -193,7 +184,8 @@ public final class DueTimes {
         && (all.isEmpty() || next.isAfter(all.getLast()))) {
       all.add(next);
       Instant last = next;
-      next = spec.schedule().recurring() ? UnknownZones.nextOr(last, () -> next(spec, last)) : null;
+      next =
+          spec.schedule().recurring() ? UnknownZones.nextOr(last, () -> search.next(last)) : null;
     }
     return new Span(all, next);
   }

@@ -5,6 +5,7 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.job.RetryPolicy;
+import io.scheduleddb.scheduler.search.SearchDeferredException;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -22,11 +23,15 @@ record RecurringRetryRules(Backoff backoff, FollowingOccurrences followers) {
   Next next(JobSpec spec, SlotEntry entry, int failures, Attempt.Result result) {
     Instant now = result.endedAt();
     if (entry.cause().origin().isRepair() || followers.areWaiting(entry, now)) {
-      // Others are kept waiting by five attempts, whatever came of them.
-      int made = entry.attempt() - entry.cause().before();
-      return new Next(backoff.next(RetryPolicy.DEFAULT, made, result), null);
+      return quickRetry(entry, result);
     }
-    Instant following = followers.start(entry, now);
+    Instant following;
+    try {
+      following = followers.start(entry, now);
+    } catch (SearchDeferredException e) {
+      // The job hasn't advanced past now yet, so the next occurrence may be due at any moment.
+      return quickRetry(entry, result);
+    }
     Instant at = backoff.next(spec.retry(), failures, result);
     if (at == null || following == null) {
       return new Next(at, null);
@@ -34,6 +39,12 @@ record RecurringRetryRules(Backoff backoff, FollowingOccurrences followers) {
     Instant fitting = before(following, at, spec, result);
     Instant chosen = fitting != null ? fitting : soon(following, failures, spec, result);
     return new Next(chosen, "not tried again, because the next occurrence starts at " + following);
+  }
+
+  /// Keeps other occurrences waiting for at most five attempts, whatever their results.
+  private Next quickRetry(SlotEntry entry, Attempt.Result result) {
+    int made = entry.attempt() - entry.cause().before();
+    return new Next(backoff.next(RetryPolicy.DEFAULT, made, result), null);
   }
 
   /// An attempt at `at`, or earlier, that is over before the next occurrence starts, however long

@@ -48,7 +48,7 @@ public final class CalendarTransitions {
     if (before != null) {
       calendars.follow(new Change(put.name(), after.revision(), 0));
     }
-    context.effects().add(new Inbox.Message.CalendarsChanged());
+    context.effects().add(new Inbox.Message.CalendarsChanged(put.name()));
     return new Reply.CalendarStored(after, before == null);
   }
 
@@ -62,7 +62,7 @@ public final class CalendarTransitions {
       return JobTransitions.refused(Problem.Kind.CONFLICT, inUse(delete.name(), users, context));
     }
     calendars.remove(delete.name());
-    context.effects().add(new Inbox.Message.CalendarsChanged());
+    context.effects().add(new Inbox.Message.CalendarsChanged(delete.name()));
     return new Reply.Deleted();
   }
 

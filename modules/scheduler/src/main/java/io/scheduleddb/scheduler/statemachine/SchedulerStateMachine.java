@@ -101,8 +101,13 @@ public final class SchedulerStateMachine implements StateMachine {
     entries.stream()
         .filter(entry -> !entry.commands().isEmpty())
         .forEach(entry -> newest = entry.time());
-    if (effects.stream().anyMatch(Inbox.Message.CalendarsChanged.class::isInstance)) {
-      calendars.changed();
+    List<String> changedCalendars =
+        effects.stream()
+            .filter(Inbox.Message.CalendarsChanged.class::isInstance)
+            .map(effect -> ((Inbox.Message.CalendarsChanged) effect).name())
+            .toList();
+    if (!changedCalendars.isEmpty()) {
+      calendars.changed(changedCalendars);
     }
     inbox.putAll(effects);
     return replies;

@@ -10,7 +10,9 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.TestSchedulers;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
+import io.scheduleddb.scheduler.coordination.CalendarCache;
 import io.scheduleddb.scheduler.leader.SlotReader;
+import io.scheduleddb.scheduler.search.DeferredSearches;
 import io.scheduleddb.testkit.checker.ToldEvents;
 import io.scheduleddb.testkit.simulation.SchedulerFactory.Limits;
 import io.scheduleddb.testkit.store.MemoryJobStore;
@@ -34,7 +36,8 @@ class DispatchEntriesTest {
       new DispatchEntries(
           OPTIONS,
           new SlotReader(reader),
-          new CallLimiter(OPTIONS, new NamespaceLimiter(reader.namespaces())));
+          new CallLimiter(OPTIONS, new NamespaceLimiter(reader.namespaces())),
+          new DeferredSearches(reader, new CalendarCache(() -> 0, _ -> null)));
 
   @AfterEach
   void close() {

@@ -46,7 +46,7 @@ public final class CalendarTable implements CalendarStore.Reader, CalendarStore.
       "SELECT job FROM job_calendar WHERE calendar = ? AND job > ? ORDER BY job LIMIT ?";
 
   private static final String CHANGE = "SELECT calendar, revision, through FROM calendar_change";
-  private static final String FIRST_CHANGE = CHANGE + " ORDER BY calendar LIMIT 1";
+  private static final String CHANGES = CHANGE + " WHERE calendar > ? ORDER BY calendar LIMIT ?";
   private static final String CHANGE_OF = CHANGE + " WHERE calendar = ?";
   private static final String FOLLOW =
       "INSERT OR REPLACE INTO calendar_change (calendar, revision, through) VALUES (?, ?, ?)";
@@ -163,8 +163,8 @@ public final class CalendarTable implements CalendarStore.Reader, CalendarStore.
   }
 
   @Override
-  public @Nullable Change change() {
-    return session.sql(FIRST_CHANGE).first(CalendarTable::readChange);
+  public List<Change> changes(String after, int limit) {
+    return session.sql(CHANGES).text(after).number(limit).all(CalendarTable::readChange);
   }
 
   @Override

@@ -30,9 +30,9 @@ record MemoryCalendars(Tables tables, MemoryWriter writer) implements CalendarSt
     }
 
     @Override
-    public CalendarStore.@Nullable Change change() {
+    public List<CalendarStore.Change> changes(String after, int limit) {
       return store.committed(
-          tables -> tables.changes.isEmpty() ? null : tables.changes.firstEntry().getValue());
+          tables -> tables.changes.tailMap(after, false).values().stream().limit(limit).toList());
     }
 
     @Override

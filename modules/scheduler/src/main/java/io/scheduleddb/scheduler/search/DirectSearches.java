@@ -1,0 +1,46 @@
+package io.scheduleddb.scheduler.search;
+
+import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.schedule.Exclusions;
+import io.scheduleddb.calculus.DueSearch;
+import io.scheduleddb.calculus.ExcludedTimes;
+import io.scheduleddb.scheduler.coordination.CalendarCache;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/// Searches on the calling thread, charging its `WorkMeter`. Thread-safe.
+public record DirectSearches(CalendarCache calendars) implements DueSource {
+  @Override
+  public Search search(JobSpec spec, @Nullable Instant until) {
+    return new Search() {
+      // Created on first use, where callers expect an unknown time zone to be reported.
+      private @Nullable DueSearch search;
+
+      @Override
+      public @Nullable Instant next(Instant after) {
+        if (search == null) {
+          search = new DueSearch(spec, calendars.times(spec.exclude(), zone(spec)));
+        }
+        return search.next(after);
+      }
+    };
+  }
+
+  @Override
+  public @Nullable String exclusion(JobSpec spec, Instant at) {
+    for (String name : spec.exclude().calendars()) {
+      if (calendars.excludes(name, zone(spec), at)) {
+        return "calendar \"" + name + "\"";
+      }
+    }
+    Exclusions own = spec.exclude().own();
+    return own != null && ExcludedTimes.of(own).end(at) != null ? "the job's own exclude" : null;
+  }
+
+  /// Returns the zone of a job. An exact interval has none, but its `exclude` may name one.
+  private static String zone(JobSpec spec) {
+    String zone = spec.schedule().zone();
+    Exclusions own = spec.exclude().own();
+    return zone != null ? zone : own != null ? own.zone() : "UTC";
+  }
+}

@@ -1,0 +1,23 @@
+package io.scheduleddb.scheduler.search;
+
+import io.scheduleddb.api.job.JobSpec;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/// The two questions about a schedule whose cost depends on user input.
+public interface DueSource {
+  /// Finds consecutive due instants of one job.
+  @FunctionalInterface
+  interface Search {
+    /// Returns the first due instant after `after`, or null if there is none.
+    @Nullable Instant next(Instant after);
+  }
+
+  /// Begins a search.
+  ///
+  /// @param until how far the caller will follow the schedule, or null if it needs one instant
+  Search search(JobSpec spec, @Nullable Instant until);
+
+  /// Returns what excludes `at`, in words for the user, or null if nothing does.
+  @Nullable String exclusion(JobSpec spec, Instant at);
+}

@@ -1,0 +1,134 @@
+package io.scheduleddb.scheduler.search;
+
+import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.schedule.Bounds;
+import io.scheduleddb.api.schedule.Exclusions;
+import io.scheduleddb.api.schedule.Schedule;
+import io.scheduleddb.scheduler.coordination.CalendarCache;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Instant;
+import java.time.zone.ZoneRulesException;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// What background searches have found out about one job. Valid until its schedule or one of its
+/// calendars changes. Immutable once [#of] has returned it.
+final class SearchResults {
+  /// As many instants as one decision of the dispatcher needs.
+  private static final int MAX_SERIES = 1_000;
+
+  /// Earlier results beyond this number aren't carried over to the next search.
+  private static final int MAX_KEPT = 2 * MAX_SERIES;
+
+  private final Inputs inputs;
+  private final long calendarVersion;
+  private final NavigableMap<Instant, Answer<Instant>> successors = new TreeMap<>();
+  private final Map<Instant, Answer<String>> exclusions = new HashMap<>();
+  private @Nullable ZoneRulesException unknownZone;
+
+  /// A known result, which may be "none".
+  record Answer<T>(@Nullable T value) {}
+
+  /// The parts of a job that determine its due instants. Its own exclusions can be large, so only
+  /// their digest is kept.
+  private record Inputs(Schedule schedule, Bounds bounds, List<String> calendars, String own) {
+    static Inputs of(JobSpec spec) {
+      Exclusions own = spec.exclude().own();
+      return new Inputs(
+          spec.schedule(), spec.bounds(), spec.exclude().calendars(), own == null ? "" : hash(own));
+    }
+
+    private static String hash(Exclusions own) {
+      try {
+        byte[] text = own.text().getBytes(StandardCharsets.UTF_8);
+        return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text));
+      } catch (NoSuchAlgorithmException e) {
+        throw new IllegalStateException("every JDK has SHA-256", e);
+      }
+    }
+  }
+
+  private SearchResults(Inputs inputs, long calendarVersion) {
+    this.inputs = inputs;
+    this.calendarVersion = calendarVersion;
+  }
+
+  /// Answers `query` on the calling thread, and returns the answer together with `earlier` results.
+  static SearchResults of(
+      JobSpec spec, Query query, @Nullable SearchResults earlier, DirectSearches source) {
+    SearchResults results = new SearchResults(Inputs.of(spec), source.calendars().version());
+    if (earlier != null
+        && earlier.size() <= MAX_KEPT
+        && earlier.appliesTo(spec, source.calendars())) {
+      results.successors.putAll(earlier.successors);
+      results.exclusions.putAll(earlier.exclusions);
+    }
+    try {
+      switch (query) {
+        case Query.Exclusion(Instant at) ->
+            results.exclusions.put(at, new Answer<>(source.exclusion(spec, at)));
+        case Query.Next(Instant after) -> results.follow(source.search(spec, null), after, after);
+        case Query.Series(Instant after, Instant until) ->
+            results.follow(source.search(spec, until), after, until);
+      }
+    } catch (ZoneRulesException e) {
+      results.unknownZone = e;
+    }
+    return results;
+  }
+
+  private void follow(DueSource.Search search, Instant after, Instant until) {
+    Instant due = after;
+    int known = successors.size();
+    for (int found = 0;
+        due != null && (found < MAX_SERIES || successors.size() == known);
+        found++) {
+      Answer<Instant> next = next(due);
+      if (next == null) {
+        next = new Answer<>(search.next(due));
+        successors.put(due, next);
+      }
+      due = next.value == null || next.value.isAfter(until) ? null : next.value;
+    }
+  }
+
+  private int size() {
+    return successors.size() + exclusions.size();
+  }
+
+  boolean appliesTo(JobSpec spec, CalendarCache calendars) {
+    return !calendars.changedSince(inputs.calendars, calendarVersion)
+        && inputs.equals(Inputs.of(spec));
+  }
+
+  /// Returns the first due instant after `after`, or null if it isn't known.
+  ///
+  /// @throws ZoneRulesException if the search failed with it
+  @Nullable Answer<Instant> next(Instant after) {
+    Map.Entry<Instant, Answer<Instant>> earlier = successors.floorEntry(after);
+    Answer<Instant> answer = earlier == null ? null : earlier.getValue();
+    boolean passed = answer != null && answer.value != null && !answer.value.isAfter(after);
+    return checked(passed ? null : answer);
+  }
+
+  /// Returns what excludes `at`, or null if it isn't known.
+  ///
+  /// @throws ZoneRulesException if the search failed with it
+  @Nullable Answer<String> exclusion(Instant at) {
+    return checked(exclusions.get(at));
+  }
+
+  private <T> @Nullable Answer<T> checked(@Nullable Answer<T> answer) {
+    if (answer == null && unknownZone != null) {
+      throw unknownZone;
+    }
+    return answer;
+  }
+}
