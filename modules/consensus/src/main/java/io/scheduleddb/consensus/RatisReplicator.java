@@ -103,6 +103,7 @@ public final class RatisReplicator implements Replicator {
   private final Watchdog watchdog;
   private final ClusterViews views;
   private final LeaderExchange exchange;
+  private final VoterCapacity capacity;
 
   RatisReplicator(RatisReplicatorBuilder given, LogExtent log) {
     ConsensusOptions options = given.options;
@@ -125,7 +126,7 @@ public final class RatisReplicator implements Replicator {
             stateMachine,
             given.telemetry,
             failure,
-            new Checkpoints(options.limits(), stateMachine, log, this::cut),
+            new Checkpoints(options.limits(), stateMachine, log, given.capacity, this::cut),
             requests,
             contents);
     RemovalNotice departure = new RemovalNotice(given.removed);
@@ -139,6 +140,7 @@ public final class RatisReplicator implements Replicator {
             new RatisStateMachine(
                 applier, leadership, stamper, failure, installer, departure, roles, known),
             given.telemetry::synced);
+    installer.onNoRoom(given.noRoom);
     installer.askBy(raft::askForSnapshot);
     KnownCommitIndex committed = new KnownCommitIndex();
     open();
@@ -171,7 +173,7 @@ public final class RatisReplicator implements Replicator {
     PollQuestion question =
         new PollQuestion(options, raft.division(), gate, clock, committed, contents, formats);
     VoterClocks clocks = new VoterClocks(options.clock(), gate, answers);
-    VoterCapacity capacity = new VoterCapacity(given.capacity);
+    capacity = new VoterCapacity(given.capacity);
     MemberPoll poll =
         new MemberPoll(
             leadership,
@@ -312,8 +314,13 @@ public final class RatisReplicator implements Replicator {
     return raft.isAlone();
   }
 
-  private void cut(long index) {
-    raft.cut(index);
+  private void cut(long index, long keptBytes) {
+    raft.cut(index, keptBytes);
+  }
+
+  @Override
+  public boolean isUnderDiskPressure() {
+    return capacity.isUnderPressure();
   }
 
   @Override

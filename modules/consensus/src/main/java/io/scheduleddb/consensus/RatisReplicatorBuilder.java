@@ -1,6 +1,7 @@
 package io.scheduleddb.consensus;
 
 import io.scheduleddb.api.FailStop;
+import io.scheduleddb.api.cluster.NoRoomForCopyException;
 import io.scheduleddb.api.cluster.PeerLink;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.log.StateMachine;
@@ -15,6 +16,7 @@ import io.scheduleddb.consensus.logfile.LogExtent;
 import io.scheduleddb.consensus.logfile.LogVerifier;
 import io.scheduleddb.consensus.ratis.RatisSettings;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +29,7 @@ public final class RatisReplicatorBuilder {
   Telemetry.Log telemetry = Telemetry.Log.NONE;
   Tracing tracing = Tracing.NONE;
   Capacity capacity = Capacity.UNLIMITED;
+  Consumer<NoRoomForCopyException> noRoom = _ -> {};
   Supplier<@Nullable String> holdsBack = () -> null;
   Runnable removed = () -> {};
 
@@ -68,6 +71,13 @@ public final class RatisReplicatorBuilder {
     return this;
   }
 
+  /// Sets what happens when this node needs the leader's store and has no room for it. If `handler`
+  /// returns, the download is retried later.
+  public RatisReplicatorBuilder onNoRoom(Consumer<NoRoomForCopyException> handler) {
+    noRoom = handler;
+    return this;
+  }
+
   /// Opens the log and takes part in the cluster; a leader is elected afterwards. Throws when the
   /// log is damaged, ends before what the state machine has applied, or the port is taken.
   public RatisReplicator start() {
@@ -83,8 +93,9 @@ public final class RatisReplicatorBuilder {
     long free = directory.toFile().getUsableSpace();
     if (free < RatisSettings.FREE_BYTES) {
       throw new IllegalStateException(
-          "only %d MB are free on the disk of %s, it takes %d to start"
-              .formatted(free >> 20, directory, RatisSettings.FREE_BYTES >> 20));
+          ("only %d KB are free on the disk of %s, but a node needs %d KB to start. See \"Recovering"
+                  + " from a full disk\" in docs/disk.md")
+              .formatted(free >> 10, directory, RatisSettings.FREE_BYTES >> 10));
     }
   }
 }

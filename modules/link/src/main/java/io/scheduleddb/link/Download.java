@@ -1,5 +1,6 @@
 package io.scheduleddb.link;
 
+import io.scheduleddb.api.cluster.NoRoomForCopyException;
 import io.scheduleddb.api.log.LogPosition;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,11 +19,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// A copy of a store on its way into a file. The file is there, whole and on disk, when [#finish]
 /// has returned, and is gone in every other case.
 final class Download implements BodyHandler<byte[]>, AutoCloseable {
   private static final Pattern POSITION = Pattern.compile("(\\d{1,18})/(-1|\\d{1,18})");
+
+  /// What must stay free for the log next to the copy; less on a small disk.
+  private static final long SPARE_BYTES = 32 << 20;
+
+  private static final int SPARE_PART = 32;
 
   private final Path path;
   private final String address;
@@ -30,6 +37,7 @@ final class Download implements BodyHandler<byte[]>, AutoCloseable {
   private final FileChannel file;
   private final Deadline deadline;
   private final BytesSubscriber body;
+  private volatile @Nullable NoRoomForCopyException noRoom;
   private boolean whole;
 
   private Download(Path path, String address, LinkOptions.Limits limits) throws IOException {
@@ -58,16 +66,35 @@ final class Download implements BodyHandler<byte[]>, AutoCloseable {
   @Override
   public BodySubscriber<byte[]> apply(ResponseInfo response) {
     deadline.extend(limits.silence());
-    return response.statusCode() == 200
+    return response.statusCode() == 200 && hasRoom(response)
         ? body
         : BodySubscribers.limiting(
             BodyHandlers.ofByteArray().apply(response), limits.documentBytes());
+  }
+
+  /// A download that filled the disk would end the node, whose log is on the same disk.
+  private boolean hasRoom(ResponseInfo response) {
+    long spare = Math.min(SPARE_BYTES, path.toFile().getTotalSpace() / SPARE_PART);
+    long needed = response.headers().firstValueAsLong("Content-Length").orElse(0) + spare;
+    long free = path.toFile().getUsableSpace();
+    if (free < needed) {
+      noRoom = new NoRoomForCopyException(needed, free);
+    }
+    return noRoom == null;
+  }
+
+  private void requireRoom() {
+    NoRoomForCopyException shortage = noRoom;
+    if (shortage != null) {
+      throw shortage;
+    }
   }
 
   /// Waits for the end of the copy and verifies it; returns what it holds.
   LogPosition finish(CompletableFuture<HttpResponse<byte[]>> exchange) {
     try {
       HttpResponse<byte[]> response = await(exchange);
+      requireRoom();
       PeerResponses.body(address, response);
       LogPosition position = verified(response);
       file.force(true);
@@ -85,6 +112,7 @@ final class Download implements BodyHandler<byte[]>, AutoCloseable {
     try {
       return deadline.await(exchange, address);
     } catch (ExecutionException e) {
+      requireRoom();
       body.rethrow();
       throw PeerResponses.failure(address, e.getCause() == null ? e : e.getCause());
     }

@@ -4,6 +4,7 @@ import io.scheduleddb.api.Event;
 import io.scheduleddb.api.FailStop;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.cluster.Discovery;
+import io.scheduleddb.api.cluster.NoRoomForCopyException;
 import io.scheduleddb.api.cluster.PeerLink;
 import io.scheduleddb.api.cluster.PeerLinkException;
 import io.scheduleddb.api.log.Membership;
@@ -30,6 +31,8 @@ import io.scheduleddb.server.config.Configuration;
 import io.scheduleddb.server.config.ModuleOptionsFactory;
 import io.scheduleddb.server.data.DataDirectory;
 import io.scheduleddb.server.data.DiskCapacity;
+import io.scheduleddb.server.data.DiskWatch;
+import io.scheduleddb.server.data.ObsoleteData;
 import io.scheduleddb.server.data.RaftPort;
 import io.scheduleddb.server.data.TemporarySqliteStores;
 import io.scheduleddb.server.integrity.DamageRecorder;
@@ -37,6 +40,7 @@ import io.scheduleddb.server.integrity.ReplicaStartup;
 import io.scheduleddb.server.integrity.StoreVerifier;
 import io.scheduleddb.server.process.PortWatch;
 import io.scheduleddb.server.process.ProcessHalt;
+import io.scheduleddb.storage.SpaceReclaimer;
 import io.scheduleddb.storage.SqliteJobStore;
 import io.scheduleddb.storage.SqliteSnapshots;
 import io.scheduleddb.web.RestServer;
@@ -76,6 +80,7 @@ final class Node implements AutoCloseable {
   private final Peer self;
   private final Discovery discovery;
   private final MemberClusterService clusterService;
+  private final DiskWatch diskWatch;
   private final DiskCapacity disk;
   private final Snapshots snapshots;
   private final ReadinessWatch watch;
@@ -120,8 +125,11 @@ final class Node implements AutoCloseable {
             discovery,
             link,
             failStop);
-    disk = new DiskCapacity(directory.path(), configuration.limits().storage(), clock);
     snapshots = verifier.guard(new SqliteSnapshots(store, directory.copies(), clock));
+    diskWatch = DiskWatch.start(directory, new SpaceReclaimer(store, directory.copies()), failStop);
+    disk =
+        new DiskCapacity(
+            directory.path(), configuration.limits().storage(), clock, diskWatch::footprint);
     web.introduce(clusterService);
     watch = new ReadinessWatch(this::readiness, this::shortage);
     formation = Thread.ofPlatform().name("formation").daemon().unstarted(this::form);
@@ -280,9 +288,17 @@ final class Node implements AutoCloseable {
         .telemetry(web.telemetry().log())
         .tracing(tracing)
         .capacity(disk)
+        .onNoRoom(this::makeRoom)
         .holdsBack(clusterService::holdsBack)
         .onRemoved(this::sayRemoved)
         .start();
+  }
+
+  private void makeRoom(NoRoomForCopyException shortage) {
+    if (directory.standing().standing().member()) {
+      new ObsoleteData(directory.path())
+          .restartIfItMakesRoom(shortage, store.reader().size().total(), failStop);
+    }
   }
 
   /// Whether the cluster that this node was told of has as many voters as it may.
@@ -343,6 +359,7 @@ final class Node implements AutoCloseable {
     tracing.close();
     discovery.close();
     link.close();
+    diskWatch.close();
     store.close();
     if (left) {
       directory.empty();

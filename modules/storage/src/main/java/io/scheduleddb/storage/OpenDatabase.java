@@ -176,7 +176,11 @@ final class OpenDatabase {
 
   /// Returns whether the write-ahead log is larger than it needs to be in normal operation.
   boolean hasOversizedLog() {
-    return size().log() > 2 * maxLogBytes;
+    return excessLogBytes() > maxLogBytes;
+  }
+
+  long excessLogBytes() {
+    return Math.max(0, size().log() - maxLogBytes);
   }
 
   /// Truncates the write-ahead log unless a read is using it. The caller keeps the writer out.

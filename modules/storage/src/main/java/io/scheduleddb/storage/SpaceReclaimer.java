@@ -29,8 +29,8 @@ public final class SpaceReclaimer {
   ///
   /// @param usedBytes pages of the database that hold data
   /// @param freeBytes pages of the database that new data reuses before the file grows
-  /// @param walBytes the write-ahead log
-  public record Space(long usedBytes, long freeBytes, long walBytes) {}
+  /// @param excessWalBytes by how much the write-ahead log has outgrown its usual size
+  public record Space(long usedBytes, long freeBytes, long excessWalBytes) {}
 
   /// @param directory for a temporary file, on the same file system as the store
   public SpaceReclaimer(SqliteJobStore store, Path directory) {
@@ -40,7 +40,8 @@ public final class SpaceReclaimer {
 
   public Space space() {
     PageUsage usage = store.usage();
-    return new Space(usage.usedBytes(), usage.freeBytes(), store.reader().size().log());
+    return new Space(
+        usage.usedBytes(), usage.freeBytes(), store.read(OpenDatabase::excessLogBytes));
   }
 
   /// Reclaims a bounded amount. Does nothing while a copy or a digest is being made.

@@ -26,6 +26,12 @@ public interface Replicator extends AutoCloseable {
   /// right before each start.
   boolean mayDeliver();
 
+  /// Returns whether any voter's disk is under pressure. Only the leader knows about other nodes.
+  /// Cheap; any thread.
+  default boolean isUnderDiskPressure() {
+    return false;
+  }
+
   /// The cluster as this node sees it now. Never blocks.
   ClusterView view();
 

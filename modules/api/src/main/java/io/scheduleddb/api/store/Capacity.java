@@ -9,6 +9,12 @@ public interface Capacity {
   /// there is room. Cheap; any thread.
   @Nullable String shortage();
 
+  /// Returns whether the disk is close enough to its limit that space should be freed early. Cheap;
+  /// any thread.
+  default boolean isUnderPressure() {
+    return false;
+  }
+
   /// There is always room.
   Capacity UNLIMITED = () -> null;
 }

@@ -52,7 +52,8 @@ public final class PeerMessages {
       Instant time,
       @Nullable String shortage,
       Content content,
-      int reads) {}
+      int reads,
+      boolean diskPressure) {}
 
   /// A digest of the content at an index of the log; comparable with those of the same schema.
   ///
@@ -295,6 +296,7 @@ public final class PeerMessages {
     out.maybeText(4, answer.shortage);
     write(out, 8, answer.content);
     out.number(9, answer.reads);
+    out.flag(10, answer.diskPressure);
     return out.toBytes();
   }
 
@@ -306,6 +308,7 @@ public final class PeerMessages {
     @Nullable String shortage = null;
     Content content = Content.NONE;
     int reads = LogFormat.FIRST;
+    boolean diskPressure = false;
     while (in.next()) {
       switch (in.field()) {
         case 1 -> peer = in.text();
@@ -314,10 +317,11 @@ public final class PeerMessages {
         case 4 -> shortage = in.text();
         case 8 -> content = in.message(PeerMessages::content);
         case 9 -> reads = in.small();
+        case 10 -> diskPressure = in.flag();
         default -> in.skip();
       }
     }
-    return new PulseAnswer(peer, term, time, shortage, content, reads);
+    return new PulseAnswer(peer, term, time, shortage, content, reads, diskPressure);
   }
 
   private static void write(ProtoWriter out, int field, Content content) {

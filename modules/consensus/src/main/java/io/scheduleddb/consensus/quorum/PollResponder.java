@@ -53,7 +53,8 @@ public final class PollResponder {
         Instant.ofEpochMilli(clock.wall().toEpochMilli()),
         capacity.shortage(),
         contents.latest(),
-        LogFormat.NEWEST);
+        LogFormat.NEWEST,
+        capacity.isUnderPressure());
   }
 
   private void learn(Pulse question) {

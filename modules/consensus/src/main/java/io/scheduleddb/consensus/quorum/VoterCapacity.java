@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 public final class VoterCapacity implements Capacity {
   private final Capacity own;
   private volatile @Nullable String others;
+  private volatile boolean othersUnderPressure;
 
   /// @param own that of this node
   public VoterCapacity(Capacity own) {
@@ -26,6 +27,7 @@ public final class VoterCapacity implements Capacity {
             .map(VoterCapacity::sentence)
             .findFirst()
             .orElse(null);
+    othersUnderPressure = answers.stream().anyMatch(each -> each.told().diskPressure());
   }
 
   private static String sentence(PulseAnswer answer) {
@@ -35,11 +37,17 @@ public final class VoterCapacity implements Capacity {
   /// Another term has begun.
   void forget() {
     others = null;
+    othersUnderPressure = false;
   }
 
   @Override
   public @Nullable String shortage() {
     String here = own.shortage();
     return here != null ? here : others;
+  }
+
+  @Override
+  public boolean isUnderPressure() {
+    return own.isUnderPressure() || othersUnderPressure;
   }
 }

@@ -5,6 +5,7 @@ import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.consensus.codec.EntryCodec;
 import io.scheduleddb.consensus.config.ConsensusOptions;
 import io.scheduleddb.consensus.logfile.GroupDirectory;
+import io.scheduleddb.consensus.logfile.LogTail;
 import io.scheduleddb.consensus.logfile.SingleVoterConfiguration;
 import io.scheduleddb.consensus.replication.NotAppendedException;
 import io.scheduleddb.consensus.replication.ProposalBatch;
@@ -63,10 +64,11 @@ public final class RaftNode implements AutoCloseable {
   /// How far back to look for the newest entry; between two there are a few of Ratis' own.
   private static final int LOOK_BACK = 1_000;
 
-  /// How much log a leader keeps for members that lag behind.
+  /// How much log a leader keeps for members that lag behind; never more than its disk has free.
   private static final long HELD_BYTES = 1L << 30;
 
   private final Path segments;
+  private final int keptEntries;
   private final Consumer<Duration> syncs;
   private final RaftGroupId group;
   private final ClientId client = ClientId.randomId();
@@ -81,6 +83,7 @@ public final class RaftNode implements AutoCloseable {
     ExitUtils.clear();
     this.syncs = syncs;
     segments = options.segments();
+    keptEntries = options.limits().keptEntries();
     group = RaftGroupId.valueOf(options.cluster());
     RaftProperties properties = RatisSettings.of(options);
     try {
@@ -235,10 +238,17 @@ public final class RaftNode implements AutoCloseable {
   /// keeps what members need that are being heard of but lag behind: one that has just downloaded
   /// the store would else find the log gone on, and download for ever. Up to a size; nothing is
   /// kept for those who are silent.
-  public void cut(long index) {
-    long needed = sizeOfLog() > HELD_BYTES ? Long.MAX_VALUE : neededByOthers();
+  ///
+  /// @param keptBytes bounds the newest entries, which are kept for nodes that were briefly away
+  public void cut(long index, long keptBytes) {
+    long maxHeldBytes = Math.min(HELD_BYTES, segments.toFile().getUsableSpace());
+    long needed = sizeOfLog() > maxHeldBytes ? Long.MAX_VALUE : neededByOthers();
+    long old =
+        Math.max(
+            division.getRaftLog().getNextIndex() - 1 - keptEntries,
+            LogTail.excessThrough(segments, keptBytes));
     // Ratis logs it when that fails; the next cut drops more.
-    var _ = division.getRaftLog().purge(Math.min(index, needed));
+    var _ = division.getRaftLog().purge(Math.min(Math.min(index, old), needed));
   }
 
   private long neededByOthers() {

@@ -23,8 +23,8 @@ import org.apache.ratis.util.TimeDuration;
 
 /// What Ratis is told, where its defaults don't suit a database that must not lose anything.
 public final class RatisSettings {
-  /// Ratis refuses to start with less free space.
-  public static final long FREE_BYTES = 64 << 20;
+  /// Ratis refuses to start with less free space: enough to preallocate a segment.
+  public static final long FREE_BYTES = 2 << 20;
 
   /// The buffer of the log holds the largest entry, with four bytes each for its length and its
   /// checksum. Ratis needs no more, and all of the buffer takes RAM from the start.
@@ -42,7 +42,7 @@ public final class RatisSettings {
     storage(properties, options);
     pauses(properties);
     elections(properties, options);
-    log(properties, options.limits());
+    log(properties);
     memory(properties);
     network(properties, options);
     return properties;
@@ -89,7 +89,7 @@ public final class RatisSettings {
     RaftServerConfigKeys.Rpc.setRequestTimeout(properties, seconds(5));
   }
 
-  private static void log(RaftProperties properties, ConsensusOptions.Limits limits) {
+  private static void log(RaftProperties properties) {
     RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SizeInBytes.valueOf("8MB"));
     RaftServerConfigKeys.Log.setPreallocatedSize(properties, SizeInBytes.valueOf("1MB"));
     // A torn tail must not keep the node from starting; LogVerifier tells it from real damage.
@@ -112,7 +112,8 @@ public final class RatisSettings {
     RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, false);
     RaftServerConfigKeys.Log.setPurgeGap(properties, 1);
     RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(properties, true);
-    RaftServerConfigKeys.Log.setPurgePreservationLogNum(properties, limits.keptEntries());
+    // RaftNode#cut decides what is kept, because Ratis can't bound that in bytes.
+    RaftServerConfigKeys.Log.setPurgePreservationLogNum(properties, 0);
   }
 
   private static void memory(RaftProperties properties) {

@@ -2,6 +2,7 @@ package io.scheduleddb.consensus.ratis;
 
 import io.scheduleddb.api.Event;
 import io.scheduleddb.api.Invariant;
+import io.scheduleddb.api.cluster.NoRoomForCopyException;
 import io.scheduleddb.api.cluster.PeerLink;
 import io.scheduleddb.api.log.LogEntry;
 import io.scheduleddb.api.log.LogPosition;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +59,9 @@ public final class SnapshotInstaller implements AutoCloseable {
   /// Between a failure and the next attempt, which Ratis asks for as soon as this one has failed.
   private static final int PAUSE_SECONDS = 2;
 
+  /// The same when this node has no room, because each attempt makes the leader read its store.
+  private static final int NO_ROOM_PAUSE_SECONDS = 15;
+
   /// Leaders ask again within milliseconds.
   private static final int LEADER_SECONDS = 1;
 
@@ -68,6 +73,7 @@ public final class SnapshotInstaller implements AutoCloseable {
   private final Path incoming;
   private final CountDownLatch closed = new CountDownLatch(1);
   private volatile Asking asking = _ -> {};
+  private volatile Consumer<NoRoomForCopyException> noRoom = _ -> {};
   private volatile boolean underWay;
 
   /// Asks Ratis for a snapshot, as the leader does.
@@ -84,6 +90,11 @@ public final class SnapshotInstaller implements AutoCloseable {
     this.mark = new InstallMark(options.raftDirectory());
     this.copied = new CopyMark(options.raftDirectory());
     this.incoming = options.raftDirectory().resolveSibling("incoming.db");
+  }
+
+  /// Sets who is notified when the disk has no room for the download.
+  public void onNoRoom(Consumer<NoRoomForCopyException> handler) {
+    noRoom = handler;
   }
 
   /// Sets how Ratis is asked.
@@ -126,6 +137,15 @@ public final class SnapshotInstaller implements AutoCloseable {
           applier.applied().index() + 1 >= first ? offerOwn() : takeOver(leader, first);
       installed.complete(TermIndex.valueOf(now.term(), now.index()));
       awaitTaken(now.index() + 1);
+    } catch (NoRoomForCopyException e) {
+      Event.of("snapshot-no-room")
+          .with("from", leader)
+          .with("missing_bytes", e.missingBytes())
+          .warn(String.valueOf(e.getMessage()));
+      noRoom.accept(e);
+      var _ = isClosedAfter(NO_ROOM_PAUSE_SECONDS);
+      underWay = false;
+      installed.completeExceptionally(e);
     } catch (RuntimeException | IOException e) {
       LOG.warn("The store of {} can't be had, trying again soon: {}", leader, e.toString());
       var _ = isClosedAfter(PAUSE_SECONDS);

@@ -96,7 +96,8 @@ class PeerMessagesTest {
     assertEquals(pulse, PeerMessages.readPulse(PeerMessages.write(pulse)));
     for (String shortage : new String[] {null, "", "limit: 80 %"}) {
       Content content = new Content(9, 1, "00ff");
-      PulseAnswer answer = new PulseAnswer("n2~b", 3, LogSamples.TIME, shortage, content, 4);
+      PulseAnswer answer =
+          new PulseAnswer("n2~b", 3, LogSamples.TIME, shortage, content, 4, shortage != null);
       assertFits("PulseAnswer", PeerMessages.write(answer));
       assertEquals(answer, PeerMessages.readPulseAnswer(PeerMessages.write(answer)));
     }
@@ -107,7 +108,7 @@ class PeerMessagesTest {
   void nodesOfTheFirstVersionNeitherTellNorAreToldADigest() {
     Content content = new Content(9, 2, "00ff");
     Pulse pulse = new Pulse(CLUSTER, 3, "n1~a", "n1:8080", content, MINUTE, MINUTE, 4711, FORMATS);
-    PulseAnswer answer = new PulseAnswer("n2~b", 3, MINUTE, null, content, 4);
+    PulseAnswer answer = new PulseAnswer("n2~b", 3, MINUTE, null, content, 4, false);
     assertEquals(Set.of(1, 2, 3, 4, 7, 8, 9, 11, 12, 13), fields(PeerMessages.write(pulse)));
     assertEquals(Set.of(1, 2, 3, 8, 9), fields(PeerMessages.write(answer)));
     ProtoWriter old = new ProtoWriter();

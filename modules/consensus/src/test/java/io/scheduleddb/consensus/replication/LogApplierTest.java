@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.log.LogEntry;
 import io.scheduleddb.api.log.LogPosition;
+import io.scheduleddb.api.store.Capacity;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.api.telemetry.Tracing;
 import io.scheduleddb.consensus.CountingStateMachine;
@@ -36,7 +37,12 @@ class LogApplierTest {
           machine,
           Telemetry.Log.NONE,
           failure,
-          new Checkpoints(ConsensusOptions.Limits.DEFAULT, machine, LogExtent.EMPTY, _ -> {}),
+          new Checkpoints(
+              ConsensusOptions.Limits.DEFAULT,
+              machine,
+              LogExtent.EMPTY,
+              Capacity.UNLIMITED,
+              (_, _) -> {}),
           new PendingRequests(Duration.ofSeconds(1), Tracing.NONE),
           new ReplicaCheck(failure, new CopyMark(Path.of("unused")), Telemetry.Log.NONE));
 

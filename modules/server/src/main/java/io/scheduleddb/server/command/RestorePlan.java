@@ -29,9 +29,9 @@ public final class RestorePlan {
 
   /// What must stay free for each byte of the backup: while it is made the beginning of a cluster,
   /// what changes is in the write-ahead log, too.
-  private static final int SPARE_PART = 4;
+  private static final int SPARE_PART = 8;
 
-  private static final long SPARE_BYTES = 64 << 20;
+  private static final long SPARE_BYTES = 16 << 20;
 
   private final BackupFormat.Contents contents;
   private final Instant now;

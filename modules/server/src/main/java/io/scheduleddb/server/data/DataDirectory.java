@@ -89,6 +89,7 @@ public final class DataDirectory implements AutoCloseable {
     boolean open = false;
     try {
       lock(path, lockFile);
+      makeRoom(path);
       beginning.begin(new RestoreMark(path));
       DataDirectory directory = locked(path, lockFile, configuration);
       open = true;
@@ -100,6 +101,16 @@ public final class DataDirectory implements AutoCloseable {
         close(path, lockFile);
       }
     }
+  }
+
+  /// Deletes temporary files of an earlier process, which may be what filled the disk, and releases
+  /// the reserve if that isn't enough.
+  private static void makeRoom(Path path) throws IOException {
+    if (Files.exists(path.resolve(FILE))) {
+      delete(path.resolve("copies"));
+      Files.deleteIfExists(path.resolve("incoming.db"));
+    }
+    new DiskReserve(path).releaseIfFull();
   }
 
   /// A new one is its owner's alone, since jobs can have passwords in them; one that is there stays
@@ -203,6 +214,7 @@ public final class DataDirectory implements AutoCloseable {
       for (Path each : List.of(raft(), PartialFile.folder(database()), copies(), scratch())) {
         delete(each);
       }
+      new DiskReserve(path).delete();
       Files.deleteIfExists(path.resolve(RaftPort.FILE));
       Files.deleteIfExists(path.resolve(FILE));
       Files.deleteIfExists(path.resolve(STANDING));

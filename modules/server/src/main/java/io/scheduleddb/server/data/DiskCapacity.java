@@ -10,27 +10,56 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Whether the disk of the data directory has room for more jobs; looks at most once a second, when
 /// somebody asks. What is left above the limit is for what must still be stored then: outcomes,
-/// cancels, and the log. Any thread.
+/// cancels, and the log. Space that the node holds but can reuse counts as free. Any thread.
 public final class DiskCapacity implements Capacity {
   private static final Duration PERIOD = Duration.ofSeconds(1);
 
+  /// Pressure begins and ends at these fractions of the limit: 70% and 68% of the disk by default.
+  private static final double PRESSURE_BEGINS = 0.875;
+
+  private static final double PRESSURE_ENDS = 0.85;
+
+  /// Purging a store below this fraction of the limit can't relieve a disk that other data fills.
+  private static final double SIGNIFICANT_STORE = 0.05;
+
+  /// With less free space than this, even a small store is worth purging.
+  private static final long SCARCE_BYTES = 256 << 20;
+
+  /// The log and the write-ahead log can't use free pages, so this much must really be free.
+  private static final long MIN_FREE_BYTES = 4 << 20;
+
+  private final Supplier<Footprint> footprint;
   private final FileStore disk;
   private final StorageLimit limit;
   private final InstantSource clock;
-  private volatile Look latest = new Look(Instant.EPOCH, 0, 0, null);
+  private volatile Look latest = new Look(Instant.EPOCH, 0, 0, null, false);
 
   /// What was seen.
   ///
   /// @param used how much of the disk is in use, 0 to 1
   /// @param limit of that
   /// @param shortage as [Capacity#shortage]
-  public record Look(Instant at, double used, double limit, @Nullable String shortage) {}
+  /// @param pressure as [Capacity#isUnderPressure]
+  public record Look(
+      Instant at, double used, double limit, @Nullable String shortage, boolean pressure) {}
 
-  public DiskCapacity(Path directory, StorageLimit limit, InstantSource clock) {
+  /// How the data directory uses the disk.
+  ///
+  /// @param storeBytes the data in the store
+  /// @param reusableBytes allocated but available: free pages of the store, and the reserve
+  /// @param temporaryBytes held only until a download or a content check ends
+  public record Footprint(long storeBytes, long reusableBytes, long temporaryBytes) {
+    public static final Footprint NONE = new Footprint(0, 0, 0);
+  }
+
+  public DiskCapacity(
+      Path directory, StorageLimit limit, InstantSource clock, Supplier<Footprint> footprint) {
+    this.footprint = footprint;
     try {
       this.disk = Files.getFileStore(directory);
     } catch (IOException e) {
@@ -43,6 +72,11 @@ public final class DiskCapacity implements Capacity {
   @Override
   public @Nullable String shortage() {
     return look().shortage;
+  }
+
+  @Override
+  public boolean isUnderPressure() {
+    return look().pressure;
   }
 
   /// The newest look, at most a second old.
@@ -59,12 +93,26 @@ public final class DiskCapacity implements Capacity {
 
   private Look lookAt(Instant now) {
     try {
-      long total = disk.getTotalSpace();
-      long used = total - disk.getUsableSpace();
-      double part = total <= 0 ? 0 : (double) used / total;
-      return new Look(now, part, limit.part(total), limit.exceeded(used, total));
+      return assess(now, disk.getTotalSpace(), disk.getUsableSpace());
     } catch (IOException e) {
-      return new Look(now, 0, 0, "the disk can't be looked at: " + e.getMessage());
+      return new Look(now, 0, 0, "the disk can't be looked at: " + e.getMessage(), false);
     }
+  }
+
+  private Look assess(Instant now, long total, long free) {
+    Footprint own = footprint.get();
+    long used = Math.max(0, total - free - own.reusableBytes);
+    String shortage = limit.exceeded(used, total);
+    if (shortage == null && total > 0 && free < MIN_FREE_BYTES) {
+      shortage = "the disk is full: %d KB are free".formatted(free >> 10);
+    }
+    double limitBytes = limit.part(total) * total;
+    double threshold = limitBytes * (latest.pressure ? PRESSURE_ENDS : PRESSURE_BEGINS);
+    boolean pressure =
+        total > 0
+            && used - own.temporaryBytes >= threshold
+            && (own.storeBytes >= limitBytes * SIGNIFICANT_STORE || free < SCARCE_BYTES);
+    return new Look(
+        now, total <= 0 ? 0 : (double) used / total, limit.part(total), shortage, pressure);
   }
 }

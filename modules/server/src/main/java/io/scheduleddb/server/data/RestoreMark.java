@@ -17,7 +17,8 @@ public record RestoreMark(Path directory) {
 
   /// What may be there before: the lock that is held, and what file systems put at their root, and
   /// quarantined data.
-  private static final Set<String> NOTHING = Set.of("lock", "lost+found", Quarantine.FOLDER);
+  private static final Set<String> NOTHING =
+      Set.of("lock", "lost+found", Quarantine.FOLDER, DiskReserve.FILE);
 
   private DurableProperties file() {
     return new DurableProperties(directory.resolve(FILE), "A restore is under way");

@@ -14,6 +14,7 @@ import io.scheduleddb.cluster.node.MembershipState;
 import io.scheduleddb.consensus.StoredLog;
 import io.scheduleddb.server.config.ModuleOptionsFactory;
 import io.scheduleddb.server.data.DataDirectory;
+import io.scheduleddb.server.data.ObsoleteData;
 import io.scheduleddb.server.data.Quarantine;
 import io.scheduleddb.server.data.RaftPort;
 import io.scheduleddb.storage.SqliteJobStore;
@@ -77,10 +78,19 @@ public final class ReplicaStartup {
   public Replica open(DataDirectory directory) {
     Quarantine quarantine = directory.quarantine();
     try {
-      if (quarantine.finishMove()) {
+      ObsoleteData obsolete = new ObsoleteData(directory.path());
+      if (obsolete.finishDiscarding() || quarantine.finishMove()) {
         return verified(directory.reopen(options.configuration()));
       }
       directory.requireLog();
+      if (obsolete.isRequested()) {
+        if (!quarantine.isDamaged() && search(directory) instanceof Result.Source source) {
+          obsolete.discard(source.cluster());
+          Replica empty = verified(directory.reopen(options.configuration()));
+          return new Replica(empty.directory(), empty.store(), true, source.address());
+        }
+        obsolete.keep();
+      }
       // The only copy is checked again, because the operator may have replaced the damaged file.
       boolean alone = isAlone(directory);
       if (alone || !quarantine.isDamaged()) {

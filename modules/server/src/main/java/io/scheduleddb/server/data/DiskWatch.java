@@ -1,0 +1,80 @@
+package io.scheduleddb.server.data;
+
+import io.scheduleddb.api.FailStop;
+import io.scheduleddb.storage.SpaceReclaimer;
+import java.io.File;
+import java.nio.file.Path;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/// Once a second, on the thread `disk-watch`: returns unused space to the file system, restores the
+/// [DiskReserve], and measures how the data directory uses the disk.
+public final class DiskWatch implements AutoCloseable {
+  private final SpaceReclaimer reclaimer;
+  private final DiskReserve reserve;
+  private final Path copies;
+  private final FailStop failStop;
+  private final CountDownLatch closed = new CountDownLatch(1);
+  private final Thread thread =
+      Thread.ofPlatform().name("disk-watch").daemon().unstarted(this::run);
+  private volatile DiskCapacity.Footprint footprint = DiskCapacity.Footprint.NONE;
+
+  private DiskWatch(DataDirectory directory, SpaceReclaimer reclaimer, FailStop failStop) {
+    this.reclaimer = reclaimer;
+    this.reserve = new DiskReserve(directory.path());
+    this.copies = directory.copies();
+    this.failStop = failStop;
+  }
+
+  /// Compacts the store if that is worthwhile, then keeps watching it.
+  public static DiskWatch start(
+      DataDirectory directory, SpaceReclaimer reclaimer, FailStop failStop) {
+    DiskWatch watch = new DiskWatch(directory, reclaimer, failStop);
+    reclaimer.reclaimAtStartup();
+    watch.measure();
+    watch.thread.start();
+    return watch;
+  }
+
+  /// Returns the latest measurement. Any thread; doesn't block.
+  public DiskCapacity.Footprint footprint() {
+    return footprint;
+  }
+
+  private void run() {
+    try {
+      do {
+        reclaimer.reclaim();
+        reserve.refill();
+        measure();
+      } while (!closed.await(1, TimeUnit.SECONDS));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (RuntimeException | Error e) {
+      failStop.fail("the database can't be written", e);
+    }
+  }
+
+  private void measure() {
+    SpaceReclaimer.Space space = reclaimer.space();
+    long temporary = space.excessWalBytes();
+    File[] files = copies.toFile().listFiles();
+    for (File copy : files == null ? new File[0] : files) {
+      temporary += copy.length();
+    }
+    footprint =
+        new DiskCapacity.Footprint(
+            space.usedBytes(), space.freeBytes() + reserve.bytes(), temporary);
+  }
+
+  /// Waits for the current step, so that the store can be closed afterward.
+  @Override
+  public void close() {
+    closed.countDown();
+    try {
+      thread.join();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}
