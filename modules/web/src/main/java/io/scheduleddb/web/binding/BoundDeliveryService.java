@@ -13,8 +13,7 @@ import org.jspecify.annotations.Nullable;
 record BoundDeliveryService(BoundJobs jobs, DeliveryService all) implements DeliveryService {
   @Override
   public Job retryNow(JobId id, @Nullable IdempotencyKey key, Precondition expected) {
-    jobs.require(id);
-    return jobs.shown(all.retryNow(id, key, expected));
+    return jobs.shown(all.retryNow(id, key, jobs.require(id, expected)));
   }
 
   @Override
