@@ -140,7 +140,7 @@ class ClientAnswersTest {
       assertTrue(
           Arrays.stream(refusal.getStackTrace())
               .anyMatch(line ->
-                  line.getMethodName().equals("throwsWhatTheServerSays")
+                  line.getMethodName().equals("throwsTheProblemDetailsOfTheServer")
                       || line.getMethodName().startsWith("lambda$throwsWhatTheServerSays")));
     }
   }

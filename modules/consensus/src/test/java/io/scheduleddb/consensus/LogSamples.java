@@ -35,6 +35,7 @@ import io.scheduleddb.api.schedule.DstRules;
 import io.scheduleddb.api.schedule.Exclusions;
 import io.scheduleddb.api.schedule.JobExclusions;
 import io.scheduleddb.api.schedule.Schedule;
+import io.scheduleddb.api.secret.Secret;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
@@ -240,6 +241,14 @@ public final class LogSamples {
     all.put("pause-deliveries", new Command.PauseDeliveries("maintenance", TIME));
     all.put("resume-deliveries", new Command.ResumeDeliveries());
     all.put("put-secret", new Command.PutSecret("billing", "00ff.c0ffee", TIME));
+    List<Secret.Sealed> previous = List.of(new Secret.Sealed("00ff.decade", TIME));
+    all.put(
+        "put-secret-unchanged",
+        new Command.PutSecret(
+            "billing",
+            "00ff.c0ffee",
+            TIME,
+            new Command.PutSecret.Unchanged("00aa.facade", previous)));
     all.put("delete-secret", new Command.DeleteSecret("billing"));
     AuditedRequest request =
         new AuditedRequest("billing", full.id(), "10.0.0.7", "DELETE /jobs/{id}");

@@ -10,6 +10,7 @@ import io.scheduleddb.api.delivery.Courier;
 import io.scheduleddb.api.job.JobNotices;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.Target;
+import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
@@ -17,6 +18,7 @@ import io.scheduleddb.api.secret.SecretCipher;
 import io.scheduleddb.testkit.cluster.Await;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,6 +40,8 @@ class SecretTest {
           return seal(name, sealed);
         }
       };
+
+  private static final Duration HOUR = Duration.ofHours(1);
 
   @TempDir Path directory;
   private Simulation simulation;
@@ -145,5 +149,52 @@ class SecretTest {
     Attempt attempt = simulation.ledger("job").getFirst().attempts().getFirst();
     assertEquals(message, attempt.result().errorMessage());
     assertFalse(simulation.deliveries().stream().anyMatch(call -> call.attempt() == 1));
+  }
+
+  private List<String> signaturesAt(int second) {
+    JobDraft draft = JobSamples.draft("job-" + second, in(second));
+    simulation.ask(jobs -> jobs.create(draft.with(JobSchema.SIGNING_SECRET, "signing")));
+    simulation.advance(Duration.between(simulation.now(), in(second + 1)));
+    return simulation.deliveries().getLast().signing();
+  }
+
+  @Test
+  void aRepeatedRotationKeepsThePreviousValueAndItsDeadline() {
+    put("signing", "old", null);
+    Instant deadline = put("signing", "new", HOUR).secret().values().getLast().until();
+    simulation.advance(Duration.ofSeconds(10));
+    assertEquals(deadline, put("signing", "new", HOUR).secret().values().get(1).until());
+    assertEquals(deadline, put("signing", "new", null).secret().values().get(1).until());
+    assertEquals(List.of("new", "old"), signaturesAt(20));
+    put("signing", "new", Duration.ZERO);
+    assertEquals(List.of("new"), signaturesAt(30));
+  }
+
+  @Test
+  void twoConcurrentCopiesOfARotationKeepThePreviousValue() {
+    put("signing", "old", null);
+    Command rotation = new Command.PutSecret("signing", CIPHER.seal("signing", "new"), in(3_600));
+    simulation.apply(rotation);
+    simulation.apply(rotation);
+    assertEquals(List.of("new", "old"), signaturesAt(20));
+  }
+
+  @Test
+  void aSecondRotationKeepsEachValueUntilItsOwnDeadline() {
+    put("signing", "first", null);
+    put("signing", "second", Duration.ofMinutes(1));
+    put("signing", "third", HOUR);
+    assertEquals(List.of("third", "second", "first"), signaturesAt(20));
+    assertEquals(List.of("third", "second"), signaturesAt(90));
+    put("signing", "fourth", null);
+    assertEquals(List.of("fourth"), signaturesAt(100));
+  }
+
+  @Test
+  void aValueThatChangesWhileItIsStoredAgainIsNotMistakenForTheSame() {
+    put("signing", "old", null);
+    simulation.post(new Command.PutSecret("signing", CIPHER.seal("signing", "other"), in(0)));
+    put("signing", "old", HOUR);
+    assertEquals(List.of("old", "other"), signaturesAt(20));
   }
 }

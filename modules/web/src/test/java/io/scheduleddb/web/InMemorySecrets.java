@@ -26,7 +26,9 @@ public final class InMemorySecrets implements SecretService {
                 InMemoryScheduling.NOW,
                 InMemoryScheduling.NOW)
             : before.rotated(
-                "sealed", InMemoryScheduling.NOW.plus(overlap), InMemoryScheduling.NOW);
+                "sealed",
+                InMemoryScheduling.NOW.plus(overlap == null ? Duration.ZERO : overlap),
+                InMemoryScheduling.NOW);
     secrets.put(name, after);
     return new Reply.SecretStored(after, before == null);
   }

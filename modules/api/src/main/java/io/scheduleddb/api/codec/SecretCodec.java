@@ -14,16 +14,7 @@ public final class SecretCodec {
   public static byte[] toBytes(Secret secret) {
     ProtoWriter out = new ProtoWriter();
     out.text(1, secret.name());
-    secret
-        .values()
-        .forEach(value ->
-            out.message(
-                2,
-                value,
-                (inner, it) -> {
-                  inner.text(1, it.text());
-                  inner.maybeTime(2, it.until());
-                }));
+    secret.values().forEach(value -> out.message(2, value, SecretCodec::writeValue));
     out.time(3, secret.createdAt());
     out.time(4, secret.updatedAt());
     return out.toBytes();
@@ -47,7 +38,12 @@ public final class SecretCodec {
     return new Secret(name, values, createdAt, updatedAt);
   }
 
-  private static Sealed readValue(ProtoReader in) {
+  public static void writeValue(ProtoWriter out, Sealed value) {
+    out.text(1, value.text());
+    out.maybeTime(2, value.until());
+  }
+
+  public static Sealed readValue(ProtoReader in) {
     String text = "";
     @Nullable Instant until = null;
     while (in.next()) {

@@ -20,6 +20,7 @@ import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.schedule.Exclusions;
+import io.scheduleddb.api.secret.Secret;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -375,7 +376,24 @@ public sealed interface Command {
   /// Store a secret, or give it another value; the one before signs calls until `until`.
   ///
   /// @param sealed encrypted by whoever was asked
-  record PutSecret(String name, String sealed, Instant until) implements Client {}
+  /// @param unchanged set if the value is the one that is already stored; `until` is then ignored
+  record PutSecret(String name, String sealed, Instant until, @Nullable Unchanged unchanged)
+      implements Client {
+    public PutSecret(String name, String sealed, Instant until) {
+      this(name, sealed, until, null);
+    }
+
+    /// Stores the same value again without rotating. The state machine cannot compare encrypted
+    /// values, so the node that received the request decides this.
+    ///
+    /// @param current the stored ciphertext that was compared; the command fails if it has changed
+    /// @param previous the earlier values to keep, encrypted again with the newest key
+    public record Unchanged(String current, List<Secret.Sealed> previous) {
+      public Unchanged {
+        previous = List.copyOf(previous);
+      }
+    }
+  }
 
   /// Forget a secret.
   record DeleteSecret(String name) implements Client {}

@@ -33,7 +33,7 @@ import io.scheduleddb.api.secret.SecretText;
 /// | 15 | a job that is replaced goes on though its next occurrence had been waiting already; `max_occurrences` doesn't count what was missed, also when the job had gone on from it |
 /// | 16 | a job that is rescheduled on a condition is reckoned anew when one of its calendars has changed meanwhile; a paused job that had no next occurrence gets one when it may have one again; a cancel ends a redelivery that waits, also right after the call before it |
 /// | 17 | an occurrence that is open again gets no outcome when its schedule passes over it |
-/// | 18 | release 1.1: retrying now; the cluster-wide delivery pause |
+/// | 18 | release 1.1: retrying now; the cluster-wide delivery pause; a rotation keeps all earlier secrets and tokens that are still valid |
 ///
 /// Every addition to `log.proto`, and every change to the effect of a command, needs a format. A
 /// release closes the newest format; until then, all changes share it. The number appears here and
@@ -103,10 +103,10 @@ public final class LogFormat {
           Command.DeleteKey _,
           Command.NoteKeyUse _,
           Command.NoteAudit _,
-          Command.PutSecret _,
           Command.DeleteSecret _ ->
           11;
       case Command.SendNotices send -> send.overflow() ? 18 : 12;
+      case Command.PutSecret put -> put.unchanged() == null ? 11 : 18;
       case Command.SetDefaultNotices _ -> 12;
     };
   }

@@ -5,15 +5,17 @@ import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.secret.Secret;
 import io.scheduleddb.api.service.JobService.Page;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /// Port: secrets. Their values are written, and never read back. Implemented by the scheduler,
 /// called by the web. Blocks and refuses as [JobService] does.
 public interface SecretService {
 
-  /// Stores a value, in place of the one that the secret has.
+  /// Stores a value. Storing the current value again is not a rotation: earlier values are kept.
   ///
-  /// @param overlap for how long the one before still signs calls beside the new one
-  Reply.SecretStored put(String name, String value, Duration overlap);
+  /// @param overlap how long earlier values may still sign calls. If null, a new value ends them
+  ///   immediately, and an unchanged value leaves their deadlines as they are
+  Reply.SecretStored put(String name, String value, @Nullable Duration overlap);
 
   /// Removes a secret. Calls that need it fail from then on.
   void delete(String name);

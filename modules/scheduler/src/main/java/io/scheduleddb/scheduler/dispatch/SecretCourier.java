@@ -82,7 +82,7 @@ public record SecretCourier(
         target.proof());
   }
 
-  /// The newest first, and the one before as long as it signs.
+  /// Returns the values that sign calls now, newest first.
   private List<String> values(String name) {
     Secret secret = store.secrets().secret(name);
     if (secret == null) {
@@ -90,8 +90,9 @@ public record SecretCourier(
     }
     Instant now = clock.instant();
     return secret.values().stream()
-        .filter(value -> value.until() == null || now.isBefore(value.until()))
+        .filter(value -> value.isValid(now))
         .map(value -> cipher.open(name, value.text()))
+        .distinct()
         .toList();
   }
 

@@ -6,6 +6,7 @@ import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.secret.Secret;
+import io.scheduleddb.api.secret.Secret.Sealed;
 import io.scheduleddb.api.secret.SecretCipher;
 import io.scheduleddb.api.service.JobService.Page;
 import io.scheduleddb.api.service.SecretService;
@@ -14,16 +15,76 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/// Takes users' requests about secrets, which are encrypted before anybody else sees them.
+/// Serves requests for secrets, and encrypts each value before it leaves this node.
 public record ReplicatedSecretService(LogClient requests, SecretCipher cipher, InstantSource clock)
     implements SecretService {
 
+  /// How often a request is evaluated when other requests keep changing the same secret.
+  private static final int MAX_ATTEMPTS = 5;
+
   @Override
-  public Reply.SecretStored put(String name, String value, Duration overlap) {
-    Instant until = clock.instant().truncatedTo(ChronoUnit.MILLIS).plus(overlap);
-    return (Reply.SecretStored)
-        requests.submit(new Command.PutSecret(name, cipher.seal(name, value), until));
+  public Reply.SecretStored put(String name, String value, @Nullable Duration overlap) {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return tryPut(name, value, overlap);
+      } catch (ProblemException e) {
+        if (e.problem().kind() != Problem.Kind.PRECONDITION_FAILED || attempt == MAX_ATTEMPTS) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  private Reply.SecretStored tryPut(String name, String value, @Nullable Duration overlap) {
+    String sealed = cipher.seal(name, value);
+    requests.catchUp(Consistency.LINEARIZABLE);
+    Secret stored = requests.reader().secrets().secret(name);
+    Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
+    Instant until = overlap == null ? now : now.plus(overlap);
+    if (stored == null || !value.equals(openOrNull(name, stored.values().getFirst()))) {
+      return submit(new Command.PutSecret(name, sealed, until));
+    }
+    List<Sealed> previous =
+        stored.values().stream()
+            .skip(1)
+            .map(older -> overlap == null ? older : older.expiringBy(until))
+            .filter(older -> older.isValid(now))
+            .map(older -> resealed(name, older))
+            .toList();
+    var unchanged = new Command.PutSecret.Unchanged(stored.values().getFirst().text(), previous);
+    try {
+      return submit(new Command.PutSecret(name, sealed, now, unchanged));
+    } catch (ProblemException e) {
+      if (e.problem().kind() != Problem.Kind.NOT_UPGRADED) {
+        throw e;
+      }
+      // Older nodes can only rotate, which would drop the previous value.
+      return previous.isEmpty()
+          ? submit(new Command.PutSecret(name, sealed, now))
+          : new Reply.SecretStored(stored, false);
+    }
+  }
+
+  /// Encrypts a value with the newest key, so that the operator can retire the old key.
+  private Sealed resealed(String name, Sealed value) {
+    String plain = openOrNull(name, value);
+    return plain == null ? value : new Sealed(cipher.seal(name, plain), value.until());
+  }
+
+  /// Returns null if the value's key is lost: overwriting the secret is how that is repaired.
+  private @Nullable String openOrNull(String name, Sealed value) {
+    try {
+      return cipher.open(name, value.text());
+    } catch (ProblemException undecryptable) {
+      return null;
+    }
+  }
+
+  private Reply.SecretStored submit(Command.PutSecret put) {
+    return (Reply.SecretStored) requests.submit(put);
   }
 
   @Override

@@ -17,6 +17,13 @@ public final class SecretTransitions {
   static Reply put(Command.PutSecret put, ApplyContext context) {
     SecretStore.Writer secrets = context.writer().secrets();
     Secret before = secrets.secret(put.name());
+    if (put.unchanged() != null
+        && (before == null
+            || !before.values().getFirst().text().equals(put.unchanged().current()))) {
+      return JobTransitions.refused(
+          Problem.Kind.PRECONDITION_FAILED,
+          "secret \"" + put.name() + "\" was changed concurrently; retry the request");
+    }
     if (before == null && secrets.count() >= MOST) {
       return JobTransitions.refused(Problem.Kind.CAPACITY, "there are " + MOST + " secrets");
     }
@@ -33,6 +40,9 @@ public final class SecretTransitions {
   }
 
   private static Secret changed(Secret before, Command.PutSecret put, ApplyContext context) {
+    if (put.unchanged() != null) {
+      return before.with(put.sealed(), put.unchanged().previous(), context.now());
+    }
     return context.isSince(18)
         ? before.rotated(put.sealed(), put.until(), context.now())
         : before.rotatedKeepingOne(put.sealed(), put.until(), context.now());

@@ -7,6 +7,7 @@ import io.scheduleddb.api.secret.Secret;
 import io.scheduleddb.api.service.JobService.Page;
 import io.scheduleddb.api.service.SecretService;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /// [SecretService] for a key that covers some jobs only. Every job of the namespace may use its
 /// secrets, so all is refused.
@@ -16,7 +17,7 @@ record BoundSecretService() implements SecretService {
   }
 
   @Override
-  public Reply.SecretStored put(String name, String value, Duration overlap) {
+  public Reply.SecretStored put(String name, String value, @Nullable Duration overlap) {
     throw refusal();
   }
 

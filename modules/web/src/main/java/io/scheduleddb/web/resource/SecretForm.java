@@ -12,11 +12,12 @@ import io.scheduleddb.web.json.Scalars;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// The body of `PUT /secrets/{name}`.
 ///
-/// @param overlap for how long the value before still signs calls
-public record SecretForm(String value, Duration overlap) {
+/// @param overlap how long earlier values may still sign calls; null if not specified
+public record SecretForm(String value, @Nullable Duration overlap) {
   private static final Duration LONGEST = Duration.ofDays(30);
 
   private static final Map<String, FieldReader<Draft>> TABLE =
@@ -28,7 +29,7 @@ public record SecretForm(String value, Duration overlap) {
 
   private static final class Draft {
     private String value = "";
-    private Duration overlap = Duration.ZERO;
+    private @Nullable Duration overlap;
   }
 
   /// What a header can carry, for there it may be used.
