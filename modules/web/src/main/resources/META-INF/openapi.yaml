@@ -373,7 +373,9 @@ paths:
         '412': {$ref: '#/components/responses/Problem'}
         '413': {$ref: '#/components/responses/Problem'}
         '415': {$ref: '#/components/responses/Problem'}
+        '429': {$ref: '#/components/responses/Limited'}
         '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/Problem'}
     delete:
       tags: [jobs]
       operationId: deleteJob
@@ -582,7 +584,9 @@ paths:
         '412': {$ref: '#/components/responses/Problem'}
         '413': {$ref: '#/components/responses/Problem'}
         '415': {$ref: '#/components/responses/Problem'}
+        '429': {$ref: '#/components/responses/Limited'}
         '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/Problem'}
   /jobs/{id}/executions/{occurrence}/redeliver:
     parameters:
       - {$ref: '#/components/parameters/id'}
@@ -911,7 +915,9 @@ paths:
         '404': {$ref: '#/components/responses/Problem'}
         '413': {$ref: '#/components/responses/Problem'}
         '415': {$ref: '#/components/responses/Problem'}
+        '429': {$ref: '#/components/responses/Limited'}
         '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/Problem'}
     delete:
       tags: [calendars]
       operationId: deleteCalendar
@@ -1018,6 +1024,7 @@ paths:
         '404': {$ref: '#/components/responses/Problem'}
         '413': {$ref: '#/components/responses/Problem'}
         '415': {$ref: '#/components/responses/Problem'}
+        '429': {$ref: '#/components/responses/Limited'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '507': {$ref: '#/components/responses/Problem'}
     delete:
@@ -1050,6 +1057,7 @@ paths:
         '413': {$ref: '#/components/responses/Problem'}
         '415': {$ref: '#/components/responses/Problem'}
         '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/Problem'}
   /queues/{name}/resume:
     parameters:
       - {$ref: '#/components/parameters/queue'}
@@ -1066,6 +1074,7 @@ paths:
         '413': {$ref: '#/components/responses/Problem'}
         '415': {$ref: '#/components/responses/Problem'}
         '503': {$ref: '#/components/responses/Unavailable'}
+        '507': {$ref: '#/components/responses/Problem'}
   /deliveries:
     get:
       tags: [cluster]
@@ -1245,6 +1254,7 @@ paths:
         '403': {$ref: '#/components/responses/Problem'}
         '413': {$ref: '#/components/responses/Problem'}
         '415': {$ref: '#/components/responses/Problem'}
+        '429': {$ref: '#/components/responses/Limited'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '507': {$ref: '#/components/responses/Problem'}
   /keys/{id}:
@@ -1364,6 +1374,7 @@ paths:
         '409': {$ref: '#/components/responses/Problem'}
         '413': {$ref: '#/components/responses/Problem'}
         '415': {$ref: '#/components/responses/Problem'}
+        '429': {$ref: '#/components/responses/Limited'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '507': {$ref: '#/components/responses/Problem'}
     delete:
@@ -2821,6 +2832,7 @@ components:
       additionalProperties: false
       properties:
         max_jobs: {type: integer, format: int64, minimum: 1, description: How many jobs it may have}
+        max_bytes: {type: integer, format: int64, minimum: 1, maximum: 1125899906842624, description: 'The limit for the bytes of its jobs, history, calendars, secrets, queues and keys'}
         create_rate: {$ref: '#/components/schemas/QueueRate'}
         call_rate: {$ref: '#/components/schemas/QueueRate'}
         concurrency: {type: integer, format: int32, minimum: 1, maximum: 1000, description: How many of its calls are under way at once}
@@ -2831,6 +2843,7 @@ components:
       properties:
         name: {type: string}
         max_jobs: {type: integer, format: int64, description: How many jobs it may have}
+        max_bytes: {type: integer, format: int64, description: The limit for its stored bytes}
         create_rate: {$ref: '#/components/schemas/QueueRate'}
         call_rate: {$ref: '#/components/schemas/QueueRate'}
         concurrency: {type: integer, format: int32, description: How many of its calls are under way at once}
@@ -2843,10 +2856,16 @@ components:
       properties:
         name: {type: string}
         max_jobs: {type: integer, format: int64, description: How many jobs it may have}
+        max_bytes: {type: integer, format: int64, description: The limit for its stored bytes}
         create_rate: {$ref: '#/components/schemas/QueueRate'}
         call_rate: {$ref: '#/components/schemas/QueueRate'}
         concurrency: {type: integer, format: int32, description: How many of its calls are under way at once}
         jobs: {type: integer, format: int64, description: How many jobs it has}
+        bytes: {type: integer, format: int64, description: The bytes that count toward max_bytes}
+        bytes_by_kind:
+          type: object
+          description: The same for jobs, history, calendars, secrets, queues and keys
+          additionalProperties: {type: integer, format: int64}
         deleting: {type: boolean, description: 'True while it is being removed, else left out'}
         created_at: {type: string, format: date-time}
         updated_at: {type: string, format: date-time}

@@ -104,6 +104,24 @@ class NamespaceOptionsTest extends CommandLineTest {
   }
 
   @Test
+  void aByteQuotaIsSetWithAUnitAndShownWithTheUsage() {
+    String billing =
+        "{\"name\":\"billing\",\"bytes\":1536,\"bytes_by_kind\":{},\"max_bytes\":1048576}";
+    answers.put("GET /namespaces/billing", billing);
+    answers.put("PUT /namespaces/billing", "{}");
+    assertEquals(0, run("namespaces", "set", "billing", "--max-bytes", "2GiB"), this::err);
+    assertEquals("PUT /namespaces/billing {\"max_bytes\":2147483648}", requests.getLast());
+    assertEquals(0, run("namespaces", "set", "billing", "--max-bytes", "5MB"), this::err);
+    assertEquals("PUT /namespaces/billing {\"max_bytes\":5000000}", requests.getLast());
+    assertEquals(0, run("namespaces", "set", "billing", "--max-bytes", "none"), this::err);
+    assertEquals("PUT /namespaces/billing {}", requests.getLast());
+    assertEquals(0, run("namespaces", "get", "billing"), this::err);
+    assertTrue(out().contains("1.5KiB") && out().contains("1MiB"), this::out);
+    run("namespaces", "set", "billing", "--max-bytes", "5m");
+    assertTrue(err().contains("--max-bytes: \"5m\" must be"), this::err);
+  }
+
+  @Test
   void limitsThatAreNotNamedStay() {
     String billing = "{\"name\":\"billing\",\"jobs\":3,\"max_jobs\":9,\"concurrency\":2}";
     answers.put("GET /namespaces/billing", billing);

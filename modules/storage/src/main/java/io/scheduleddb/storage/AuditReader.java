@@ -8,7 +8,6 @@ import io.scheduleddb.storage.table.AuditTable;
 record AuditReader(SqliteJobStore store) implements AuditStore.Reader {
   @Override
   public AuditStore.Found records(AuditFilter filter, long before, int limit) {
-    return store.read(open ->
-        open.readers().ask(session -> new AuditTable(session).records(filter, before, limit)));
+    return store.search(null, session -> new AuditTable(session).records(filter, before, limit));
   }
 }

@@ -1,11 +1,13 @@
 package io.scheduleddb.storage;
 
 import io.scheduleddb.api.FailStop;
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.log.FrozenState;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.storage.sqlite.Schema;
+import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.SharedLock;
 import java.nio.file.Path;
 import java.util.function.Function;
@@ -20,6 +22,7 @@ public final class SqliteJobStore implements JobStore {
   private final StorageOptions options;
   private final OpenDatabase.Told told;
   private final Reader reader = new SqliteReader(this);
+  private final SearchGate searches;
   private final SharedLock reads = new SharedLock();
 
   /// Apart, so that ordinary reads go on while a replacement waits for one that takes long.
@@ -33,6 +36,7 @@ public final class SqliteJobStore implements JobStore {
   private SqliteJobStore(StorageOptions options, OpenDatabase.Told told) {
     this.options = options;
     this.told = told;
+    this.searches = new SearchGate(options.readers());
     this.database = OpenDatabase.open(options, told);
   }
 
@@ -61,6 +65,13 @@ public final class SqliteJobStore implements JobStore {
   @Override
   public Reader reader() {
     return reader;
+  }
+
+  /// Runs one bounded step of a search in a read transaction.
+  ///
+  /// @param namespace null: the search covers all namespaces
+  <T> T search(@Nullable NamespaceName namespace, Function<Session, T> step) {
+    return searches.step(namespace, () -> read(open -> open.readers().read(step)));
   }
 
   /// Asks the database that is open, which isn't replaced meanwhile.

@@ -101,8 +101,9 @@ final class SqliteReader implements JobStore.Reader {
 
   @Override
   public PartialPage<Job, Long> jobs(JobFilter filter, long after, int limit, long maxBytes) {
-    return read(session ->
-        new JobSearch(session, new JobTable(session)).jobs(filter, after, limit, maxBytes));
+    JobSearch.Progress page = JobSearch.Progress.ofPage(after, limit, maxBytes);
+    search(filter, page);
+    return page.jobs();
   }
 
   @Override
@@ -139,7 +140,9 @@ final class SqliteReader implements JobStore.Reader {
   @Override
   public LedgerEntry.Page settled(
       LedgerEntry.Filter filter, LedgerEntry.@Nullable Place after, int limit, long maxBytes) {
-    return read(session -> new LedgerSearch(session, filter).page(after, limit, maxBytes));
+    return store.search(
+        filter.namespace(),
+        session -> new LedgerSearch(session, filter).page(after, limit, maxBytes));
   }
 
   @Override
@@ -184,7 +187,20 @@ final class SqliteReader implements JobStore.Reader {
 
   @Override
   public int count(JobFilter filter, int most) {
-    return ask(session -> new JobSearch(session, new JobTable(session)).count(filter, most));
+    JobSearch.Progress count = JobSearch.Progress.ofCount(most);
+    search(filter, count);
+    return count.count();
+  }
+
+  /// Gives the session back after each step.
+  private void search(JobFilter filter, JobSearch.Progress progress) {
+    boolean done = false;
+    while (!done) {
+      done =
+          store.search(
+              filter.namespace(),
+              session -> new JobSearch(session, new JobTable(session)).step(filter, progress));
+    }
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.scheduleddb.web;
 import io.helidon.metrics.api.MeterRegistry;
 import io.helidon.webserver.WebServer;
 import io.scheduleddb.api.cluster.ClusterService;
+import io.scheduleddb.api.namespace.TenantShares;
 import io.scheduleddb.api.service.NodeServices;
 import io.scheduleddb.api.service.TestClock;
 import io.scheduleddb.api.telemetry.Telemetry;
@@ -81,6 +82,7 @@ public final class RestServer implements AutoCloseable {
             new HttpMeters(maker),
             new RequestTraces(tracing),
             new Semaphore(options.limits().requests()),
+            new TenantShares(Math.max(1, options.limits().requests() / 2)),
             bodies,
             RequestMemory.ofHeap(),
             options.folder(),

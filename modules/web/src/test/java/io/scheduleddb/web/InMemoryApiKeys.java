@@ -1,5 +1,6 @@
 package io.scheduleddb.web;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.access.ApiKey;
@@ -74,6 +75,16 @@ public final class InMemoryApiKeys implements ApiKeyService {
   public synchronized Page<ApiKey> keys(String after, int limit, Consistency consistency) {
     List<ApiKey> behind = List.copyOf(keys.tailMap(after, false).values());
     return new Page<>(behind.stream().limit(limit).toList(), behind.size() > limit);
+  }
+
+  @Override
+  public synchronized Page<ApiKey> keys(
+      NamespaceName owner, String after, int limit, Consistency consistency) {
+    List<ApiKey> own =
+        keys.tailMap(after, false).values().stream()
+            .filter(key -> key.binding().owner().equals(owner))
+            .toList();
+    return new Page<>(own.stream().limit(limit).toList(), own.size() > limit);
   }
 
   @Override

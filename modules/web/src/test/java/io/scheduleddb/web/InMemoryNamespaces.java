@@ -8,6 +8,7 @@ import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.namespace.Quota;
+import io.scheduleddb.api.namespace.Usage;
 import io.scheduleddb.api.service.JobService.Page;
 import io.scheduleddb.api.service.NamespaceService;
 import java.util.List;
@@ -48,13 +49,23 @@ public record InMemoryNamespaces(
 
   private Shown shown(Namespace namespace) {
     return new Shown(
-        namespace, counts(namespace.name()).values().stream().mapToLong(Long::longValue).sum());
+        namespace,
+        counts(namespace.name()).values().stream().mapToLong(Long::longValue).sum(),
+        new Usage(Map.of(Usage.Kind.JOBS, 300L, Usage.Kind.HISTORY, 120L)));
   }
 
   @Override
   public Page<Shown> namespaces(String after, int limit, Consistency consistency) {
     List<Shown> all = namespaces.tailMap(after, false).values().stream().map(this::shown).toList();
     return new Page<>(all.subList(0, Math.min(limit, all.size())), all.size() > limit);
+  }
+
+  @Override
+  public List<NamespaceName> names() {
+    return namespaces.values().stream()
+        .map(Namespace::name)
+        .filter(name -> !name.isDefault())
+        .toList();
   }
 
   @Override

@@ -162,4 +162,15 @@ final class NamespaceEndpointsTest {
     assertEquals(204, ask("DELETE", "/namespaces/billing", "").statusCode());
     assertEquals(404, ask("GET", "/namespaces/billing", "").statusCode());
   }
+
+  @Test
+  void itShowsItsByteQuotaAndUsageAndAcceptsThemBack() {
+    assertEquals(400, ask("PUT", "/namespaces/billing", "{\"max_bytes\":0}").statusCode());
+    ask("PUT", "/namespaces/billing", "{\"max_bytes\":5000000000}");
+    String shown = body("/namespaces/billing");
+    assertTrue(shown.contains("\"max_bytes\":5000000000"), shown);
+    assertTrue(
+        shown.contains("\"bytes\":420,\"bytes_by_kind\":{\"jobs\":300,\"history\":120"), shown);
+    assertEquals(200, ask("PUT", "/namespaces/billing", shown).statusCode());
+  }
 }

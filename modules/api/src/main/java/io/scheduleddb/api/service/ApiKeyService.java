@@ -1,5 +1,6 @@
 package io.scheduleddb.api.service;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.access.ApiKey;
 import io.scheduleddb.api.access.KeyBinding;
 import io.scheduleddb.api.access.KeyToken;
@@ -30,6 +31,9 @@ public interface ApiKeyService {
 
   /// In the order of their ids, those behind `after`.
   Page<ApiKey> keys(String after, int limit, Consistency consistency);
+
+  /// Returns the keys that belong to one namespace, in the same order.
+  Page<ApiKey> keys(NamespaceName owner, String after, int limit, Consistency consistency);
 
   /// The key of a client that sends `token`; null when there is none that takes it.
   @Nullable ApiKey authenticate(KeyToken token);

@@ -6,7 +6,9 @@ import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.namespace.Quota;
+import io.scheduleddb.api.namespace.Usage;
 import io.scheduleddb.api.service.JobService.Page;
+import java.util.List;
 import java.util.Map;
 
 /// Port: what a user can ask for about namespaces. Implemented by the scheduler, called by the web.
@@ -26,6 +28,9 @@ public interface NamespaceService {
   /// In the order of their names, those behind `after`.
   Page<Shown> namespaces(String after, int limit, Consistency consistency);
 
+  /// Returns the names of all namespaces but the default one, without reading their usage.
+  List<NamespaceName> names();
+
   /// Whether there are others than the default one.
   boolean areMany();
 
@@ -35,6 +40,6 @@ public interface NamespaceService {
   /// How many jobs of a namespace have each status.
   Map<JobStatus, Long> counts(NamespaceName name);
 
-  /// A namespace, and how many jobs it has.
-  record Shown(Namespace namespace, long jobs) {}
+  /// A namespace, how many jobs it has, and how much it stores.
+  record Shown(Namespace namespace, long jobs, Usage usage) {}
 }

@@ -47,6 +47,17 @@ final class Limits {
         .build();
   }
 
+  /// The same for a limit in bytes.
+  static void setSize(
+      String option, String field, JsonObjectBuilder limits, Invocation invocation) {
+    String size = invocation.option(option);
+    if (NONE.equals(size)) {
+      limits.remove(field);
+    } else if (size != null) {
+      limits.add(field, ByteSizes.parse(option, size));
+    }
+  }
+
   /// The same for a limit that is a number.
   static void setNumber(
       String option, String field, JsonObjectBuilder limits, Invocation invocation) {

@@ -32,11 +32,13 @@ final class NamespaceCommands {
               TableColumn.field("MAX-JOBS", "max_jobs"),
               TableColumn.of("CREATE-RATE", each -> Limits.rate(each, "create_rate")),
               TableColumn.of("CALL-RATE", each -> Limits.rate(each, "call_rate")),
-              TableColumn.field("CONCURRENCY", "concurrency")));
+              TableColumn.field("CONCURRENCY", "concurrency"),
+              TableColumn.of("BYTES", each -> ByteSizes.format(each, "bytes")),
+              TableColumn.of("MAX-BYTES", each -> ByteSizes.format(each, "max_bytes"))));
 
   /// What the server tells beside what is set.
   private static final List<String> SHOWN =
-      List.of("name", "jobs", "deleting", "created_at", "updated_at");
+      List.of("name", "jobs", "bytes", "bytes_by_kind", "deleting", "created_at", "updated_at");
 
   private NamespaceCommands() {}
 
@@ -59,6 +61,7 @@ final class NamespaceCommands {
                 .alias("put")
                 .arguments("NAME", "the namespace", 1, 1)
                 .option("--max-jobs", "N", "how many jobs it may have; none: as many as there are")
+                .option("--max-bytes", "SIZE", "maximum stored data, such as 2GiB; none: no limit")
                 .option("--create-rate", "N/DURATION", "new jobs in a time, such as 100/1s")
                 .option("--call-rate", "N/DURATION", "calls in a time, such as 600/1m")
                 .option("--concurrency", "N", "calls at once")
@@ -94,6 +97,7 @@ final class NamespaceCommands {
     JsonObjectBuilder limits =
         JsonDocuments.JSON.createObjectBuilder(JsonDocuments.without(stored(invocation), SHOWN));
     Limits.setNumber("--max-jobs", "max_jobs", limits, invocation);
+    Limits.setSize("--max-bytes", "max_bytes", limits, invocation);
     Limits.setRate("--create-rate", "create_rate", limits, invocation);
     Limits.setRate("--call-rate", "call_rate", limits, invocation);
     Limits.setNumber("--concurrency", "concurrency", limits, invocation);

@@ -72,7 +72,7 @@ final class JobBatches {
       if (early.isEmpty()) {
         continue;
       }
-      if (!goesOn || isFull()) {
+      if (!goesOn || limit.startsWith("max_bytes") || isFull()) {
         refused += queue.count();
         invocation.terminal().say(limit);
         return;

@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler.service;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.access.ApiKey;
@@ -87,6 +88,12 @@ public final class ReplicatedApiKeyService implements ApiKeyService {
   public Page<ApiKey> keys(String after, int limit, Consistency consistency) {
     requests.catchUp(consistency);
     return LogClient.page(requests.reader().apiKeys().keys(after, limit + 1), limit);
+  }
+
+  @Override
+  public Page<ApiKey> keys(NamespaceName owner, String after, int limit, Consistency consistency) {
+    requests.catchUp(consistency);
+    return LogClient.page(requests.reader().apiKeys().keys(owner, after, limit + 1), limit);
   }
 
   /// A key that this node doesn't take may have been made, or got another token, a moment ago at

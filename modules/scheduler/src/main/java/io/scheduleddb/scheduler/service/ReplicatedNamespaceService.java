@@ -13,6 +13,7 @@ import io.scheduleddb.api.service.JobService.Page;
 import io.scheduleddb.api.service.NamespaceService;
 import io.scheduleddb.scheduler.statemachine.NamespaceTransitions;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +52,7 @@ public record ReplicatedNamespaceService(LogClient requests) implements Namespac
 
   private Shown shown(Namespace namespace) {
     long jobs = counts(namespace.name()).values().stream().mapToLong(Long::longValue).sum();
-    return new Shown(namespace, jobs);
+    return new Shown(namespace, jobs, requests.reader().namespaces().usage(namespace.name()));
   }
 
   @Override
@@ -67,7 +68,16 @@ public record ReplicatedNamespaceService(LogClient requests) implements Namespac
     if (standard != null && after.compareTo(standard.name().value()) < 0) {
       found.put(standard.name().value(), standard);
     }
-    return LogClient.page(found.values().stream().map(this::shown).toList(), limit);
+    return LogClient.page(
+        found.values().stream().limit(limit + 1L).map(this::shown).toList(), limit);
+  }
+
+  @Override
+  public List<NamespaceName> names() {
+    return requests.reader().namespaces().namespaces("", Integer.MAX_VALUE).stream()
+        .map(Namespace::name)
+        .filter(name -> !name.isDefault())
+        .toList();
   }
 
   @Override

@@ -10,8 +10,10 @@ import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.SqlStatement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /// Finds the jobs that meet a filter.
 ///
@@ -19,8 +21,16 @@ import java.util.function.UnaryOperator;
 /// number from the best candidate on: what one condition lacks, the others skip over. So a rare
 /// condition makes a search fast whatever else is asked for; the worst case is conditions that hold
 /// for many jobs each and hardly for one together.
+///
+/// A search runs in bounded steps, each in its own transaction, so that it never holds a reader
+/// long.
 public final class JobSearch {
+  /// The index lookups, and the jobs searched for text, per step: about 10 ms.
+  static final int STEP = 2_000;
+
   private static final long NONE = Long.MAX_VALUE;
+  private static final Query STEP_END =
+      Query.of("SELECT number FROM job WHERE number >= ? ORDER BY number LIMIT 1 OFFSET " + STEP);
 
   private static final String COUNT =
       "SELECT count(*) FROM (SELECT 1 FROM job WHERE number BETWEEN ? AND ? LIMIT ?)";
@@ -74,7 +84,7 @@ public final class JobSearch {
           SELECT number FROM job CROSS JOIN spec USING (number)
           WHERE (substr(id, instr(id, '/') + 1) LIKE ?1 ESCAPE '\\'
               OR name LIKE ?1 ESCAPE '\\' OR url LIKE ?1 ESCAPE '\\')
-            AND number BETWEEN ?2 AND ?3 AND number >= ?4 ORDER BY number LIMIT 1\
+            AND ?2 >= number AND number >= ?3 ORDER BY number LIMIT 1\
           """);
 
   /// The same question in both directions.
@@ -91,72 +101,122 @@ public final class JobSearch {
   private boolean down;
 
   private JobNumbers numbers = JobNumbers.ALL;
+  private int lookups;
+
+  /// The last job that this step searches for text; null until it is needed.
+  private @Nullable Long textEnd;
+
+  private boolean textExhausted;
 
   public JobSearch(Session session, JobTable jobs) {
     this.session = session;
     this.jobs = jobs;
   }
 
-  /// As [io.scheduleddb.api.store.JobStore.Reader#jobs].
-  public PartialPage<Job, Long> jobs(JobFilter filter, long after, int limit, long maxBytes) {
+  /// The results of a search so far, and where its next step starts.
+  public static final class Progress {
+    private final int limit;
+    private final boolean countOnly;
+    private final List<Job> found = new ArrayList<>();
+    private final List<Long> left = new ArrayList<>();
+    private long after;
+    private long roomBytes;
+    private int count;
+
+    private Progress(long after, int limit, long maxBytes, boolean countOnly) {
+      this.after = after;
+      this.limit = limit;
+      this.roomBytes = maxBytes;
+      this.countOnly = countOnly;
+    }
+
+    /// Starts [io.scheduleddb.api.store.JobStore.Reader#jobs].
+    public static Progress ofPage(long after, int limit, long maxBytes) {
+      return new Progress(after, limit, maxBytes, false);
+    }
+
+    /// Starts [io.scheduleddb.api.store.JobStore.Reader#count].
+    public static Progress ofCount(int most) {
+      return new Progress(0, most, 0, true);
+    }
+
+    public PartialPage<Job, Long> jobs() {
+      return new PartialPage<>(found, left);
+    }
+
+    public int count() {
+      return count;
+    }
+  }
+
+  /// Continues a search for at most [#STEP] index lookups and [#STEP] rows of text; returns whether
+  /// it is complete. Call it once per instance.
+  public boolean step(JobFilter filter, Progress progress) {
     List<Condition> conditions = conditions(filter);
     down = filter.newestFirst();
     if (conditions.isEmpty()) {
-      return jobs.page(numbers, after, limit, maxBytes, down);
+      unfiltered(progress);
+      return true;
     }
-    List<Job> found = new ArrayList<>();
-    List<Long> left = new ArrayList<>();
-    long bytes = 0;
-    long start = numbers.start(after, down);
-    long place = down ? -start : start;
-    while (found.size() + left.size() < limit) {
-      place = meeting(conditions, place + 1);
-      if (place == NONE) {
-        break;
-      }
-      long number = Math.abs(place);
-      Job job = bytes < maxBytes ? jobs.job(number) : null;
-      if (job == null) {
-        left.add(number);
-      } else {
-        found.add(job);
-        bytes += job.spec().length();
-      }
-    }
-    return new PartialPage<>(found, left);
-  }
-
-  /// As [io.scheduleddb.api.store.JobStore.Reader#count].
-  public int count(JobFilter filter, int most) {
-    List<Condition> conditions = conditions(filter);
-    if (conditions.isEmpty()) {
-      Long all =
-          session
-              .sql(COUNT)
-              .number(numbers.first())
-              .number(numbers.last())
-              .number(most)
-              .first(Row::number);
-      return all == null ? 0 : all.intValue();
-    }
-    int count = 0;
-    long number = meeting(conditions, numbers.first());
-    while (number != NONE && count < most) {
-      count++;
-      number = meeting(conditions, number + 1);
-    }
-    return count;
-  }
-
-  private static long meeting(List<Condition> conditions, long from) {
-    long candidate = from;
+    long start = numbers.start(progress.after, down);
+    long candidate = (down ? -start : start) + 1;
     int agreed = 0;
-    for (int i = 0; agreed < conditions.size() && candidate != NONE; i++) {
+    boolean advanced = false;
+    for (int i = 0; progress.count < progress.limit; i++) {
       long first = conditions.get(i % conditions.size()).firstFrom(candidate);
+      if (first == NONE) {
+        return true;
+      }
+      advanced |= first != candidate;
       agreed = first == candidate ? agreed + 1 : 1;
       candidate = first;
+      if (agreed == conditions.size() && !textExhausted) {
+        add(Math.abs(candidate++), progress);
+        agreed = 0;
+        advanced = true;
+      }
+      if (textExhausted || (advanced && lookups >= STEP)) {
+        progress.after = Math.abs(candidate - 1);
+        return progress.count == progress.limit;
+      }
     }
-    return candidate;
+    return true;
+  }
+
+  private void add(long number, Progress progress) {
+    progress.count++;
+    Job job = progress.roomBytes > 0 ? jobs.job(number) : null;
+    if (job != null) {
+      progress.found.add(job);
+      progress.roomBytes -= job.spec().length();
+    } else if (!progress.countOnly) {
+      progress.left.add(number);
+    }
+  }
+
+  private void unfiltered(Progress progress) {
+    if (progress.countOnly) {
+      SqlStatement count = session.sql(COUNT).number(numbers.first()).number(numbers.last());
+      progress.count = Objects.requireNonNull(count.number(progress.limit).first(Row::code));
+    } else {
+      PartialPage<Job, Long> page =
+          jobs.page(numbers, progress.after, progress.limit, progress.roomBytes, down);
+      progress.found.addAll(page.items());
+      progress.left.addAll(page.left());
+    }
+  }
+
+  /// Searches the next [#STEP] jobs for text. If none has it, the step ends after them.
+  private long text(String pattern, long from) {
+    if (textEnd == null) {
+      textEnd = first(STEP_END, from, UnaryOperator.identity());
+    }
+    boolean bounded = textEnd != NONE;
+    long lowest = bounded && down ? -textEnd : numbers.first();
+    long highest = bounded && !down ? textEnd : numbers.last();
+    long match = first(BY_TEXT, from, query -> query.text(pattern).number(down ? lowest : highest));
+    textExhausted = match == NONE && bounded;
+    return textExhausted ? Math.max(from, textEnd + 1) : match;
   }
 
   private List<Condition> conditions(JobFilter filter) {
@@ -183,11 +243,7 @@ public final class JobSearch {
     String text = filter.text();
     if (text != null) {
       String pattern = "%" + text.replaceAll("([\\\\%_])", "\\\\$1") + "%";
-      conditions.add(from ->
-          first(
-              BY_TEXT,
-              from,
-              query -> query.text(pattern).number(numbers.first()).number(numbers.last())));
+      conditions.add(from -> text(pattern, from));
     }
     return conditions;
   }
@@ -240,6 +296,7 @@ public final class JobSearch {
   }
 
   private long first(Query question, long from, UnaryOperator<SqlStatement> conditions) {
+    lookups++;
     SqlStatement query = session.sql(down ? question.down : question.up);
     Long number = conditions.apply(query).number(down ? -from : from).first(Row::number);
     return number == null || !numbers.has(number) ? NONE : down ? -number : number;

@@ -63,6 +63,21 @@ public record AccessRights(
         : namespace != null && binding.namespaces().contains(namespace.value());
   }
 
+  /// Returns the tenant whose share of a node's memory and request slots a request uses; null for
+  /// no share. A key for some namespaces is one tenant, whichever path it requests. Operators, and
+  /// clients without a key, are limited only within a team's namespace.
+  ///
+  /// @param in the namespace of the request; null: all
+  public @Nullable String tenant(@Nullable NamespaceName in) {
+    if (binding.isOfSomeNamespaces()) {
+      return String.join(",", binding.namespaces());
+    }
+    if (isAnyone() || scopes.contains(Scope.ADMIN)) {
+      return in == null || in.isDefault() ? null : in.value();
+    }
+    return namespaces().first();
+  }
+
   /// Where it counts; `*`: in all.
   public SortedSet<String> namespaces() {
     return mayEnter(null)

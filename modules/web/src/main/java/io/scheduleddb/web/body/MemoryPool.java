@@ -1,14 +1,18 @@
 package io.scheduleddb.web.body;
 
+import io.scheduleddb.api.Invariant;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.namespace.TenantShares;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /// A part of the heap that requests share. Each takes from it what its body or its answer may need,
 /// before it needs it. When nothing is left it waits, and is refused after a while: whatever is
-/// asked for, and by how many, the node goes on. Any thread.
+/// asked for, and by how many, the node goes on. A tenant gets at most half of the pool. Any
+/// thread.
 public final class MemoryPool {
   /// Longer than the requests before take; shorter than clients wait.
   private static final Duration PATIENCE = Duration.ofSeconds(10);
@@ -21,6 +25,7 @@ public final class MemoryPool {
 
   private final int units;
   private final Duration patience;
+  private final TenantShares shares;
 
   /// In the order of coming: else a large request would never have its turn among small ones.
   private final Semaphore left;
@@ -33,6 +38,7 @@ public final class MemoryPool {
   public MemoryPool(long bytes, Duration patience) {
     this.units = (int) Math.max(1, Math.min(bytes / UNIT, Integer.MAX_VALUE));
     this.patience = patience;
+    this.shares = new TenantShares(Math.max(1, units / 2));
     this.left = new Semaphore(units, true);
   }
 
@@ -44,6 +50,15 @@ public final class MemoryPool {
   /// What one request has. One thread.
   public final class Part implements AutoCloseable {
     private int taken;
+    private @Nullable String tenant;
+
+    /// Counts this part against a tenant's share. Call it before taking anything.
+    ///
+    /// @param tenant null: no share applies
+    public void chargeTo(@Nullable String tenant) {
+      Invariant.check(taken == 0, "memory taken before its tenant is known", taken);
+      this.tenant = tenant;
+    }
 
     /// Has so many bytes from now on, no matter how many it had. One that wants more than there is
     /// in all gets all.
@@ -69,14 +84,27 @@ public final class MemoryPool {
     }
 
     private boolean has(int wanted, Duration patience) {
-      if (wanted > taken && !isTaken(wanted - taken, patience)) {
+      // A request that is larger than a share takes the whole share, and so runs alone.
+      int moreOfShare = Math.min(wanted, shares.share()) - Math.min(taken, shares.share());
+      if (tenant != null && moreOfShare > 0 && !shares.tryAcquire(tenant, moreOfShare, patience)) {
         return false;
       }
+      if (wanted > taken && !isTaken(wanted - taken, patience)) {
+        releaseShare(moreOfShare);
+        return false;
+      }
+      releaseShare(-moreOfShare);
       if (wanted < taken) {
         left.release(taken - wanted);
       }
       taken = wanted;
       return true;
+    }
+
+    private void releaseShare(int units) {
+      if (tenant != null && units > 0) {
+        shares.release(tenant, units);
+      }
     }
 
     /// Gives back what it has beyond so many bytes.

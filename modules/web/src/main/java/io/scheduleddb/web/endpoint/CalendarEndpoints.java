@@ -125,10 +125,11 @@ public final class CalendarEndpoints {
             out -> out.name("calendars"), CalendarEndpoints::write, Cursor::of)
         .answer(
             exchange,
-            NamespacePages.of(
+            NamespacePages.streamed(
                 exchange.in(),
                 Cursor.text(query),
-                after -> calendars.calendars(after, limit, consistency),
+                limit,
+                (after, most) -> calendars.calendars(after, most, consistency),
                 Calendar::name));
   }
 

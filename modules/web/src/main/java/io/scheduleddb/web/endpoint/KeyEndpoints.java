@@ -55,13 +55,9 @@ public final class KeyEndpoints {
     int limit = query.count("limit", ListResponse.DEFAULT_LIMIT, ListResponse.MAX_LIMIT);
     Consistency consistency = exchange.caughtUp();
     Page<ApiKey> page =
-        NamespacePages.of(
-            Cursor.text(query),
-            limit,
-            (after, most) -> keys(exchange).keys(after, most, consistency),
-            ApiKey::id,
-            key -> isIn(key, exchange.namespace()),
-            other -> other);
+        exchange.namespace().isDefault()
+            ? keys(exchange).keys(Cursor.text(query), limit, consistency)
+            : keys(exchange).keys(exchange.namespace(), Cursor.text(query), limit, consistency);
     return ListResponse.named(
         exchange, "keys", page, (key, out) -> write(key, out.open('{')).close('}'), ApiKey::id);
   }

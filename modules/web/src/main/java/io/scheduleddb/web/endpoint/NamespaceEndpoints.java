@@ -7,6 +7,7 @@ import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.namespace.Quota;
+import io.scheduleddb.api.namespace.Usage;
 import io.scheduleddb.api.service.JobService.Page;
 import io.scheduleddb.api.service.NamespaceService;
 import io.scheduleddb.api.service.NamespaceService.Shown;
@@ -63,14 +64,12 @@ public final class NamespaceEndpoints {
     QueryParameters query = exchange.query();
     int limit = query.count("limit", ListResponse.DEFAULT_LIMIT, ListResponse.MAX_LIMIT);
     var consistency = exchange.caughtUp();
+    String after = Cursor.text(query);
     Page<Shown> page =
-        NamespacePages.of(
-            Cursor.text(query),
-            limit,
-            (after, most) -> namespaces(exchange).namespaces(after, most, consistency),
-            shown -> shown.namespace().name().value(),
-            shown -> exchange.rights().mayEnter(shown.namespace().name()),
-            other -> other);
+        exchange.rights().mayEnter(null)
+            ? namespaces(exchange).namespaces(after, limit, consistency)
+            : NamespacePages.named(
+                namespaces(exchange), exchange.rights().namespaces(), after, limit, consistency);
     return ListResponse.named(
         exchange,
         "namespaces",
@@ -94,7 +93,12 @@ public final class NamespaceEndpoints {
 
   private static void write(Shown shown, JsonBuffer out) {
     write(shown.namespace(), out.open('{'));
-    out.name("jobs").number(shown.jobs()).close('}');
+    out.name("jobs").number(shown.jobs());
+    out.name("bytes").number(shown.usage().total()).name("bytes_by_kind").open('{');
+    for (Usage.Kind kind : Usage.Kind.values()) {
+      out.name(kind.text()).number(shown.usage().bytes(kind));
+    }
+    out.close('}').close('}');
   }
 
   private static void write(Namespace namespace, JsonBuffer out) {
@@ -102,6 +106,9 @@ public final class NamespaceEndpoints {
     out.name("name").text(namespace.name().value());
     if (quota.maxJobs() > 0) {
       out.name("max_jobs").number(quota.maxJobs());
+    }
+    if (quota.maxBytes() > 0) {
+      out.name("max_bytes").number(quota.maxBytes());
     }
     QueueEndpoints.write("create_rate", quota.createRate(), out);
     QueueEndpoints.write("call_rate", quota.callRate(), out);

@@ -1,18 +1,27 @@
 package io.scheduleddb.web.endpoint;
 
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.ResultPage;
+import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.service.JobService.Page;
+import io.scheduleddb.api.service.NamespaceService;
+import io.scheduleddb.api.service.NamespaceService.Shown;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.SortedSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Pages of what belongs to a namespace, out of lists of everything in the order of its names.
+///
+/// Another namespace is skipped after reading one of its entries, and reads grow only while they
+/// find wanted entries. A page therefore costs its own size plus one entry per skipped namespace.
 final class NamespacePages {
   /// Stands behind every name of a namespace.
   private static final char LAST = '\uffff';
@@ -28,28 +37,17 @@ final class NamespacePages {
       int limit,
       BiFunction<String, Integer, Page<T>> all,
       Function<T, String> name) {
-    Function<String, @Nullable String> next = foreign -> behind(foreign, in);
-    return of(first(in, after), limit, all, name, item -> isIn(name.apply(item), in), next);
-  }
-
-  /// The same for any choice of them.
-  ///
-  /// @param next from where on to look behind one that isn't wanted; null: nowhere
-  static <T> Page<T> of(
-      String after,
-      int limit,
-      BiFunction<String, Integer, Page<T>> all,
-      Function<T, String> name,
-      Predicate<T> wanted,
-      Function<String, @Nullable String> next) {
     List<T> found = new ArrayList<>();
-    String place = after;
+    String place = first(in, after);
+    int size = in == null ? limit + 1 : 1;
     while (place != null) {
-      Page<T> page = all.apply(place, limit + 1);
+      Page<T> page = all.apply(place, Math.min(size, limit + 1 - found.size()));
       place = page.more() ? name.apply(page.items().getLast()) : null;
+      size = Math.min(2 * size, limit + 1);
       for (T item : page.items()) {
-        if (!wanted.test(item)) {
-          place = next.apply(name.apply(item));
+        if (!isIn(name.apply(item), in)) {
+          place = behind(name.apply(item), in);
+          size = 1;
           break;
         }
         if (found.size() == limit) {
@@ -63,25 +61,54 @@ final class NamespacePages {
 
   /// The same of a list whose items are read as they are written. It may have fewer than were asked
   /// for, and others behind it.
-  static <T> ResultPage<T, String> of(
+  static <T> ResultPage<T, String> streamed(
       @Nullable NamespaceName in,
       String after,
-      Function<String, ResultPage<T, String>> all,
+      int limit,
+      BiFunction<String, Integer, ResultPage<T, String>> all,
       Function<T, String> name) {
-    ResultPage<T, String> page = all.apply(first(in, after));
-    Iterator<T> items = new Chosen<>(page.items(), item -> isIn(name.apply(item), in));
-    String next = page.next();
-    while (!items.hasNext() && next != null) {
-      String from = isIn(next, in) ? next : behind(next, in);
-      if (from == null) {
-        return new ResultPage<>(items, true, null);
+    String place = first(in, after);
+    while (place != null) {
+      Iterator<T> probe = all.apply(place, 1).items();
+      if (!probe.hasNext()) {
+        break;
       }
-      page = all.apply(from);
-      items = new Chosen<>(page.items(), item -> isIn(name.apply(item), in));
-      next = page.next();
+      String first = name.apply(probe.next());
+      if (isIn(first, in)) {
+        ResultPage<T, String> page = all.apply(place, limit);
+        String next = page.next();
+        return new ResultPage<>(
+            new Chosen<>(page.items(), item -> isIn(name.apply(item), in)),
+            page.read(),
+            next == null || isIn(next, in) ? next : behind(next, in));
+      }
+      place = behind(first, in);
     }
-    return new ResultPage<>(
-        items, page.read(), next == null || isIn(next, in) ? next : behind(next, in));
+    return new ResultPage<>(List.of(), null);
+  }
+
+  /// Returns a page of the namespaces with these names, looking up each one.
+  static Page<Shown> named(
+      NamespaceService namespaces,
+      SortedSet<String> names,
+      String after,
+      int limit,
+      Consistency consistency) {
+    List<Shown> found = new ArrayList<>();
+    for (String name : names.tailSet(after + '\0')) {
+      try {
+        found.add(namespaces.namespace(new NamespaceName(name), consistency));
+      } catch (ProblemException e) {
+        // A key or role can name a namespace that doesn't exist.
+        if (e.problem().kind() != Problem.Kind.NOT_FOUND) {
+          throw e;
+        }
+      }
+      if (found.size() > limit) {
+        return new Page<>(found.subList(0, limit), true);
+      }
+    }
+    return new Page<>(found, false);
   }
 
   private static String first(@Nullable NamespaceName in, String after) {

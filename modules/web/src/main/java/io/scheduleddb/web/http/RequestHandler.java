@@ -13,6 +13,7 @@ import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.TraceContext;
 import io.scheduleddb.api.log.Replicator.Consistency;
+import io.scheduleddb.api.namespace.TenantShares;
 import io.scheduleddb.api.service.NodeServices;
 import io.scheduleddb.api.store.Snapshots;
 import io.scheduleddb.api.telemetry.Tracing;
@@ -27,6 +28,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +38,7 @@ import org.jspecify.annotations.Nullable;
 /// @param standing how far the node has come
 /// @param control who may ask for what
 /// @param clients as many requests of clients as may be under way
+/// @param tenants each tenant's share of those requests
 /// @param folder where bodies lie that are too large for the memory
 public record RequestHandler(
     Routes routes,
@@ -44,6 +47,7 @@ public record RequestHandler(
     HttpMeters meters,
     RequestTraces traces,
     Semaphore clients,
+    TenantShares tenants,
     BodyLimits bodies,
     RequestMemory memory,
     Path folder,
@@ -77,9 +81,9 @@ public record RequestHandler(
       TraceContext context = trace.context();
       ApiResponse made =
           context == null
-              ? answer(request, path, match, endpoint, part)
+              ? answer(request, path, match, endpoint, part, sending)
               : ScopedValue.where(Tracing.REQUEST, context)
-                  .call(() -> answer(request, path, match, endpoint, part));
+                  .call(() -> answer(request, path, match, endpoint, part, sending));
       ApiResponse answer = RequestMemory.pass(made, part, sending, path);
       meters.decided(answer);
       keepAlive = keepsAlive(request, path);
@@ -117,7 +121,8 @@ public record RequestHandler(
       String path,
       @Nullable Match match,
       @Nullable Endpoint endpoint,
-      MemoryPool.Part part) {
+      MemoryPool.Part part,
+      MemoryPool.Part sending) {
     try {
       if (match == null) {
         return ProblemWriter.answer(
@@ -129,6 +134,9 @@ public record RequestHandler(
       String action = endpoint.route();
       AccessRights rights =
           control.admit(request, action, endpoint.permission(), match.namespace());
+      String tenant = rights.tenant(match.namespace());
+      part.chargeTo(tenant);
+      sending.chargeTo(tenant);
       return control
           .audit()
           .of(rights, request, action, () -> admitted(request, match, endpoint, rights, part));
@@ -152,13 +160,25 @@ public record RequestHandler(
     if (endpoint.access() != Endpoint.Access.CLIENT) {
       return answer(request, match, endpoint, rights, part);
     }
-    if (!clients.tryAcquire()) {
-      throw new ProblemException(Problem.Kind.UNAVAILABLE, "too many requests are under way");
+    String tenant = rights.tenant(match.namespace());
+    if (tenant != null && !tenants.tryAcquire(tenant, 1, Duration.ZERO)) {
+      throw new ProblemException(
+          Problem.Kind.UNAVAILABLE,
+          "too many requests of this namespace are in flight; the limit is " + tenants.share());
     }
+    boolean admitted = clients.tryAcquire();
     try {
+      if (!admitted) {
+        throw new ProblemException(Problem.Kind.UNAVAILABLE, "too many requests are under way");
+      }
       return answer(request, match, endpoint, rights, part);
     } finally {
-      clients.release();
+      if (admitted) {
+        clients.release();
+      }
+      if (tenant != null) {
+        tenants.release(tenant, 1);
+      }
     }
   }
 

@@ -1,14 +1,17 @@
 package io.scheduleddb.web.observe;
 
 import io.scheduleddb.api.log.Replicator.Consistency;
+import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.service.NamespaceService;
 import io.scheduleddb.api.service.NamespaceService.Shown;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
-/// How many jobs the largest namespaces have, once there is one besides the default one.
+/// The jobs and bytes of the largest namespaces, once there is a namespace besides the default one
+/// or that one has a byte quota.
 final class NamespaceGauges {
   /// Each costs a few series of metrics for each node.
   private static final int SHOWN = 100;
@@ -17,10 +20,14 @@ final class NamespaceGauges {
 
   private final DynamicGauges jobs;
   private final DynamicGauges limits;
+  private final DynamicGauges bytes;
+  private final DynamicGauges byteLimits;
 
   NamespaceGauges(MeterFactory maker) {
     jobs = of(maker, "scheduled_db_namespace_jobs", "Jobs of a namespace");
     limits = of(maker, "scheduled_db_namespace_jobs_limit", "How many jobs a namespace may have");
+    bytes = of(maker, "scheduled_db_namespace_bytes", "Bytes that a namespace stores");
+    byteLimits = of(maker, "scheduled_db_namespace_bytes_limit", "The max_bytes of a namespace");
   }
 
   /// Prometheus says by `namespace` in which one of Kubernetes a node is.
@@ -29,18 +36,29 @@ final class NamespaceGauges {
   }
 
   void show(NamespaceService namespaces) {
-    List<Shown> largest =
-        namespaces.areMany()
-            ? namespaces.namespaces("", LOOKED_AT, Consistency.LOCAL).items().stream()
-                .sorted(Comparator.comparingLong(Shown::jobs).reversed())
-                .limit(SHOWN)
-                .toList()
-            : List.of();
-    show(jobs, largest, Shown::jobs);
+    List<Shown> all = namespaces.namespaces("", LOOKED_AT, Consistency.LOCAL).items();
+    boolean many = namespaces.areMany();
+    List<Shown> byJobs = many ? largest(all, Shown::jobs) : List.of();
+    show(jobs, byJobs, Shown::jobs);
+    showLimits(limits, byJobs, Quota::maxJobs);
+    boolean limited = all.stream().anyMatch(each -> each.namespace().quota().maxBytes() > 0);
+    List<Shown> byBytes = many || limited ? largest(all, each -> each.usage().total()) : List.of();
+    show(bytes, byBytes, each -> each.usage().total());
+    showLimits(byteLimits, byBytes, Quota::maxBytes);
+  }
+
+  private static List<Shown> largest(List<Shown> all, ToLongFunction<Shown> size) {
+    return all.stream().sorted(Comparator.comparingLong(size).reversed()).limit(SHOWN).toList();
+  }
+
+  private static void showLimits(
+      DynamicGauges gauges, List<Shown> namespaces, ToLongFunction<Quota> limit) {
     show(
-        limits,
-        largest.stream().filter(each -> each.namespace().quota().maxJobs() > 0).toList(),
-        each -> each.namespace().quota().maxJobs());
+        gauges,
+        namespaces.stream()
+            .filter(each -> limit.applyAsLong(each.namespace().quota()) > 0)
+            .toList(),
+        each -> limit.applyAsLong(each.namespace().quota()));
   }
 
   private static void show(

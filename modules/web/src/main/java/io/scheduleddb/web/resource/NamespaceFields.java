@@ -19,6 +19,8 @@ public final class NamespaceFields {
       Map.of(
           "max_jobs",
           field(in -> Scalars.whole(in, 1, Quota.MOST_JOBS), (f, v) -> f.maxJobs = v),
+          "max_bytes",
+          field(in -> Scalars.whole(in, 1, Quota.MAX_BYTES), (f, v) -> f.maxBytes = v),
           "create_rate",
           field(QueueFields::rate, (f, v) -> f.createRate = v),
           "call_rate",
@@ -30,13 +32,15 @@ public final class NamespaceFields {
           field(in -> Scalars.text(in, 63), (f, v) -> f.name = v));
 
   /// What an answer says of a namespace, and no request.
-  static final Set<String> SHOWN = Set.of("jobs", "deleting", "created_at", "updated_at");
+  static final Set<String> SHOWN =
+      Set.of("jobs", "bytes", "bytes_by_kind", "deleting", "created_at", "updated_at");
 
   private static final ObjectReader<NamespaceFields> READER =
       new ObjectReader<>(TABLE, SHOWN).takingBack();
 
   private @Nullable String name;
   private long maxJobs;
+  private long maxBytes;
   private @Nullable Rate createRate;
   private @Nullable Rate callRate;
   private int concurrency;
@@ -52,6 +56,7 @@ public final class NamespaceFields {
       }
       errors.refuse();
     }
-    return new Quota(fields.maxJobs, fields.createRate, fields.callRate, fields.concurrency);
+    return new Quota(
+        fields.maxJobs, fields.createRate, fields.callRate, fields.concurrency, fields.maxBytes);
   }
 }

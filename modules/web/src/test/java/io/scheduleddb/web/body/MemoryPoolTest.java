@@ -34,6 +34,27 @@ final class MemoryPoolTest {
   }
 
   @Test
+  void aTenantLeavesHalfOfThePoolToOthers() {
+    MemoryPool pool = new MemoryPool(4 * MEGA, Duration.ofMillis(10));
+    try (MemoryPool.Part first = pool.part();
+        MemoryPool.Part second = pool.part();
+        MemoryPool.Part other = pool.part()) {
+      first.chargeTo("billing");
+      second.chargeTo("billing");
+      other.chargeTo("shop");
+      first.have(2 * MEGA);
+      assertThrows(ProblemException.class, () -> second.have(MEGA));
+      other.have(2 * MEGA);
+      first.keep(MEGA);
+      second.have(MEGA);
+    }
+    try (MemoryPool.Part large = pool.part()) {
+      large.chargeTo("billing");
+      large.have(4 * MEGA);
+    }
+  }
+
+  @Test
   void givesAllThereIsToWhoeverWantsMore() {
     MemoryPool pool = new MemoryPool(MEGA, Duration.ofMillis(10));
     try (MemoryPool.Part one = pool.part();
