@@ -2670,7 +2670,7 @@ components:
       required: [value]
       properties:
         value: {type: string, maxLength: 4096, description: 'Visible ASCII characters; to sign calls: `whsec_` and base64'}
-        overlap: {type: string, description: 'For how long the value before signs calls beside the new one, at most 30 days; default: `PT0S`'}
+        overlap: {type: string, description: 'How long earlier values may still sign calls, at most 30 days. If omitted, a new value ends them immediately, and an unchanged value keeps them'}
     Secret:
       type: object
       additionalProperties: true
