@@ -1,6 +1,7 @@
 package io.scheduleddb.api.delivery;
 
 import io.scheduleddb.api.TraceContext;
+import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Target;
 import java.time.Duration;
@@ -20,6 +21,12 @@ public interface Courier extends AutoCloseable {
   /// made, or when that can't be told yet. May block for a moment.
   default @Nullable String objection(String url) {
     return null;
+  }
+
+  /// Returns whether this node can make the calls of `job` at present. If it can't, the fault is
+  /// the node's, and the call must wait rather than use up an attempt.
+  default boolean canDeliver(Job job) {
+    return true;
   }
 
   /// Ends what still runs after `patience`; each such call reports `CANCELLED`. Returns when all

@@ -2,6 +2,7 @@ package io.scheduleddb.api.secret;
 
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
+import java.time.Instant;
 
 /// Port: encrypts secrets before they go into the log, and opens them for a call. All nodes of a
 /// cluster have the same key.
@@ -19,6 +20,11 @@ public interface SecretCipher {
           throw missing();
         }
 
+        @Override
+        public boolean canOpen(String sealed) {
+          return false;
+        }
+
         private ProblemException missing() {
           return new ProblemException(
               Problem.Kind.CONFLICT, "this node has no key for secrets: set SECRETS_KEY_FILE");
@@ -32,4 +38,21 @@ public interface SecretCipher {
   ///
   /// @throws ProblemException when this node hasn't the key that it was sealed with
   String open(String name, String sealed);
+
+  /// Encrypts a value that is to be stored, so that the other nodes can decrypt it. May block.
+  ///
+  /// @throws ProblemException if they couldn't
+  default String sealForStorage(String name, String value) {
+    return seal(name, value);
+  }
+
+  /// Returns whether this node has the key that a value was encrypted with. Doesn't decrypt it.
+  default boolean canOpen(String sealed) {
+    return true;
+  }
+
+  /// Returns whether this node has the keys for all values of `secret` that are valid at `now`.
+  default boolean canOpen(Secret secret, Instant now) {
+    return secret.values().stream().allMatch(value -> !value.isValid(now) || canOpen(value.text()));
+  }
 }

@@ -1,8 +1,8 @@
 package io.scheduleddb.server.config;
 
 import io.scheduleddb.api.ResourceName;
-import io.scheduleddb.api.secret.SecretCipher;
 import io.scheduleddb.server.credentials.SecretKeyFile;
+import io.scheduleddb.server.credentials.SecretKeys;
 import io.scheduleddb.server.credentials.SigningKeyFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// @param signing the name of the secret that signs calls of jobs that name none; null: none
 /// @param keys sign calls and tokens
 public record SecretSettings(
-    SecretCipher cipher, @Nullable String signing, Supplier<List<SigningKeyFile.Pair>> keys) {
+    SecretKeys cipher, @Nullable String signing, Supplier<List<SigningKeyFile.Pair>> keys) {
 
   /// @throws InvalidSettingException naming the file that can't be used
   static SecretSettings read(SettingSource settings) {
@@ -29,12 +29,12 @@ public record SecretSettings(
       throw new InvalidSettingException("SIGNING_SECRET needs SECRETS_KEY_FILE");
     }
     return new SecretSettings(
-        secrets == null ? SecretCipher.NONE : cipher(secrets),
+        secrets == null ? SecretKeys.NONE : cipher(secrets),
         signing,
         keys(settings.file(Setting.SIGNING_KEY_FILE)));
   }
 
-  private static SecretCipher cipher(Path file) {
+  private static SecretKeys cipher(Path file) {
     try {
       return SecretKeyFile.in(file);
     } catch (IOException | IllegalArgumentException e) {

@@ -41,11 +41,17 @@ public final class ReloadedFile<T> implements Supplier<T> {
   @Override
   public T get() {
     Reading<T> known = last;
+    return System.nanoTime() - known.at < FRESH ? known.value : read();
+  }
+
+  /// Reads the files now, however recently they were read.
+  void reload() {
+    var _ = read();
+  }
+
+  private T read() {
     long now = System.nanoTime();
-    if (now - known.at < FRESH) {
-      return known.value;
-    }
-    T value = known.value;
+    T value = last.value;
     try {
       value = reader.read();
     } catch (IOException | IllegalArgumentException e) {

@@ -2,7 +2,6 @@ package io.scheduleddb.server.credentials;
 
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
-import io.scheduleddb.api.secret.SecretCipher;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,7 +13,6 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
@@ -23,7 +21,7 @@ import javax.crypto.spec.SecretKeySpec;
 
 /// Encrypts secrets with AES-256 in GCM. The keys are lines of a file that all nodes have: the
 /// first one seals, and each opens what it sealed.
-public final class SecretKeyFile implements SecretCipher {
+public final class SecretKeyFile implements SecretKeys {
   /// What such a file must be.
   public static final String SHAPE =
       "a file with a key of 32 bytes on each line, in hexadecimal: openssl rand -hex 32";
@@ -32,7 +30,7 @@ public final class SecretKeyFile implements SecretCipher {
   private static final int NONCE = 12;
   private static final int TAG_BITS = 128;
 
-  private final Supplier<List<Key>> keys;
+  private final ReloadedFile<List<Key>> keys;
   private final SecureRandom random = new SecureRandom();
 
   /// @param id by which what it sealed knows it
@@ -48,12 +46,12 @@ public final class SecretKeyFile implements SecretCipher {
     }
   }
 
-  private SecretKeyFile(Supplier<List<Key>> keys) {
+  private SecretKeyFile(ReloadedFile<List<Key>> keys) {
     this.keys = keys;
   }
 
   /// @throws IllegalArgumentException when there is no key in it
-  public static SecretCipher in(Path file) throws IOException {
+  public static SecretKeys in(Path file) throws IOException {
     return new SecretKeyFile(ReloadedFile.of("SECRETS_KEY_FILE", () -> read(file)));
   }
 
@@ -67,8 +65,31 @@ public final class SecretKeyFile implements SecretCipher {
   }
 
   @Override
+  public List<String> keyIds() {
+    return keys.get().stream().map(Key::id).toList();
+  }
+
+  @Override
+  public void reload() {
+    keys.reload();
+  }
+
+  @Override
+  public boolean canOpen(String sealed) {
+    return keys.get().stream().anyMatch(key -> sealed.startsWith(key.id + "."));
+  }
+
+  @Override
   public String seal(String name, String value) {
-    Key key = keys.get().getFirst();
+    return seal(name, value, keys.get().getFirst());
+  }
+
+  @Override
+  public String seal(String name, String value, String keyId) {
+    return seal(name, value, key(name, keyId));
+  }
+
+  private String seal(String name, String value, Key key) {
     byte[] nonce = new byte[NONCE];
     random.nextBytes(nonce);
     try {
@@ -86,16 +107,7 @@ public final class SecretKeyFile implements SecretCipher {
   @Override
   public String open(String name, String sealed) {
     int dot = sealed.indexOf('.');
-    String id = sealed.substring(0, dot);
-    Key key =
-        keys.get().stream()
-            .filter(each -> each.id.equals(id))
-            .findFirst()
-            .orElseThrow(() ->
-                new ProblemException(
-                    Problem.Kind.CONFLICT,
-                    "secret \"%s\" was encrypted with the key %s, which isn't in SECRETS_KEY_FILE"
-                        .formatted(name, id)));
+    Key key = key(name, sealed.substring(0, dot));
     byte[] all = Base64.getDecoder().decode(sealed.substring(dot + 1));
     try {
       byte[] value =
@@ -108,6 +120,17 @@ public final class SecretKeyFile implements SecretCipher {
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("can't decrypt", e);
     }
+  }
+
+  private Key key(String name, String id) {
+    return keys.get().stream()
+        .filter(each -> each.id.equals(id))
+        .findFirst()
+        .orElseThrow(() ->
+            new ProblemException(
+                Problem.Kind.CONFLICT,
+                "secret \"%s\" was encrypted with the key %s, which isn't in SECRETS_KEY_FILE"
+                    .formatted(name, id)));
   }
 
   /// The name goes in, so that no value can take the place of another.
