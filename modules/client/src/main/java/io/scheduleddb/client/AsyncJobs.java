@@ -139,6 +139,11 @@ public final class AsyncJobs {
         response -> new Occurrence(response.json()));
   }
 
+  /** See {@link Jobs#retry}. */
+  public CompletableFuture<Job> retry(String id, RequestOption... options) {
+    return requests.send(ApiRequest.post(JOBS, id, "retry").with(options).once(), AsyncJobs::job);
+  }
+
   /** Runs {@link Jobs#cancel} asynchronously. */
   public CompletableFuture<Cancellation> cancel(String id, RequestOption... options) {
     return requests.send(

@@ -11,10 +11,12 @@ public enum BulkAction {
   /** Cancels the jobs; see {@link Jobs#cancel}. */
   CANCEL,
   /** Deletes the jobs; see {@link Jobs#delete}. */
-  DELETE;
+  DELETE,
+  /** See {@link Jobs#retry}. */
+  RETRY;
 
   /** Returns whether the action is idempotent. */
   boolean isRepeatable() {
-    return this != TRIGGER;
+    return this != TRIGGER && this != RETRY;
   }
 }

@@ -67,6 +67,26 @@ public final class Job extends ApiObject {
     return json().integer("consecutive_failures").map(Math::toIntExact).orElse(0);
   }
 
+  /** Returns whether an execution of the job has a failed attempt and will be retried. */
+  public boolean isRetrying() {
+    return nextAttemptAt().isPresent();
+  }
+
+  /** Returns when the next retry is due, or empty if the job isn't retrying. */
+  public Optional<Instant> nextAttemptAt() {
+    return json().instant("next_attempt_at");
+  }
+
+  /** Returns the number of failed attempts before the next retry, or empty if there is none. */
+  public Optional<Integer> attemptsMade() {
+    return json().integer("attempts_made").map(Math::toIntExact);
+  }
+
+  /** Returns the maximum number of attempts, or empty if the job isn't retrying. */
+  public Optional<Integer> attemptsLimit() {
+    return json().integer("attempts_limit").map(Math::toIntExact);
+  }
+
   /** Returns the URL that the job calls, or empty if it makes no call. */
   public Optional<String> webhookUrl() {
     return json().string("webhook_url");

@@ -34,6 +34,11 @@ public final class JobFilter {
     return this;
   }
 
+  /** Selects the jobs that are, or are not, {@linkplain Job#isRetrying retrying}. */
+  public JobFilter retrying(boolean retrying) {
+    return parameter("retrying", retrying);
+  }
+
   /** Matches jobs with this label. If called repeatedly, all labels must match. */
   public JobFilter label(String key, String value) {
     return parameter("label", key + ":" + value);

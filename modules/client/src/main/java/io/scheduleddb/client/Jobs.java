@@ -147,6 +147,20 @@ public final class Jobs {
   }
 
   /**
+   * Starts the job's pending retries now. Unlike {@link #trigger}, this creates no execution: the
+   * call keeps its {@code webhook-id} and counts as one of the job's attempts. Requires a server of
+   * release 1.1 or later.
+   *
+   * @param id the job's id
+   * @param options options for this request
+   * @return the job
+   * @throws ApiException with status 409 if the job isn't waiting for a retry
+   */
+  public Job retry(String id, RequestOption... options) {
+    return Requests.await(async.retry(id, options));
+  }
+
+  /**
    * Cancels a job and keeps its history. No call of the job starts after this method returns.
    *
    * @return a result that indicates whether a call was already in flight

@@ -32,6 +32,7 @@ public final class CommandTree {
     group("secrets", "Store what calls need and nobody may read.", SecretCommands::all, all);
     all.put("namespaces", NamespaceCommands::command);
     group("cluster", "See the nodes, remove one, or choose who leads.", ClusterCommands::all, all);
+    group("deliveries", "Pause and resume all deliveries.", DeliveryCommands::all, all);
     all.put("login", LoginCommands::login);
     all.put("logout", LoginCommands::logout);
     all.put("whoami", WhoamiCommand::command);

@@ -26,6 +26,7 @@ public final class JobChangeCommands {
 
   private enum Change {
     TRIGGER("trigger", "triggered"),
+    RETRY("retry", "retried"),
     PAUSE("pause", "paused"),
     RESUME("resume", "resumed"),
     CANCEL("cancel", "cancelled"),
@@ -48,6 +49,9 @@ public final class JobChangeCommands {
     return List.of(
         command(Change.TRIGGER, "Run jobs now, beside their schedules.")
             .asks(invocation -> run(Change.TRIGGER, invocation)),
+        selecting(Change.RETRY, "Start pending retries now, with the same webhook-id.")
+            .examples("scheduled-db jobs retry invoice-42", "scheduled-db jobs retry --retrying")
+            .asks(invocation -> run(Change.RETRY, invocation)),
         command(Change.PAUSE, "Make no calls of jobs until they are resumed.")
             .option("--until", "TIME", "resume by itself then; a time, or a duration from now on")
             .examples(
@@ -67,10 +71,13 @@ public final class JobChangeCommands {
   }
 
   private static CommandBuilder command(Change change, String description) {
+    return selecting(change, description).option("--reason", "TEXT", "why; it is kept");
+  }
+
+  private static CommandBuilder selecting(Change change, String description) {
     return JobFilters.on(
             CommandBuilder.named(change.verb, description)
                 .arguments("ID...", "the jobs; or choose them by a filter", 0, Integer.MAX_VALUE))
-        .option("--reason", "TEXT", "why; it is kept")
         .flag("--dry-run", "show how many jobs would change, without changing them");
   }
 
@@ -143,13 +150,18 @@ public final class JobChangeCommands {
         add(body, "until", until == null ? null : TimeArgument.coming(until, invocation));
         post(id, change, body, invocation);
       }
-      case TRIGGER, RESUME, CANCEL -> post(id, change, body, invocation);
+      case TRIGGER -> {
+        if (JsonFields.truth(post(id, change, body, invocation), "retry_pending")) {
+          invocation.terminal().say("job/" + id + ": " + PendingRetryText.triggerWarning(id));
+        }
+      }
+      case RETRY, RESUME, CANCEL -> post(id, change, body, invocation);
     }
   }
 
-  private static void post(
+  private static JsonObject post(
       String id, Change change, JsonObjectBuilder body, Invocation invocation) {
-    invocation.server().send("POST", RequestUrl.of("jobs", id, change.verb), body.build());
+    return invocation.server().send("POST", RequestUrl.of("jobs", id, change.verb), body.build()).body();
   }
 
   private static void add(JsonObjectBuilder body, String name, @Nullable String value) {

@@ -29,6 +29,7 @@ final class JobDescription {
     line("Name", JsonFields.text(job, "name"));
     line("Description", JsonFields.text(job, "description"));
     line("Status", status(job));
+    line("Retrying", PendingRetryText.describe(job, terminal));
     line("Schedule", JobListing.schedule(job));
     line("Except on", JsonFields.list(job, "exclude_calendars"));
     line(

@@ -10,7 +10,7 @@ import java.util.List;
 /// The options that say which jobs are meant, and what they are in a request.
 public final class JobFilters {
   private static final List<String> NAMES =
-      List.of("--selector", "--status", "--queue", "--type", "--last-outcome", "--search");
+      List.of("--selector", "--status", "--queue", "--type", "--last-outcome", "--retrying", "--search");
 
   private JobFilters() {}
 
@@ -29,6 +29,7 @@ public final class JobFilters {
             "OUTCOME",
             "jobs whose last run ended like this: completed, failed, timeout, missed or unknown;"
                 + " several with commas")
+        .flag("--retrying", "jobs with a failed attempt that will be retried")
         .option("-q, --search", "TEXT", "jobs with this in their id, name or URL");
   }
 
@@ -42,6 +43,7 @@ public final class JobFilters {
         .with("queue", invocation.option("--queue"))
         .with("type", invocation.option("--type"))
         .with("last_outcome", invocation.option("--last-outcome"))
+        .with("retrying", invocation.has("--retrying") ? true : null)
         .with("q", invocation.option("--search"));
   }
 

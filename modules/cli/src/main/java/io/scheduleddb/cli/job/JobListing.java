@@ -1,5 +1,6 @@
 package io.scheduleddb.cli.job;
 
+import org.jspecify.annotations.Nullable;
 import io.scheduleddb.cli.terminal.JsonFields;
 import io.scheduleddb.cli.terminal.Listing;
 import io.scheduleddb.cli.terminal.TableColumn;
@@ -21,12 +22,12 @@ final class JobListing {
         "id",
         List.of(
             TableColumn.field("ID", "id"),
-            TableColumn.field("STATUS", "status"),
+            TableColumn.of("STATUS", PendingRetryText::status),
             TableColumn.of("SCHEDULE", job -> cut(schedule(job), 40)),
             TableColumn.of("NEXT", job -> next(job, now)),
             TableColumn.wide(
                 "NEXT-AT",
-                job -> TimeText.local(JsonFields.instant(job, "next_due"), terminal.zone())),
+                job -> TimeText.local(nextCall(job), terminal.zone())),
             TableColumn.wide("QUEUE", job -> JsonFields.text(job, "queue")),
             TableColumn.wide("LABELS", job -> JsonFields.pairs(job, "labels")),
             TableColumn.wide("URL", job -> JsonFields.text(job, "webhook_url")),
@@ -38,9 +39,18 @@ final class JobListing {
   }
 
   private static String next(JsonObject job, Instant now) {
-    return JsonFields.truth(job, "paused")
+    return JsonFields.truth(job, "paused") && !JsonFields.truth(job, "retrying")
         ? ""
-        : TimeText.until(now, JsonFields.instant(job, "next_due"));
+        : TimeText.until(now, nextCall(job));
+  }
+
+  /// Returns the next scheduled time, or the next retry if that is the next call.
+  private static @Nullable Instant nextCall(JsonObject job) {
+    Instant due = JsonFields.instant(job, "next_due");
+    Instant retry = JsonFields.instant(job, "next_attempt_at");
+    boolean continues =
+        JsonFields.text(job, "type").equals("recurring") && !JsonFields.truth(job, "paused");
+    return retry == null || (continues && due != null && due.isBefore(retry)) ? due : retry;
   }
 
   /// When a job is due, in a few words.

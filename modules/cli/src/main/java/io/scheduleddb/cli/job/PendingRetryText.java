@@ -1,0 +1,44 @@
+package io.scheduleddb.cli.job;
+
+import io.scheduleddb.cli.connection.RefusedException;
+import io.scheduleddb.cli.connection.RequestUrl;
+import io.scheduleddb.cli.invocation.Invocation;
+import io.scheduleddb.cli.terminal.JsonFields;
+import io.scheduleddb.cli.terminal.Terminal;
+import io.scheduleddb.cli.terminal.TimeText;
+import jakarta.json.JsonObject;
+
+/// Describes a job's pending retry.
+final class PendingRetryText {
+  private PendingRetryText() {}
+
+  /// Returns the job's status, followed by "(retrying 3/14)" if attempt 3 of 14 is next.
+  static String status(JsonObject job) {
+    String status = JsonFields.text(job, "status");
+    return JsonFields.truth(job, "retrying")
+        ? "%s (retrying %d/%d)"
+            .formatted(status, nextAttempt(job), JsonFields.number(job, "attempts_limit"))
+        : status;
+  }
+
+  /// Returns the number and time of the next attempt, or an empty string if there is none.
+  static String describe(JsonObject job, Terminal terminal) {
+    return JsonFields.truth(job, "retrying")
+        ? "attempt %d of %d at %s"
+            .formatted(
+                nextAttempt(job),
+                JsonFields.number(job, "attempts_limit"),
+                TimeText.local(JsonFields.instant(job, "next_attempt_at"), terminal.zone()))
+        : "";
+  }
+
+  private static long nextAttempt(JsonObject job) {
+    return JsonFields.number(job, "attempts_made") + 1;
+  }
+
+  static String triggerWarning(String id) {
+    return "its pending retry will still be delivered, under a different webhook-id. To start a"
+        + " retry early without a second execution, use: scheduled-db jobs retry "
+        + id;
+  }
+}

@@ -1,0 +1,59 @@
+package io.scheduleddb.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/// `jobs retry`, the retrying state, and `deliveries`.
+class RetryAndPauseCommandsTest extends CommandLineTest {
+  private static final String RETRYING =
+      """
+      {"id":"a","type":"one_time","status":"in_progress","next_due":"2020-01-01T00:00:00Z",
+       "retrying":true,"next_attempt_at":"2090-06-15T12:00:00Z","attempts_made":7,
+       "attempts_limit":14}
+      """;
+
+  @Test
+  void aListShowsTheNextAttemptOfARetryingJob() {
+    answers.put("GET /jobs?retrying=true&limit=500", "{\"jobs\":[" + RETRYING + "]}");
+    assertEquals(0, run("jobs", "list", "--retrying", "-o", "wide"), this::err);
+    assertTrue(out().contains("in_progress (retrying 8/14)"), this::out);
+    assertTrue(out().contains("2090-06-1"), this::out);
+  }
+
+  @Test
+  void retriesJobsByIdOrByFilter() {
+    answers.put("POST /jobs/a/retry", RETRYING);
+    answers.put("POST /jobs/bulk?retrying=true", "{\"done\":2,\"refused\":0}");
+    assertEquals(0, run("jobs", "retry", "a"), this::err);
+    assertEquals(List.of("POST /jobs/a/retry {}"), requests);
+    assertEquals(0, run("jobs", "retry", "--retrying"), this::err);
+    assertEquals("2 jobs retried\n", out());
+  }
+
+  @Test
+  void triggeringARetryingOneTimeJobPointsToRetry() {
+    answers.put("POST /jobs/a/trigger", "{}");
+    assertEquals(0, run("jobs", "trigger", "a"), this::err);
+    assertFalse(err().contains("jobs retry"), this::err);
+    answers.put("POST /jobs/a/trigger", "{\"retry_pending\":true}");
+    assertEquals(0, run("jobs", "trigger", "a"), this::err);
+    assertTrue(err().contains("scheduled-db jobs retry a"), this::err);
+  }
+
+  @Test
+  void pausesAndResumesDeliveries() {
+    answers.put(
+        "POST /deliveries/pause",
+        "{\"paused\":true,\"paused_at\":\"2026-06-15T12:00:00Z\",\"reason\":\"a\\u001bb\"}");
+    answers.put("POST /deliveries/resume", "{\"paused\":false}");
+    assertEquals(0, run("deliveries", "pause", "--reason", "why"), this::err);
+    assertEquals("POST /deliveries/pause {\"reason\":\"why\"}", requests.getLast());
+    assertTrue(out().matches("deliveries paused since 2026-06-1.*: a b\n"), this::out);
+    assertEquals(0, run("deliveries", "resume"), this::err);
+    assertEquals("deliveries active\n", out());
+  }
+}
