@@ -34,6 +34,7 @@ public final class RandomHistory implements AutoCloseable {
   private final RandomUsers users;
   private final UserActions deeds;
   private final NodeFaults mishaps;
+  private final DeliveryActions deliveryActions;
 
   /// On stores in memory.
   ///
@@ -65,6 +66,7 @@ public final class RandomHistory implements AutoCloseable {
     chronicle = new EventRecorder(cluster, trace);
     users = new RandomUsers(cluster, chronicle, new JobGenerator(random, epoch));
     deeds = new UserActions(users);
+    deliveryActions = new DeliveryActions(cluster, users);
     mishaps = new NodeFaults(cluster);
     cluster.observer = chronicle;
     cluster.receiver = new RandomReceivers(cluster, chronicle)::receive;
@@ -88,6 +90,7 @@ public final class RandomHistory implements AutoCloseable {
     users.limit(Quota.NONE);
     for (int i = 0; i < STEPS; i++) {
       deeds.step();
+      deliveryActions.step();
       mishaps.step();
       cluster.advance(millis(random.nextInt(4_000)));
     }
@@ -105,6 +108,7 @@ public final class RandomHistory implements AutoCloseable {
     cluster.nodes().forEach(SimulatedNode::heal);
     cluster.advance(Duration.ofSeconds(20));
     users.open(awaitLeader());
+    deliveryActions.end(awaitLeader());
     cluster.advance(QUIET);
     awaitRetries();
     // To the middle between two whole seconds of the leader: no occurrence is on its way then.

@@ -28,6 +28,11 @@ public final class AttemptHistory {
     }
   }
 
+  /// Ends the backoff of all pending retries at `now`.
+  void retryNow(Instant now) {
+    retries.replaceAll((_, at) -> at.isAfter(now) ? now : at);
+  }
+
   /// An occurrence that was over is delivered once more.
   void reopen(Instant due) {
     outcomes.remove(due);

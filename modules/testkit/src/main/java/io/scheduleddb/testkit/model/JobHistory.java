@@ -167,7 +167,11 @@ public final class JobHistory {
         && moved > 0) {
       pauses.move(move.nextDue());
     }
-    if (logged.reply() instanceof Reply.Changed(Job job)) {
+    if (logged.command() instanceof Command.RetryJob) {
+      if (logged.reply() instanceof Reply.Changed) {
+        attempts.retryNow(logged.time());
+      }
+    } else if (logged.reply() instanceof Reply.Changed(Job job)) {
       Instant next = job.nextDue() == null ? Instant.MAX : job.nextDue();
       if (job.status() == JobStatus.PAUSED) {
         requests.disturb();

@@ -24,6 +24,8 @@ final class AllPromises {
         new EveryoneInTurn(),
         new OverlapsByPolicyOnly(),
         new NothingExcludedStarts(),
+        new RetriesStartOnRequest(),
+        new DeliveryPauseHolds(),
         new RedeliveriesAreMade(),
         new PausesAsWanted());
   }

@@ -197,6 +197,7 @@ public final class EventRecorder implements SimulationObserver {
       case Command.CreateJobs create ->
           create.jobs().stream().map(each -> history(each.spec().id())).toList();
       case Command.ReplaceJob replace -> List.of(history(replace.id()));
+      case Command.RetryJob retry -> List.of(history(retry.id()));
       case Command.TriggerJob trigger -> List.of(history(trigger.id()));
       case Command.RedeliverOccurrence redeliver -> List.of(history(redeliver.id()));
       case Command.RedeliverOccurrences redeliver ->

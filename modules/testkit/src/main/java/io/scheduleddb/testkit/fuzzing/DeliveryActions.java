@@ -1,0 +1,69 @@
+package io.scheduleddb.testkit.fuzzing;
+
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.Precondition;
+import io.scheduleddb.testkit.model.JobHistory;
+import io.scheduleddb.testkit.simulation.SimulatedCluster;
+import io.scheduleddb.testkit.simulation.SimulatedNode;
+import java.time.Duration;
+import java.util.List;
+
+/// Users who retry jobs now, and operators who pause all deliveries.
+final class DeliveryActions {
+  private static final int LONGEST_PAUSE_MS = 30_000;
+
+  private final SimulatedCluster cluster;
+  private final RandomUsers users;
+
+  /// Most histories have no pause, because nothing else is exercised during one.
+  private final boolean pauses;
+
+  DeliveryActions(SimulatedCluster cluster, RandomUsers users) {
+    this.cluster = cluster;
+    this.users = users;
+    this.pauses = cluster.random().nextInt(4) == 0;
+  }
+
+  void step() {
+    switch (cluster.random().nextInt(16)) {
+      case 0, 1, 2 -> retry(users.all().stream().filter(this::isRetrying).toList());
+      case 3 -> retry(users.all());
+      case 4 -> pause();
+      default -> {}
+    }
+  }
+
+  /// Ends a pause whose resume request was lost.
+  void end(SimulatedNode leader) {
+    var _ = leader.submit(new Command.ResumeDeliveries());
+  }
+
+  private boolean isRetrying(JobHistory history) {
+    SimulatedNode leader = cluster.leader();
+    Job job = leader == null || !leader.isUp() ? null : leader.reader().job(history.id());
+    return leader != null && job != null && leader.reader().nextRetry(job.number()) != null;
+  }
+
+  private void retry(List<JobHistory> candidates) {
+    if (!candidates.isEmpty()) {
+      JobHistory history = candidates.get(cluster.random().nextInt(candidates.size()));
+      users.request(
+          services -> services.deliveries().retryNow(history.id(), null, Precondition.none()));
+    }
+  }
+
+  private void pause() {
+    if (!pauses) {
+      return;
+    }
+    users.request(services -> services.deliveries().pause("maintenance"));
+    int longest = cluster.random().nextInt(4) == 0 ? 300 : LONGEST_PAUSE_MS;
+    Duration length = Duration.ofMillis(cluster.random().nextInt(longest));
+    for (int tries = 0; tries < 2; tries++) {
+      cluster.after(
+          length.plusSeconds(3L * tries),
+          () -> users.request(services -> services.deliveries().resume()));
+    }
+  }
+}

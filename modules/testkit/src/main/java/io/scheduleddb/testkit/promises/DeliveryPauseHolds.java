@@ -1,0 +1,85 @@
+package io.scheduleddb.testkit.promises;
+
+import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.LogEntry;
+import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.testkit.model.JobHistory;
+import io.scheduleddb.testkit.model.LoggedCommand;
+import io.scheduleddb.testkit.model.SeenCall;
+import io.scheduleddb.testkit.simulation.SimulatedNode;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// No call starts during a delivery pause, except by a leader that was deposed before it. An
+/// execution that becomes due during the pause isn't given up as unknown, whatever fails meanwhile,
+/// unless a failover coincides with the pause's start or end.
+final class DeliveryPauseHolds extends Promise {
+  /// How far past the start of a pause an earlier, deposed leader may still start calls.
+  private static final Duration DEPOSED_REACH = Duration.ofMillis(6_250);
+
+  /// The epoch of each slot's current holder.
+  private final Map<Long, Long> holders = new HashMap<>();
+
+  /// Pauses that were ended by a leader that had completed its takeover.
+  private final List<Ended> ended = new ArrayList<>();
+
+  private @Nullable LogEntry pause;
+  private long newest = -1;
+
+  private record Ended(Instant from, Instant to, long term) {}
+
+  @Override
+  void applied(SimulatedNode node, LogEntry entry, List<Reply> replies) {
+    if (entry.position().index() > newest) {
+      newest = entry.position().index();
+      for (int i = 0; i < replies.size(); i++) {
+        follow(entry.commands().get(i), replies.get(i) instanceof Reply.Done, entry);
+      }
+    }
+  }
+
+  private void follow(Command command, boolean done, LogEntry entry) {
+    switch (command) {
+      case Command.Audited audited -> follow(audited.command(), done, entry);
+      case Command.GrantSlot grant when done -> holders.put(grant.slot(), grant.epoch());
+      case Command.CloseSlot close when done -> holders.remove(close.slot());
+      case Command.ReleaseGrants release ->
+          holders.values().removeIf(epoch -> epoch == release.epoch());
+      case Command.PauseDeliveries _ -> pause = pause == null ? entry : pause;
+      case Command.ResumeDeliveries _ -> resume(entry);
+      default -> {}
+    }
+  }
+
+  private void resume(LogEntry entry) {
+    long term = entry.position().term();
+    if (pause != null && holders.values().stream().allMatch(epoch -> epoch == term)) {
+      ended.add(new Ended(pause.time().plus(DEPOSED_REACH), entry.time(), term));
+    }
+    pause = null;
+  }
+
+  @Override
+  void started(SeenCall call, JobHistory history) {
+    check(pause == null || call.epoch() < pause.position().term(), "called in a pause", call);
+  }
+
+  @Override
+  void logged(LoggedCommand logged, JobHistory history) {
+    if (logged.command() instanceof Command.SkipOccurrences skip
+        && skip.outcome() == Outcome.UNKNOWN
+        && !history.calls().hasStarted(skip.entry().due())) {
+      Instant at = skip.entry().at();
+      for (Ended each : ended) {
+        boolean heldBack = at.isAfter(each.from) && at.isBefore(each.to);
+        check(!heldBack || logged.position().term() != each.term, "lost in a pause", skip, each);
+      }
+    }
+  }
+}

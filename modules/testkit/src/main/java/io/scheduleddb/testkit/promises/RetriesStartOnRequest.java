@@ -1,0 +1,57 @@
+package io.scheduleddb.testkit.promises;
+
+import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.testkit.model.JobHistory;
+import io.scheduleddb.testkit.model.LoggedCommand;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// After "retry now" was accepted, the next attempt of each execution that was waiting for a retry
+/// has the next number and doesn't wait for its backoff.
+final class RetriesStartOnRequest extends Promise {
+  /// A retry that is this close isn't moved during a failover.
+  private static final Duration DEPOSED_REACH = Duration.ofMillis(6_250);
+
+  private final Map<Execution, Failure> waiting = new HashMap<>();
+
+  private record Execution(long job, Instant due) {}
+
+  /// @param requestedAt when "retry now" was first accepted after this attempt; null if it wasn't
+  private record Failure(SlotEntry attempt, @Nullable Instant requestedAt) {}
+
+  @Override
+  void logged(LoggedCommand logged, JobHistory history) {
+    if (logged.command() instanceof Command.RetryJob
+        && logged.reply() instanceof Reply.Changed changed) {
+      waiting.replaceAll((execution, failure) ->
+          execution.job == changed.job().number() && failure.requestedAt == null
+              ? new Failure(failure.attempt, logged.time())
+              : failure);
+    } else if (logged.command() instanceof Command.RecordAttempt record
+        && logged.reply() instanceof Reply.Done) {
+      recorded(record, history);
+    }
+  }
+
+  private void recorded(Command.RecordAttempt record, JobHistory history) {
+    SlotEntry entry = record.entry();
+    Execution execution = new Execution(entry.job(), entry.due());
+    Failure before = waiting.remove(execution);
+    if (before != null
+        && before.requestedAt != null
+        && before.attempt.cause().equals(entry.cause())
+        && !history.requests().replaced()) {
+      check(entry.attempt() == before.attempt.attempt() + 1, "another attempt", before, record);
+      boolean prompt = !entry.at().isAfter(before.requestedAt.plus(DEPOSED_REACH));
+      check(prompt || history.mayWait(), "still in backoff", before, record);
+    }
+    if (record.verdict() instanceof Command.Verdict.Retry) {
+      waiting.put(execution, new Failure(entry, null));
+    }
+  }
+}
