@@ -80,6 +80,11 @@ public final class BackupRestorer {
     return unknown;
   }
 
+  /// Makes the restored cluster start with all deliveries paused. Call this after [#run].
+  public void pauseDeliveries() {
+    apply(List.of(new Command.PauseDeliveries("restored from a backup", null)));
+  }
+
   /// Whether it settles anything.
   private boolean settles(Runnable work) {
     long before = unknown;

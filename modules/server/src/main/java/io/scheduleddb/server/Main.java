@@ -45,11 +45,11 @@ public final class Main {
                             [settings]
             Save a backup of a running cluster to FILE, or to a new file in this directory; - is
             standard output. Without a server, it comes from the node with these settings.
-        scheduled-db restore FILE [settings]
+        scheduled-db restore [--paused] FILE [settings]
             Make this node, which must have no data yet, a new cluster with the data of a backup;
-            - is standard input.
+            - is standard input. With --paused, no call is made until "deliveries resume".
         scheduled-db restore --check FILE
-            Check a backup and show what it contains.
+            Check a backup; show what it contains and what a restore would deliver again.
         scheduled-db audit verify [--server URL] [--key-file FILE] [--ca-file FILE] [--known LINE]
                                   [settings]
             Check that nobody changed the audit log. LINE is the last line of an earlier check.

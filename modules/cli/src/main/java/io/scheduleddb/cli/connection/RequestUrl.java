@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 /// chosen, unless it says another one.
 public final class RequestUrl {
   /// What the cluster has once, and no namespace for itself.
-  private static final Set<String> OF_CLUSTER = Set.of("cluster", "debug", "deliveries", "namespaces", "session");
+  private static final Set<String> OF_CLUSTER =
+      Set.of("cluster", "debug", "deliveries", "namespaces", "session");
 
   private final StringBuilder text = new StringBuilder();
   private @Nullable String namespace;

@@ -161,7 +161,10 @@ public final class JobChangeCommands {
 
   private static JsonObject post(
       String id, Change change, JsonObjectBuilder body, Invocation invocation) {
-    return invocation.server().send("POST", RequestUrl.of("jobs", id, change.verb), body.build()).body();
+    return invocation
+        .server()
+        .send("POST", RequestUrl.of("jobs", id, change.verb), body.build())
+        .body();
   }
 
   private static void add(JsonObjectBuilder body, String name, @Nullable String value) {

@@ -10,7 +10,14 @@ import java.util.List;
 /// The options that say which jobs are meant, and what they are in a request.
 public final class JobFilters {
   private static final List<String> NAMES =
-      List.of("--selector", "--status", "--queue", "--type", "--last-outcome", "--retrying", "--search");
+      List.of(
+          "--selector",
+          "--status",
+          "--queue",
+          "--type",
+          "--last-outcome",
+          "--retrying",
+          "--search");
 
   private JobFilters() {}
 

@@ -1,6 +1,5 @@
 package io.scheduleddb.cli.job;
 
-import org.jspecify.annotations.Nullable;
 import io.scheduleddb.cli.terminal.JsonFields;
 import io.scheduleddb.cli.terminal.Listing;
 import io.scheduleddb.cli.terminal.TableColumn;
@@ -10,6 +9,7 @@ import jakarta.json.JsonObject;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// How jobs and their executions are shown.
 final class JobListing {
@@ -25,9 +25,7 @@ final class JobListing {
             TableColumn.of("STATUS", PendingRetryText::status),
             TableColumn.of("SCHEDULE", job -> cut(schedule(job), 40)),
             TableColumn.of("NEXT", job -> next(job, now)),
-            TableColumn.wide(
-                "NEXT-AT",
-                job -> TimeText.local(nextCall(job), terminal.zone())),
+            TableColumn.wide("NEXT-AT", job -> TimeText.local(nextCall(job), terminal.zone())),
             TableColumn.wide("QUEUE", job -> JsonFields.text(job, "queue")),
             TableColumn.wide("LABELS", job -> JsonFields.pairs(job, "labels")),
             TableColumn.wide("URL", job -> JsonFields.text(job, "webhook_url")),

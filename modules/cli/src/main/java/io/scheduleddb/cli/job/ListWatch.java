@@ -46,7 +46,8 @@ public final class ListWatch {
                   String state =
                       JsonFields.text(job, "revision")
                           + JsonFields.text(job, "status")
-                          + JsonFields.text(job, "next_due") + JsonFields.text(job, "next_attempt_at");
+                          + JsonFields.text(job, "next_due")
+                          + JsonFields.text(job, "next_attempt_at");
                   if (!state.equals(
                       seen.put(Namespaces.of(job) + "/" + JsonFields.text(job, "id"), state))) {
                     printer.add(job);

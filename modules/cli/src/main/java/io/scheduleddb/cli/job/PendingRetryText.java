@@ -1,8 +1,5 @@
 package io.scheduleddb.cli.job;
 
-import io.scheduleddb.cli.connection.RefusedException;
-import io.scheduleddb.cli.connection.RequestUrl;
-import io.scheduleddb.cli.invocation.Invocation;
 import io.scheduleddb.cli.terminal.JsonFields;
 import io.scheduleddb.cli.terminal.Terminal;
 import io.scheduleddb.cli.terminal.TimeText;

@@ -6,6 +6,7 @@ import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.cluster.node.MembershipState;
 import io.scheduleddb.consensus.SeededLog;
 import io.scheduleddb.scheduler.BackupRestorer;
+import io.scheduleddb.scheduler.RestoreForecast;
 import io.scheduleddb.server.config.Configuration;
 import io.scheduleddb.server.config.InvalidSettingException;
 import io.scheduleddb.server.config.ModuleOptionsFactory;
@@ -37,13 +38,16 @@ import java.util.UUID;
 /// the same command, which begins anew.
 public final class RestoreCommand {
   private static final String CHECK = "--check";
+  private static final String PAUSED = "--paused";
   private static final String PIPE = "-";
 
   private final ModuleOptionsFactory options;
   private final ProcessHalt failStop;
+  private final boolean paused;
 
-  private RestoreCommand(ModuleOptionsFactory options, ProcessHalt failStop) {
+  private RestoreCommand(ModuleOptionsFactory options, ProcessHalt failStop, boolean paused) {
     this.options = options;
+    this.paused = paused;
     this.failStop = failStop;
   }
 
@@ -52,19 +56,20 @@ public final class RestoreCommand {
   /// @throws InvalidSettingException when the directory isn't empty, or a setting doesn't fit
   /// @throws CommandFailedException when the file isn't a sound backup, or can't be put there
   public static String run(List<String> arguments, String version, ProcessHalt failStop) {
-    CommandArguments words = CommandArguments.of(arguments, Set.of(), Set.of(CHECK));
+    CommandArguments words = CommandArguments.of(arguments, Set.of(), Set.of(CHECK, PAUSED));
     if (words.objects().size() != 1) {
       throw new InvalidSettingException("restore takes one FILE, or - for standard input");
     }
     String file = words.objects().getFirst();
     SettingSource settings = new SettingSource(words.settings(), System.getenv());
     if (words.has(CHECK)) {
-      return BackupReport.of(file.equals(PIPE) ? verifyPipe(settings) : verify(Path.of(file)));
+      return file.equals(PIPE) ? checkPipe(settings) : check(Path.of(file), settings);
     }
     Configuration configuration = Configuration.of(settings);
     LoggingSetup.setUp(configuration.logging(), configuration.node());
     RestoreCommand command =
-        new RestoreCommand(new ModuleOptionsFactory(configuration, version), failStop);
+        new RestoreCommand(
+            new ModuleOptionsFactory(configuration, version), failStop, words.has(PAUSED));
     try {
       return file.equals(PIPE) ? command.fromPipe() : command.fromFile(Path.of(file));
     } catch (IOException e) {
@@ -85,14 +90,23 @@ public final class RestoreCommand {
     }
   }
 
-  private static BackupFormat.Contents verifyPipe(SettingSource settings) {
-    Path data = Configuration.of(settings).dataDirectory();
+  private static String check(Path file, SettingSource settings) {
+    BackupFormat.Contents contents = verify(file);
+    return BackupReport.of(contents)
+        + ForecastReport.ofFile(file, contents, temporaryFolder(settings));
+  }
+
+  /// In a container, the data directory may be the only writable one.
+  private static Path temporaryFolder(SettingSource settings) {
     Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
-    // In a container there may be no other place to write to than that of the data.
-    Path folder = Files.isWritable(temporary) ? temporary : data;
+    return Files.isWritable(temporary) ? temporary : Configuration.of(settings).dataDirectory();
+  }
+
+  private static String checkPipe(SettingSource settings) {
+    Path folder = temporaryFolder(settings);
     try (PartialFile partial = PartialFile.in(folder)) {
       System.in.transferTo(Channels.newOutputStream(partial.channel()));
-      return verify(partial.file());
+      return check(partial.file(), settings);
     } catch (IOException e) {
       throw new CommandFailedException(
           CommandFailedException.OUTPUT,
@@ -139,6 +153,7 @@ public final class RestoreCommand {
   private String restore(DataDirectory directory, RestorePlan plan) throws IOException {
     BackupFormat.unlabel(directory.database());
     long unknown;
+    RestoreForecast forecast;
     UUID cluster = UUID.randomUUID();
     Peer self =
         options.self(
@@ -148,11 +163,22 @@ public final class RestoreCommand {
     try (SqliteJobStore store =
         SqliteJobStore.open(
             StorageOptions.of(directory.database()), failStop, Telemetry.Store.NONE)) {
-      unknown = new BackupRestorer(options.scheduler(), store, plan.first(), plan.now()).run();
+      forecast = RestoreForecast.of(store, plan.contents().label().slotGap(), plan.now());
+      BackupRestorer restorer =
+          new BackupRestorer(options.scheduler(), store, plan.first(), plan.now());
+      unknown = restorer.run();
+      if (paused) {
+        restorer.pauseDeliveries();
+      }
       SeededLog.make(directory.raft(), cluster, self, store.checkpoint());
     }
     directory.standing().store(MembershipState.alone(cluster));
     directory.mark().end();
-    return BackupReport.of(plan.contents()) + plan.told(self, cluster, unknown);
+    return BackupReport.of(plan.contents())
+        + ForecastReport.of(forecast)
+        + plan.told(self, cluster, unknown)
+        + (paused || forecast.isPaused()
+            ? "Deliveries are paused until you run: scheduled-db deliveries resume\n"
+            : "Deliveries start once the node is ready; restore --paused would hold them back.\n");
   }
 }

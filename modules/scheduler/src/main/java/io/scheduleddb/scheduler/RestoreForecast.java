@@ -1,0 +1,177 @@
+package io.scheduleddb.scheduler;
+
+import io.scheduleddb.api.delivery.DeliveryState;
+import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.FarFuture;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.job.Policies;
+import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.api.store.JobStore.DueJob;
+import io.scheduleddb.scheduler.config.Slots;
+import io.scheduleddb.scheduler.coordination.CalendarCache;
+import io.scheduleddb.scheduler.policy.DueTimes;
+import io.scheduleddb.scheduler.policy.MisfireRules;
+import io.scheduleddb.scheduler.policy.UnknownZones;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/// Predicts which executions a cluster restored from a backup will deliver although the old cluster
+/// may have delivered them. Reads the backup's pending entries once, and changes nothing.
+public final class RestoreForecast {
+  private static final int PAGE = 256;
+  private static final long PAGE_BYTES = 4 << 20;
+  private static final int MAX_EXAMPLES = 5;
+
+  /// What a restored cluster does with an overdue entry.
+  public enum Kind {
+    /// The execution of a one-time job is delivered.
+    ONE_TIME,
+    /// All overdue executions of a recurring job are delivered.
+    FIRE_ALL,
+    /// The latest overdue execution of a recurring job is delivered.
+    FIRE_LAST,
+    /// An execution that was in flight, retrying, queued or requested by a user is delivered.
+    OPEN,
+    /// The job's overdue executions are recorded as missed.
+    MISSED,
+    /// The job's overdue executions are recorded as unknown.
+    AT_MOST_ONCE
+  }
+
+  /// @param count executions that are delivered, or entries that are not
+  /// @param capped whether a job has more executions than were counted
+  /// @param examples the first few jobs
+  public record Group(long count, boolean capped, List<JobId> examples) {
+    private static final Group EMPTY = new Group(0, false, List.of());
+
+    public Group {
+      examples = List.copyOf(examples);
+    }
+
+    private Group plus(JobId job, long more) {
+      List<JobId> listed = new ArrayList<>(examples);
+      if (listed.size() < MAX_EXAMPLES && !listed.contains(job)) {
+        listed.add(job);
+      }
+      return new Group(count + more, capped || more >= DueTimes.MAX_AT_ONCE, listed);
+    }
+  }
+
+  private final JobStore.Reader reader;
+  private final DueTimes dues;
+  private final Instant now;
+  private final Map<Kind, Group> groups = new EnumMap<>(Kind.class);
+  private final boolean paused;
+
+  private RestoreForecast(JobStore store, Instant now) {
+    this.reader = store.reader();
+    this.dues = new DueTimes(CalendarCache.of(store));
+    this.now = now;
+    this.paused = reader.deliveryState() instanceof DeliveryState.Paused;
+  }
+
+  /// Returns the forecast for a cluster that starts delivering at `now`.
+  public static RestoreForecast of(JobStore store, Duration slotGap, Instant now) {
+    RestoreForecast forecast = new RestoreForecast(store, now);
+    Slots slots = new Slots(slotGap.toMillis());
+    forecast.scan(Long.MIN_VALUE, now);
+    forecast.scan(slots.of(FarFuture.IN_LINE), FarFuture.PARKED);
+    return forecast;
+  }
+
+  public Group group(Kind kind) {
+    return groups.getOrDefault(kind, Group.EMPTY);
+  }
+
+  /// Returns whether the backup was made during a delivery pause, which a restore keeps.
+  public boolean isPaused() {
+    return paused;
+  }
+
+  private void scan(long firstSlot, Instant until) {
+    SlotEntry after = new SlotEntry(firstSlot, Instant.EPOCH, 0, Instant.EPOCH, 1);
+    List<DueJob> page = reader.coming(after, PAGE, PAGE_BYTES);
+    while (!page.isEmpty()) {
+      for (DueJob due : page) {
+        if (due.entry().at().isAfter(until)) {
+          return;
+        }
+        classify(due.entry(), due.job());
+      }
+      page = reader.coming(page.getLast().entry(), PAGE, PAGE_BYTES);
+    }
+  }
+
+  private void classify(SlotEntry entry, Job job) {
+    if (!job.spec().target().isCalled() || job.status() == JobStatus.CANCELLED) {
+      return;
+    }
+    boolean misfires =
+        entry.isFirst()
+            && entry.cause().origin() == SlotEntry.Origin.SCHEDULED
+            && entry.due().equals(job.nextDue());
+    if (job.spec().policies().delivery() == Policies.Guarantee.AT_MOST_ONCE) {
+      add(Kind.AT_MOST_ONCE, job, 1);
+    } else if (!misfires) {
+      add(Kind.OPEN, job, 1);
+    } else if (job.spec().schedule().recurring()) {
+      recurring(job, entry.due());
+    } else {
+      Policies policies = job.spec().policies();
+      Duration late = lateness(job, entry.due());
+      boolean skipped =
+          policies.misfire() == Policies.Misfire.SKIP && MisfireRules.isLeftBehind(late);
+      boolean missed = (skipped && !entry.isInLine()) || MisfireRules.isTooOld(policies, late);
+      add(missed ? Kind.MISSED : Kind.ONE_TIME, job, 1);
+    }
+  }
+
+  private void recurring(Job job, Instant first) {
+    Policies policies = job.spec().policies();
+    if (!MisfireRules.isLeftBehind(lateness(job, first))) {
+      add(Kind.OPEN, job, 1);
+    } else if (policies.misfire() == Policies.Misfire.SKIP) {
+      add(Kind.MISSED, job, 1);
+    } else {
+      boolean all = policies.misfire() == Policies.Misfire.FIRE_ALL;
+      int count = overdue(job, first, all ? DueTimes.MAX_AT_ONCE : 1);
+      add(count == 0 ? Kind.MISSED : all ? Kind.FIRE_ALL : Kind.FIRE_LAST, job, Math.max(1, count));
+    }
+  }
+
+  /// Counts, up to `limit`, the scheduled times from `first` until now that aren't too old.
+  private int overdue(Job job, Instant first, int limit) {
+    Duration maxAge = job.spec().policies().misfireMaxAge();
+    Instant nominal = now.minus(job.spec().offset());
+    Instant oldest = maxAge == null ? first : nominal.minus(maxAge);
+    long maxOccurrences = job.spec().bounds().maxOccurrences();
+    long most =
+        maxOccurrences == 0 ? limit : Math.min(limit, maxOccurrences - job.occurrences() + 1);
+    Instant due = oldest.isAfter(first) ? next(job, oldest.minusMillis(1)) : first;
+    int count = 0;
+    while (!due.isAfter(nominal) && ++count < most) {
+      due = next(job, due);
+    }
+    return count;
+  }
+
+  private Instant next(Job job, Instant after) {
+    Instant next = UnknownZones.nextOr(Instant.MAX, () -> dues.next(job.spec(), after));
+    return Objects.requireNonNullElse(next, Instant.MAX);
+  }
+
+  private Duration lateness(Job job, Instant due) {
+    return Duration.between(job.spec().startOf(due), now);
+  }
+
+  private void add(Kind kind, Job job, long count) {
+    groups.put(kind, group(kind).plus(job.id(), count));
+  }
+}
