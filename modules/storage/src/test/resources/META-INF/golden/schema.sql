@@ -29,6 +29,14 @@ CREATE TABLE audit (
   count   INTEGER NOT NULL,
   hash    BLOB NOT NULL
 ) STRICT;
+CREATE TABLE backup_label (
+  cluster      TEXT NOT NULL,
+  cluster_name TEXT NOT NULL,
+  slot_gap     INTEGER NOT NULL,
+  node         TEXT NOT NULL,
+  created_at   INTEGER NOT NULL,
+  digest       TEXT
+) STRICT;
 CREATE TABLE calendar (
   name        TEXT PRIMARY KEY,
   exclusions  TEXT NOT NULL,
@@ -121,6 +129,9 @@ CREATE TABLE namespace_usage (
   bytes     INTEGER NOT NULL,
   PRIMARY KEY (namespace, kind)
 ) STRICT, WITHOUT ROWID;
+CREATE TABLE new_cluster (
+  one INTEGER PRIMARY KEY CHECK (one = 1)
+) STRICT;
 CREATE TABLE notice (
   url      TEXT NOT NULL,
   alarm    INTEGER NOT NULL,
@@ -138,6 +149,10 @@ CREATE TABLE notice_default (
   on_failure TEXT,
   on_success TEXT
 , checksum INTEGER) STRICT;
+CREATE TABLE purge_mark (
+  key     INTEGER PRIMARY KEY,
+  through INTEGER NOT NULL
+) STRICT;
 CREATE TABLE queue (
   name            TEXT PRIMARY KEY,
   starts          INTEGER,
@@ -215,6 +230,7 @@ CREATE INDEX job_pause_end ON job (pause_until) WHERE status = 2 AND pause_until
 CREATE INDEX ledger_by_age ON ledger (recorded_at);
 CREATE INDEX ledger_by_job_outcome ON ledger (job, outcome, recorded_at) WHERE outcome <> 0;
 CREATE INDEX ledger_by_outcome ON ledger (outcome, recorded_at) WHERE outcome <> 0;
+CREATE INDEX purge_mark_by_age ON purge_mark (through);
 CREATE UNIQUE INDEX slot_entry_by_occurrence ON slot_entry (job, due);
 CREATE INDEX slot_entry_repair ON slot_entry (job, at, due) WHERE origin >= 2;
 CREATE INDEX slot_entry_retry ON slot_entry (job, at) WHERE attempt > tried + 1;

@@ -22,18 +22,6 @@ import java.util.UUID;
 /// which is empty in a node's own database. The row records where the backup comes from, and a
 /// digest of all content, because SQLite's pages have no checksums.
 public final class BackupFormat {
-  private static final String MAKE =
-      """
-      CREATE TABLE IF NOT EXISTS backup_label (
-        cluster      TEXT NOT NULL,
-        cluster_name TEXT NOT NULL,
-        slot_gap     INTEGER NOT NULL,
-        node         TEXT NOT NULL,
-        created_at   INTEGER NOT NULL,
-        digest       TEXT
-      ) STRICT\
-      """;
-
   private static final String DEFINITION =
       "SELECT sql FROM sqlite_schema WHERE name = 'backup_label'";
   private static final String ROOT_PAGE =
@@ -97,7 +85,6 @@ public final class BackupFormat {
     try (Session session = privateWriter(copy)) {
       session.use(_ -> {
         DatabaseFiles.requireSound(copy, session);
-        session.run(MAKE);
         fill(session, label);
         return session.sql(SIGN).text(ContentHash.of(session, LABEL)).run();
       });

@@ -43,8 +43,6 @@ final class OpenDatabase {
     readers = new ReaderPool(options.readers(), opening::reader, told.failStop);
     longReads = new LongReads(options.walPages(), told.failStop, checkpoints);
     mover = new WalCheckpointer(options.walPages(), opening.reader(), told.failStop, checkpoints);
-    // Zeroes deleted rows within pages that are written anyway: a streamed copy includes those.
-    session.use(it -> it.ask("PRAGMA secure_delete = FAST"));
     writer = session.use(it -> new SqliteWriter(it, new Stopwatch(told.telemetry::committed)));
     applied = session.use(_ -> writer.commit());
   }

@@ -39,7 +39,13 @@ final class SessionFactory {
   private void prepare(Path file, Session session) {
     Schema schema = new Schema(file, session);
     schema.check();
+    if (session.ask("PRAGMA page_count").equals("0")) {
+      // Lets the file shrink in place. It can be set only before the first page is written.
+      session.run("PRAGMA auto_vacuum = INCREMENTAL");
+    }
     session.ask("PRAGMA journal_mode = WAL");
+    // Zeroes deleted rows within pages that are written anyway: a streamed copy includes those.
+    session.ask("PRAGMA secure_delete = FAST");
     settings(session, options.writerCacheKib());
     // The session does it: on its own, SQLite says nothing of a write or a sync that failed.
     session.ask("PRAGMA wal_autocheckpoint = 0");

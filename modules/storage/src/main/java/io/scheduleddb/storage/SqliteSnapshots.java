@@ -150,9 +150,6 @@ public final class SqliteSnapshots implements Snapshots {
   /// @param label makes the copy a backup; null for a node
   private Made make(@Nullable BackupLabel label) {
     StagedImage staged = stage();
-    if (staged == null && label != null) {
-      throw new ProblemException(Problem.Kind.CAPACITY, "the disk has no room for a backup");
-    }
     StoreImage image = staged != null ? staged : pin();
     Made made = null;
     try {

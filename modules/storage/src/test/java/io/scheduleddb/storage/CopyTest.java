@@ -213,13 +213,17 @@ class CopyTest {
   /// Except for the trace and the row checksums, which older nodes don't have.
   @Test
   void everyColumnOfEveryTableIsInTheDigest() throws SQLException, IOException {
-    SqliteJobStore store = filled("a.db", 20);
-    String before = hash(store);
-    store.close();
+    filled("a.db", 20).close();
     Path file = directory.resolve("a.db");
+    Dump.run(file, "INSERT INTO new_cluster VALUES (1)");
+    Dump.run(file, "INSERT INTO purge_mark VALUES (7, 9)");
+    String before = hash(file);
     Set<String> tables = new TreeSet<>();
     for (String table :
-        Dump.ask(file, "SELECT name FROM sqlite_schema WHERE type = 'table'").split("\n")) {
+        Dump.ask(
+                file,
+                "SELECT name FROM sqlite_schema WHERE type = 'table' AND name <> 'backup_label'")
+            .split("\n")) {
       tables.add(table);
       assertNotEquals("0\n", Dump.ask(file, "SELECT count(*) FROM " + table), table + " is empty");
       for (String line : Dump.ask(file, "PRAGMA table_info(" + table + ")").split("\n")) {

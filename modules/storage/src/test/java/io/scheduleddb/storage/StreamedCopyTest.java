@@ -10,13 +10,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.log.FrozenState;
 import io.scheduleddb.api.log.LogPosition;
+import io.scheduleddb.api.store.BackupLabel;
 import io.scheduleddb.api.store.Snapshots;
 import io.scheduleddb.api.telemetry.Telemetry;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Objects;
+import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -94,6 +97,26 @@ class StreamedCopyTest {
     try (SqliteJobStore member = open("b.db")) {
       member.replaceWith(received);
       assertEquals(before, hash(member));
+    }
+  }
+
+  @Test
+  void aBackupIsLabeledWithoutChangingTheStore() throws Exception {
+    BackupLabel label =
+        new BackupLabel(new UUID(1, 2), "o'clock", Duration.ofSeconds(10), "n1", at(7));
+    delete(1, 20);
+    String before = hash(store);
+    Path backup = directory.resolve("backup.db");
+    try (Snapshots.Copy copy = snapshots.backup(label)) {
+      assertArrayEquals(new String[0], directory.resolve("copies").toFile().list());
+      add(100, "later");
+      Copies.save(copy, backup);
+    }
+    assertEquals(label, BackupFormat.verify(backup).label());
+    assertEquals("0\n", Dump.ask(directory.resolve("a.db"), "SELECT count(*) FROM backup_label"));
+    BackupFormat.unlabel(backup);
+    try (SqliteJobStore restored = open("backup.db")) {
+      assertEquals(before, hash(restored));
     }
   }
 

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 /// Scripts that were released never change.
 public final class Schema {
   /// The schema that this code reads and writes.
-  public static final int CURRENT = 23;
+  public static final int CURRENT = 24;
 
   /// "SDB1", in the file's header: whose file it is.
   private static final int APPLICATION_ID = 0x53444231;

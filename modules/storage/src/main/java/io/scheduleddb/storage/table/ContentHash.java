@@ -61,6 +61,8 @@ public final class ContentHash {
           new Table("secret", "name"),
           new Table("audit", "number"),
           new Table("delivery_state", "one"),
+          new Table("new_cluster", "one"),
+          new Table("purge_mark", "key"),
           new Table("notice", "url, alarm, idx, job, due"),
           new Table("notice_default", "one"));
 

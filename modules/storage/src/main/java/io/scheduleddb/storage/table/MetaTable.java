@@ -42,6 +42,11 @@ public final class MetaTable {
     return current.nextNumber - 1;
   }
 
+  /// Returns whether no job and no namespace has ever been stored.
+  public boolean isUnused() {
+    return current.nextNumber == 1 && current.nextNamespace == 1;
+  }
+
   long nextNamespace() {
     current = new State(current.position, current.nextNumber, current.nextNamespace + 1);
     return current.nextNamespace - 1;

@@ -1,0 +1,83 @@
+package io.scheduleddb.storage;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.log.FrozenState;
+import io.scheduleddb.api.telemetry.Telemetry;
+import java.nio.file.Path;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SpaceReclaimerTest {
+  private static final int JOBS = 60;
+  private static final String PAYLOAD = '"' + "x".repeat(200_000) + '"';
+
+  @TempDir Path directory;
+
+  private SqliteJobStore open() {
+    return SqliteJobStore.open(
+        StorageOptions.of(directory.resolve("a.db")),
+        StoreSamples.NO_FAILURE,
+        Telemetry.Store.NONE);
+  }
+
+  private static void add(SqliteJobStore store, int jobs) {
+    store.write(writer -> {
+      for (int i = 0; i < jobs; i++) {
+        writer.insert(
+            StoreSamples.carrying(writer.nextNumber(NamespaceName.DEFAULT), PAYLOAD), null);
+      }
+      return true;
+    });
+    store.checkpoint();
+  }
+
+  private static String hash(SqliteJobStore store) {
+    try (FrozenState content = store.freeze()) {
+      return content.hash();
+    }
+  }
+
+  /// Keeps the newest job, whose pages are at the end of the file.
+  private void assertDeletingShrinksTheFile(SqliteJobStore store) {
+    add(store, JOBS);
+    store.write(writer -> {
+      for (long number = 1; number < JOBS; number++) {
+        writer.delete(Objects.requireNonNull(writer.job(number)));
+      }
+      return true;
+    });
+    String before = hash(store);
+    SpaceReclaimer reclaimer = new SpaceReclaimer(store, directory);
+    assertTrue(reclaimer.space().freeBytes() > 10 << 20, reclaimer.space().toString());
+
+    reclaimer.reclaim();
+
+    assertTrue(store.reader().size().database() < 1 << 20, store.reader().size().toString());
+    assertEquals(before, hash(store));
+    add(store, 1);
+  }
+
+  @Test
+  void aNewStoreShrinksInPlace() {
+    try (SqliteJobStore store = open()) {
+      assertTrue(store.usage().shrinkable());
+      assertDeletingShrinksTheFile(store);
+    }
+  }
+
+  @Test
+  void aStoreWithoutAutoVacuumIsRewrittenAndCanShrinkFromThenOn() throws Exception {
+    open().close();
+    Dump.run(directory.resolve("a.db"), "PRAGMA auto_vacuum = NONE; VACUUM");
+    try (SqliteJobStore store = open()) {
+      assertFalse(store.usage().shrinkable());
+      assertDeletingShrinksTheFile(store);
+      assertTrue(store.usage().shrinkable());
+    }
+  }
+}
