@@ -20,12 +20,20 @@ import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.common.FlowStyle;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.nodes.ScalarNode;
+import org.snakeyaml.engine.v2.nodes.Tag;
 import org.snakeyaml.engine.v2.schema.CoreSchema;
 
 /// Reads and writes YAML 1.2, which has the values of JSON: `on` and `no` are texts there.
 public final class YamlDocuments {
+  /// Decimals are not read as doubles, which would change the digits of numbers in a payload.
   private static final LoadSettings READING =
-      LoadSettings.builder().setSchema(new CoreSchema()).build();
+      LoadSettings.builder()
+          .setSchema(new CoreSchema())
+          .setTagConstructors(
+              Map.of(Tag.FLOAT, YamlDocuments::decimal))
+          .build();
 
   private static final DumpSettings WRITING =
       DumpSettings.builder()
@@ -53,6 +61,13 @@ public final class YamlDocuments {
     }
   }
 
+  private static BigDecimal decimal(Node node) {
+    if (!(node instanceof ScalarNode scalar)) {
+      throw new IllegalArgumentException("the tag !!float requires a scalar");
+    }
+    return new BigDecimal(scalar.getValue());
+  }
+
   private static JsonValue json(@Nullable Object value) {
     return switch (value) {
       case null -> JsonValue.NULL;
@@ -60,7 +75,7 @@ public final class YamlDocuments {
       case Integer number -> JsonDocuments.JSON.createValue(number);
       case Long number -> JsonDocuments.JSON.createValue(number);
       case BigInteger number -> JsonDocuments.JSON.createValue(number);
-      case Double number -> JsonDocuments.JSON.createValue(new BigDecimal(number.toString()));
+      case BigDecimal number -> JsonDocuments.JSON.createValue(number);
       case Map<?, ?> map -> {
         JsonObjectBuilder object = JsonDocuments.JSON.createObjectBuilder();
         map.forEach((name, inner) -> object.add(String.valueOf(name), json(inner)));

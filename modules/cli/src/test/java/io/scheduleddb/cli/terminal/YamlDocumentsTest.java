@@ -29,8 +29,18 @@ class YamlDocumentsTest {
             .getFirst();
     assertEquals(
         "{\"id\":\"report\",\"at\":\"2026-12-24T09:00:00Z\",\"on\":\"yes\",\"port\":8,"
-            + "\"text\":\"two\\nlines\\n\",\"list\":[1,1.5,true,null,\"1\"]}",
+            + "\"text\":\"two\\nlines\\n\",\"list\":[1,1.50,true,null,\"1\"]}",
         read.toString());
+  }
+
+  @Test
+  void numbersKeepTheirDigits() {
+    JsonValue read =
+        YamlDocuments.read("[19.90, 0.1234567890123456789012, 1234567890123456789]", "test")
+            .getFirst();
+    assertEquals("[19.90,0.1234567890123456789012,1234567890123456789]", read.toString());
+    String written = YamlDocuments.write(YamlDocuments.plain(read));
+    assertEquals(List.of(read), YamlDocuments.read(written, "test"));
   }
 
   @Test
