@@ -30,7 +30,7 @@ class BulkActionsIT {
   /// By action, the number of jobs from [#createJobsInEveryState] that it applies to.
   private static final Map<String, Integer> ACCEPTED =
       Map.of(
-          "pause", 6, "resume", 9, "trigger", 8, "retry", 2, "cancel", 7, "delete", 9, "move", 2);
+          "pause", 6, "resume", 2, "trigger", 8, "retry", 2, "cancel", 7, "delete", 9, "move", 2);
 
   @TempDir private static Path folder;
   private static NodeUnderTest node;
@@ -108,7 +108,7 @@ class BulkActionsIT {
         "1 execution would be redelivered\n", cli("failures redeliver --job lost --dry-run"));
     String preview = cli("jobs cancel lost --dry-run");
     assertTrue(preview.contains("0 jobs would be cancelled"), preview);
-    assertTrue(preview.contains("is already failed"), preview);
+    assertTrue(preview.contains("status is failed"), preview);
     assertEquals(1, node.receiver.received().stream().filter(c -> c.job().equals("lost")).count());
 
     assertEquals(202, api.post("/executions/redeliver?job=lost", "{}").status());

@@ -105,6 +105,19 @@ class ClientRetryTest {
   }
 
   @Test
+  void retriesPreviewsOfBulkActionsBecauseTheyAreDryRuns() throws IOException {
+    String jobs = answer(200, "{\"done\":2,\"refused\":0,\"refusals\":[],\"dry_run\":true}");
+    String executions = answer(200, "{\"taken\":3,\"left\":0,\"dry_run\":true}");
+    try (ScriptedNode node = new ScriptedNode(DISCONNECTS, jobs, executions)) {
+      ScheduledDbClient client = client(node.url());
+      JobFilter mail = new JobFilter().queue("mail");
+      assertEquals(2, client.jobs().previewChangeAll(mail, BulkAction.TRIGGER).done());
+      assertEquals(3, client.executions().previewRedeliverAll(new ExecutionFilter()).done());
+      assertTrue(node.requests().stream().allMatch(each -> each.line().contains("dry_run=true")));
+    }
+  }
+
+  @Test
   void retriesAnyRequestThatCertainlyDidNotArrive() throws IOException {
     String done = answer(200, "{\"done\":1,\"refused\":0,\"refusals\":[]}");
     try (ScriptedNode node = new ScriptedNode(done)) {

@@ -50,7 +50,7 @@ record BulkChange(
     }
   }
 
-  /// Mirrors the status checks of the state machine; `BulkActionsIT` verifies that they agree. The
+  /// Mirrors the status checks of the scheduler; `BulkActionsIT` verifies that they agree. The
   /// caller has already waited for this node to catch up.
   void check(JobId id) {
     Job job = jobs.job(id, Consistency.LOCAL);
@@ -61,7 +61,8 @@ record BulkChange(
     }
     boolean allowed =
         switch (form.action()) {
-          case RESUME, DELETE -> true;
+          case DELETE -> true;
+          case RESUME -> status == JobStatus.PAUSED;
           case PAUSE -> !status.isFinal();
           case TRIGGER, RETRY -> status != JobStatus.CANCELLED;
           case CANCEL -> status == JobStatus.CANCELLED || !status.isFinal();
@@ -71,7 +72,7 @@ record BulkChange(
       throw form.action() == BulkForm.Action.MOVE
           ? notMovable()
           : new ProblemException(
-              Problem.Kind.CONFLICT, "job \"" + id.name() + "\" is already " + status.text());
+              Problem.Kind.CONFLICT, "the job's status is " + status.text());
     }
   }
 
