@@ -3,8 +3,7 @@ import { reportReachable } from './connection.js';
 import { inCurrentNamespace } from './namespace.js';
 
 /** A frozen node or a network partition produces no error, so every request has a deadline. */
-const READ_TIMEOUT_MS = 15_000;
-const WRITE_TIMEOUT_MS = 120_000;
+const DEFAULT_TIMEOUT_MS = 120_000;
 const GATEWAY_STATUSES = [502, 503, 504];
 
 /** An error response from the server. */
@@ -40,10 +39,11 @@ export const session = { onExpired: () => {} };
  * @param {string} path
  * @param {object|string|Blob} [body] an object is serialized as JSON; text and files are sent unchanged
  * @param {Record<string, string>} [headers]
+ * @param {number} [timeoutMs]
  * @returns {Promise<string>}
  * @throws {ApiError|ConnectionError}
  */
-export async function requestText(method, path, body, headers = {}) {
+export async function requestText(method, path, body, headers = {}, timeoutMs = DEFAULT_TIMEOUT_MS) {
   // Browsers resolve dot segments, so the request would reach another resource, such as the namespace itself.
   if (/\/\.\.?(\/|\?|$)/.test(path)) {
     throw new ApiError(400, { detail: 'Browsers can\'t access a resource named "." or "..". Use the command line.' });
@@ -53,7 +53,7 @@ export async function requestText(method, path, body, headers = {}) {
     // CSRF protection: other sites can't set this header.
     headers: { 'X-Requested-With': 'dashboard', ...headers },
     cache: 'no-store',
-    signal: AbortSignal.timeout(method === 'GET' ? READ_TIMEOUT_MS : WRITE_TIMEOUT_MS),
+    signal: AbortSignal.timeout(timeoutMs),
   };
   if (body !== undefined) {
     init.headers['Content-Type'] ??= 'application/json';
@@ -99,8 +99,8 @@ async function receive(url, init) {
  */
 export const request = async (...args) => JSON.parse(await requestText(...args));
 
-/** @type {(path: string) => Promise<any>} */
-export const get = path => request('GET', path);
+/** @type {(path: string, timeoutMs?: number) => Promise<any>} */
+export const get = (path, timeoutMs) => request('GET', path, undefined, {}, timeoutMs);
 
 /** @type {(path: string, body?: object|string) => Promise<any>} */
 export const post = (path, body = {}) => request('POST', path, body);

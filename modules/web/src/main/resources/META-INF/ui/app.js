@@ -20,6 +20,7 @@ import { Timeline } from './timeline.js';
 import { useData } from './use-data.js';
 
 const HEARTBEAT_SECONDS = 5;
+const HEARTBEAT_TIMEOUT_MS = 12_000;
 
 /**
  * @typedef {object} Route
@@ -136,7 +137,7 @@ function ThemeSelect() {
 function Shell({ user, onSignOut, onNamespacesChange }) {
   const route = useRoute();
   // This request is also the heartbeat that detects connection loss on pages that don't refresh their data.
-  const deliveries = useData(() => get('/deliveries'), [], HEARTBEAT_SECONDS);
+  const deliveries = useData(() => get('/deliveries', HEARTBEAT_TIMEOUT_MS), [], HEARTBEAT_SECONDS);
   const can = permissions(user);
   const page = PAGES.find(({ name }) => name === route.page);
   const component = (route.rest.length > 0 && page?.detail) || page?.component || NotFound;
@@ -164,7 +165,7 @@ function Shell({ user, onSignOut, onNamespacesChange }) {
         </div>
       </header>
       <main>
-        <${ConnectionBanner} />
+        <${ConnectionBanner} heartbeatError=${deliveries.error} />
         <${DeliveryPauseBanner} deliveries=${deliveries} can=${can} />
         <${component} key=${[route.page, ...route.rest].join('/')} route=${route} can=${can} deliveries=${deliveries}
           onNamespacesChange=${onNamespacesChange} />
@@ -174,13 +175,13 @@ function Shell({ user, onSignOut, onNamespacesChange }) {
 
 /** @param {{signInError: Error|null}} props */
 function App({ signInError }) {
-  const source = useData(() => get('/session').then(withNamespaces), []);
+  const source = useData(() => get('/session', HEARTBEAT_TIMEOUT_MS).then(withNamespaces), []);
   const { data: user, reload } = source;
   const { lostAt } = useConnection();
   session.onExpired = () => renewSession().catch(reload);
 
   // The shell has its own heartbeat. Without it, polling the session detects when the server is back.
-  const needsPolling = !user?.scopes?.length && Boolean(lostAt || source.error);
+  const needsPolling = !user?.scopes?.length && Boolean(lostAt);
   useEffect(() => {
     const timer = needsPolling && setInterval(reload, HEARTBEAT_SECONDS * 1_000);
     return () => clearInterval(timer);

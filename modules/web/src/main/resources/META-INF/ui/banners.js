@@ -8,12 +8,20 @@ import { ActionButton } from './parts.js';
 
 /** @typedef {import('./use-data.js').Source<{paused: boolean, paused_at?: string, reason?: string}>} Deliveries */
 
-export function ConnectionBanner() {
+/** @param {{heartbeatError?: Error & {status?: number}}} props */
+export function ConnectionBanner({ heartbeatError }) {
   const { lostAt } = useConnection();
-  return lostAt && html`
+  if (lostAt) {
+    return html`
+      <div class="notice bad banner" role="alert">
+        <b>No connection to the server since ${timeOfDay(lostAt)}.</b> Reconnecting automatically.
+      </div>`;
+  }
+  // The node responds but can't serve reads, for example because the cluster has no leader.
+  return heartbeatError?.status >= 500 ? html`
     <div class="notice bad banner" role="alert">
-      <b>No connection to the server since ${timeOfDay(lostAt)}.</b> Reconnecting automatically.
-    </div>`;
+      <b>The server can't handle requests, so this page may be out of date.</b> Cause: ${heartbeatError.message}
+    </div>` : null;
 }
 
 /** @param {{deliveries: Deliveries, can: import('./app.js').Permissions}} props */

@@ -14,7 +14,13 @@ const MAX_LISTED_REFUSALS = 3;
 export const JOB_ACTIONS = {
   pause: { label: 'Pause', past: 'paused', permission: 'write' },
   resume: { label: 'Resume', past: 'resumed', permission: 'write' },
-  trigger: { label: 'Run now', verb: 'Run', past: 'triggered', permission: 'trigger' },
+  trigger: {
+    label: 'Run now',
+    verb: 'Run',
+    past: 'triggered',
+    permission: 'trigger',
+    warning: 'Retrying jobs are not included. Use "Retry now" for them.',
+  },
   retry: { label: 'Retry now', verb: 'Retry', past: 'retried', permission: 'trigger' },
   move: { label: 'Move', past: 'moved', permission: 'write' },
   cancel: { label: 'Cancel', past: 'cancelled', permission: 'write', warning: 'Cancelled jobs stop permanently.' },

@@ -52,7 +52,7 @@ function JobDetails({ id, can }) {
           <${Panel} title="Details"><${Settings} job=${job} payload=${settings.get('payload')} zone=${zone} /><//>
           <${Explain} id=${id} zone=${zone} execution=${explained} />
         </div>
-        <${NextExecutions} job=${job} next=${next} zone=${zone} />
+        <${NextExecutions} job=${job} next=${next} executions=${executions} zone=${zone} />
       </div>
       <${Panel} title="History" flush>
         <${Executions} executions=${executions} job=${job} zone=${zone} can=${can} onChange=${source.reload}
@@ -105,9 +105,11 @@ function Actions({ job, can, onChange }) {
       <${ActionButton} class="danger" run=${remove}>Delete<//>`}`;
 }
 
-/** @param {{job: object, next: {scheduled_at: string}[], zone: string}} props */
-function NextExecutions({ job, next, zone }) {
-  const times = next.map(each => each.scheduled_at);
+/** @param {{job: object, next: object[], executions: object[], zone: string}} props */
+function NextExecutions({ job, next, executions, zone }) {
+  // The server also lists an execution that has started and is being retried. That one belongs in the history.
+  const started = executions.filter(each => each.attempts.length > 0).map(each => each.scheduled_at);
+  const times = next.map(each => each.scheduled_at).filter(time => !started.includes(time));
   const followsTransition = i => i > 0 && offsetName(times[i], zone) !== offsetName(times[i - 1], zone);
   const none = job.status === 'paused' ? 'None while the job is paused.' : 'No executions are scheduled.';
   return html`

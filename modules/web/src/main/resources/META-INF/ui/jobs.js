@@ -84,7 +84,8 @@ function Results({ firstPage, filter, can, onChange }) {
               ${can.write && html`
                 <th class="tight"><input type="checkbox" aria-label="Select all listed jobs" checked=${allSelected}
                   onChange=${() => setSelected(allSelected ? [] : jobs)} /></th>`}
-              <${NamespaceHeader} /><th>Job</th><th>Status</th><th>Next execution</th>
+              <${NamespaceHeader} /><th>Job</th><th>Status</th>
+              <th class="phone-off">Next execution</th>
               <th class="phone-off">Schedule</th><th class="phone-off">Receiver</th>
             </tr></thead>
             <tbody>${jobs.map(job => html`
@@ -133,7 +134,7 @@ function Row({ job, selected, onToggle }) {
         ${job.consecutive_failures > 0 && html`
           <div><span class="state bad">${plural(job.consecutive_failures, 'consecutive failure')}</span></div>`}
       </td>
-      <td>${hasNext
+      <td class="phone-off">${hasNext
         ? html`<span title=${dateTime(job.next_due, undefined, true)}>${relative(job.next_due)}</span>`
         : html`<span class="muted">–</span>`}</td>
       <td class="phone-off">${describeSchedule(job)}</td>

@@ -12,6 +12,7 @@ const NAME_PATTERN = '[a-z0-9]([a-z0-9\\-]{0,61}[a-z0-9])?';
 /** The limits that the form edits. A rate is a number per period. */
 const LIMITS = [
   { field: 'max_jobs', label: 'Jobs', noun: 'job' },
+  { field: 'max_bytes', label: 'Storage (bytes)', noun: 'stored byte' },
   { field: 'concurrency', label: 'Concurrent calls', noun: 'concurrent call', max: 1_000 },
   { field: 'create_rate', label: 'New jobs', noun: 'new job', max: 1_000_000, isRate: true },
   { field: 'call_rate', label: 'Calls', noun: 'call', max: 1_000_000, isRate: true },

@@ -5,7 +5,7 @@ import { instantsAt, localTime, offsetName } from './time.js';
 /**
  * @typedef {object} TimeValue
  * @property {string} local the text of the datetime-local input
- * @property {number} pass which occurrence of a repeated local time is meant: 0 for the first, 1 for the second
+ * @property {number} pass for a repeated local time: 0 before the DST transition, 1 after it
  */
 
 /** @type {(instant: Date|number|string, zone: string) => TimeValue} drops the milliseconds */
@@ -35,7 +35,7 @@ export function TimeInput({ label, value, zone, onChange }) {
     ${instants.length > 1 && html`
       <select aria-label="This time occurs twice" value=${value.pass}
         onChange=${event => onChange({ ...value, pass: Number(event.target.value) })}>
-        ${['First', 'Second'].map((ordinal, pass) => html`
-          <option value=${pass}>${ordinal} occurrence of this time (${offsetName(instants[pass], zone)})</option>`)}
+        ${['Before', 'After'].map((side, pass) => html`
+          <option value=${pass}>${side} the DST transition (${offsetName(instants[pass], zone)})</option>`)}
       </select>`}`;
 }

@@ -2,6 +2,8 @@
 import { useEffect, useRef, useState } from './standalone.module.js';
 import { useConnection } from './connection.js';
 
+const RETRY_SECONDS = 5;
+
 /**
  * @template T
  * @typedef {object} Source
@@ -13,6 +15,7 @@ import { useConnection } from './connection.js';
 
 /**
  * Calls `load` when the inputs change, after a lost connection returns, and periodically while the tab is visible.
+ * A load that fails with a server or connection error is retried even without periodic loads.
  * @template T
  * @param {() => Promise<T>} load
  * @param {any[]} inputs JSON values that identify the data; data for other inputs is never returned
@@ -30,22 +33,24 @@ export function useData(load, inputs, refreshSeconds = 0) {
   useEffect(() => {
     let active = true;
     let loading = false;
+    let needsRetry = false;
     const run = async () => {
       if (loading) {
         return;
       }
       loading = true;
-      const update = await latestLoad.current().then(
-        data => () => ({ key, data, loadedAt: new Date() }),
-        error => previous => ({ ...(previous.key === key && previous), key, error }));
+      const result = await latestLoad.current().then(
+        data => ({ data, loadedAt: new Date(), error: undefined }),
+        error => ({ error }));
       loading = false;
+      needsRetry = Boolean(result.error) && !(result.error.status < 500);
       if (active) {
-        setState(update);
+        setState(previous => ({ ...(previous.key === key && previous), key, ...result }));
       }
     };
-    const refresh = () => refreshSeconds && !document.hidden && run();
+    const refresh = () => (refreshSeconds || needsRetry) && !document.hidden && run();
     run();
-    const timer = refreshSeconds && setInterval(refresh, refreshSeconds * 1_000);
+    const timer = setInterval(refresh, (refreshSeconds || RETRY_SECONDS) * 1_000);
     document.addEventListener('visibilitychange', refresh);
     return () => {
       active = false;

@@ -124,7 +124,7 @@ class DashboardEditingIT {
   void aSkippedTimeIsRejectedAndARepeatedOneOffersBothInstants() throws Exception {
     browser.open("jobs/new").type("Id", "dst").type("Payload", PAYLOAD);
     browser.set("When", "2037-03-29T02:30:00").click("Create").sees("doesn't exist in Europe/");
-    browser.set("When", "2037-10-25T02:30:00").select("This time occurs twice", "Second");
+    browser.set("When", "2037-10-25T02:30:00").select("This time occurs twice", "After");
     browser.click("Create").sees("The job was created.");
     assertStored("dst", "\"timestamp\":\"2037-10-25T01:30:00");
     assertStored("dst", "\"payload\":" + PAYLOAD);
