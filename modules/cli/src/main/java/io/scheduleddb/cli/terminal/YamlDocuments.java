@@ -31,8 +31,7 @@ public final class YamlDocuments {
   private static final LoadSettings READING =
       LoadSettings.builder()
           .setSchema(new CoreSchema())
-          .setTagConstructors(
-              Map.of(Tag.FLOAT, YamlDocuments::decimal))
+          .setTagConstructors(Map.of(Tag.FLOAT, YamlDocuments::decimal))
           .build();
 
   private static final DumpSettings WRITING =

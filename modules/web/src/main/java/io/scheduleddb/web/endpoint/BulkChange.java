@@ -71,8 +71,7 @@ record BulkChange(
     if (!allowed) {
       throw form.action() == BulkForm.Action.MOVE
           ? notMovable()
-          : new ProblemException(
-              Problem.Kind.CONFLICT, "the job's status is " + status.text());
+          : new ProblemException(Problem.Kind.CONFLICT, "the job's status is " + status.text());
     }
   }
 
