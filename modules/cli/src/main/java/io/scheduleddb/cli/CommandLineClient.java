@@ -54,8 +54,8 @@ public final class CommandLineClient {
     commands.put("completion", Completion::script);
   }
 
-  /// With the command that `word` begins, or with all when there is no such command.
-  private CommandSpec root(String word) {
+  /// Returns the command tree: only the command named `word`, or all if there is no such command.
+  CommandSpec root(String word) {
     CommandSpec root = CommandSpec.create().name(PROGRAM);
     commands.forEach((name, command) -> {
       if (name.equals(word) || !commands.containsKey(word)) {
