@@ -4,6 +4,7 @@ import io.scheduleddb.api.Event;
 import io.scheduleddb.cli.CommandLineClient;
 import io.scheduleddb.server.command.AuditCommand;
 import io.scheduleddb.server.command.BackupCommand;
+import io.scheduleddb.server.command.CommandArguments;
 import io.scheduleddb.server.command.HealthCommand;
 import io.scheduleddb.server.command.RecoverCommand;
 import io.scheduleddb.server.command.RestoreCommand;
@@ -36,6 +37,7 @@ public final class Main {
   static final int WRONG_SETTING = 64;
 
   private static final String DEV = "dev";
+  private static final String DISCARD_DAMAGED = "--discard-damaged";
 
   private static final String COMMANDS =
       """
@@ -57,9 +59,10 @@ public final class Main {
             Show the health of a node. Exit code 0: ready; 1: not ready; 69: not reachable.
         scheduled-db dev [--port PORT] [--now INSTANT] [settings]
             Run a node for tests, whose clock they move. dev --help says more.
-        scheduled-db recover [settings]
+        scheduled-db recover [--discard-damaged] [settings]
             Make this stopped node a new cluster of its own. This is the last resort, when a
-            majority of the nodes is lost for good.
+            majority of the nodes is lost for good. With --discard-damaged, rows that fail their
+            checksums are deleted and listed, and a damaged log is replaced.
 
       """;
 
@@ -159,9 +162,15 @@ public final class Main {
   }
 
   private static String recover(List<String> arguments, ProcessHalt failStop) {
-    Configuration configuration = Configuration.of(new SettingSource(arguments, System.getenv()));
+    CommandArguments words = CommandArguments.of(arguments, Set.of(), Set.of(DISCARD_DAMAGED));
+    words.requireNoObjects();
+    Configuration configuration =
+        Configuration.of(new SettingSource(words.settings(), System.getenv()));
     LoggingSetup.setUp(configuration.logging(), configuration.node());
-    return RecoverCommand.run(new ModuleOptionsFactory(configuration, version()), failStop);
+    return RecoverCommand.run(
+        new ModuleOptionsFactory(configuration, version()),
+        words.options().containsKey(DISCARD_DAMAGED),
+        failStop);
   }
 
   private static void run(List<String> arguments) {

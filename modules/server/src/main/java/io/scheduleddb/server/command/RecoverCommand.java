@@ -5,6 +5,7 @@ import io.scheduleddb.api.log.Peer;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.cluster.node.MembershipState;
 import io.scheduleddb.consensus.QuorumLossRecovery;
+import io.scheduleddb.consensus.StoredLog;
 import io.scheduleddb.server.config.InvalidSettingException;
 import io.scheduleddb.server.config.ModuleOptionsFactory;
 import io.scheduleddb.server.data.DataDirectory;
@@ -30,10 +31,17 @@ public final class RecoverCommand {
 
   private RecoverCommand() {}
 
+  /// Recovers a node whose data is intact.
+  public static String run(ModuleOptionsFactory options, ProcessHalt failStop) {
+    return run(options, false, failStop);
+  }
+
   /// Returns what was done, for the user.
   ///
+  /// @param discardDamaged whether damaged rows and a damaged log are dropped instead of refused
   /// @throws InvalidSettingException when the data directory isn't that of a stopped member
-  public static String run(ModuleOptionsFactory options, ProcessHalt failStop) {
+  public static String run(
+      ModuleOptionsFactory options, boolean discardDamaged, ProcessHalt failStop) {
     if (!DataDirectory.isUsed(options.configuration())) {
       // Left as it is, so that a backup can be restored there.
       throw nothingToRecover(options.configuration().dataDirectory());
@@ -46,25 +54,43 @@ public final class RecoverCommand {
       if (lost == null) {
         throw nothingToRecover(directory.path());
       }
-      UUID next = next(intent);
-      if (!next.equals(lost)) {
-        QuorumLossRecovery recovery = new QuorumLossRecovery(directory.raft(), lost, next);
-        QuorumLossRecovery.Found found = recovery.look(applied(directory, failStop));
-        Peer self =
-            options.self(
-                directory.peer(),
-                RaftPort.of(options.configuration(), directory),
-                options.configuration().http().port());
-        recovery.run(self, found);
-        directory.standing().store(MembershipState.alone(next));
-        Files.deleteIfExists(intent.file());
-        return told(self, lost, next, found);
+      Peer self =
+          options.self(
+              directory.peer(),
+              RaftPort.of(options.configuration(), directory),
+              options.configuration().http().port());
+      DataSalvage salvage =
+          new DataSalvage(options, directory, new StoredLog(directory.raft(), lost), failStop);
+      DataSalvage.Result salvaged = new DataSalvage.Result("", false);
+      // A recovery that is resumed has passed this point before.
+      if (!intent.exists() && discardDamaged) {
+        salvaged = salvage.discardDamaged(self);
+      } else if (!intent.exists()) {
+        salvage.requireIntact();
       }
-      Files.deleteIfExists(intent.file());
-      return "cluster %s is recovered\n".formatted(next);
+      String recovery =
+          salvaged.recovered() ? "" : recover(directory, intent, self, lost, failStop);
+      directory.quarantine().clearDamage();
+      return salvaged.report() + recovery;
     } catch (IOException e) {
       throw new UncheckedIOException("the recovery can't go on; call it again", e);
     }
+  }
+
+  private static String recover(
+      DataDirectory directory, DurableProperties intent, Peer self, UUID lost, ProcessHalt failStop)
+      throws IOException {
+    UUID next = next(intent);
+    String report = "cluster %s is recovered\n".formatted(next);
+    if (!next.equals(lost)) {
+      QuorumLossRecovery recovery = new QuorumLossRecovery(directory.raft(), lost, next);
+      QuorumLossRecovery.Found found = recovery.look(applied(directory, failStop));
+      recovery.run(self, found);
+      directory.standing().store(MembershipState.alone(next));
+      report = told(self, lost, next, found);
+    }
+    Files.deleteIfExists(intent.file());
+    return report;
   }
 
   private static InvalidSettingException nothingToRecover(Path directory) {
@@ -98,6 +124,7 @@ public final class RecoverCommand {
             .formatted(self.id(), found.last().term(), found.last().index(), next));
     told.append("Start it as usual. The other nodes need empty data directories, and join anew:\n");
     told.append("with their old ones they can't, and must not be started.\n");
+    told.append("Nodes that stopped because of damaged data only need to be started.\n");
     return told.toString();
   }
 }

@@ -66,7 +66,11 @@ public final class RestorePlan {
 
   /// Where the new log begins.
   public LogPosition first() {
-    LogPosition last = contents.position();
+    return first(contents.position(), now);
+  }
+
+  /// Returns where a log begins that replaces, at `now`, a lost one that went beyond `last`.
+  static LogPosition first(LogPosition last, Instant now) {
     long micros = ChronoUnit.MICROS.between(Instant.EPOCH, now);
     return new LogPosition(last.term() + 1, Math.max(last.index() + 1, micros));
   }
