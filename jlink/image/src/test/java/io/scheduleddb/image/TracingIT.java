@@ -114,12 +114,10 @@ class TracingIT {
     assertTrue(apply.startNanos() >= propose.startNanos() - 1_000_000);
   }
 
-  /// Slots that were granted by one entry of the log share its fence.
   private CollectedSpan grantOf(CollectedSpan delivery) {
     return collector.spans("grant").stream()
         .filter(grant ->
-            List.of("scheduled_db.slot", "scheduled_db.fence").stream()
-                .allMatch(name -> grant.attribute(name).equals(delivery.attribute(name))))
+            grant.attribute("scheduled_db.slot").equals(delivery.attribute("scheduled_db.slot")))
         .findAny()
         .orElseThrow(() -> new AssertionError(delivery + " of " + collector.spans("grant")));
   }

@@ -1,7 +1,6 @@
 package io.scheduleddb.consensus;
 
 import io.scheduleddb.api.TraceContext;
-import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.log.Command;
@@ -56,8 +55,8 @@ public final class ToldProposals implements Tracing, Tracing.Proposal {
   }
 
   @Override
-  public Sending sending(Job job, SlotEntry entry, Grant grant, @Nullable TraceContext granting) {
-    return NONE.sending(job, entry, grant, granting);
+  public Sending sending(Job job, SlotEntry entry, long fence, @Nullable TraceContext granting) {
+    return NONE.sending(job, entry, fence, granting);
   }
 
   @Override

@@ -236,7 +236,8 @@ class ExplainTest {
     simulation.advance(Duration.ofSeconds(61));
     Reason grant = explain(in(60)).reasons().get(1);
     assertEquals("node-1", grant.parameters().get("node_id"));
-    assertEquals(simulation.deliveries().getFirst().fence(), grant.parameters().get("fence"));
+    long granted = simulation.store().reader().grants().getLast().fence();
+    assertEquals(granted, grant.parameters().get("fence"));
     simulation.crash();
     simulation.settle();
     assertTold(in(60), Verdict.OPEN, Code.SCHEDULE, Code.GRANT, Code.UNCERTAIN, Code.UNDER_WAY);

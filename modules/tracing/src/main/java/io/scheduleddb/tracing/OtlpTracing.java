@@ -13,7 +13,6 @@ import io.opentelemetry.sdk.resources.Resource;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
 import io.opentelemetry.sdk.trace.samplers.Sampler;
 import io.scheduleddb.api.TraceContext;
-import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.log.Command;
@@ -122,11 +121,11 @@ public final class OtlpTracing implements Tracing {
   }
 
   @Override
-  public Sending sending(Job job, SlotEntry entry, Grant grant, @Nullable TraceContext granting) {
+  public Sending sending(Job job, SlotEntry entry, long fence, @Nullable TraceContext granting) {
     SpanBuilder span = tracer.spanBuilder("deliver").setNoParent().setSpanKind(SpanKind.CLIENT);
     link(span, granting, "grant");
     link(span, job.trace(), "request");
-    SendingSpan.describe(span, job, entry, grant);
+    SendingSpan.describe(span, job, entry, fence);
     return new SendingSpan(span.startSpan(), entry.at());
   }
 

@@ -5,7 +5,6 @@ import io.opentelemetry.api.trace.SpanBuilder;
 import io.opentelemetry.api.trace.StatusCode;
 import io.scheduleddb.api.TraceContext;
 import io.scheduleddb.api.delivery.Attempt;
-import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.Job;
@@ -18,7 +17,7 @@ import java.time.Instant;
 /// @param at the instant it was to start
 record SendingSpan(Span span, Instant at) implements Tracing.Sending {
 
-  static void describe(SpanBuilder span, Job job, SlotEntry entry, Grant grant) {
+  static void describe(SpanBuilder span, Job job, SlotEntry entry, long fence) {
     RedactedUrl receiver = RedactedUrl.of(job.spec().target().url());
     if (receiver != null) {
       span.setAttribute(SpanAttributes.URL, receiver.url());
@@ -30,7 +29,7 @@ record SendingSpan(Span span, Instant at) implements Tracing.Sending {
     span.setAttribute(SpanAttributes.OCCURRENCE, entry.due().toString());
     span.setAttribute(SpanAttributes.ATTEMPT, (long) entry.attempt());
     span.setAttribute(SpanAttributes.SLOT, entry.slot());
-    span.setAttribute(SpanAttributes.FENCE, grant.fence());
+    span.setAttribute(SpanAttributes.FENCE, fence);
   }
 
   @Override

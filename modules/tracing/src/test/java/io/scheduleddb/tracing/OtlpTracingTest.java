@@ -131,7 +131,7 @@ class OtlpTracingTest {
         tracing.sending(
             TracingSamples.job("http://u:p@example.com/a?key=s3cret", TracingSamples.CALLER),
             TracingSamples.ENTRY,
-            TracingSamples.GRANT,
+            TracingSamples.GRANT.fence(),
             granting.context());
     TraceContext told = Objects.requireNonNull(sending.context());
     sending.ended(TracingSamples.result(200, null));
@@ -174,7 +174,7 @@ class OtlpTracingTest {
         .sending(
             TracingSamples.job("http://[::1]:9/", null),
             TracingSamples.ENTRY,
-            TracingSamples.GRANT,
+            TracingSamples.GRANT.fence(),
             null)
         .ended(TracingSamples.result(status, error));
     assertTrue(only("deliver").failed());
@@ -188,7 +188,7 @@ class OtlpTracingTest {
         .sending(
             TracingSamples.job("http://a/", TracingSamples.UNSAMPLED),
             TracingSamples.ENTRY,
-            TracingSamples.GRANT,
+            TracingSamples.GRANT.fence(),
             TracingSamples.UNSAMPLED)
         .ended(TracingSamples.result(200, null));
     assertEquals(List.of(), only("deliver").links());

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param number 1 for the first
 /// @param node the id of the node that made the call
-/// @param fence the log index of the grant under which it was made
+/// @param fence the call's `Scheduled-Fence`; before log format 18, the log index of its grant
 /// @param lateness from the instant the attempt was to start until it did
 /// @param result what came of it
 /// @param waited how long it stood in line before that instant, for its queue or for other jobs

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param epoch the Raft term of the leader that granted; a slot has one grant per epoch
 /// @param owners who delivers; nobody when the slot was given back
-/// @param fence the log index of the grant: every delivery under it carries this number, and it is
-///   higher than that of every earlier grant
+/// @param fence the log index of the grant: every call under it carries at least this number, and
+///   every call under an earlier grant of the slot carries a lower one
 /// @param uncertainUntil entries with an `at` up to this instant may have been started under an
 ///   earlier grant whose holder didn't report; null when there was none
 public record Grant(

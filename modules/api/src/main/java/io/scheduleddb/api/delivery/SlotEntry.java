@@ -5,6 +5,7 @@ import io.scheduleddb.api.job.FarFuture;
 import io.scheduleddb.api.job.Policies.Overlap;
 import java.time.Instant;
 import java.util.Locale;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// One pending attempt. There is at most one for an occurrence.
@@ -52,8 +53,22 @@ public record SlotEntry(long slot, Instant at, long job, Instant due, int attemp
     /// The schedule.
     public static final Cause SCHEDULE = new Cause(Origin.SCHEDULED, null, 0, null);
 
+    /// The schedule of a one-time job, after the execution has waited for another one. It is late
+    /// because of its overlap policy, so the misfire policy doesn't apply.
+    public static final Cause DEFERRED = new Cause(Origin.SCHEDULED, Overlap.QUEUE, 0, null);
+
     public Cause {
       Invariant.check(before >= 0, "attempts before negative", before);
+    }
+
+    /// Returns the overlap policy that the user requested for this execution, or null.
+    public @Nullable Overlap requestedOverlap() {
+      return origin == Origin.SCHEDULED ? null : overlap;
+    }
+
+    /// Returns the requested overlap policy, or `ofJob` if there is none.
+    public Overlap overlapOr(Overlap ofJob) {
+      return Objects.requireNonNullElse(requestedOverlap(), ofJob);
     }
   }
 

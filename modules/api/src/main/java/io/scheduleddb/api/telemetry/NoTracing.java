@@ -36,7 +36,7 @@ enum NoTracing
   }
 
   @Override
-  public Sending sending(Job job, SlotEntry entry, Grant grant, @Nullable TraceContext granting) {
+  public Sending sending(Job job, SlotEntry entry, long fence, @Nullable TraceContext granting) {
     return this;
   }
 

@@ -45,8 +45,9 @@ public interface Tracing extends AutoCloseable {
 
   /// An attempt is about to be made.
   ///
+  /// @param fence the call's `Scheduled-Fence`
   /// @param granting the span of the slot's grant; null when that wasn't told
-  Sending sending(Job job, SlotEntry entry, Grant grant, @Nullable TraceContext granting);
+  Sending sending(Job job, SlotEntry entry, long fence, @Nullable TraceContext granting);
 
   /// Tells what is left to tell, for two seconds at most.
   @Override

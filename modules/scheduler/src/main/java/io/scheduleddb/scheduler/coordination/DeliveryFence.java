@@ -20,9 +20,15 @@ public final class DeliveryFence {
   /// No epoch: this node doesn't lead.
   private static final long NONE = -1;
 
+  private final AppliedLog log = new AppliedLog();
   private volatile BooleanSupplier confirmed = () -> false;
   private volatile long epoch = NONE;
   private volatile boolean shut;
+
+  /// Returns the log position that calls carry as their fence.
+  public AppliedLog log() {
+    return log;
+  }
 
   /// Sets who knows whether a majority has confirmed the leadership lately.
   public void connect(BooleanSupplier confirmed) {

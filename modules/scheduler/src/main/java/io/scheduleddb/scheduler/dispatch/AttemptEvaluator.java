@@ -20,7 +20,7 @@ public record AttemptEvaluator(String node, RetryRules retries, Telemetry.Delive
         new Attempt(
             flight.entry().attempt(),
             call.node() == null ? node : call.node(),
-            flight.fence(),
+            flight.recordedFence(),
             Duration.between(flight.entry().at(), result.startedAt()),
             result,
             flight.waited());

@@ -83,7 +83,7 @@ public final class CallTracker {
     }
     found(entry);
     reports.started(flight, advance);
-    Tracing.Sending sending = tracing.sending(job, entry, grant, trace);
+    Tracing.Sending sending = tracing.sending(job, entry, flight.fence(), trace);
     Courier.Ongoing call =
         courier.deliver(
             delivery(flight, grant, sending.context()),

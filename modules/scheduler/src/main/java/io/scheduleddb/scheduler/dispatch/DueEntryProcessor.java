@@ -50,6 +50,7 @@ public final class DueEntryProcessor {
   private final DispatchRules judge;
   private final CommandSender outbox;
   private final DeliveryFence fence;
+  private final FenceTokens tokens;
   private final DispatchEntries entries;
   private final NamespaceLimiter namespaces;
   private final CallLimiter places;
@@ -77,9 +78,10 @@ public final class DueEntryProcessor {
     this.dues = dues;
     this.searches = searches;
     this.holds = holds;
-    this.judge = new DispatchRules(reader, dues, holds);
+    this.judge = new DispatchRules(reader, dues, holds, fence.log());
     this.outbox = outbox;
     this.fence = fence;
+    this.tokens = new FenceTokens(fence.log(), outbox);
     this.namespaces = new NamespaceLimiter(reader.namespaces());
     this.places = new CallLimiter(options, namespaces);
     this.entries = new DispatchEntries(options, streams, places, searches);
@@ -158,6 +160,7 @@ public final class DueEntryProcessor {
     fastHosts.abandoned(flight.entry());
     gate.ended(flight.entry());
     if (calls.lost(flight)) {
+      tokens.lost(flight);
       judge.lost(flight.entry(), now);
       entries.schedule(flight.entry());
     }
@@ -212,7 +215,7 @@ public final class DueEntryProcessor {
       if (!entries.isDue(now)) {
         return DispatchEntries.earliest(entries.nextAt(now), leftovers.step(now));
       }
-      if (!fence.isOpen(epoch)) {
+      if (!fence.isOpen(epoch) || !tokens.isReady()) {
         return now.plus(FENCED);
       }
       if (judged == AT_ONCE) {
@@ -286,13 +289,15 @@ public final class DueEntryProcessor {
         return null;
       }
       Duration waited = ticket == null ? Duration.ZERO : ticket.waited(entry.at());
+      long token = tokens.next(grant);
       InFlightAttempt flight =
           new InFlightAttempt(
               entry,
               job,
               host(job),
               DueQueue.bytes(job),
-              grant.fence(),
+              token,
+              tokens.recorded(token, grant),
               epoch,
               waited,
               QueueGate.isPaced(standing));
@@ -365,11 +370,7 @@ public final class DueEntryProcessor {
   /// Breaks off the calls of the job's earlier occurrences, and has the log end those that have
   /// none.
   private void endEarlier(SlotEntry entry, Job job, long fence, String reason) {
-    List<SlotEntry> earlier =
-        reader.entries(entry.job()).stream()
-            .filter(each -> each.due().isBefore(entry.due()))
-            .filter(each -> !each.cause().origin().isRepair())
-            .toList();
+    List<SlotEntry> earlier = judge.replacedBy(entry, job);
     earlier.forEach(each -> calls.replace(each, reason));
     if (!earlier.stream().allMatch(calls::isUnderWay)) {
       outbox.send(new Command.ReplaceOccurrences(job.id(), entry, fence, List.of(), reason));

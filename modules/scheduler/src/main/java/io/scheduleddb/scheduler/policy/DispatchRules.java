@@ -11,12 +11,14 @@ import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.scheduler.coordination.AppliedLog;
 import io.scheduleddb.scheduler.coordination.DeliveryFence;
 import io.scheduleddb.scheduler.coordination.JobLocks;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -27,16 +29,18 @@ public final class DispatchRules {
   private final DueTimes dues;
   private final MisfireRules misfires;
   private final OverlapRules overlaps;
+  private final OneTimeOverlapRules oneTimeOverlaps;
   private final Map<SlotEntry, Instant> lost = new HashMap<>();
   private final Set<SlotEntry> withheld = new HashSet<>();
   private Instant since = Instant.MAX;
   private Instant begun = Instant.EPOCH;
 
-  public DispatchRules(JobStore.Reader reader, DueTimes dues, JobLocks holds) {
+  public DispatchRules(JobStore.Reader reader, DueTimes dues, JobLocks holds, AppliedLog log) {
     this.reader = reader;
     this.dues = dues;
     this.misfires = new MisfireRules(dues);
     this.overlaps = new OverlapRules(reader, dues, holds);
+    this.oneTimeOverlaps = new OneTimeOverlapRules(reader, holds, log);
   }
 
   /// A new epoch: no earlier leader knows a job that was created after `since`, so none has started
@@ -79,6 +83,9 @@ public final class DispatchRules {
   public DispatchDecision judge(
       SlotEntry entry, Job job, Grant grant, @Nullable QueueTicket ticket, Instant now) {
     DispatchDecision decision = decide(entry, job, grant, ticket, now);
+    if (oneTimeOverlaps.applyTo(job)) {
+      decision = oneTimeOverlaps.withoutOverlap(decision, entry, job, now);
+    }
     return decision instanceof DispatchDecision.CatchUp
         ? new DispatchDecision.CatchUp(ticket != null || isLeftBehind(entry, job))
         : decision;
@@ -133,7 +140,9 @@ public final class DispatchRules {
         && intent instanceof DispatchDecision.Skip(_, var outcome, _, _)
         && outcome == Outcome.SKIPPED) {
       // Its receiver may have been called, before an earlier one went on after a pause.
-      return new DispatchDecision.Wait();
+      return oneTimeOverlaps.applyTo(job)
+          ? new DispatchDecision.Defer(OverlapRules.STILL_OPEN, null)
+          : new DispatchDecision.Wait();
     }
     boolean behind =
         MisfireRules.isLeftBehind(Duration.between(entry.at(), now))
@@ -174,9 +183,10 @@ public final class DispatchRules {
   /// Policies were asked when it lined up. What is late goes behind what is on time.
   private DispatchDecision waited(SlotEntry entry, Job job, Instant now) {
     if (entry.cause().origin().isRepair()) {
-      return overlaps.judge(entry, job, now);
+      return overlap(entry, job, now);
     }
     if (entry.cause().origin() == Origin.TRIGGERED
+        && !oneTimeOverlaps.applyTo(job)
         && !(overlaps.judge(entry, job, now) instanceof DispatchDecision.Deliver)) {
       // An earlier one has come since, at the end of a pause.
       return new DispatchDecision.Wait();
@@ -196,7 +206,9 @@ public final class DispatchRules {
     Instant nominal = now.minus(job.spec().offset());
     Duration late = Duration.between(entry.due(), nominal);
     boolean scheduled = entry.cause().origin() == Origin.SCHEDULED;
-    boolean isTakenUp = withheld.contains(entry) && job.spec().schedule().recurring();
+    boolean isTakenUp =
+        (withheld.contains(entry) && job.spec().schedule().recurring())
+            || entry.cause().equals(SlotEntry.Cause.DEFERRED);
     Misfire paused = scheduled ? job.missedAt(entry.due()) : null;
     DispatchDecision intent =
         paused != null
@@ -207,8 +219,25 @@ public final class DispatchRules {
     if (intent instanceof DispatchDecision.Skip) {
       return intent;
     }
-    DispatchDecision overlap = overlaps.judge(entry, job, now);
+    DispatchDecision overlap = overlap(entry, job, now);
     return overlap instanceof DispatchDecision.Deliver ? intent : overlap;
+  }
+
+  private DispatchDecision overlap(SlotEntry entry, Job job, Instant now) {
+    return oneTimeOverlaps.applyTo(job)
+        ? oneTimeOverlaps.judge(entry, job, now)
+        : overlaps.judge(entry, job, now);
+  }
+
+  /// Returns the open occurrences that end after the decision [DispatchDecision.Replace].
+  public List<SlotEntry> replacedBy(SlotEntry entry, Job job) {
+    if (oneTimeOverlaps.applyTo(job)) {
+      return oneTimeOverlaps.replacedBy(entry);
+    }
+    return reader.entries(entry.job()).stream()
+        .filter(each -> each.due().isBefore(entry.due()))
+        .filter(each -> !each.cause().origin().isRepair())
+        .toList();
   }
 
   /// An occurrence that was cancelled before it was due has its outcome, and a job that was

@@ -36,7 +36,9 @@ import java.time.Instant;
 /// counts as left behind when the misfire policy says so, because a call that hangs over a failover
 /// is to be replaced; for the others as soon as it is clear that we are late, and not the call
 /// before it. What fell into a pause and is to be delivered waits in the same way.
-final class OverlapRules {
+public final class OverlapRules {
+  public static final String STILL_OPEN = "an earlier occurrence was still open";
+
   /// An occurrence that is judged later than this wasn't held up by the one before it, but by us.
   private static final Duration PUNCTUAL = Duration.ofSeconds(1);
 
@@ -53,8 +55,8 @@ final class OverlapRules {
   /// Of a first attempt that is due at `now` at the latest.
   DispatchDecision judge(SlotEntry entry, Job job, Instant now) {
     Policies policies = job.spec().policies();
-    Overlap wanted = entry.cause().overlap();
-    Overlap overlap = wanted == null ? policies.overlap() : wanted;
+    Overlap wanted = entry.cause().requestedOverlap();
+    Overlap overlap = entry.cause().overlapOr(policies.overlap());
     boolean once = !job.spec().schedule().recurring() && wanted == null;
     if (once || overlap == Overlap.ALLOW) {
       return new DispatchDecision.Deliver();
@@ -78,7 +80,7 @@ final class OverlapRules {
       return new DispatchDecision.Replace(replacedBy(entry.due()));
     }
     // What a user wants to queue needs no place in the log: it doesn't hold up the schedule.
-    boolean waits = overlap == Overlap.QUEUE && entry.cause().overlap() != null;
+    boolean waits = overlap == Overlap.QUEUE && entry.cause().requestedOverlap() != null;
     boolean all = job.spec().policies().misfire() == Misfire.FIRE_ALL;
     boolean paused =
         entry.cause().origin() == Origin.SCHEDULED && job.missedAt(entry.due()) != null;
@@ -140,7 +142,10 @@ final class OverlapRules {
     Instant newest = job.nextDue();
     Instant nominal = now.minus(job.spec().offset());
     Overlap overlap = job.spec().policies().overlap();
-    boolean rests = job.spec().retry().isPatient() && overlap != Overlap.ALLOW && isLate(entry);
+    boolean keepsRetrying =
+        overlap == Overlap.ALLOW
+            || (overlap == Overlap.QUEUE && !job.spec().schedule().recurring());
+    boolean rests = job.spec().retry().isPatient() && !keepsRetrying && isLate(entry);
     return !entry.cause().origin().isRepair()
         && (overlap == Overlap.REPLACE || rests)
         && job.status() != JobStatus.PAUSED

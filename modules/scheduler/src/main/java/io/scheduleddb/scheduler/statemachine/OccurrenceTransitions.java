@@ -62,7 +62,7 @@ final class OccurrenceTransitions {
   /// stale, because its successor makes the attempt again.
   static Reply attempt(Command.RecordAttempt command, ApplyContext context) {
     SlotEntry entry = command.entry();
-    if (!isUnder(command.attempt().fence(), entry, context) || !context.unschedule(entry)) {
+    if (!isCurrent(command.attempt(), entry, context) || !context.unschedule(entry)) {
       return new Reply.Stale();
     }
     Job job = context.writer().job(entry.job());
@@ -110,9 +110,20 @@ final class OccurrenceTransitions {
     Instant at = retry.at().isBefore(least) ? least : retry.at();
     QueueTicketTransitions.rest(entry, context);
     context.move(job, entry, at, entry.attempt() + 1);
+    OneTimeOverlapTransitions.startNext(job, context);
     if (!job.spec().schedule().recurring() && job.status() == JobStatus.PENDING) {
       context.writer().update(job, job.moved(JobStatus.IN_PROGRESS, job.nextDue(), context.now()));
     }
+  }
+
+  /// Returns whether an attempt started under the slot's current grant. Since format 18 it carries
+  /// the log index at its start, which is lower than the index of any later grant.
+  private static boolean isCurrent(Attempt attempt, SlotEntry entry, ApplyContext context) {
+    if (!context.isSince(18)) {
+      return isUnder(attempt.fence(), entry, context);
+    }
+    Grant grant = context.writer().grant(entry.slot());
+    return grant != null && grant.fence() <= attempt.fence();
   }
 
   /// Whether what was done under a grant still counts: the slot has that grant.
@@ -185,6 +196,7 @@ final class OccurrenceTransitions {
     } else {
       OverlapTransitions.startParked(job.number(), context);
     }
+    OneTimeOverlapTransitions.startNext(job, context);
     RedeliveryTransitions.ended(entry, context);
     NoticeTransitions.ended(entry, outcome, reason, context);
   }
@@ -233,6 +245,7 @@ final class OccurrenceTransitions {
     }
     Job after = job.moved(JobStatus.PAUSED, next, context.now()).because(reason).with(null);
     context.writer().update(job, after);
+    OneTimeOverlapTransitions.paused(after, context);
     NoticeTransitions.paused(after, ended.due(), context);
     context.effects().add(new Inbox.Message.PausedFor(after.id(), reason));
   }

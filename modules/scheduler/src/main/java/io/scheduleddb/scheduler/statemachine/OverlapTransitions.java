@@ -7,6 +7,7 @@ import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.scheduler.policy.OneTimeOverlapRules;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -27,10 +28,16 @@ final class OverlapTransitions {
         || !context.unschedule(entry)) {
       return new Reply.Stale();
     }
+    if (OneTimeOverlapTransitions.applyTo(job, context)) {
+      OneTimeOverlapTransitions.defer(job, entry, context);
+      return new Reply.Done(0);
+    }
     Job moved = OccurrenceTransitions.advance(job, entry.due(), 0, defer.nextDue(), context);
     List<SlotEntry> earlier = earlier(entry, context);
-    if (earlier.isEmpty()) {
-      // It has ended meanwhile. Later than the entry before, so that the two never share a key.
+    if (earlier.isEmpty() || (context.isSince(18) && !queues(job))) {
+      // The earlier occurrence has ended, or the policy has changed, so the dispatcher decides
+      // again.
+      // The new entry is later than the old one, so that the two never share a key.
       Instant least = entry.at().plusMillis(1);
       Instant at = context.now().isBefore(least) ? least : context.now();
       context.move(moved, entry, at, entry.attempt());
@@ -59,7 +66,7 @@ final class OverlapTransitions {
       return new Reply.Stale();
     }
     boolean once = job.spec().policies().delivery() == Guarantee.AT_MOST_ONCE;
-    for (SlotEntry open : earlier(entry, context)) {
+    for (SlotEntry open : replacedBy(entry, job, context)) {
       // One that the job hasn't gone on from isn't open yet: its end would be that of the schedule.
       boolean newest = open.due().equals(job.nextDue());
       if (!newest && !replace.inFlight().contains(open.due())) {
@@ -70,6 +77,15 @@ final class OverlapTransitions {
       }
     }
     return new Reply.Done(0);
+  }
+
+  private static List<SlotEntry> replacedBy(SlotEntry entry, Job job, ApplyContext context) {
+    if (!OneTimeOverlapTransitions.applyTo(job, context)) {
+      return earlier(entry, context);
+    }
+    return context.writer().entries(job.number()).stream()
+        .filter(other -> OneTimeOverlapRules.replaces(job, entry, other))
+        .toList();
   }
 
   /// An occurrence of the job has ended: the one that waits can start, if nothing else is open
@@ -85,7 +101,7 @@ final class OverlapTransitions {
   /// Gives an entry that waits its instant: later than any time up to now, so that it never has the
   /// key that it had before it waited. A deferral that is logged once more would hit it else, and
   /// park it again while its call is under way.
-  private static void start(Job job, SlotEntry parked, ApplyContext context) {
+  static void start(Job job, SlotEntry parked, ApplyContext context) {
     context.unschedule(parked);
     context.move(job, parked, context.now().plusMillis(1), parked.attempt());
   }
@@ -93,7 +109,9 @@ final class OverlapTransitions {
   /// The job has other policies: what waits for an earlier occurrence starts when it wouldn't have
   /// to any more.
   static void release(Job job, ApplyContext context) {
-    if (!queues(job)) {
+    if (OneTimeOverlapTransitions.applyTo(job, context)) {
+      OneTimeOverlapTransitions.startNext(job, context);
+    } else if (!queues(job)) {
       for (SlotEntry open : context.writer().entries(job.number())) {
         if (waits(open)) {
           start(job, open, context);
@@ -122,7 +140,7 @@ final class OverlapTransitions {
   }
 
   /// Whether an occurrence waits for an earlier one, and not because it makes up for the past.
-  private static boolean waits(SlotEntry entry) {
+  static boolean waits(SlotEntry entry) {
     return entry.isParked() && !entry.cause().origin().isRepair();
   }
 

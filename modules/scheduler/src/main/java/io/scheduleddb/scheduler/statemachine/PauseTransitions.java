@@ -48,6 +48,7 @@ final class PauseTransitions {
             .because(pause.reason())
             .with(pause.pause());
     context.writer().update(job, after);
+    OneTimeOverlapTransitions.paused(after, context);
     if (pause.pause() != null && pause.pause().ends()) {
       context.effects().add(new Inbox.Message.Paused(pause.pause().until()));
     }
@@ -92,6 +93,7 @@ final class PauseTransitions {
     if (next != null && !open) {
       context.schedule(after, next);
     }
+    OneTimeOverlapTransitions.startNext(after, context);
     RedeliveryTransitions.fill(after, context);
     // Its calendars may have changed meanwhile, so that it is due at another instant, or never.
     CalendarTransitions.behind(after, context);
@@ -138,6 +140,7 @@ final class PauseTransitions {
     if (next != null && context.writer().entry(job.number(), next) == null) {
       context.schedule(after, next);
     }
+    OneTimeOverlapTransitions.startNext(after, context);
     RedeliveryTransitions.fill(after, context);
     return new Reply.Changed(after);
   }

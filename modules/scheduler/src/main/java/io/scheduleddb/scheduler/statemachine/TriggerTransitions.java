@@ -6,8 +6,11 @@ import io.scheduleddb.api.delivery.SlotEntry.Cause;
 import io.scheduleddb.api.delivery.SlotEntry.Origin;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.scheduler.policy.OverlapRules;
 import java.time.Instant;
 import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
@@ -44,10 +47,13 @@ final class TriggerTransitions {
   private static Reply place(Job job, Command.TriggerJob trigger, ApplyContext context) {
     SlotEntry pending = pending(job, context);
     if (pending != null && isMovable(pending, trigger, context)) {
-      if (!pending.due().isAfter(context.now())) {
+      if (!pending.due().isAfter(context.now()) && !endsWait(pending, trigger, context)) {
         // It is due, and starts as soon as it can.
         IdempotencyTransitions.note(trigger.key(), job, pending.due(), context);
         return new Reply.Placed(job, pending.due(), pending.cause().origin());
+      }
+      if (isSkipped(pending, trigger, context)) {
+        return skip(job, trigger, context);
       }
       context.unschedule(pending);
     }
@@ -61,6 +67,33 @@ final class TriggerTransitions {
     context.put(after, context.slots().entry(due, job.number(), due, 1, cause));
     IdempotencyTransitions.note(trigger.key(), job, due, context);
     return new Reply.Placed(after, due, Origin.TRIGGERED);
+  }
+
+  /// Returns whether the request overrides the overlap policy that `pending` is waiting under.
+  private static boolean endsWait(
+      SlotEntry pending, Command.TriggerJob trigger, ApplyContext context) {
+    return context.isSince(18)
+        && OverlapTransitions.waits(pending)
+        && (trigger.overlap() == Overlap.ALLOW || trigger.overlap() == Overlap.REPLACE);
+  }
+
+  /// Returns whether the request asks to be skipped because another execution is open. Such a
+  /// trigger must not take the place of `pending`: the job would never run again.
+  private static boolean isSkipped(
+      SlotEntry pending, Command.TriggerJob trigger, ApplyContext context) {
+    return context.isSince(18)
+        && trigger.overlap() == Overlap.SKIP
+        && context.writer().entries(pending.job()).stream()
+            .anyMatch(other -> !other.equals(pending) && !other.cause().origin().isRepair());
+  }
+
+  private static Reply skip(Job job, Command.TriggerJob trigger, ApplyContext context) {
+    Instant due = free(job, trigger.at(), context);
+    Cause cause = new Cause(Origin.TRIGGERED, trigger.overlap(), 0, trigger.reason());
+    SlotEntry entry = context.slots().entry(due, job.number(), due, 1, cause);
+    context.settle(entry, Outcome.SKIPPED, OverlapRules.STILL_OPEN);
+    IdempotencyTransitions.note(trigger.key(), job, due, context);
+    return new Reply.Placed(job, due, Origin.TRIGGERED);
   }
 
   /// The entry of the only occurrence of a one-time job, while no attempt of it is recorded.

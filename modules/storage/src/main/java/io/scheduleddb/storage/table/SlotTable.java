@@ -192,7 +192,7 @@ public final class SlotTable {
     Long overlap = row.numberOrNull();
     int before = row.code();
     String reason = row.textOrNull();
-    return origin == Origin.SCHEDULED
+    return origin == Origin.SCHEDULED && overlap == null
         ? Cause.SCHEDULE
         : new Cause(
             origin,

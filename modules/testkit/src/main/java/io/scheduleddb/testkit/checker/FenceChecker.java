@@ -12,7 +12,7 @@ import java.util.TreeMap;
 
 /// Holds the fences of a [History]'s deliveries against the rule that a slot has one owner:
 ///
-/// - a delivery under an older grant of a slot doesn't come long after one under a newer grant
+/// - a call with a lower fence doesn't arrive long after a call of the same slot with a higher one
 /// - a leader that was stopped or cut off delivers nothing under the grants that it knew, once the
 ///   fence window is over
 ///
@@ -91,7 +91,7 @@ public final class FenceChecker {
   }
 
   private boolean wasOnItsWay(Received one) {
-    return history.faults().stream().anyMatch(fault -> fault.leader() && fault.wasOnItsWay(one));
+    return history.faults().stream().anyMatch(fault -> fault.wasOnItsWay(one));
   }
 
   private void report(Received one, String when) {

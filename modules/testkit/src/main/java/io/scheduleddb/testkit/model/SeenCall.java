@@ -7,7 +7,7 @@ import java.time.Instant;
 ///
 /// @param node who has started it: the leader that granted its slot
 /// @param maker who makes it
-/// @param epoch the term of the grant that it is made under
+/// @param epoch the term of the leader that started it
 /// @param clock what the clock shows of the node that is at work
 /// @param now the time of the simulation
 public record SeenCall(

@@ -20,8 +20,10 @@ import io.scheduleddb.testkit.simulation.SimulationTrace;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
@@ -49,6 +51,7 @@ public final class EventRecorder implements SimulationObserver {
   private final NaiveCalendars calendars = new NaiveCalendars();
   private final List<LoggedCommand> fresh = new ArrayList<>();
   private final TreeSet<String> recovering = new TreeSet<>();
+  private final Map<Long, String> leaders = new HashMap<>();
   private long newest = -1;
 
   public EventRecorder(SimulatedCluster cluster, SimulationTrace trace) {
@@ -72,14 +75,8 @@ public final class EventRecorder implements SimulationObserver {
   }
 
   private SeenCall call(SimulatedNode node, Delivery delivery) {
-    LogEntry grant = cluster.committed().get((int) delivery.fence());
-    String leader =
-        grant.commands().stream()
-            .filter(Command.GrantSlot.class::isInstance)
-            .map(each -> ((Command.GrantSlot) each).owners().getFirst())
-            .findFirst()
-            .orElseThrow();
-    long epoch = grant.position().term();
+    long epoch = cluster.committed().get((int) delivery.fence()).position().term();
+    String leader = Objects.requireNonNull(leaders.get(epoch));
     return new SeenCall(leader, node.id(), delivery, epoch, node.clock(), cluster.now());
   }
 
@@ -118,6 +115,9 @@ public final class EventRecorder implements SimulationObserver {
       newest = entry.position().index();
       for (int i = 0; i < replies.size(); i++) {
         Command command = unconditional(entry.commands().get(i));
+        if (command instanceof Command.GrantSlot grant) {
+          leaders.put(grant.epoch(), grant.owners().getFirst());
+        }
         trace.note(cluster.now(), node, entry.position(), command, replies.get(i));
         fresh.add(new LoggedCommand(command, replies.get(i), entry.position(), entry.time()));
       }

@@ -1,6 +1,5 @@
 package io.scheduleddb.testkit.promises;
 
-import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.delivery.QueueTicket;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
@@ -10,7 +9,6 @@ import io.scheduleddb.testkit.model.JobHistory;
 import io.scheduleddb.testkit.model.NaiveCalendars;
 import io.scheduleddb.testkit.model.SeenCall;
 import io.scheduleddb.testkit.simulation.SimulatedNode;
-import java.time.Instant;
 import java.util.List;
 
 /// No call sets out for an instant that a calendar excludes, as the node has it that makes the
@@ -21,7 +19,7 @@ final class NothingExcludedStarts extends Promise {
     JobStore.Reader reader = node.reader();
     Job job = reader.job(history.id());
     boolean tried = call.attempt() > 1 || history.calls().hasStarted(call.due());
-    if (job == null || tried || mayHaveStarted(reader, call) || isTried(reader, job, call)) {
+    if (job == null || tried || mayHaveStarted(reader, job, call) || isTried(reader, job, call)) {
       return;
     }
     boolean planned =
@@ -43,13 +41,11 @@ final class NothingExcludedStarts extends Promise {
     return ticket != null && ticket.tried();
   }
 
-  private static boolean mayHaveStarted(JobStore.Reader reader, SeenCall call) {
-    for (Grant grant : reader.grants()) {
-      Instant until = grant.uncertainUntil();
-      if (grant.fence() == call.delivery().fence() && until != null) {
-        return !call.due().isAfter(until);
-      }
-    }
-    return false;
+  private static boolean mayHaveStarted(JobStore.Reader reader, Job job, SeenCall call) {
+    return reader.entries(job.number()).stream()
+        .filter(entry -> entry.due().equals(call.due()))
+        .anyMatch(entry ->
+            reader.grants().stream()
+                .anyMatch(grant -> grant.slot() == entry.slot() && grant.leavesUncertain(entry)));
   }
 }

@@ -46,7 +46,9 @@ final class OneOutcomeEach extends Promise {
   @Override
   void ended(FinalJobState ending, JobHistory history) {
     for (Execution execution : ending.ledger()) {
-      boolean waits = execution.origin().isRepair() && ending.job().status() == JobStatus.PAUSED;
+      boolean deferred = !history.recurring() && history.deviations().isDeferred(execution.due());
+      boolean waits =
+          (execution.origin().isRepair() || deferred) && ending.job().status() == JobStatus.PAUSED;
       check(waits || execution.outcome() != null, "open for ever", execution, history);
     }
     if (ending.stored() != null && !history.recurring()) {

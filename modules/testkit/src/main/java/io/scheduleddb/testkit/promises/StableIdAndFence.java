@@ -27,12 +27,10 @@ final class StableIdAndFence extends Promise {
       boolean fenced =
           earlier.epoch() == call.epoch() || earlier.delivery().fence() < call.delivery().fence();
       check(fenced, "a fence that falls", earlier, call);
-      boolean same =
-          earlier.attempt() == call.attempt()
-              && earlier.delivery().fence() == call.delivery().fence();
+      boolean same = earlier.attempt() == call.attempt() && earlier.epoch() == call.epoch();
       check(
           !same || history.calls().isLost(earlier) || history.requests().doomed(),
-          "twice under one grant",
+          "twice under one leader",
           earlier,
           call);
     }

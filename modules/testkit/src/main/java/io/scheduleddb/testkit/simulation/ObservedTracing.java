@@ -3,7 +3,6 @@ package io.scheduleddb.testkit.simulation;
 import io.scheduleddb.api.TraceContext;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.Courier.Delivery;
-import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.log.Command;
@@ -35,7 +34,7 @@ record ObservedTracing(Consumer<Delivery> started, Consumer<Delivery> lost) impl
   }
 
   @Override
-  public Sending sending(Job job, SlotEntry entry, Grant grant, @Nullable TraceContext granting) {
+  public Sending sending(Job job, SlotEntry entry, long fence, @Nullable TraceContext granting) {
     boolean recurring = job.spec().schedule().recurring();
     Delivery delivery =
         new Delivery(
@@ -45,7 +44,7 @@ record ObservedTracing(Consumer<Delivery> started, Consumer<Delivery> lost) impl
             entry.due(),
             entry.attempt(),
             "",
-            grant.fence(),
+            fence,
             null);
     started.accept(delivery);
     return new Observed(delivery);

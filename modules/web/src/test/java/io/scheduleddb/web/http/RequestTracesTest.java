@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.TraceContext;
-import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.log.Command;
@@ -70,8 +69,8 @@ class RequestTracesTest {
     }
 
     @Override
-    public Sending sending(Job job, SlotEntry entry, Grant grant, @Nullable TraceContext granting) {
-      return NONE.sending(job, entry, grant, granting);
+    public Sending sending(Job job, SlotEntry entry, long fence, @Nullable TraceContext granting) {
+      return NONE.sending(job, entry, fence, granting);
     }
 
     @Override

@@ -1,0 +1,36 @@
+package io.scheduleddb.scheduler.coordination;
+
+import io.scheduleddb.api.log.LogEntry;
+import io.scheduleddb.api.log.LogFormat;
+import java.util.List;
+
+/// How far this node has come in the committed log. The applier writes it, and the dispatcher reads
+/// it.
+///
+/// It advances before the entries are applied, so it is never older than a row that the dispatcher
+/// has read from the store. A leader applies its own grant before it starts a call, so both values
+/// are current by then, even after a restart.
+public final class AppliedLog {
+  private volatile long index;
+  private volatile int format = LogFormat.FIRST;
+
+  /// Notes committed entries that are about to be applied.
+  public void advance(List<LogEntry> entries) {
+    for (LogEntry entry : entries) {
+      // Entries without commands, such as those of elections, have no format of their own.
+      if (!entry.commands().isEmpty()) {
+        format = entry.format();
+      }
+    }
+    index = entries.getLast().position().index();
+  }
+
+  public long index() {
+    return index;
+  }
+
+  /// Returns whether every command that is submitted from now on is logged in at least this format.
+  public boolean isSince(int wanted) {
+    return format >= wanted;
+  }
+}

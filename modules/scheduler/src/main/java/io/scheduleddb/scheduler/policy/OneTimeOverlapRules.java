@@ -1,0 +1,117 @@
+package io.scheduleddb.scheduler.policy;
+
+import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.Policies.Overlap;
+import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.scheduler.coordination.AppliedLog;
+import io.scheduleddb.scheduler.coordination.JobLocks;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+/// Applies the overlap policies `queue` and `replace` to one-time jobs.
+///
+/// A one-time job has several open executions when it is replaced, triggered or redelivered before
+/// an execution has ended. The rules for recurring jobs don't fit: they drop executions because
+/// another one will follow, and they assume that a later scheduled time means a newer execution. A
+/// replacement can have any timestamp, and it may be the job's last chance to run.
+///
+/// So any number of executions can wait. They wait in the log (`OneTimeOverlapTransitions`), where
+/// neither a failover nor a misfire policy can drop them. `skip`, the default, has no effect.
+public record OneTimeOverlapRules(JobStore.Reader reader, JobLocks jobLocks, AppliedLog log) {
+  /// How often a retry or a redelivery checks whether the job's other call has ended.
+  private static final Duration POLL = Duration.ofMillis(100);
+
+  /// Returns whether `job` is a one-time job whose calls must not overlap.
+  public static boolean isExclusive(Job job) {
+    Overlap overlap = job.spec().policies().overlap();
+    return !job.spec().schedule().recurring()
+        && (overlap == Overlap.QUEUE || overlap == Overlap.REPLACE);
+  }
+
+  /// Returns whether `entry` ends `other` under the policy `replace`. The job's current execution
+  /// replaces all others, whatever their scheduled times. Redeliveries are never replaced.
+  public static boolean replaces(Job job, SlotEntry entry, SlotEntry other) {
+    boolean current = entry.due().equals(job.nextDue());
+    return !other.cause().origin().isRepair()
+        && (other.due().isBefore(entry.due()) || (current && other.due().isAfter(entry.due())));
+  }
+
+  /// Older nodes would never start an execution that waits in the log.
+  boolean applyTo(Job job) {
+    return isExclusive(job) && log.isSince(18);
+  }
+
+  /// Decides on the first attempt of an execution that is due.
+  DispatchDecision judge(SlotEntry entry, Job job, Instant now) {
+    Overlap overlap = entry.cause().overlapOr(job.spec().policies().overlap());
+    if (overlap == Overlap.ALLOW
+        || entry.cause().origin().isRepair()
+        || jobLocks.isInFlight(job.id(), entry.due())) {
+      return new DispatchDecision.Deliver();
+    }
+    if (overlap == Overlap.REPLACE && !replacedBy(entry).isEmpty()) {
+      return new DispatchDecision.Replace(OverlapRules.replacedBy(entry.due()));
+    }
+    List<SlotEntry> blocking =
+        reader.entries(entry.job()).stream()
+            .filter(other -> !other.due().equals(entry.due()) && blocks(other, entry, job, now))
+            .toList();
+    if (overlap == Overlap.SKIP
+        && blocking.stream().anyMatch(other -> !other.cause().origin().isRepair())) {
+      return DispatchDecision.Skip.one(Outcome.SKIPPED, OverlapRules.STILL_OPEN, null);
+    }
+    return blocking.isEmpty()
+        ? new DispatchDecision.Deliver()
+        : new DispatchDecision.Defer(OverlapRules.STILL_OPEN, null);
+  }
+
+  /// Returns the executions that `entry` ends. The log doesn't end the job's current execution, so
+  /// that one is included only if it has a call to abort.
+  List<SlotEntry> replacedBy(SlotEntry entry) {
+    // A trigger changes the current execution without refreshing the dispatcher's copy of the job.
+    Job job = reader.job(entry.job());
+    if (job == null) {
+      return List.of();
+    }
+    return reader.entries(entry.job()).stream()
+        .filter(other -> replaces(job, entry, other))
+        .filter(other ->
+            !other.due().equals(job.nextDue()) || jobLocks.isInFlight(job.id(), other.due()))
+        .toList();
+  }
+
+  private boolean blocks(SlotEntry other, SlotEntry entry, Job job, Instant now) {
+    if (jobLocks.isInFlight(job.id(), other.due())) {
+      return true;
+    }
+    if (other.cause().origin().isRepair()) {
+      return false;
+    }
+    boolean earlier = other.due().isBefore(entry.due());
+    if (other.isParked()) {
+      return earlier && job.status() != JobStatus.PAUSED;
+    }
+    return !other.isFirst() || other.isInLine() || (earlier && !other.at().isAfter(now));
+  }
+
+  /// Postpones a call while another call of the job is in flight. This covers the attempts that
+  /// [#judge] lets through or never sees: retries, redeliveries, and attempts that waited in a
+  /// queue. A call whose helper was lost still counts as in flight, and its repetition doesn't
+  /// wait.
+  DispatchDecision withoutOverlap(
+      DispatchDecision decision, SlotEntry entry, Job job, Instant now) {
+    boolean calls =
+        decision instanceof DispatchDecision.Deliver
+            || decision instanceof DispatchDecision.CatchUp;
+    boolean overlaps =
+        calls
+            && entry.cause().overlap() != Overlap.ALLOW
+            && jobLocks.isInFlightBeside(job.id(), entry.due())
+            && !jobLocks.isInFlight(job.id(), entry.due());
+    return overlaps ? new DispatchDecision.Later(now.plus(POLL)) : decision;
+  }
+}

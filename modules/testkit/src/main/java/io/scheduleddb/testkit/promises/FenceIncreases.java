@@ -1,0 +1,94 @@
+package io.scheduleddb.testkit.promises;
+
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.QueuePlacement;
+import io.scheduleddb.api.log.Command;
+import io.scheduleddb.testkit.model.JobHistory;
+import io.scheduleddb.testkit.model.LoggedCommand;
+import io.scheduleddb.testkit.model.SeenCall;
+import io.scheduleddb.testkit.simulation.SimulatedNode;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// `Scheduled-Fence` never decreases for a job or a concurrency key, in the order in which calls
+/// start. It is strictly higher for a repeated call, for a job's next scheduled execution, and for
+/// the next holder of a key. The history shows the value that the receiver saw.
+final class FenceIncreases extends Promise {
+  private final Map<Object, SeenCall> lastStarted = new HashMap<>();
+  private final Map<Object, SeenCall> highestArrived = new HashMap<>();
+  private final Set<Sent> sent = new HashSet<>();
+
+  private record Key(String queue, String key) {}
+
+  private record Sent(JobId job, Instant due, int attempt, long fence) {}
+
+  @Override
+  void setsOut(SimulatedNode node, SeenCall call, JobHistory history) {
+    sent.add(new Sent(history.id(), call.due(), call.attempt(), fence(call)));
+    checkNotLower(history.id(), call);
+    for (SeenCall earlier : history.calls().arrivals(call.due())) {
+      check(fence(call) > fence(earlier), "a repeated call has no higher fence", earlier, call);
+    }
+    // Triggers, backfills and replacements can start several executions at the same time.
+    if (!history.requests().disturbed() && !history.requests().doomed()) {
+      checkHigher(history.id(), call);
+    }
+    Job job = node.reader().job(history.id());
+    Key key = job == null ? null : key(job.spec().placement());
+    if (key != null) {
+      checkNotLower(key, call);
+      if (holdsKeyAlone(history)) {
+        checkHigher(key, call);
+      }
+    }
+  }
+
+  @Override
+  void arrived(SeenCall call, JobHistory history) {
+    highestArrived.merge(history.id(), call, FenceIncreases::higher);
+    Key key = key(history.spec().placement());
+    if (key != null && holdsKeyAlone(history)) {
+      highestArrived.merge(key, call, FenceIncreases::higher);
+    }
+  }
+
+  @Override
+  void logged(LoggedCommand logged, JobHistory history) {
+    if (logged.command() instanceof Command.RecordAttempt(var entry, var attempt, _, _)) {
+      Sent recorded = new Sent(history.id(), entry.due(), attempt.number(), attempt.fence());
+      check(sent.contains(recorded), "the recorded fence was never sent", logged);
+    }
+  }
+
+  private void checkNotLower(Object scope, SeenCall call) {
+    SeenCall before = lastStarted.put(scope, call);
+    check(before == null || fence(before) <= fence(call), "a lower fence", scope, before, call);
+  }
+
+  private void checkHigher(Object scope, SeenCall call) {
+    SeenCall before = highestArrived.get(scope);
+    check(before == null || fence(before) < fence(call), "no higher fence", scope, before, call);
+  }
+
+  /// Only a named queue can allow several holders, and only a replacement can change a job's key.
+  private static boolean holdsKeyAlone(JobHistory history) {
+    return !history.spec().placement().isNamed() && !history.requests().replaced();
+  }
+
+  private static @Nullable Key key(QueuePlacement placement) {
+    return placement.key() == null ? null : new Key(placement.name(), placement.key());
+  }
+
+  private static SeenCall higher(SeenCall one, SeenCall other) {
+    return fence(one) < fence(other) ? other : one;
+  }
+
+  private static long fence(SeenCall call) {
+    return call.delivery().fence();
+  }
+}
