@@ -140,7 +140,7 @@ public final class Scheduler {
     CommandSender outbox = new CommandSender(replicator, inbox);
     DueTimes dues = new DueTimes(calendars);
     DeferredSearches searches = new DeferredSearches(store.reader(), calendars);
-    Dispatcher dispatcher = dispatcher(outbox, searches, courier, tracing, sharing);
+    Dispatcher dispatcher = dispatcher(capacity, outbox, searches, courier, tracing, sharing);
     LogClient requests = new LogClient(replicator, store.reader());
     JobIdGenerator ids = new JobIdGenerator(clock, random);
     JobAdmission admission = new JobAdmission(options.defaults(), ids, dues, requests, courier);
@@ -174,6 +174,7 @@ public final class Scheduler {
   }
 
   private Dispatcher dispatcher(
+      Capacity capacity,
       CommandSender outbox,
       DeferredSearches searches,
       Courier courier,
@@ -194,7 +195,7 @@ public final class Scheduler {
         options,
         inbox,
         outbox,
-        LeaderTasks.of(options, reader, dues, searches, outbox),
+        LeaderTasks.of(options, reader, dues, searches, outbox, capacity),
         new SlotGranter(options, reader, streams, outbox, tracing, sharing::owners),
         new DueEntryProcessor(
             options, reader, streams, dues, searches, holds, fence, outbox, calls),

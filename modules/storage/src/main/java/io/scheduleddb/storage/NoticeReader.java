@@ -10,8 +10,8 @@ import java.util.function.Function;
 /// What [SqliteReader] is for notices.
 record NoticeReader(SqliteJobStore store) implements NoticeStore.Reader {
   @Override
-  public List<NoticeStore.Recipient> recipients(int limit) {
-    return ask(table -> table.recipients(limit));
+  public List<NoticeStore.Recipient> recipients(NoticeStore.Recipient after, int limit) {
+    return ask(table -> table.recipients(after, limit));
   }
 
   @Override

@@ -1,10 +1,13 @@
 package io.scheduleddb.api.delivery;
 
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.JobNotices;
 import io.scheduleddb.api.job.Outcome;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /// Something that somebody is still to be told: how an occurrence ended, and what that means.
 ///
@@ -13,6 +16,18 @@ import java.util.Locale;
 ///   had
 /// @param at when it came about
 public record Notice(Place place, Kind kind, Outcome outcome, int failures, Instant at) {
+  private static final String OVERFLOW_JOB = "notice-overflow";
+
+  /// Returns the id of the one job that carries a namespace's notifications while it is at a limit.
+  public static JobId overflowJob(NamespaceName namespace) {
+    return new JobId(namespace.qualify(OVERFLOW_JOB));
+  }
+
+  /// Returns how many notifications this stands for.
+  public int count() {
+    return kind == Kind.MERGED ? failures : 1;
+  }
+
   /// What it is about.
   public enum Kind {
     /// An occurrence failed.
@@ -24,7 +39,9 @@ public record Notice(Place place, Kind kind, Outcome outcome, int failures, Inst
     /// The last of too many failures in a row: the job is paused.
     PAUSED,
     /// An occurrence was completed.
-    COMPLETED;
+    COMPLETED,
+    /// Stands for `failures` notifications that were merged while they were held at a limit.
+    MERGED;
 
     /// The name in the API.
     public String text() {
@@ -49,6 +66,16 @@ public record Notice(Place place, Kind kind, Outcome outcome, int failures, Inst
     /// The namespace that says who is told.
     public NamespaceName namespace() {
       return hasNamespace() ? NamespaceName.of(url) : NamespaceName.DEFAULT;
+    }
+
+    /// Returns the namespace of the job that delivers the notification. Readers of that namespace
+    /// see the address, so an address from the settings stays in the default one, even when a
+    /// team's rule has inherited it.
+    public NamespaceName owner(JobNotices settings) {
+      boolean isOfSettings =
+          Stream.of(settings.onFailure(), settings.onSuccess())
+              .anyMatch(rule -> rule != null && address().equals(rule.url()));
+      return isOfSettings ? NamespaceName.DEFAULT : namespace();
     }
 
     /// Who is to be told.

@@ -13,6 +13,12 @@ public interface StateMachine {
   /// leader knows, before it is appended. Quick; never throws.
   Command prepare(Command command);
 
+  /// Leader only, on the proposing thread: returns whether a command would store more than the
+  /// store holds now. May read the store, so it is called only while a disk is over its limit.
+  default boolean grows(Command command) {
+    return true;
+  }
+
   /// Leader only: a command that was prepared will not be answered (its append failed, or nobody
   /// knows). Undoes what `prepare` reserved.
   void abandoned(Command command);

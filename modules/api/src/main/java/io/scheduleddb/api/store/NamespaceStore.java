@@ -2,8 +2,10 @@ package io.scheduleddb.api.store;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.namespace.Usage;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -65,6 +67,17 @@ public interface NamespaceStore {
 
     /// Returns the namespaces that have a byte quota, in the order of their names.
     List<Namespace> withByteQuota();
+
+    /// Returns the namespace's first finished execution, in the order of job number and scheduled
+    /// time, from this job number on; null if there is none.
+    Command.@Nullable Recorded firstOutcome(NamespaceName name, long fromJob);
+
+    /// Returns the highest number of the namespace's jobs that have a finished execution; 0 if
+    /// none.
+    long lastJobWithOutcome(NamespaceName name);
+
+    /// Removes at most `limit` rows of an execution, its attempts first; returns how many.
+    int purgeExecution(long job, Instant due, int limit);
 
     /// What else of it there is.
     List<Content> contents(NamespaceName name, int limit);

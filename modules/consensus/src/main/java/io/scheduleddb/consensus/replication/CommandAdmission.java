@@ -2,6 +2,7 @@ package io.scheduleddb.consensus.replication;
 
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.StateMachine;
 import io.scheduleddb.api.store.Capacity;
 import io.scheduleddb.consensus.leadership.FormatNegotiation;
 import java.util.function.Supplier;
@@ -13,7 +14,7 @@ public final class CommandAdmission {
   private final Capacity capacity;
   private final Supplier<@Nullable String> holdsBack;
 
-  /// @param capacity of all voters: none may run out of disk by new jobs
+  /// @param capacity of all voters: none may run out of disk by new data
   /// @param holdsBack why clients' commands must wait although this node leads; null when they
   ///   needn't
   public CommandAdmission(
@@ -26,25 +27,34 @@ public final class CommandAdmission {
   /// Why it doesn't; null when it does.
   ///
   /// @param format that of the entry which the command is to be in
-  @Nullable Problem objection(Command command, int format) {
+  /// @param machine determines whether the command needs disk space
+  @Nullable Problem objection(Command command, int format, StateMachine machine) {
     Problem unread = formats.objection(command, format);
     if (unread != null) {
       return unread;
     }
-    String shortage = storesJob(command) ? capacity.shortage() : null;
-    if (shortage != null) {
+    String shortage = storesData(command) ? capacity.shortage() : null;
+    if (shortage != null && machine.grows(command)) {
       return Problem.of(Problem.Kind.CAPACITY, shortage);
     }
     String held = command.isClients() ? holdsBack.get() : null;
     return held == null ? null : Problem.of(Problem.Kind.UNAVAILABLE, held);
   }
 
-  private static boolean storesJob(Command command) {
+  private static boolean storesData(Command command) {
     return switch (command) {
-      case Command.CreateJob _, Command.CreateJobs _, Command.ReplaceJob _ -> true;
-      case Command.Conditional conditional -> storesJob(conditional.command());
-      case Command.Reckoned reckoned -> storesJob(reckoned.command());
-      case Command.Audited audited -> storesJob(audited.command());
+      case Command.CreateJob _,
+          Command.CreateJobs _,
+          Command.ReplaceJob _,
+          Command.BackfillJob _,
+          Command.PutCalendar _,
+          Command.PutSecret _,
+          Command.PutQueue _,
+          Command.CreateKey _ ->
+          true;
+      case Command.Conditional conditional -> storesData(conditional.command());
+      case Command.Reckoned reckoned -> storesData(reckoned.command());
+      case Command.Audited audited -> storesData(audited.command());
       default -> false;
     };
   }

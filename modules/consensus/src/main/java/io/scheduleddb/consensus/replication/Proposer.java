@@ -119,7 +119,7 @@ public final class Proposer implements AutoCloseable {
       next.fate().turnedAway("this node doesn't lead");
       return;
     }
-    Problem objection = admission.objection(next.command(), batch.format());
+    Problem objection = admission.objection(next.command(), batch.format(), stateMachine);
     if (objection != null) {
       refuse(next, objection);
       return;

@@ -4,7 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.LogFormat;
+import io.scheduleddb.api.schedule.Exclusions;
 import io.scheduleddb.consensus.CountingStateMachine;
 import io.scheduleddb.consensus.TestNodes;
 import io.scheduleddb.consensus.config.ConsensusOptions;
@@ -12,6 +15,7 @@ import io.scheduleddb.consensus.leadership.ClockGate;
 import io.scheduleddb.consensus.leadership.EntryClock;
 import io.scheduleddb.consensus.leadership.FormatNegotiation;
 import io.scheduleddb.consensus.leadership.Leadership;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -86,6 +90,21 @@ class ProposerTest {
     applied.take().completeExceptionally(new NotAppendedException("full"));
     offer(2);
     assertEquals(List.of(command(2)), log.take().content().commands());
+  }
+
+  @Test
+  void aFullDiskRefusesCalendarsSecretsAndQueuesButNotDeletes() throws Exception {
+    CommandAdmission admission =
+        new CommandAdmission(new FormatNegotiation(List::of), () -> "the disk is full", () -> null);
+    for (Command command :
+        List.of(
+            new Command.PutCalendar("c", Exclusions.parse("zone UTC\ndates 2026-06-02"), null),
+            new Command.PutSecret("s", "sealed", Instant.EPOCH),
+            new Command.PutQueue(Queue.unlimited("q"), false))) {
+      assertEquals(
+          Problem.Kind.CAPACITY, admission.objection(command, LogFormat.NEWEST, machine).kind());
+    }
+    assertNull(admission.objection(new Command.DeleteCalendar("c"), LogFormat.NEWEST, machine));
   }
 
   private void offer(long number) {

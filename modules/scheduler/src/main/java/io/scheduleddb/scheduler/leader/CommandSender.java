@@ -11,6 +11,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +31,7 @@ public final class CommandSender {
   private final Replicator replicator;
   private final Inbox inbox;
   private final List<Command> unsent = new ArrayList<>();
+  private final Queue<Command.SendNotices> refusedNotices = new ConcurrentLinkedQueue<>();
   private final AtomicInteger unanswered = new AtomicInteger();
   private @Nullable Instant sendAgainAt;
   private long term;
@@ -71,6 +74,11 @@ public final class CommandSender {
             });
   }
 
+  /// Returns the next command whose notifications a quota has refused; null if there is none.
+  Command.@Nullable SendNotices pollRefusedNotices() {
+    return refusedNotices.poll();
+  }
+
   /// Sends something that may as well get lost: it will be sent again.
   public void mention(Command command) {
     var _ = replicator.submit(command);
@@ -92,6 +100,10 @@ public final class CommandSender {
           inbox.put(new Inbox.Message.Advanced(advance.job(), advance.due()));
       case Command.PauseJob pause when reply instanceof Reply.Changed ->
           inbox.put(new Inbox.Message.PausedFor(pause.id(), pause.reason()));
+      case Command.SendNotices send when reply instanceof Reply.Refused -> {
+        refusedNotices.add(send);
+        inbox.put(new Inbox.Message.NoticesWait());
+      }
       case Command.ReleaseGrants _ -> inbox.put(new Inbox.Message.GrantsReleased());
       default -> {}
     }

@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler.leader;
 
+import io.scheduleddb.api.store.Capacity;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.scheduler.policy.DueTimes;
@@ -17,12 +18,13 @@ public record LeaderTasks(
       JobStore.Reader reader,
       DueTimes dues,
       DeferredSearches searches,
-      CommandSender outbox) {
+      CommandSender outbox,
+      Capacity capacity) {
     return new LeaderTasks(
         new CalendarRescheduler(reader, dues, searches, outbox),
         new QueueReleaser(reader, outbox),
         new PauseTimer(reader, outbox),
-        new NoticeSender(reader, outbox, options.defaults().notices()),
+        new NoticeSender(reader, outbox, options, capacity),
         new DeliveryPauseWatch(reader));
   }
 }

@@ -33,14 +33,14 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Makes jobs whose calls are notices: CloudEvents 1.0 in the binary mode of HTTP, so that the body
 /// is plain JSON, whose `text` a person can read.
 ///
 /// @param publicUrl where people reach the dashboard; null: nobody knows
-record NoticeJobFactory(JobStore.Reader reader, @Nullable String publicUrl) {
+/// @param overflow whether it makes overflow jobs, which have one id per namespace
+record NoticeJobFactory(JobStore.Reader reader, @Nullable String publicUrl, boolean overflow) {
   /// The label by which the notices of a job are found.
   static final String LABEL = "notice_of";
 
@@ -112,18 +112,12 @@ record NoticeJobFactory(JobStore.Reader reader, @Nullable String publicUrl) {
             .with("event", "digest")
             .with("count", all.count())
             .with("from", first.getFirst().at())
-            .with("link", link(first.getFirst().place().namespace(), "failures"));
+            .with("link", link(all.last().namespace(), all.last().alarm() ? "failures" : "jobs"));
     return job(first.getFirst(), "digest", null, Target.Proof.NONE, text, body, now);
   }
 
-  /// The namespace of the job that tells a notice. Whoever reads jobs there sees its address, so an
-  /// address of the settings stays in the default one, also when a team's rule has inherited it.
   private NamespaceName owner(Notice notice) {
-    JobNotices settings = reader.notices().defaults();
-    boolean isOfSettings =
-        Stream.of(settings.onFailure(), settings.onSuccess())
-            .anyMatch(rule -> rule != null && notice.place().address().equals(rule.url()));
-    return isOfSettings ? NamespaceName.DEFAULT : notice.place().namespace();
+    return notice.place().owner(reader.notices().defaults());
   }
 
   private @Nullable String link(NamespaceName in, String page) {
@@ -160,7 +154,7 @@ record NoticeJobFactory(JobStore.Reader reader, @Nullable String publicUrl) {
     }
     JobSpec spec =
         new JobSpec(
-            new JobId(owner(notice).qualify(id)),
+            overflow ? Notice.overflowJob(owner(notice)) : new JobId(owner(notice).qualify(id)),
             new Schedule.Once(now),
             Bounds.NONE,
             new Policies(Misfire.FIRE_ALL, Overlap.SKIP, Guarantee.AT_LEAST_ONCE),

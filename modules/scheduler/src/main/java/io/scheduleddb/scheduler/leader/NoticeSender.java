@@ -1,7 +1,11 @@
 package io.scheduleddb.scheduler.leader;
 
+import io.scheduleddb.api.Event;
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.Notice;
+import io.scheduleddb.api.job.JobNotices;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.store.Capacity;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.NoticeStore.Recipient;
 import io.scheduleddb.api.store.NoticeStore.Waiting;
@@ -10,6 +14,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A receiver that is down makes thousands of jobs fail. Of such alarms each address gets the first
 /// [#ONE_BY_ONE] of a minute by themselves, and what came after them as one at its end. That a job
-/// was completed is always told by itself.
+/// was completed is told by itself, unless its namespace is at a limit: then all of its
+/// notifications go through one overflow job, as a digest per recipient ([NoticeLimits]).
 public final class NoticeSender {
   static final int ONE_BY_ONE = 10;
   static final Duration WINDOW = Duration.ofMinutes(1);
@@ -30,15 +37,29 @@ public final class NoticeSender {
   /// How soon to look for more while the log is still to apply what was sent.
   private static final Duration BUSY = Duration.ofMillis(50);
 
+  /// How soon to look again at notifications that are held at a limit.
+  private static final Duration HELD = Duration.ofSeconds(1);
+
+  private static final Duration NEXT_PAGE = Duration.ofMillis(5);
+
   private final JobStore.Reader reader;
   private final CommandSender outbox;
   private final SchedulerOptions.Notices options;
   private final NoticeJobFactory jobs;
+  private final NoticeJobFactory overflowJobs;
+  private final NoticeLimits limits;
   private final Map<Recipient, Window> windows = new HashMap<>();
 
   /// Where the last command for a recipient ends that may not be applied yet.
   private final Map<Recipient, Notice.Place> sent = new HashMap<>();
 
+  /// The state of the current pass over all recipients.
+  private final Set<Recipient> seen = new HashSet<>();
+
+  private final Map<NamespaceName, Notice> oldestHeld = new LinkedHashMap<>();
+  private Recipient cursor = Recipient.BEFORE_ALL;
+
+  /// When to start the next pass.
   private Instant next = Instant.MIN;
 
   /// How many alarms an address has got one by one since `begun`.
@@ -49,17 +70,21 @@ public final class NoticeSender {
   }
 
   public NoticeSender(
-      JobStore.Reader reader, CommandSender outbox, SchedulerOptions.Notices options) {
+      JobStore.Reader reader, CommandSender outbox, SchedulerOptions options, Capacity capacity) {
     this.reader = reader;
     this.outbox = outbox;
-    this.options = options;
-    this.jobs = new NoticeJobFactory(reader, options.publicUrl());
+    this.options = options.defaults().notices();
+    this.jobs = new NoticeJobFactory(reader, this.options.publicUrl(), false);
+    this.overflowJobs = new NoticeJobFactory(reader, this.options.publicUrl(), true);
+    this.limits = new NoticeLimits(reader, capacity, options.jobLimit());
   }
 
   /// A new epoch: whatever was sent may be lost.
   public void lead() {
     windows.clear();
     sent.clear();
+    oldestHeld.clear();
+    cursor = Recipient.BEFORE_ALL;
     next = Instant.MIN;
   }
 
@@ -76,41 +101,119 @@ public final class NoticeSender {
     }
   }
 
-  /// Tells what can be told at `now`; returns when to call again, null when nothing waits.
-  public @Nullable Instant step(Instant now) {
-    if (now.isBefore(next)) {
-      return next.equals(Instant.MAX) ? null : next;
+  /// Takes back the commands that a quota has refused; their notifications are still stored.
+  private void takeRefusals(Instant now) {
+    for (var send = outbox.pollRefusedNotices(); send != null; send = outbox.pollRefusedNotices()) {
+      if (sent.remove(Recipient.of(send.last()), send.last())) {
+        limits.refused(send.jobs().getFirst().spec().id().namespace(), now);
+        look();
+      }
     }
-    next = Instant.MAX;
-    List<Recipient> waiting = reader.notices().recipients(AT_ONCE);
-    sent.keySet().retainAll(Set.copyOf(waiting));
-    for (Recipient recipient : waiting) {
-      Instant again = tell(recipient, now);
+  }
+
+  /// Sends what can be sent at `now`, for one page of recipients; returns when to call again, null
+  /// when nothing waits.
+  public @Nullable Instant step(Instant now) {
+    takeRefusals(now);
+    if (cursor.equals(Recipient.BEFORE_ALL)) {
+      if (now.isBefore(next)) {
+        return next.equals(Instant.MAX) ? null : next;
+      }
+      next = Instant.MAX;
+      seen.clear();
+      limits.beginPass(now);
+    }
+    List<Recipient> page = reader.notices().recipients(cursor, AT_ONCE);
+    JobNotices settings = page.isEmpty() ? JobNotices.NONE : reader.notices().defaults();
+    for (Recipient recipient : page) {
+      seen.add(recipient);
+      Instant again = tell(recipient, owner(recipient, settings), now);
       next = again.isBefore(next) ? again : next;
     }
+    if (page.size() == AT_ONCE) {
+      cursor = page.getLast();
+      return now.plus(NEXT_PAGE);
+    }
+    endPass(now);
+    return next.equals(Instant.MAX) ? null : next.isAfter(now) ? next : now.plus(NEXT_PAGE);
+  }
+
+  private static NamespaceName owner(Recipient recipient, JobNotices settings) {
+    return new Notice.Place(recipient.url(), recipient.alarm(), 0, 0, Instant.EPOCH)
+        .owner(settings);
+  }
+
+  private void endPass(Instant now) {
+    oldestHeld.forEach((owner, oldest) -> overflow(owner, Recipient.of(oldest.place()), now));
+    oldestHeld.clear();
+    cursor = Recipient.BEFORE_ALL;
+    sent.keySet().retainAll(seen);
     windows.values().removeIf(window -> window.isOver(now));
-    return next.equals(Instant.MAX) ? null : next;
+  }
+
+  /// Lets a recipient compete for the overflow job; the longest wait wins at the end of the pass.
+  private Instant hold(Recipient recipient, NamespaceName owner, Instant now) {
+    if (limits.mayOverflow(owner)) {
+      for (Notice first : unsent(recipient, 1)) {
+        oldestHeld.merge(owner, first, (a, b) -> a.at().isAfter(b.at()) ? b : a);
+      }
+    }
+    return now.plus(HELD);
+  }
+
+  private void overflow(NamespaceName owner, Recipient recipient, Instant now) {
+    List<Notice> notices = unsent(recipient, ONE_BY_ONE);
+    if (notices.isEmpty()) {
+      return;
+    }
+    Waiting all = reader.notices().waiting(recipient);
+    Command.CreateJob job =
+        all.count() == 1
+            ? overflowJobs.create(notices.getFirst(), now)
+            : overflowJobs.digest(notices, all, now);
+    limits.overflowed(owner, now);
+    sent.put(recipient, all.last());
+    outbox.send(new Command.SendNotices(all.last(), job == null ? List.of() : List.of(job), true));
+    Event.of("notifications-limited")
+        .with("namespace", owner.value())
+        .with("count", all.count())
+        .warn(
+            "a quota or storage limit is reached: sending notifications through the overflow job");
+  }
+
+  /// Returns the oldest notifications of a recipient; none while a command for it is in flight.
+  private List<Notice> unsent(Recipient recipient, int limit) {
+    List<Notice> notices = reader.notices().notices(recipient, limit);
+    Notice.Place before = sent.get(recipient);
+    boolean inFlight =
+        !notices.isEmpty() && before != null && !notices.getFirst().place().isBehind(before);
+    return inFlight ? List.of() : notices;
   }
 
   /// Returns when to look at this recipient again.
-  private Instant tell(Recipient recipient, Instant now) {
+  private Instant tell(Recipient recipient, NamespaceName owner, Instant now) {
+    long jobRoom = limits.room(owner);
+    if (jobRoom <= 0) {
+      return hold(recipient, owner, now);
+    }
     Window open = windows.get(recipient);
     Window window = open == null || open.isOver(now) ? new Window(now, 0) : open;
     int room = recipient.alarm() ? ONE_BY_ONE - window.told : AT_ONCE;
     if (room == 0) {
       return window.begun.plus(WINDOW);
     }
-    List<Notice> notices = reader.notices().notices(recipient, room + 1);
-    Notice.Place before = sent.get(recipient);
-    if (notices.isEmpty() || (before != null && !notices.getFirst().place().isBehind(before))) {
+    List<Notice> notices = unsent(recipient, room + 1);
+    if (notices.isEmpty()) {
       return now.plus(BUSY);
     }
     boolean many = notices.size() > room;
-    if (many && recipient.alarm() && window.told == 0 && open != null) {
+    boolean merged = notices.getFirst().kind() == Notice.Kind.MERGED;
+    if (merged || (many && recipient.alarm() && window.told == 0 && open != null)) {
       digest(recipient, notices, now);
       windows.put(recipient, new Window(now, ONE_BY_ONE));
     } else {
-      List<Notice> first = many ? notices.subList(0, room) : notices;
+      List<Notice> first =
+          notices.subList(0, (int) Math.min(Math.min(room, notices.size()), jobRoom));
       send(first.getLast().place(), recipient, createAll(first, now));
       windows.put(recipient, new Window(window.begun, window.told + first.size()));
     }
@@ -135,6 +238,7 @@ public final class NoticeSender {
 
   private void send(Notice.Place last, Recipient recipient, List<Command.CreateJob> notices) {
     sent.put(recipient, last);
+    limits.sent(notices.size());
     outbox.send(new Command.SendNotices(last, notices));
   }
 }

@@ -7,6 +7,7 @@ import io.scheduleddb.api.delivery.Notice;
 import io.scheduleddb.api.job.Job;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +46,7 @@ record NoticeText(String title, String text) {
               name
                   + " works again, after "
                   + (failures == 1 ? "a failure" : failures + " failures"));
+      case MERGED -> digest(notice.count(), notice.at(), List.of(name));
       case COMPLETED -> new NoticeText(name + " is done", name + " is done");
     };
   }

@@ -45,7 +45,9 @@ final class RecentRefusals {
     Throwable refusal = failure instanceof CompletionException ? failure.getCause() : failure;
     if (refusal instanceof ProblemException known
         && known.problem().kind() == Problem.Kind.LIMITED
-        && known.problem().retryAfter() != null) {
+        && known.problem().retryAfter() != null
+        // A smaller job may still fit.
+        && !known.problem().detail().startsWith("max_bytes")) {
       Duration wait = known.problem().retryAfter();
       Duration pause = wait.compareTo(LONGEST) < 0 ? wait : LONGEST;
       refusals.put(namespace, new Refusal(known.problem(), clock.instant().plus(pause)));

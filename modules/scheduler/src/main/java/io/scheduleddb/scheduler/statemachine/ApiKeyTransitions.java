@@ -8,7 +8,7 @@ import io.scheduleddb.api.store.ApiKeyStore;
 
 /// What commands do to API keys.
 public final class ApiKeyTransitions {
-  /// More than that is a program that makes a key for each request.
+  /// The limit per cluster, in log formats before [StorageQuotas#SINCE].
   static final int MOST = 10_000;
 
   private ApiKeyTransitions() {}
@@ -19,7 +19,7 @@ public final class ApiKeyTransitions {
       return JobTransitions.refused(
           Problem.Kind.CONFLICT, "there is an API key " + create.key().id());
     }
-    if (keys.count() >= MOST) {
+    if (!context.isSince(StorageQuotas.SINCE) && keys.count() >= MOST) {
       return JobTransitions.refused(
           Problem.Kind.CAPACITY, "there are " + MOST + " API keys: delete some that nobody uses");
     }

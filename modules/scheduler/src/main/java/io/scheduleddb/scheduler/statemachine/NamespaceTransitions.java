@@ -2,7 +2,6 @@ package io.scheduleddb.scheduler.statemachine;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
-import io.scheduleddb.api.access.KeyBinding;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.log.Command;
@@ -16,7 +15,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Namespaces: what is set for them, who may have more jobs, and how they go.
@@ -127,7 +125,7 @@ public final class NamespaceTransitions {
   }
 
   /// The refusal of a command that would leave something behind in a namespace that is gone:
-  /// whoever takes its name later would find it. Null for any other.
+  /// whoever takes its name later would find it. Otherwise as [StorageQuotas#objection].
   static Reply.@Nullable Refused objection(Command command, ApplyContext context) {
     NamespaceName name =
         switch (command) {
@@ -135,18 +133,12 @@ public final class NamespaceTransitions {
           case Command.PauseQueue pause -> NamespaceName.of(pause.name());
           case Command.PutCalendar put -> NamespaceName.of(put.name());
           case Command.PutSecret put -> NamespaceName.of(put.name());
-          case Command.CreateKey create -> only(create.key().binding().namespaces());
+          case Command.CreateKey create -> create.key().binding().owner();
           default -> NamespaceName.DEFAULT;
         };
     return isThere(name, context)
-        ? null
+        ? StorageQuotas.objection(command, context)
         : refused(Problem.of(Problem.Kind.NOT_FOUND, missing(name)));
-  }
-
-  /// Keys for several namespaces outlast each of them.
-  private static NamespaceName only(Set<String> names) {
-    String name = names.size() == 1 ? names.iterator().next() : KeyBinding.ALL;
-    return name.equals(KeyBinding.ALL) ? NamespaceName.DEFAULT : new NamespaceName(name);
   }
 
   /// Why a namespace can't have so many jobs more, at a user's request; null when it can.
@@ -160,6 +152,11 @@ public final class NamespaceTransitions {
     }
     Quota quota = namespace.quota();
     long jobs = quota.maxJobs() == 0 ? 0 : context.writer().namespaces().jobs(name);
+    if (quota.maxJobs() > 0
+        && jobs + more > quota.maxJobs()
+        && NoticeOverflow.hasJob(name, context)) {
+      jobs--; // The overflow job is in addition to the quota.
+    }
     if (quota.maxJobs() > 0 && jobs + more > quota.maxJobs()) {
       return refused(
           Problem.limited(

@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler.statemachine;
 
+import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.delivery.Notice;
 import io.scheduleddb.api.delivery.Notice.Kind;
 import io.scheduleddb.api.delivery.SlotEntry;
@@ -133,11 +134,16 @@ final class NoticeTransitions {
         .writer()
         .notices()
         .add(new Notice(place, what.kind, what.outcome, what.failures, context.now()));
+    NoticeOverflow.bound(place, context);
     context.effects().add(new Inbox.Message.NoticesWait());
     return true;
   }
 
   static Reply send(Command.SendNotices send, ApplyContext context) {
+    if (!NoticeOverflow.admit(send, context)) {
+      return JobTransitions.refused(
+          Problem.Kind.LIMITED, "the namespace has no room for notifications");
+    }
     if (context.writer().notices().remove(send.last()) == 0) {
       return new Reply.Stale();
     }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// What setting the limits of queues does. Who may go because of it is let go by the dispatcher, a
 /// few at a time ([Command.Proceed]).
 final class QueueTransitions {
-  /// Queues for which something can be set.
+  /// The limit per cluster, in log formats before [StorageQuotas#SINCE].
   static final int MOST = 10_000;
 
   private QueueTransitions() {}
@@ -40,7 +40,7 @@ final class QueueTransitions {
 
   private static Reply set(@Nullable Queue before, Queue after, ApplyContext context) {
     QueueStore.Writer queues = context.writer().queues();
-    if (before == null && queues.count() >= MOST) {
+    if (before == null && !context.isSince(StorageQuotas.SINCE) && queues.count() >= MOST) {
       return new Reply.Refused(
           Problem.of(Problem.Kind.CAPACITY, "limit: " + MOST + " queues with limits of their own"));
     }

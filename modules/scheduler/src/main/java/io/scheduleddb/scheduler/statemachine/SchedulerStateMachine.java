@@ -88,6 +88,11 @@ public final class SchedulerStateMachine implements StateMachine {
   }
 
   @Override
+  public boolean grows(Command command) {
+    return StorageGrowth.in(store.reader()).of(command) > 0;
+  }
+
+  @Override
   public void abandoned(Command command) {
     if (JobLocks.takes(command)) {
       inbox.put(new Inbox.Message.Settled(command));
@@ -252,6 +257,7 @@ public final class SchedulerStateMachine implements StateMachine {
       rows += context.writer().audit().purge(command.auditBefore(), command.limit() - rows);
     }
     rows += NamespaceTransitions.purge(command.limit() - rows, context);
+    rows += QuotaPurge.run(command.limit() - rows, context);
     return new Reply.Done(rows);
   }
 

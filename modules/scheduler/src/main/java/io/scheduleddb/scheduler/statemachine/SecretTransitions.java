@@ -9,7 +9,7 @@ import java.util.List;
 
 /// What commands do to secrets.
 public final class SecretTransitions {
-  /// More than that belong into a store of their own.
+  /// The limit per cluster, in log formats before [StorageQuotas#SINCE].
   static final int MOST = 10_000;
 
   private SecretTransitions() {}
@@ -24,7 +24,7 @@ public final class SecretTransitions {
           Problem.Kind.PRECONDITION_FAILED,
           "secret \"" + put.name() + "\" was changed concurrently; retry the request");
     }
-    if (before == null && secrets.count() >= MOST) {
+    if (before == null && !context.isSince(StorageQuotas.SINCE) && secrets.count() >= MOST) {
       return JobTransitions.refused(Problem.Kind.CAPACITY, "there are " + MOST + " secrets");
     }
     Secret after =

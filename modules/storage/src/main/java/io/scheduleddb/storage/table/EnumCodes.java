@@ -74,6 +74,7 @@ final class EnumCodes<E extends Enum<E>> {
                 case MISSED -> 2;
                 case RECOVERED -> 3;
                 case PAUSED -> 4;
+                case MERGED -> 5;
               });
 
   static final EnumCodes<Usage.Kind> USAGE =

@@ -4,6 +4,7 @@ import io.scheduleddb.api.Invariant;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.access.ApiKey;
 import io.scheduleddb.api.job.Queue.Rate;
+import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.namespace.Usage;
@@ -12,6 +13,7 @@ import io.scheduleddb.api.store.NamespaceStore.Content.Kind;
 import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.SqlStatement;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -31,6 +33,10 @@ public final class NamespaceTable implements NamespaceStore.Writer {
       CheckedTables.NAMESPACE.select() + "WHERE deleting = 1 ORDER BY name LIMIT 1";
   private static final String WITH_BYTE_QUOTA =
       CheckedTables.NAMESPACE.select() + "WHERE max_bytes > 0 ORDER BY name";
+  private static final String FIRST_OUTCOME =
+      "SELECT job, due, recorded_at FROM ledger WHERE job BETWEEN ? AND ? ORDER BY job, due LIMIT 1";
+  private static final String LAST_JOB_WITH_OUTCOME =
+      "SELECT job FROM ledger WHERE job BETWEEN ? AND ? ORDER BY job DESC LIMIT 1";
   private static final String COUNT = "SELECT count(*) FROM namespace";
   private static final String PUT = "INSERT OR REPLACE " + CheckedTables.NAMESPACE.into();
   private static final String REMOVE = "DELETE FROM namespace WHERE name = ?";
@@ -217,6 +223,35 @@ public final class NamespaceTable implements NamespaceStore.Writer {
   @Override
   public List<Namespace> withByteQuota() {
     return session.sql(WITH_BYTE_QUOTA).all(row -> read(row).namespace);
+  }
+
+  @Override
+  public Command.@Nullable Recorded firstOutcome(NamespaceName name, long fromJob) {
+    JobNumbers numbers = JobNumbers.of(storedNumber(name));
+    return session
+        .sql(FIRST_OUTCOME)
+        .number(Math.max(fromJob, numbers.first()))
+        .number(numbers.last())
+        .first(row -> new Command.Recorded(row.number(), row.instant(), row.instant()));
+  }
+
+  @Override
+  public long lastJobWithOutcome(NamespaceName name) {
+    JobNumbers numbers = JobNumbers.of(storedNumber(name));
+    Long job =
+        session
+            .sql(LAST_JOB_WITH_OUTCOME)
+            .number(numbers.first())
+            .number(numbers.last())
+            .first(Row::number);
+    return job == null ? 0 : job;
+  }
+
+  @Override
+  public int purgeExecution(long job, Instant due, int limit) {
+    HistoryRows rows = new HistoryRows(session, usage);
+    int attempts = rows.attempts(job, due, limit);
+    return attempts == limit ? attempts : attempts + rows.outcome(job, due);
   }
 
   @Override

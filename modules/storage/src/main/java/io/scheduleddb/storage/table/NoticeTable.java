@@ -31,7 +31,12 @@ public final class NoticeTable implements NoticeStore.Reader, NoticeStore.Writer
       COLUMNS + "WHERE url = ? AND alarm = ? ORDER BY idx, job, due LIMIT ?";
   private static final String LAST =
       COLUMNS + "WHERE url = ? AND alarm = ? ORDER BY idx DESC, job DESC, due DESC LIMIT 1";
-  private static final String COUNT = "SELECT count(*) FROM notice WHERE url = ? AND alarm = ?";
+  private static final String COUNT =
+      "SELECT min(sum(iif(kind = "
+          + EnumCodes.NOTICE.of(Notice.Kind.MERGED)
+          + ", failures, 1)), "
+          + Integer.MAX_VALUE
+          + ") FROM notice WHERE url = ? AND alarm = ?";
   private static final String DEFAULTS = CheckedTables.NOTICE_DEFAULT.select();
   private static final String SET_DEFAULTS =
       "INSERT OR REPLACE " + CheckedTables.NOTICE_DEFAULT.into();
@@ -81,9 +86,9 @@ public final class NoticeTable implements NoticeStore.Reader, NoticeStore.Writer
   }
 
   @Override
-  public List<NoticeStore.Recipient> recipients(int limit) {
+  public List<NoticeStore.Recipient> recipients(NoticeStore.Recipient after, int limit) {
     List<NoticeStore.Recipient> found = new ArrayList<>();
-    NoticeStore.Recipient last = new NoticeStore.Recipient("", false);
+    NoticeStore.Recipient last = after;
     while (last != null && found.size() < limit) {
       last =
           session

@@ -3,10 +3,12 @@ package io.scheduleddb.testkit.store;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.namespace.Usage;
 import io.scheduleddb.api.store.NamespaceStore;
 import io.scheduleddb.api.store.NamespaceStore.Content;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -123,6 +125,38 @@ record MemoryNamespaces(Tables tables, MemoryWriter writer) implements Namespace
   @Override
   public List<Namespace> withByteQuota() {
     return tables.namespaces.values().stream().filter(each -> each.quota().maxBytes() > 0).toList();
+  }
+
+  @Override
+  public Command.@Nullable Recorded firstOutcome(NamespaceName name, long fromJob) {
+    return outcomes(name).filter(each -> each.job() >= fromJob).findFirst().orElse(null);
+  }
+
+  @Override
+  public long lastJobWithOutcome(NamespaceName name) {
+    return outcomes(name).mapToLong(Command.Recorded::job).max().orElse(0);
+  }
+
+  private Stream<Command.Recorded> outcomes(NamespaceName name) {
+    long number = name.isDefault() ? 0 : tables.numbers.getOrDefault(name.value(), -1L) >> BITS;
+    return tables.ledger.entrySet().stream()
+        .filter(each -> each.getKey().job() >> BITS == number)
+        .map(each ->
+            new Command.Recorded(
+                each.getKey().job(), each.getKey().due(), each.getValue().recordedAt()));
+  }
+
+  @Override
+  public int purgeExecution(long job, Instant due, int limit) {
+    List<Tables.Try> attempts =
+        tables.attempts(job, due, due).keySet().stream().limit(limit).toList();
+    attempts.forEach(attempt -> writer.set(tables.attempts, attempt, null));
+    Tables.Occurrence execution = new Tables.Occurrence(job, due);
+    if (attempts.size() == limit || !tables.ledger.containsKey(execution)) {
+      return attempts.size();
+    }
+    writer.set(tables.ledger, execution, null);
+    return attempts.size() + 1;
   }
 
   @Override

@@ -21,9 +21,11 @@ record MemoryNotices(Tables tables, MemoryWriter writer) implements NoticeStore.
   /// The reading side: sees what is committed.
   record Committed(MemoryJobStore store) implements NoticeStore.Reader {
     @Override
-    public List<NoticeStore.Recipient> recipients(int limit) {
+    public List<NoticeStore.Recipient> recipients(NoticeStore.Recipient after, int limit) {
+      Place last =
+          new Place(after.url(), after.alarm(), Long.MAX_VALUE, Long.MAX_VALUE, Instant.MAX);
       return store.committed(tables ->
-          tables.notices.keySet().stream()
+          tables.notices.tailMap(last, false).keySet().stream()
               .map(place -> new NoticeStore.Recipient(place.url(), place.alarm()))
               .distinct()
               .limit(limit)
@@ -38,10 +40,7 @@ record MemoryNotices(Tables tables, MemoryWriter writer) implements NoticeStore.
 
     @Override
     public NoticeStore.Waiting waiting(NoticeStore.Recipient recipient) {
-      return store.committed(tables -> {
-        NavigableMap<Place, Notice> all = of(tables, recipient);
-        return new NoticeStore.Waiting(all.size(), all.lastKey());
-      });
+      return store.committed(tables -> MemoryNotices.waiting(tables, recipient));
     }
 
     @Override
@@ -68,6 +67,22 @@ record MemoryNotices(Tables tables, MemoryWriter writer) implements NoticeStore.
   @Override
   public void add(Notice notice) {
     writer.set(tables.notices, notice.place(), notice);
+  }
+
+  @Override
+  public List<Notice> notices(NoticeStore.Recipient recipient, int limit) {
+    return of(tables, recipient).values().stream().limit(limit).toList();
+  }
+
+  @Override
+  public NoticeStore.Waiting waiting(NoticeStore.Recipient recipient) {
+    return waiting(tables, recipient);
+  }
+
+  private static NoticeStore.Waiting waiting(Tables tables, NoticeStore.Recipient recipient) {
+    NavigableMap<Place, Notice> all = of(tables, recipient);
+    return new NoticeStore.Waiting(
+        all.values().stream().mapToInt(Notice::count).sum(), all.lastKey());
   }
 
   @Override

@@ -1,0 +1,88 @@
+package io.scheduleddb.scheduler.statemachine;
+
+import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.delivery.Notice;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.store.NoticeStore;
+import io.scheduleddb.api.store.NoticeStore.Recipient;
+import java.time.Duration;
+import java.util.List;
+
+/// Keeps notifications within quotas without losing any.
+///
+/// Notification jobs count like other jobs. When they don't fit, [Command.SendNotices] is refused
+/// and the notifications stay stored. The leader then delivers them through the namespace's single
+/// overflow job, which replaces its finished predecessor. A namespace therefore exceeds its limits
+/// by at most one job, and its recipients still learn of failures.
+final class NoticeOverflow {
+  /// How many notifications are held for one recipient before they are merged into a count.
+  static final int MAX_HELD = 100;
+
+  /// How long after its overflow job has finished a namespace still counts as being at a limit.
+  private static final Duration IN_USE = Duration.ofMinutes(1);
+
+  private NoticeOverflow() {}
+
+  static boolean hasJob(NamespaceName name, ApplyContext context) {
+    return context.isSince(StorageQuotas.SINCE)
+        && context.writer().job(Notice.overflowJob(name)) != null;
+  }
+
+  /// Makes room for the jobs of a command; returns false if it must be refused.
+  static boolean admit(Command.SendNotices send, ApplyContext context) {
+    if (!context.isSince(StorageQuotas.SINCE) || send.jobs().isEmpty() || isStale(send, context)) {
+      return true;
+    }
+    NamespaceName owner = send.jobs().getFirst().spec().id().namespace();
+    return !NamespaceTransitions.isThere(owner, context)
+        || (send.overflow() ? removeFinished(owner, context) : fitsQuota(send, owner, context));
+  }
+
+  private static boolean isStale(Command.SendNotices send, ApplyContext context) {
+    List<Notice> first = context.writer().notices().notices(Recipient.of(send.last()), 1);
+    return first.isEmpty() || first.getFirst().place().isBehind(send.last());
+  }
+
+  /// Checks the bytes first, because passing the other check uses up `create_rate`.
+  private static boolean fitsQuota(
+      Command.SendNotices send, NamespaceName owner, ApplyContext context) {
+    return StorageQuotas.newJobs(send.jobs(), context) == null
+        && NamespaceTransitions.objection(owner, send.jobs().size(), context) == null;
+  }
+
+  private static boolean removeFinished(NamespaceName owner, ApplyContext context) {
+    Job previous = context.writer().job(Notice.overflowJob(owner));
+    if (previous != null && previous.status().isFinal()) {
+      JobTransitions.delete(new Command.DeleteJob(previous.id()), context);
+      return true;
+    }
+    return previous == null;
+  }
+
+  /// Bounds the notifications held for the recipient of one that was just added.
+  ///
+  /// All of them are merged into the newest. A command in flight then either covers the merged row,
+  /// and has counted the same notifications, or covers nothing and is stale.
+  static void bound(Notice.Place added, ApplyContext context) {
+    NoticeStore.Writer notices = context.writer().notices();
+    if (!context.isSince(StorageQuotas.SINCE)
+        || !isInUse(added.owner(notices.defaults()), context)) {
+      return;
+    }
+    Recipient recipient = Recipient.of(added);
+    NoticeStore.Waiting all = notices.waiting(recipient);
+    if (all.count() > MAX_HELD) {
+      Notice oldest = notices.notices(recipient, 1).getFirst();
+      notices.remove(all.last());
+      notices.add(
+          new Notice(all.last(), Notice.Kind.MERGED, oldest.outcome(), all.count(), oldest.at()));
+    }
+  }
+
+  private static boolean isInUse(NamespaceName owner, ApplyContext context) {
+    Job job = context.writer().job(Notice.overflowJob(owner));
+    return job != null
+        && (!job.status().isFinal() || job.updatedAt().plus(IN_USE).isAfter(context.now()));
+  }
+}

@@ -1,0 +1,99 @@
+package io.scheduleddb.scheduler.statemachine;
+
+import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.namespace.Namespace;
+import io.scheduleddb.api.namespace.Usage;
+import io.scheduleddb.api.store.NamespaceStore;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.PriorityQueue;
+import java.util.Set;
+
+/// Purges history before its retention ends, in namespaces that approach their `max_bytes`.
+///
+/// Stored jobs keep running at the quota, so their history would otherwise grow past it and block
+/// every new job until the retention ends. Executions are purged oldest first, while the namespace
+/// uses more than 90% of its quota and its history more than 10%.
+///
+/// No index orders one namespace's history by age, so each command merges the histories of a sample
+/// of jobs. The sample depends on the log index alone, and is therefore the same on every replica.
+final class QuotaPurge {
+  /// Recent executions stay: commands in flight and a new leader rely on their outcomes.
+  private static final Duration MIN_AGE = Duration.ofMinutes(10);
+
+  private static final int SAMPLED_JOBS = 1_000;
+  private static final int NAMESPACES_PER_COMMAND = 10;
+  private static final long SCATTER = 0x9E3779B97F4A7C15L;
+
+  private QuotaPurge() {}
+
+  /// Purges at most `limit` rows; returns how many.
+  static int run(int limit, ApplyContext context) {
+    if (limit <= 0 || !context.isSince(StorageQuotas.SINCE)) {
+      return 0;
+    }
+    NamespaceStore.Writer store = context.writer().namespaces();
+    List<Namespace> crowded =
+        store.withByteQuota().stream().filter(each -> needsPurge(each, store)).toList();
+    int rows = 0;
+    for (int i = 0; i < Math.min(crowded.size(), NAMESPACES_PER_COMMAND) && rows < limit; i++) {
+      int next = (int) ((pick(crowded.size(), context) + i) % crowded.size());
+      rows += purge(crowded.get(next), limit - rows, context);
+    }
+    return rows;
+  }
+
+  private static long pick(long bound, ApplyContext context) {
+    return ((context.position().index() * SCATTER) >>> 16) % bound;
+  }
+
+  private static boolean needsPurge(Namespace namespace, NamespaceStore.Writer store) {
+    long tenth = namespace.quota().maxBytes() / 10;
+    Usage usage = store.usage(namespace.name());
+    return usage.total() > 9 * tenth && usage.bytes(Usage.Kind.HISTORY) > tenth;
+  }
+
+  private static int purge(Namespace namespace, int limit, ApplyContext context) {
+    NamespaceStore.Writer store = context.writer().namespaces();
+    Instant before = context.now().minus(MIN_AGE);
+    PriorityQueue<Command.Recorded> oldest = sample(namespace.name(), context);
+    int rows = 0;
+    while (rows < limit
+        && !oldest.isEmpty()
+        && oldest.element().at().isBefore(before)
+        && needsPurge(namespace, store)) {
+      Command.Recorded execution = oldest.remove();
+      rows += store.purgeExecution(execution.job(), execution.due(), limit - rows);
+      Command.Recorded next = store.firstOutcome(namespace.name(), execution.job());
+      if (next != null && next.job() == execution.job()) {
+        oldest.add(next);
+      }
+    }
+    return rows;
+  }
+
+  /// Returns the first execution of each sampled job: of all jobs, unless there are too many.
+  private static PriorityQueue<Command.Recorded> sample(NamespaceName name, ApplyContext context) {
+    NamespaceStore.Writer store = context.writer().namespaces();
+    PriorityQueue<Command.Recorded> sample =
+        new PriorityQueue<>(
+            Comparator.comparing(Command.Recorded::at).thenComparingLong(Command.Recorded::job));
+    Command.Recorded first = store.firstOutcome(name, 0);
+    if (first == null) {
+      return sample;
+    }
+    long start = first.job() + pick(store.lastJobWithOutcome(name) - first.job() + 1, context);
+    Set<Long> jobs = new HashSet<>();
+    Command.Recorded next = store.firstOutcome(name, start);
+    while (next != null && sample.size() < SAMPLED_JOBS && jobs.add(next.job())) {
+      sample.add(next);
+      next = Objects.requireNonNullElse(store.firstOutcome(name, next.job() + 1), first);
+    }
+    return sample;
+  }
+}

@@ -1,0 +1,134 @@
+package io.scheduleddb.scheduler.statemachine;
+
+import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.namespace.Namespace;
+import io.scheduleddb.api.namespace.Usage;
+import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.api.store.StoredSize;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Enforces what one namespace may store: its `max_bytes`, and the number of its calendars,
+/// secrets, queues and API keys. Each limit is per namespace, so no team can use up another's.
+final class StorageQuotas {
+  /// The log format from which these limits apply. Before it, the counts are limited per cluster.
+  static final int SINCE = 18;
+
+  /// The limit for calendars, secrets and queues each, and for the keys of the default namespace.
+  static final int MAX_ITEMS = 10_000;
+
+  /// The limit for the API keys of any other namespace.
+  static final int MAX_TEAM_KEYS = 1_000;
+
+  private static final Duration RETRY_AFTER = Duration.ofSeconds(30);
+
+  private StorageQuotas() {}
+
+  /// Returns the refusal of a command that exceeds a limit, or null. Changes nothing.
+  static Reply.@Nullable Refused objection(Command command, ApplyContext context) {
+    if (!context.isSince(SINCE)) {
+      return null;
+    }
+    Reply.Refused tooMany = countObjection(command, context);
+    return tooMany != null ? tooMany : byteObjection(command, context);
+  }
+
+  private static Reply.@Nullable Refused countObjection(Command command, ApplyContext context) {
+    JobStore.Writer writer = context.writer();
+    return switch (command) {
+      case Command.PutCalendar put when !writer.calendars().has(put.name()) ->
+          oneMore(NamespaceName.of(put.name()), Usage.Kind.CALENDARS, context);
+      case Command.PutSecret put when writer.secrets().secret(put.name()) == null ->
+          oneMore(NamespaceName.of(put.name()), Usage.Kind.SECRETS, context);
+      case Command.PutQueue put when writer.queues().queue(put.queue().name()) == null ->
+          oneMore(NamespaceName.of(put.queue().name()), Usage.Kind.QUEUES, context);
+      case Command.PauseQueue pause when writer.queues().queue(pause.name()) == null ->
+          oneMore(NamespaceName.of(pause.name()), Usage.Kind.QUEUES, context);
+      case Command.CreateKey create ->
+          oneMore(create.key().binding().owner(), Usage.Kind.KEYS, context);
+      default -> null;
+    };
+  }
+
+  private static Reply.@Nullable Refused oneMore(
+      NamespaceName name, Usage.Kind kind, ApplyContext context) {
+    int limit = kind == Usage.Kind.KEYS && !name.isDefault() ? MAX_TEAM_KEYS : MAX_ITEMS;
+    long items = context.writer().namespaces().items(name, kind);
+    if (items < limit) {
+      return null;
+    }
+    String detail =
+        "namespace \"%s\" has %d %s, and the limit is %d: delete unused ones"
+            .formatted(name, items, kind.text(), limit);
+    return new Reply.Refused(Problem.of(Problem.Kind.CAPACITY, detail));
+  }
+
+  private static Reply.@Nullable Refused byteObjection(Command command, ApplyContext context) {
+    return switch (command) {
+      case Command.CreateJob create -> newJobs(List.of(create), context);
+      case Command.CreateJobs create -> newJobs(create.jobs(), context);
+      case Command.ReplaceJob replace -> growth(replace.id().namespace(), command, context);
+      case Command.BackfillJob backfill -> growth(backfill.id().namespace(), command, context);
+      case Command.PutCalendar put -> growth(NamespaceName.of(put.name()), command, context);
+      case Command.PutSecret put -> growth(NamespaceName.of(put.name()), command, context);
+      case Command.PutQueue put -> growth(NamespaceName.of(put.queue().name()), command, context);
+      case Command.CreateKey create -> growth(create.key().binding().owner(), command, context);
+      default -> null;
+    };
+  }
+
+  /// Checks these jobs together. A repeated request stores nothing, and so needs no room.
+  static Reply.@Nullable Refused newJobs(List<Command.CreateJob> jobs, ApplyContext context) {
+    Map<NamespaceName, Long> bytes = new LinkedHashMap<>();
+    Set<JobId> seen = new HashSet<>();
+    for (Command.CreateJob job : jobs) {
+      NamespaceName name = job.spec().id().namespace();
+      if (maxBytes(name, context) > 0
+          && seen.add(job.spec().id())
+          && JobTransitions.answeredBefore(job, context) == null) {
+        bytes.merge(name, StoredSize.of(job.spec()), Long::sum);
+      }
+    }
+    for (Map.Entry<NamespaceName, Long> each : bytes.entrySet()) {
+      Reply.Refused objection = moreBytes(each.getKey(), each.getValue(), context);
+      if (objection != null) {
+        return objection;
+      }
+    }
+    return null;
+  }
+
+  private static Reply.@Nullable Refused growth(
+      NamespaceName name, Command command, ApplyContext context) {
+    return maxBytes(name, context) == 0
+        ? null
+        : moreBytes(name, StorageGrowth.in(context.writer()).of(command), context);
+  }
+
+  private static Reply.@Nullable Refused moreBytes(
+      NamespaceName name, long bytes, ApplyContext context) {
+    long limit = maxBytes(name, context);
+    long used = context.writer().namespaces().usage(name).total();
+    if (bytes <= 0 || used + bytes <= limit) {
+      return null;
+    }
+    String detail =
+        "max_bytes of namespace \"%s\" is %d; it uses %d bytes, and this request needs %d more"
+            .formatted(name, limit, used, bytes);
+    return new Reply.Refused(Problem.limited(detail, RETRY_AFTER));
+  }
+
+  private static long maxBytes(NamespaceName name, ApplyContext context) {
+    Namespace namespace = context.writer().namespaces().namespace(name);
+    return namespace == null || namespace.deleting() ? 0 : namespace.quota().maxBytes();
+  }
+}
