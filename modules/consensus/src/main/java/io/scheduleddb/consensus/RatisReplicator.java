@@ -45,6 +45,7 @@ import io.scheduleddb.consensus.quorum.VoterClocks;
 import io.scheduleddb.consensus.ratis.AddressAnnouncer;
 import io.scheduleddb.consensus.ratis.ClusterViews;
 import io.scheduleddb.consensus.ratis.FollowerWatch;
+import io.scheduleddb.consensus.ratis.NodeTrouble;
 import io.scheduleddb.consensus.ratis.RaftNode;
 import io.scheduleddb.consensus.ratis.RatisMembership;
 import io.scheduleddb.consensus.ratis.RatisStateMachine;
@@ -101,6 +102,7 @@ public final class RatisReplicator implements Replicator {
   private final SnapshotInstaller installer;
   private final AddressAnnouncer greeting;
   private final Watchdog watchdog;
+  private final NodeTrouble trouble;
   private final ClusterViews views;
   private final LeaderExchange exchange;
   private final VoterCapacity capacity;
@@ -156,9 +158,9 @@ public final class RatisReplicator implements Replicator {
             new LeaderProbe(options.cluster(), raft.division(), routes, link),
             options.timing(),
             System::nanoTime);
+    trouble = new NodeTrouble(failure, departure, committed, installer, options.clock());
     views =
-        new ClusterViews(
-            options, raft, applier, committed, failure, departure, contents, installer, contact);
+        new ClusterViews(options, raft, applier, committed, trouble, departure, contents, contact);
     exchange = new LeaderExchange(options, routes, link, fence, this::others);
     greeting = new AddressAnnouncer(options, raft, routes, link, names);
     members =
@@ -384,8 +386,8 @@ public final class RatisReplicator implements Replicator {
   }
 
   /// Sets a further reason why this node can't do its work; it returns null while there is none.
-  public void troubleWhen(Supplier<@Nullable String> trouble) {
-    views.troubleWhen(trouble);
+  public void troubleWhen(Supplier<@Nullable String> reason) {
+    trouble.also(reason);
   }
 
   /// Returns whether a log message is about a member that was recently shut down gracefully.

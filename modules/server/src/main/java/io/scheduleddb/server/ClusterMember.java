@@ -6,6 +6,7 @@ import io.scheduleddb.consensus.RatisReplicator;
 import io.scheduleddb.delivery.HttpCourier;
 import io.scheduleddb.scheduler.Scheduler;
 import io.scheduleddb.server.process.LoggingSetup;
+import io.scheduleddb.server.secret.SecretKeyWatch;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -34,16 +35,19 @@ final class ClusterMember implements AutoCloseable {
   private final HttpCourier courier;
   private final Scheduler.Running scheduler;
   private final DispatchLoop loop;
+  private final SecretKeyWatch secretKeys;
 
   ClusterMember(
       RatisReplicator replicator,
       HttpCourier courier,
       Scheduler.Running scheduler,
-      DispatchLoop loop) {
+      DispatchLoop loop,
+      SecretKeyWatch secretKeys) {
     this.replicator = replicator;
     this.courier = courier;
     this.scheduler = scheduler;
     this.loop = loop;
+    this.secretKeys = secretKeys;
     LoggingSetup.stoppedMembers(replicator::mentionsStoppedMember);
   }
 
@@ -103,6 +107,7 @@ final class ClusterMember implements AutoCloseable {
   /// To be called after [#retire], when nothing asks any more.
   @Override
   public void close() {
+    secretKeys.close();
     loop.close();
     courier.close();
     replicator.close();

@@ -40,12 +40,14 @@ import io.scheduleddb.server.integrity.ReplicaStartup;
 import io.scheduleddb.server.integrity.StoreVerifier;
 import io.scheduleddb.server.process.PortWatch;
 import io.scheduleddb.server.process.ProcessHalt;
+import io.scheduleddb.server.secret.SecretKeyWatch;
 import io.scheduleddb.storage.SpaceReclaimer;
 import io.scheduleddb.storage.SqliteJobStore;
 import io.scheduleddb.storage.SqliteSnapshots;
 import io.scheduleddb.web.RestServer;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -254,21 +256,25 @@ final class Node implements AutoCloseable {
     RatisReplicator replicator = startLog(whole.stateMachine(), state, isFull(hint));
     directory.standing().markLogStarted();
     HttpCourier courier = new HttpCourier(options.courier(clock));
+    SecretKeyWatch secretKeys =
+        new SecretKeyWatch(
+            Objects.requireNonNull(state.cluster()),
+            replicator,
+            link,
+            store.reader().secrets(),
+            options.configuration().secrets().cipher(),
+            clock);
+    secretKeys.start(failStop);
     Scheduler.Running scheduler =
         whole.connect(
-            replicator,
-            courier,
-            disk,
-            tracing,
-            options.configuration().secrets().cipher(),
-            replicator.exchange());
+            replicator, courier, disk, tracing, secretKeys.cipher(), replicator.exchange());
     replicator.verifyWith(verifier::verifyInBackground);
     replicator.answerCalls(scheduler::answerHelper);
     replicator.handOverWhen(scheduler::isSettled);
     DispatchLoop loop = new DispatchLoop(scheduler, clock, failStop);
     loop.start();
     clusterService.run(replicator, replicator.membership(), hint, this::sayRemoved);
-    member = new ClusterMember(replicator, courier, scheduler, loop);
+    member = new ClusterMember(replicator, courier, scheduler, loop, secretKeys);
     web.serve(
         new NodeServices(
             scheduler.services(),

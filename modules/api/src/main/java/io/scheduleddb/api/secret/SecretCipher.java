@@ -39,11 +39,12 @@ public interface SecretCipher {
   /// @throws ProblemException when this node hasn't the key that it was sealed with
   String open(String name, String sealed);
 
-  /// Encrypts a value that is to be stored, so that the other nodes can decrypt it. May block.
+  /// Returns the cipher with which to store the secret `name`, so that the other nodes can decrypt
+  /// it. May block.
   ///
   /// @throws ProblemException if they couldn't
-  default String sealForStorage(String name, String value) {
-    return seal(name, value);
+  default SecretCipher forStorage(String name) {
+    return this;
   }
 
   /// Returns whether this node has the key that a value was encrypted with. Doesn't decrypt it.

@@ -4,25 +4,21 @@ import io.scheduleddb.api.log.ClusterView;
 import io.scheduleddb.api.log.ClusterView.Member;
 import io.scheduleddb.api.log.ClusterView.Role;
 import io.scheduleddb.consensus.codec.PeerMessages;
-import io.scheduleddb.consensus.config.ClusterClock;
 import io.scheduleddb.consensus.config.ConsensusOptions;
 import io.scheduleddb.consensus.leadership.KnownCommitIndex;
 import io.scheduleddb.consensus.quorum.LeaderContact;
-import io.scheduleddb.consensus.replication.FatalErrors;
 import io.scheduleddb.consensus.replication.LogApplier;
 import io.scheduleddb.consensus.replication.ReplicaCheck;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 
 /// Describes the cluster as this node sees it. Reads what Ratis keeps in memory; any thread.
@@ -30,35 +26,29 @@ public final class ClusterViews {
   private final String node;
   private final RaftNode raft;
   private final LogApplier applier;
-  private final FatalErrors failure;
+  private final NodeTrouble trouble;
   private final RemovalNotice departure;
   private final KnownCommitIndex committed;
   private final ReplicaCheck contents;
-  private final SnapshotInstaller installer;
-  private final ClusterClock clock;
   private final LeaderContact contact;
-  private volatile Supplier<@Nullable String> otherTrouble = () -> null;
 
   public ClusterViews(
       ConsensusOptions options,
       RaftNode raft,
       LogApplier applier,
       KnownCommitIndex committed,
-      FatalErrors failure,
+      NodeTrouble trouble,
       RemovalNotice departure,
       ReplicaCheck contents,
-      SnapshotInstaller installer,
       LeaderContact contact) {
     this.contact = contact;
     this.node = options.self().node();
     this.raft = raft;
     this.applier = applier;
     this.committed = committed;
-    this.failure = failure;
+    this.trouble = trouble;
     this.departure = departure;
     this.contents = contents;
-    this.installer = installer;
-    this.clock = options.clock();
   }
 
   private ClusterView.@Nullable Content content() {
@@ -68,17 +58,11 @@ public final class ClusterViews {
     return latest.index() == 0 ? null : new ClusterView.Content(latest.index(), shown);
   }
 
-  /// Sets a further source of [ClusterView#trouble], which is used when the log has none.
-  public void troubleWhen(Supplier<@Nullable String> trouble) {
-    otherTrouble = trouble;
-  }
-
   public ClusterView now() {
     RaftServer.Division division = raft.division();
     DivisionInfo info = division.getInfo();
     RaftPeerId leader = info.getLeaderId();
     String noContact = contact.trouble();
-    String trouble = trouble(info, noContact);
     return new ClusterView(
         node,
         division.getId().toString(),
@@ -89,7 +73,7 @@ public final class ClusterViews {
         applier.applied().index(),
         members(division, info),
         content(),
-        trouble != null ? trouble : otherTrouble.get(),
+        trouble.find(info, noContact),
         noContact == null);
   }
 
@@ -99,29 +83,6 @@ public final class ClusterViews {
                 .getRaftConf()
                 .getPeer(division.getId(), RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER)
             != null;
-  }
-
-  private @Nullable String trouble(DivisionInfo info, @Nullable String noContact) {
-    String failed = failure.first();
-    if (failed != null) {
-      return failed;
-    }
-    if (departure.hasHappened()) {
-      return "this node was removed from the cluster";
-    }
-    LifeCycle.State state = info.getLifeCycleState();
-    if (state != LifeCycle.State.RUNNING) {
-      return "the log is " + state;
-    }
-    if (noContact != null) {
-      return noContact;
-    }
-    if (installer.isUnderWay()) {
-      return "this node takes over the store of another";
-    }
-    return committed.isTold() || info.isLeader()
-        ? clock.trouble()
-        : "the leader hasn't told yet how far the log is";
   }
 
   private List<Member> members(RaftServer.Division division, DivisionInfo info) {

@@ -6,6 +6,8 @@ import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.Courier;
 import io.scheduleddb.api.job.ErrorType;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.secret.Secret;
@@ -16,7 +18,9 @@ import io.scheduleddb.scheduler.statemachine.SecretTransitions;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +40,7 @@ public record SecretCourier(
   @Override
   public Ongoing deliver(Delivery delivery, Caller caller) {
     Target target = delivery.target();
-    String signedBy = signedBy(delivery);
+    String signedBy = signedBy(delivery.job(), target, delivery.queue());
     if (signedBy == null && !hasSecrets(target)) {
       return courier.deliver(delivery, caller);
     }
@@ -52,14 +56,38 @@ public record SecretCourier(
     }
   }
 
+  /// A secret that doesn't exist is the job's fault, and fails the call; a missing key is the
+  /// node's.
+  @Override
+  public boolean canDeliver(Job job) {
+    Target target = job.spec().target();
+    String signedBy = signedBy(job.id(), target, job.spec().placement().queue());
+    if (signedBy == null && !hasSecrets(target)) {
+      return true;
+    }
+    Set<String> names = new HashSet<>();
+    var _ =
+        filled(
+            target,
+            name -> {
+              names.add(job.id().namespace().qualify(name));
+              return "x";
+            });
+    if (signedBy != null) {
+      names.add(signedBy);
+    }
+    return names.stream()
+        .map(store.secrets()::secret)
+        .allMatch(secret -> secret == null || cipher.canOpen(secret, clock.instant()));
+  }
+
   /// What its job names goes before what its queue names, and that before what the node does. The
   /// first two are secrets of their namespace.
-  private @Nullable String signedBy(Delivery delivery) {
-    String own = delivery.target().proof().secret();
-    Queue queue =
-        own == null && delivery.queue() != null ? store.queues().queue(delivery.queue()) : null;
+  private @Nullable String signedBy(JobId job, Target target, @Nullable String queueName) {
+    String own = target.proof().secret();
+    Queue queue = own == null && queueName != null ? store.queues().queue(queueName) : null;
     String secret = queue == null ? own : queue.signingSecret();
-    return secret == null ? signing : delivery.job().namespace().qualify(secret);
+    return secret == null ? signing : job.namespace().qualify(secret);
   }
 
   private static boolean hasSecrets(Target target) {

@@ -39,7 +39,8 @@ public record ReplicatedSecretService(LogClient requests, SecretCipher cipher, I
   }
 
   private Reply.SecretStored tryPut(String name, String value, @Nullable Duration overlap) {
-    String sealed = cipher.seal(name, value);
+    SecretCipher shared = cipher.forStorage(name);
+    String sealed = shared.seal(name, value);
     requests.catchUp(Consistency.LINEARIZABLE);
     Secret stored = requests.reader().secrets().secret(name);
     Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
@@ -52,7 +53,7 @@ public record ReplicatedSecretService(LogClient requests, SecretCipher cipher, I
             .skip(1)
             .map(older -> overlap == null ? older : older.expiringBy(until))
             .filter(older -> older.isValid(now))
-            .map(older -> resealed(name, older))
+            .map(older -> resealed(name, older, shared))
             .toList();
     var unchanged = new Command.PutSecret.Unchanged(stored.values().getFirst().text(), previous);
     try {
@@ -69,9 +70,9 @@ public record ReplicatedSecretService(LogClient requests, SecretCipher cipher, I
   }
 
   /// Encrypts a value with the newest key, so that the operator can retire the old key.
-  private Sealed resealed(String name, Sealed value) {
+  private Sealed resealed(String name, Sealed value, SecretCipher shared) {
     String plain = openOrNull(name, value);
-    return plain == null ? value : new Sealed(cipher.seal(name, plain), value.until());
+    return plain == null ? value : new Sealed(shared.seal(name, plain), value.until());
   }
 
   /// Returns null if the value's key is lost: overwriting the secret is how that is repaired.

@@ -69,7 +69,7 @@ public final class SecretKeyWatch implements AutoCloseable {
 
   /// Returns this node's cipher, which stores only secrets that the other members can decrypt.
   public SecretCipher cipher() {
-    return new ClusterCipher(keys, this::keyFor);
+    return new ClusterCipher(keys, this::keyFor, null);
   }
 
   private void run(FailStop failStop) {

@@ -1,0 +1,68 @@
+package io.scheduleddb.consensus.ratis;
+
+import io.scheduleddb.consensus.config.ClusterClock;
+import io.scheduleddb.consensus.leadership.KnownCommitIndex;
+import io.scheduleddb.consensus.replication.FatalErrors;
+import java.util.function.Supplier;
+import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.util.LifeCycle;
+import org.jspecify.annotations.Nullable;
+
+/// Finds the most important reason why this node can't do its work. Thread-safe.
+public final class NodeTrouble {
+  private final FatalErrors failure;
+  private final RemovalNotice departure;
+  private final KnownCommitIndex committed;
+  private final SnapshotInstaller installer;
+  private final ClusterClock clock;
+  private volatile Supplier<@Nullable String> other = () -> null;
+
+  public NodeTrouble(
+      FatalErrors failure,
+      RemovalNotice departure,
+      KnownCommitIndex committed,
+      SnapshotInstaller installer,
+      ClusterClock clock) {
+    this.failure = failure;
+    this.departure = departure;
+    this.committed = committed;
+    this.installer = installer;
+    this.clock = clock;
+  }
+
+  /// Sets a further source of trouble, which is used when the log has none.
+  public void also(Supplier<@Nullable String> trouble) {
+    other = trouble;
+  }
+
+  /// Returns the reason, or null if there is none.
+  ///
+  /// @param noContact why this node has no contact with a leader; null if it has
+  @Nullable String find(DivisionInfo info, @Nullable String noContact) {
+    String trouble = ofLog(info, noContact);
+    return trouble != null ? trouble : other.get();
+  }
+
+  private @Nullable String ofLog(DivisionInfo info, @Nullable String noContact) {
+    String failed = failure.first();
+    if (failed != null) {
+      return failed;
+    }
+    if (departure.hasHappened()) {
+      return "this node was removed from the cluster";
+    }
+    LifeCycle.State state = info.getLifeCycleState();
+    if (state != LifeCycle.State.RUNNING) {
+      return "the log is " + state;
+    }
+    if (noContact != null) {
+      return noContact;
+    }
+    if (installer.isUnderWay()) {
+      return "this node takes over the store of another";
+    }
+    return committed.isTold() || info.isLeader()
+        ? clock.trouble()
+        : "the leader hasn't told yet how far the log is";
+  }
+}
