@@ -106,6 +106,16 @@ groups:
           description: The oldest of them has waited {{ $value | humanizeDuration }}.
           runbook: docs/alerts.md#scheduleddbdeliveriesstuck
 
+      - alert: ScheduledDbDispatcherStalled
+        expr: scheduled_db_dispatcher_stall_seconds > 10
+        for: 30s
+        labels:
+          severity: critical
+        annotations:
+          summary: The dispatcher of {{ $labels.node }} is stalled
+          description: It has been busy with one step for {{ $value | humanizeDuration }} and starts no calls.
+          runbook: docs/alerts.md#scheduleddbdispatcherstalled
+
       # A call under way stays in its slot until it ends, however long it takes: those don't count.
       - alert: ScheduledDbBacklogGrows
         expr: |

@@ -67,6 +67,19 @@ tests:
         eval_time: 7m
         exp_samples:
           - {labels: '{alertname="ScheduledDbDeliveriesStuck"}', value: 1}
+  - name: the dispatcher is stalled
+    interval: 15s
+    input_series:
+      - {series: 'scheduled_db_dispatcher_stall_seconds{namespace="p",job="scheduled-db",node="n1"}', values: '0x8 0+15x20'}
+      - {series: 'scheduled_db_dispatcher_stall_seconds{namespace="p",job="scheduled-db",node="n2"}', values: '0 12 0x28'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 2m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 4m
+        exp_samples:
+          - {labels: '{alertname="ScheduledDbDispatcherStalled"}', value: 1}
   - name: the backlog grows
     interval: 15s
     input_series:

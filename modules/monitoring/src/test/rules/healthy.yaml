@@ -18,6 +18,7 @@ tests:
       - {series: 'scheduled_db_calls_in_flight{namespace="prod",job="prod-scheduled-db",node="n1"}', values: '0x39 stale _x3 0x196'}
       - {series: 'scheduled_db_calls_in_flight_limit{namespace="prod",job="prod-scheduled-db",node="n1"}', values: '1024x39 stale _x3 1024x196'}
       - {series: 'scheduled_db_oldest_due_age_seconds{namespace="prod",job="prod-scheduled-db",node="n1"}', values: '0x39 stale _x3 0x196'}
+      - {series: 'scheduled_db_dispatcher_stall_seconds{namespace="prod",job="prod-scheduled-db",node="n1"}', values: '0x39 stale _x3 0x196'}
       - {series: 'scheduled_db_queue_waiting{namespace="prod",job="prod-scheduled-db",node="n1",queue="mail"}', values: '3x39 stale _x3 3x196'}
       - {series: 'scheduled_db_queue_oldest_wait_seconds{namespace="prod",job="prod-scheduled-db",node="n1",queue="mail"}', values: '20x39 stale _x3 20x196'}
       - {series: 'scheduled_db_queue_paused{namespace="prod",job="prod-scheduled-db",node="n1",queue="mail"}', values: '0x39 stale _x3 0x196'}
@@ -64,6 +65,7 @@ tests:
       - {series: 'scheduled_db_calls_in_flight{namespace="prod",job="prod-scheduled-db",node="n2"}', values: '0x47 stale _x3 0x188'}
       - {series: 'scheduled_db_calls_in_flight_limit{namespace="prod",job="prod-scheduled-db",node="n2"}', values: '1024x47 stale _x3 1024x188'}
       - {series: 'scheduled_db_oldest_due_age_seconds{namespace="prod",job="prod-scheduled-db",node="n2"}', values: '0x47 stale _x3 0x188'}
+      - {series: 'scheduled_db_dispatcher_stall_seconds{namespace="prod",job="prod-scheduled-db",node="n2"}', values: '0x47 stale _x3 0x188'}
       - {series: 'scheduled_db_queue_waiting{namespace="prod",job="prod-scheduled-db",node="n2",queue="mail"}', values: '3x47 stale _x3 3x188'}
       - {series: 'scheduled_db_queue_oldest_wait_seconds{namespace="prod",job="prod-scheduled-db",node="n2",queue="mail"}', values: '20x47 stale _x3 20x188'}
       - {series: 'scheduled_db_queue_paused{namespace="prod",job="prod-scheduled-db",node="n2",queue="mail"}', values: '0x47 stale _x3 0x188'}
@@ -110,6 +112,7 @@ tests:
       - {series: 'scheduled_db_calls_in_flight{namespace="prod",job="prod-scheduled-db",node="n3"}', values: '0x55 stale _x3 0x180'}
       - {series: 'scheduled_db_calls_in_flight_limit{namespace="prod",job="prod-scheduled-db",node="n3"}', values: '1024x55 stale _x3 1024x180'}
       - {series: 'scheduled_db_oldest_due_age_seconds{namespace="prod",job="prod-scheduled-db",node="n3"}', values: '0x55 stale _x3 0x180'}
+      - {series: 'scheduled_db_dispatcher_stall_seconds{namespace="prod",job="prod-scheduled-db",node="n3"}', values: '0x55 stale _x3 0x180'}
       - {series: 'scheduled_db_queue_waiting{namespace="prod",job="prod-scheduled-db",node="n3",queue="mail"}', values: '3x55 stale _x3 3x180'}
       - {series: 'scheduled_db_queue_oldest_wait_seconds{namespace="prod",job="prod-scheduled-db",node="n3",queue="mail"}', values: '20x55 stale _x3 20x180'}
       - {series: 'scheduled_db_queue_paused{namespace="prod",job="prod-scheduled-db",node="n3",queue="mail"}', values: '0x55 stale _x3 0x180'}

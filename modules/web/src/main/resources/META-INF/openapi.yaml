@@ -1573,8 +1573,10 @@ paths:
       tags: [node]
       operationId: getLive
       summary: Can the process work?
+      description: Fails when the dispatcher has been stalled for two minutes.
       responses:
         '200': {$ref: '#/components/responses/Probe'}
+        '503': {$ref: '#/components/responses/Probe'}
   /health/ready:
     get:
       tags: [node]

@@ -7,6 +7,7 @@ import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.schedule.Calendar;
+import io.scheduleddb.api.schedule.WorkMeter;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.service.JobSimulation;
@@ -14,11 +15,9 @@ import io.scheduleddb.api.store.Capacity;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.TemporaryStores;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
-import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Has jobs rehearsed, each on a [SimulationRun] of its own.
@@ -31,9 +30,6 @@ record JobSimulator(
     @Nullable TemporaryStores workbench,
     JobStore.Reader store,
     InstantSource clock) {
-  /// What a rehearsal may take of this node's time.
-  private static final Duration MOST_TIME = Duration.ofSeconds(5);
-
   /// @throws ProblemException when there can't be such a job, or nothing can be rehearsed now
   JobSimulation play(JobDraft draft, JobSimulation.Script script) {
     String shortage = capacity.shortage();
@@ -44,33 +40,41 @@ record JobSimulator(
       throw new ProblemException(
           Problem.Kind.UNAVAILABLE, "this node has no place for simulations");
     }
-    List<Command> scene = scene(draft, script);
+    WorkMeter request = WorkMeter.current();
     return workbench.lend(lent -> {
-      Instant end = clock.instant().plus(MOST_TIME);
-      return Event.untold(() ->
-          new SimulationRun(options.keepingAll(), lent, script, () -> clock.instant().isAfter(end))
-              .play(draft, scene));
+      SimulationDeadline deadline = new SimulationDeadline(clock, request);
+      try {
+        return deadline.measure(() ->
+            Event.untold(() ->
+                new SimulationRun(options.keepingAll(), lent, script, deadline::isExceeded)
+                    .play(draft, setup -> prepare(draft, script, setup))));
+      } catch (SimulationDeadline.ExceededException e) {
+        throw new ProblemException(
+            Problem.Kind.INVALID_REQUEST,
+            "the job's first execution wasn't found within %d s: use fewer or simpler exclusions"
+                .formatted(SimulationDeadline.LIMIT.toSeconds()));
+      }
     });
   }
 
-  /// What the job finds: the calendars that it names, and the limits of its queue.
-  private List<Command> scene(JobDraft draft, JobSimulation.Script script) {
-    List<Command> scene = new ArrayList<>();
+  /// Copies the job's namespace, calendars and queue. Calendars can be large, so each is passed on
+  /// before the next is read.
+  private void prepare(JobDraft draft, JobSimulation.Script script, Consumer<Command> setup) {
     if (!draft.namespace().isDefault()) {
-      scene.add(new Command.PutNamespace(draft.namespace(), Quota.NONE));
+      setup.accept(new Command.PutNamespace(draft.namespace(), Quota.NONE));
     }
     for (String name : draft.get(JobSchema.EXCLUDE_CALENDARS, List.of())) {
       Calendar calendar = store.calendars().calendar(name);
       if (calendar != null) {
-        scene.add(new Command.PutCalendar(name, calendar.exclusions(), null));
+        WorkMeter.current().charge(calendar.exclusions().length());
+        setup.accept(new Command.PutCalendar(name, calendar.exclusions(), null));
       }
     }
     String queue = draft.get(JobSchema.QUEUE);
     Queue limits =
         script.limits() != null || queue == null ? script.limits() : store.queues().queue(queue);
     if (limits != null) {
-      scene.add(new Command.PutQueue(limits, false));
+      setup.accept(new Command.PutQueue(limits, false));
     }
-    return scene;
   }
 }

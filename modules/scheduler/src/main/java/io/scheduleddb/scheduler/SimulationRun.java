@@ -31,6 +31,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /// A [Scheduler] like any other, with a clock that is set from one instant at which something
 /// happens to the next, a log that nobody else reads, and a receiver that follows a script. One
@@ -69,7 +70,7 @@ final class SimulationRun {
     this.store = store;
     this.script = script;
     this.isOverdue = isOverdue;
-    this.now = script.from();
+    this.now = script.from().truncatedTo(ChronoUnit.MILLIS);
     this.log = new SingleNodeLog(() -> now);
     this.courier = new ScriptedCourier(script.receiver(), () -> now);
     Scheduler first = node();
@@ -88,17 +89,23 @@ final class SimulationRun {
 
   /// Creates the job and plays the script.
   ///
-  /// @param scene what the job finds
+  /// @param scene supplies the commands that create what the job needs
   /// @throws ProblemException when there can't be such a job
-  JobSimulation play(JobDraft draft, List<Command> scene) {
-    for (Command command : scene) {
+  JobSimulation play(JobDraft draft, Consumer<Consumer<Command>> scene) {
+    scene.accept(command -> {
       var _ = log.submit(command);
-    }
+      settle();
+    });
     settle();
     CompletableFuture<Reply.Stored> stored = scheduler.services().jobs().propose(draft);
-    settle();
+    log.work(node);
     Job job = LogClient.await(stored::join).job();
-    End end = play(job.number());
+    End end;
+    try {
+      end = play(job.number());
+    } catch (SimulationDeadline.ExceededException e) {
+      end = End.TIME;
+    }
     Job after = Objects.requireNonNull(store.reader().job(job.number()));
     return new JobSimulation(after, occurrences(job.number()), now, end);
   }

@@ -13,6 +13,7 @@ import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schedule.Calendar;
 import io.scheduleddb.api.schedule.Exclusions;
+import io.scheduleddb.api.schedule.WorkMeter;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobInterval;
 import io.scheduleddb.api.schema.JobSchema;
@@ -143,6 +144,43 @@ class SimulateTest {
     assertEquals(
         List.of(FROM.plusSeconds(180), FROM.plusSeconds(240)),
         played.occurrences().stream().map(each -> each.execution().due()).toList());
+  }
+
+  @Test
+  void playsAJobThatIsDueImmediately() {
+    JobDraft draft =
+        new JobDraft(
+            new JobValues()
+                .set(JobSchema.DELAY, Duration.ZERO)
+                .set(JobSchema.WEBHOOK_URL, "http://receiver.test/new"));
+    Script script = new Script(FROM.plusNanos(123_456), FROM.plus(MINUTE), List.of(), WELL, null);
+    JobSimulation played =
+        services(directory.resolve("scratch"), PATIENT).insight().simulate(draft, script);
+    assertEquals(1, played.occurrences().getFirst().calls().size());
+  }
+
+  @Test
+  void endsAtItsTimeLimitInTheMiddleOfASearch() {
+    // After its first run, the job must skip 900 days and test 200 rules on each of them.
+    String rules = "\nrule FREQ=DAILY 2001-01-01T03:00 PT1S - - -".repeat(199);
+    String closed = "\nrule FREQ=DAILY 2026-06-03T00:00 PT24H - 2028-11-19T00:00 -";
+    Exclusions costly = Exclusions.parse("zone UTC" + rules + closed);
+    MemoryJobStore store = new MemoryJobStore(new MemoryJobStore.Files());
+    store.write(writer -> {
+      writer.calendars().put(new Calendar("costly", costly, null, 1, FROM, FROM));
+      return true;
+    });
+    // Time passes with the work done: the limit of five seconds is 1,000,000 steps.
+    long[] steps = {0};
+    WorkMeter meter = more -> steps[0] += more;
+    InsightService insight =
+        services(directory.resolve("scratch"), () -> FROM.plusMillis(steps[0] / 200), store)
+            .insight();
+    JobDraft draft = draft(Duration.ofDays(1)).with(JobSchema.EXCLUDE_CALENDARS, List.of("costly"));
+    JobSimulation played =
+        meter.measure(() -> insight.simulate(draft, script(Duration.ofDays(2), WELL)));
+    assertEquals(End.TIME, played.end());
+    assertTrue(steps[0] < 1_100_000, steps[0] + " steps");
   }
 
   @Test

@@ -25,6 +25,7 @@ import io.scheduleddb.web.http.PublicLinks;
 import io.scheduleddb.web.http.RequestHandler;
 import io.scheduleddb.web.http.RequestMemory;
 import io.scheduleddb.web.http.RequestTraces;
+import io.scheduleddb.web.http.RequestWork;
 import io.scheduleddb.web.http.Routes;
 import io.scheduleddb.web.observe.Gauges;
 import io.scheduleddb.web.observe.MeterFactory;
@@ -85,6 +86,7 @@ public final class RestServer implements AutoCloseable {
             new TenantShares(Math.max(1, options.limits().requests() / 2)),
             bodies,
             RequestMemory.ofHeap(),
+            new RequestWork(),
             options.folder(),
             new PublicLinks(options.publicUrl()));
     server = WebServerFactory.server(options, handler, stalls, drain);

@@ -374,9 +374,12 @@ public final class InMemoryScheduling implements JobService, PauseService {
     return new Backlog(3, 4, 5);
   }
 
+  /// When the dispatcher began its current step; null: it is idle.
+  public volatile @Nullable Instant stepStartedAt;
+
   @Override
   public Telemetry.Vitals vitals() {
-    return new Telemetry.Vitals(2, 9, 7, List.of(5L), NOW, 3);
+    return new Telemetry.Vitals(2, 9, 7, List.of(5L), NOW, 3, 4, stepStartedAt);
   }
 
   @Override

@@ -109,6 +109,8 @@ final class MetricsTest {
             Map.entry("scheduled_db_calls_in_flight", 2.0),
             Map.entry("scheduled_db_calls_in_flight_limit", 9.0),
             Map.entry("scheduled_db_buffered_entries", 7.0),
+            Map.entry("scheduled_db_schedule_searches", 4.0),
+            Map.entry("scheduled_db_dispatcher_stall_seconds", 0.0),
             Map.entry("scheduled_db_oldest_due_age_seconds", 2.5),
             Map.entry("scheduled_db_granted_slots", 1.0),
             Map.entry("scheduled_db_raft_term", 3.0),

@@ -94,11 +94,28 @@ public record Telemetry(Deliveries deliveries, Log log, Store store, Link link) 
   /// @param oldestDue the instant of the first entry in memory that waits to be started, those that
   ///   wait for a busy host and those that an outage left behind aside; null when none does
   /// @param forLeader calls that this node makes for the leader
+  /// @param searches background schedule searches that are queued or running
+  /// @param stepStartedAt when the dispatcher began its current step; null while it is idle
   public record Vitals(
       int inFlight,
       int inFlightLimit,
       int buffered,
       List<Long> slots,
       @Nullable Instant oldestDue,
-      int forLeader) {}
+      int forLeader,
+      int searches,
+      @Nullable Instant stepStartedAt) {
+    /// Returns the same values for a dispatcher that has been in one step since `start`.
+    public Vitals inStepSince(@Nullable Instant start) {
+      return new Vitals(
+          inFlight, inFlightLimit, buffered, slots, oldestDue, forLeader, searches, start);
+    }
+
+    /// Returns how long the dispatcher's current step has taken so far; zero while it is idle.
+    public Duration stepDuration(Instant now) {
+      return stepStartedAt == null || now.isBefore(stepStartedAt)
+          ? Duration.ZERO
+          : Duration.between(stepStartedAt, now);
+    }
+  }
 }

@@ -72,6 +72,7 @@ public final class Dispatcher {
   private Instant next = Instant.MAX;
   private volatile boolean settled = true;
   private volatile Telemetry.Vitals vitals;
+  private volatile @Nullable Instant stepStartedAt;
 
   public Dispatcher(
       SchedulerOptions options,
@@ -101,6 +102,7 @@ public final class Dispatcher {
   /// Does what can be done at the instant `clock`; returns when to call again if no message comes
   /// before.
   public Instant step(Instant clock) {
+    stepStartedAt = clock;
     // What is stored is in whole milliseconds, and whatever is due is due by the cut clock too.
     Instant now = clock.truncatedTo(ChronoUnit.MILLIS);
     for (Inbox.Message message = inbox.poll(); message != null; message = inbox.poll()) {
@@ -119,6 +121,7 @@ public final class Dispatcher {
     finishStop();
     settled = departures.calls().allSettled();
     vitals = look();
+    stepStartedAt = null;
     return wake;
   }
 
@@ -129,7 +132,9 @@ public final class Dispatcher {
         departures.buffered(),
         granter.slots(),
         oldestDue(),
-        sharing.forLeader());
+        sharing.forLeader(),
+        departures.searches(),
+        null);
   }
 
   /// An entry that a delivery pause has held back isn't reported as late.
@@ -376,7 +381,7 @@ public final class Dispatcher {
   }
 
   public Telemetry.Vitals vitals() {
-    return vitals;
+    return vitals.inStepSince(stepStartedAt);
   }
 
   private static Instant earlier(Instant one, @Nullable Instant other) {

@@ -42,6 +42,11 @@ public final class DueTimes {
     return source.search(spec, null).next(after);
   }
 
+  /// Begins a search for consecutive due instants, which is cheaper than asking for each one.
+  public DueSource.Search search(JobSpec spec) {
+    return source.search(spec, null);
+  }
+
   /// The first `count` due instants of a job after `after`, fewer when it ends before.
   public List<Instant> next(JobSpec spec, Instant after, int count) {
     List<Instant> all = new ArrayList<>(count);

@@ -40,6 +40,7 @@ final class InlineBudget {
 
   /// Returns a meter for one search, which throws [SearchDeferredException] when the budget ends.
   WorkMeter meter(JobId job, Supplier<Query> query) {
+    WorkMeter outer = WorkMeter.current();
     return new WorkMeter() {
       private long left = FREE_STEPS;
 
@@ -55,6 +56,7 @@ final class InlineBudget {
             throw new SearchDeferredException(job, query.get());
           }
         }
+        outer.charge(steps);
       }
 
       @Override

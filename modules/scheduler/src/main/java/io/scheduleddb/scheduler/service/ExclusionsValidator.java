@@ -19,6 +19,9 @@ record ExclusionsValidator(String pointer, int most) {
   /// In a job, which is read at each of its occurrences.
   static final int MOST_OF_A_JOB = 100;
 
+  /// Dates in the `except` of all rules of a job, which are parsed whenever the job is read.
+  private static final int MAX_EXCEPTIONS_OF_A_JOB = 1_000;
+
   /// Each is asked at each occurrence of each job.
   private static final int MOST_RULES = 200;
 
@@ -30,6 +33,13 @@ record ExclusionsValidator(String pointer, int most) {
     if (said.rules().size() > MOST_RULES) {
       throw JobAdmission.bad(
           pointer + "/rules", "are " + said.rules().size() + ", more than " + MOST_RULES);
+    }
+    int exceptions = said.rules().stream().mapToInt(rule -> rule.except().size()).sum();
+    if (most == MOST_OF_A_JOB && exceptions > MAX_EXCEPTIONS_OF_A_JOB) {
+      throw JobAdmission.bad(
+          pointer + "/rules",
+          "have %d entries in except, but a job allows %d in total; use a calendar instead"
+              .formatted(exceptions, MAX_EXCEPTIONS_OF_A_JOB));
     }
     String zone = said.isInJobZone() ? said.zone() : zone(pointer, said.zone());
     for (int i = 0; i < said.hours().size(); i++) {

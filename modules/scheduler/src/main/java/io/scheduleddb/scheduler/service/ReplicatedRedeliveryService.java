@@ -17,12 +17,12 @@ import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.service.RedeliveryService;
 import io.scheduleddb.scheduler.policy.DueTimes;
 import io.scheduleddb.scheduler.policy.UnknownZones;
+import io.scheduleddb.scheduler.search.DueSource;
 import io.scheduleddb.scheduler.statemachine.RedeliveryTransitions;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -180,10 +180,11 @@ public record ReplicatedRedeliveryService(LogClient requests, DueTimes dues, Ins
 
   private Span span(Job job, Instant from, Instant to) {
     List<Instant> all = new ArrayList<>();
-    Instant next = dues.next(job.spec(), from.minusMillis(1));
+    DueSource.Search search = dues.search(job.spec());
+    Instant next = search.next(from.minusMillis(1));
     while (next != null && next.isBefore(to) && all.size() < Backfill.MOST) {
       all.add(next);
-      next = dues.next(job.spec(), Objects.requireNonNull(next));
+      next = search.next(next);
     }
     return new Span(job, all, next != null && next.isBefore(to) ? next : null);
   }

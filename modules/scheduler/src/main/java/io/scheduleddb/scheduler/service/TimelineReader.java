@@ -7,11 +7,13 @@ import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schedule.JobExclusions;
 import io.scheduleddb.api.schedule.Schedule;
+import io.scheduleddb.api.schedule.WorkMeter;
 import io.scheduleddb.api.service.OverviewService.Timeline;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.config.Slots;
 import io.scheduleddb.scheduler.policy.DueTimes;
 import io.scheduleddb.scheduler.policy.UnknownZones;
+import io.scheduleddb.scheduler.search.DueSource;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -19,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.stream.LongStream;
 
 /// Counts what is to come. The next occurrence of each job stands in the slots; those behind it are
@@ -31,6 +34,7 @@ final class TimelineReader {
   private static final int MOST_JOBS = 20_000;
 
   private static final int MOST_INSTANTS = 300_000;
+  private static final long MAX_STEPS = 20_000_000;
   private static final int PAGE = 500;
   private static final int MOST_SLOTS = 100_000;
 
@@ -44,6 +48,7 @@ final class TimelineReader {
   private final long[] frequent;
   private final Map<Schedule, List<Instant>> known = new HashMap<>();
   private int reckoned;
+  private long steps;
 
   TimelineReader(
       JobStore.Reader reader, Slots slots, DueTimes dues, Instant from, Instant to, Duration step) {
@@ -65,13 +70,42 @@ final class TimelineReader {
     int jobs = 0;
     List<Job> page = reader.jobs(RECURRING, after, PAGE, PageBuilder.AT_ONCE).items();
     while (!page.isEmpty() && jobs < MOST_JOBS && reckoned < MOST_INSTANTS) {
-      page.forEach(this::add);
+      if (!add(page)) {
+        break;
+      }
       jobs += page.size();
       after = page.getLast().number();
       page = reader.jobs(RECURRING, after, PAGE, PageBuilder.AT_ONCE).items();
     }
     return new Timeline(
         from, Duration.ofMillis(step), boxed(runs), boxed(frequent), page.isEmpty());
+  }
+
+  /// Counts the executions of some jobs; returns false if the step limit was reached first.
+  private boolean add(List<Job> jobs) {
+    WorkMeter request = WorkMeter.current();
+    WorkMeter limited =
+        new WorkMeter() {
+          @Override
+          public void charge(int more) {
+            request.charge(more);
+            steps += more;
+            if (steps > MAX_STEPS) {
+              throw new CancellationException();
+            }
+          }
+
+          @Override
+          public void loaded(long bytes) {
+            request.loaded(bytes);
+          }
+        };
+    try {
+      ScopedValue.where(WorkMeter.CURRENT, limited).run(() -> jobs.forEach(this::add));
+      return true;
+    } catch (CancellationException e) {
+      return false;
+    }
   }
 
   private static List<Long> boxed(long[] counts) {
@@ -108,10 +142,11 @@ final class TimelineReader {
   private List<Instant> within(JobSpec spec) {
     List<Instant> within = new ArrayList<>();
     Instant last = from.minusMillis(1);
+    DueSource.Search search = dues.search(spec);
     while (reckoned < MOST_INSTANTS) {
       reckoned++;
       Instant after = last;
-      Instant due = UnknownZones.nextOr(after, () -> dues.next(spec, after));
+      Instant due = UnknownZones.nextOr(after, () -> search.next(after));
       if (due == null || !due.isAfter(last) || !due.isBefore(to)) {
         return within;
       }

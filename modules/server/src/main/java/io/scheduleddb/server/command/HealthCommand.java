@@ -81,6 +81,7 @@ public final class HealthCommand {
       case "leader" -> "There is no leader that it knows of.";
       case "applied" -> "It hasn't caught up with the log yet.";
       case "working" -> "Its log doesn't run, or something keeps it from its work.";
+      case "dispatching" -> "Its dispatcher is stalled.";
       case "staying" -> "It was told to stop.";
       default -> "The check \"" + check + "\" doesn't hold.";
     };

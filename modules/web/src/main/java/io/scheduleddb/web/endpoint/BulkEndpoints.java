@@ -7,6 +7,7 @@ import io.scheduleddb.api.audit.AuditedRequest;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.schedule.WorkMeter;
 import io.scheduleddb.api.service.NodeServices;
 import io.scheduleddb.api.service.SelectedJob;
 import io.scheduleddb.web.access.Permission;
@@ -14,6 +15,7 @@ import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.http.Cursor;
 import io.scheduleddb.web.http.QueryParameters;
+import io.scheduleddb.web.http.SharedWorkMeter;
 import io.scheduleddb.web.job.BulkForm;
 import io.scheduleddb.web.json.JsonBuffer;
 import io.scheduleddb.web.json.Scalars;
@@ -113,12 +115,13 @@ public final class BulkEndpoints {
         audited == null
             ? change
             : id -> ScopedValue.where(AuditedRequest.CURRENT, audited).run(() -> change.accept(id));
+    SharedWorkMeter work = new SharedWorkMeter(WorkMeter.current());
     try (ExecutorService workers = Executors.newVirtualThreadPerTaskExecutor()) {
       for (JobId id : ids) {
         permits.acquireUninterruptibly();
         workers.execute(() -> {
           try {
-            attempt(id, apply, refusals);
+            work.run(() -> attempt(id, apply, refusals));
           } finally {
             permits.release();
           }

@@ -67,14 +67,15 @@ public record HealthEndpoints(String nodeId, String version, NodeChecks checks) 
     return ApiResponse.json(status(works), out.close('}'));
   }
 
-  private static void writeNode(NodeServices node, JsonBuffer out) {
+  private void writeNode(NodeServices node, JsonBuffer out) {
     ClusterView view = node.replicator().view();
     out.name("role").text(Scalars.word(view.role()));
     if (view.leader() != null) {
       out.name("leader").text(Peer.nodeOf(view.leader()));
     }
-    if (view.trouble() != null) {
-      out.name("trouble").text(view.trouble());
+    String trouble = view.trouble() != null ? view.trouble() : checks.stall();
+    if (trouble != null) {
+      out.name("trouble").text(trouble);
     }
     Map<JobStatus, Long> counts = node.scheduling().counts();
     out.name("jobs").open('{');

@@ -4,10 +4,12 @@ import io.helidon.http.Header;
 import io.helidon.http.HeaderNames;
 import io.helidon.http.HeaderValues;
 import io.helidon.http.Status;
+import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.delivery.PendingRetry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.schedule.WorkMeter;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.api.service.JobService.Outlook;
@@ -45,9 +47,17 @@ public final class JobWriteEndpoints {
   static ApiResponse stored(JobService scheduling, Reply.Stored stored) {
     Status status = stored.created() ? Status.CREATED_201 : Status.OK_200;
     PendingRetry retry = stored.created() ? null : scheduling.pendingRetry(stored.job());
-    ApiResponse answer =
-        job(stored.job(), scheduling.outlook(stored.job(), PREVIEWED), retry, status);
+    ApiResponse answer = job(stored.job(), outlook(scheduling, stored.job()), retry, status);
     return answer.creating(stored.created() ? 1 : 0).with(location(stored.job().id()));
+  }
+
+  /// The job is already stored, so a preview that is too expensive is shortened instead of refused.
+  private static Outlook outlook(JobService scheduling, Job job) {
+    try {
+      return scheduling.outlook(job, PREVIEWED);
+    } catch (ProblemException e) {
+      return WorkMeter.NONE.measure(() -> scheduling.outlook(job, 1));
+    }
   }
 
   private static Header location(JobId id) {

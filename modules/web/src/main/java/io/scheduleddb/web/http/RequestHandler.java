@@ -50,6 +50,7 @@ public record RequestHandler(
     TenantShares tenants,
     BodyLimits bodies,
     RequestMemory memory,
+    RequestWork work,
     Path folder,
     PublicLinks links)
     implements Handler {
@@ -197,7 +198,7 @@ public record RequestHandler(
       ReadYourWrites.await(request, exchange.parts().replicator());
     }
     exchange.requireNamespace();
-    return endpoint.action().answer(exchange);
+    return work.run(match.namespace(), () -> endpoint.action().answer(exchange));
   }
 
   private static ApiResponse wrongMethod(Match match, String path) {

@@ -20,6 +20,7 @@ import io.scheduleddb.web.resource.QueueFields;
 import jakarta.json.stream.JsonParser.Event;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -58,7 +59,7 @@ public final class SimulationForm {
     SimulationForm form = new SimulationForm();
     FieldErrors errors = new FieldErrors();
     READER.readBody(json, form, errors);
-    Instant from = form.from == null ? now : form.from;
+    Instant from = form.from == null ? now.truncatedTo(ChronoUnit.MILLIS) : form.from;
     errors.require("to", form.to);
     Instant to = form.to == null ? from : form.to;
     if (form.to != null) {

@@ -70,6 +70,14 @@ public final class Gauges {
         "For how long the first entry in memory that waits to be started has been due",
         NodeReading::oldestDueAge);
     add(
+        "scheduled_db_dispatcher_stall_seconds",
+        "How long the dispatcher has been busy with its current step",
+        n -> NodeReading.seconds(n.vitals().stepDuration(n.at())));
+    add(
+        "scheduled_db_schedule_searches",
+        "Expensive schedule searches that are queued or running in the background",
+        n -> n.vitals().searches());
+    add(
         "scheduled_db_granted_slots",
         "Granted slots that aren't over",
         n -> n.vitals().slots().size());

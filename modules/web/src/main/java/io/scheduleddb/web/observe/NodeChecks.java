@@ -5,9 +5,11 @@ import io.helidon.health.HealthCheckResponse;
 import io.helidon.health.HealthCheckType;
 import io.scheduleddb.api.log.ClusterView;
 import io.scheduleddb.api.service.NodeServices;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// What must hold for a node to do its work, as health checks of Helidon. Each asks one thing, and
 /// answers at once from what the node knows.
@@ -19,6 +21,11 @@ import java.util.function.Predicate;
 /// @param standing how far the node has come; until it serves, no check of its parts holds
 /// @param readyLag entries that may be committed but not applied yet
 public record NodeChecks(NodeLifecycle standing, long readyLag) {
+  /// A step of the dispatcher takes milliseconds. After this long, executions begin to misfire.
+  private static final Duration STALLED = Duration.ofSeconds(10);
+
+  /// After this long, only a restart is likely to help. It also moves the leadership.
+  private static final Duration HUNG = Duration.ofMinutes(2);
 
   /// That it answers is the proof.
   HealthCheck process() {
@@ -55,6 +62,29 @@ public record NodeChecks(NodeLifecycle standing, long readyLag) {
     return ready("working", view -> view.trouble() == null);
   }
 
+  /// The dispatcher isn't stalled.
+  HealthCheck dispatching() {
+    return new Check("dispatching", HealthCheckType.READINESS, () -> stepIsShorterThan(STALLED));
+  }
+
+  /// The dispatcher hasn't been stalled for so long that the process should be restarted.
+  HealthCheck dispatcher() {
+    return new Check("dispatcher", HealthCheckType.LIVENESS, () -> stepIsShorterThan(HUNG));
+  }
+
+  private boolean stepIsShorterThan(Duration limit) {
+    NodeServices parts = standing.parts();
+    return parts == null
+        || parts.scheduling().vitals().stepDuration(parts.clock().instant()).compareTo(limit) < 0;
+  }
+
+  /// Returns why this node makes no calls if its dispatcher is stalled, otherwise null.
+  public @Nullable String stall() {
+    return holds(dispatching())
+        ? null
+        : "the dispatcher has been stalled for more than " + STALLED.toSeconds() + " s";
+  }
+
   private HealthCheck ready(String name, Predicate<ClusterView> holds) {
     return new Check(name, HealthCheckType.READINESS, () -> seen(holds));
   }
@@ -66,7 +96,16 @@ public record NodeChecks(NodeLifecycle standing, long readyLag) {
 
   /// All of them, in the order in which they come to hold.
   List<HealthCheck> all() {
-    return List.of(process(), store(), member(), leader(), applied(), working(), staying());
+    return List.of(
+        process(),
+        dispatcher(),
+        store(),
+        member(),
+        leader(),
+        applied(),
+        working(),
+        dispatching(),
+        staying());
   }
 
   /// The names of those of readiness that don't hold.
@@ -90,7 +129,7 @@ public record NodeChecks(NodeLifecycle standing, long readyLag) {
 
   /// Whether this node does its work, ready or not.
   public boolean isHealthy() {
-    return isReady() || holds(working());
+    return isReady() || (holds(working()) && holds(dispatching()));
   }
 
   /// Whether a check holds.

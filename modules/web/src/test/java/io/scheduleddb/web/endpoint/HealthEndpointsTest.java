@@ -58,7 +58,7 @@ final class HealthEndpointsTest {
         server.get("/debug/cluster").body());
     assertEquals(
         "{\"status\":\"ok\",\"checks\":{\"store\":true,\"member\":true,\"leader\":true,"
-            + "\"applied\":true,\"working\":true,\"staying\":true}}",
+            + "\"applied\":true,\"working\":true,\"dispatching\":true,\"staying\":true}}",
         server.get("/health/ready").body());
   }
 

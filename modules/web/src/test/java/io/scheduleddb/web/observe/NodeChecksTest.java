@@ -1,6 +1,7 @@
 package io.scheduleddb.web.observe;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.helidon.health.HealthCheck;
 import io.helidon.health.HealthCheckType;
@@ -31,11 +32,11 @@ import org.junit.jupiter.api.Test;
 final class NodeChecksTest {
   private final StubReplicator replicator = new StubReplicator();
   private final StubCluster cluster = new StubCluster();
+  private final InMemoryScheduling scheduling = new InMemoryScheduling();
   private final NodeLifecycle standing = new NodeLifecycle();
   private final NodeChecks checks = new NodeChecks(standing, 10);
 
   private void serve() {
-    InMemoryScheduling scheduling = new InMemoryScheduling();
     standing.introduced(cluster);
     standing.serves(
         new NodeServices(
@@ -56,7 +57,7 @@ final class NodeChecksTest {
             () -> RunningServer.STORAGE,
             cluster::answer,
             cluster,
-            InstantSource.system()));
+            InstantSource.fixed(InMemoryScheduling.NOW)));
   }
 
   private List<String> failing() {
@@ -78,10 +79,10 @@ final class NodeChecksTest {
 
   @Test
   void eachHasOneTypeAndAName() {
-    assertEquals(List.of("process"), named(HealthCheckType.LIVENESS));
+    assertEquals(List.of("process", "dispatcher"), named(HealthCheckType.LIVENESS));
     assertEquals(List.of("store"), named(HealthCheckType.STARTUP));
     assertEquals(
-        List.of("member", "leader", "applied", "working", "staying"),
+        List.of("member", "leader", "applied", "working", "dispatching", "staying"),
         named(HealthCheckType.READINESS));
   }
 
@@ -90,6 +91,21 @@ final class NodeChecksTest {
     assertEquals(List.of("store", "member", "leader", "applied", "working"), failing());
     standing.introduced(cluster);
     assertEquals(List.of("member", "leader", "applied", "working"), failing());
+  }
+
+  @Test
+  void aStalledDispatcherFailsReadinessFirstAndLivenessLater() {
+    serve();
+    scheduling.stepStartedAt = InMemoryScheduling.NOW.minusSeconds(9);
+    assertEquals(List.of(), failing());
+    scheduling.stepStartedAt = InMemoryScheduling.NOW.minusSeconds(10);
+    assertEquals(List.of("dispatching"), failing());
+    assertFalse(checks.isHealthy());
+    assertEquals("the dispatcher has been stalled for more than 10 s", checks.stall());
+    scheduling.stepStartedAt = InMemoryScheduling.NOW.minusSeconds(120);
+    assertEquals(List.of("dispatcher", "dispatching"), failing());
+    scheduling.stepStartedAt = null;
+    assertEquals(List.of(), failing());
   }
 
   @Test
