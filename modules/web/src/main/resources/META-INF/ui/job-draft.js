@@ -126,7 +126,7 @@ function fieldsOf(draft) {
 }
 
 /**
- * Returns the stored fields that can't be kept because the user changed the kind of schedule or removed the URL.
+ * Returns the stored fields that can't be kept because the user changed the schedule or removed the URL.
  * @type {(settings: Fields, draft: Draft) => string[]}
  */
 export function obsoleteFields(settings, draft) {
@@ -134,6 +134,10 @@ export function obsoleteFields(settings, draft) {
   if (!settings.has(draft.kind)) {
     names.push(...KINDS.map(([kind]) => kind), ...SCHEDULE_DETAILS);
     names.push(...(draft.kind === 'timestamp' ? RECURRING_ONLY : []));
+  }
+  // The server stores a rule's DTSTART as the anchor, so a new DTSTART replaces it.
+  if (draft.kind === 'rrule' && /DTSTART/i.test(draft.expression)) {
+    names.push('anchor');
   }
   return names.filter(name => settings.has(name));
 }

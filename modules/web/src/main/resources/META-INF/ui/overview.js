@@ -149,8 +149,8 @@ function Backlogs({ queues }) {
             <tr>
               <${NamespaceCell} of=${queue} />
               <td>
-                <a href=${linkOf(queue, `#/queues${query({ name: queue.name })}`)}>${queue.name}</a>
-                ${queue.paused && html` <span class="tag">paused</span>`}
+                <a class="main" href=${linkOf(queue, `#/queues${query({ name: queue.name })}`)}>${queue.name}</a>
+                ${queue.paused && html`<div class="state warn">Paused</div>`}
               </td>
               <td class="number">${count(queue.waiting)}</td>
               <td>${queue.waiting_since && relative(queue.waiting_since)}</td>
