@@ -1,4 +1,4 @@
-/// Makes the HTTP call.
+/// Makes HTTP calls to receivers.
 @org.jspecify.annotations.NullMarked
 module io.scheduleddb.delivery {
   requires transitive io.scheduleddb.api;

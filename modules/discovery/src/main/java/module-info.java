@@ -1,4 +1,4 @@
-/// Finds peers, by the strategy that `DISCOVERY_STRATEGY` names.
+/// Finds peers with the strategy selected by `DISCOVERY_STRATEGY`.
 @org.jspecify.annotations.NullMarked
 module io.scheduleddb.discovery {
   requires io.scheduleddb.api;

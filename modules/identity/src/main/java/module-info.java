@@ -1,4 +1,4 @@
-/// Knows people by the tokens of a company's identity provider.
+/// Authenticates users by tokens from an OpenID Connect provider.
 @org.jspecify.annotations.NullMarked
 module io.scheduleddb.identity {
   requires transitive io.scheduleddb.api;

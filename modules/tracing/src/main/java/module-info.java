@@ -1,4 +1,4 @@
-/// Tells a collector of traces what a node does, by OpenTelemetry's protocol.
+/// Exports a node's traces to an OpenTelemetry collector.
 @org.jspecify.annotations.NullMarked
 module io.scheduleddb.tracing {
   requires transitive io.scheduleddb.api;

@@ -12,7 +12,8 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// What all calls share: connections, names, and the thread that keeps the deadlines. Any thread.
+/// The resources that all calls share: the connection pool, the resolver and the deadline thread.
+/// Thread-safe.
 final class CallContext implements AutoCloseable {
   private final CourierOptions options;
   private final String userAgent;
@@ -45,7 +46,7 @@ final class CallContext implements AutoCloseable {
     return options;
   }
 
-  /// As [io.scheduleddb.api.delivery.Courier#objection].
+  /// Implements [io.scheduleddb.api.delivery.Courier#objection].
   @Nullable String objection(String url) {
     return check.objection(url);
   }
@@ -54,18 +55,18 @@ final class CallContext implements AutoCloseable {
     return userAgent;
   }
 
-  /// Runs `task` on the thread of the deadlines when `delay` is over.
+  /// Runs `task` on the deadline thread after `delay`.
   Future<?> after(Duration delay, Runnable task) {
     return deadlines.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
   }
 
-  /// A connection that nobody else uses: an idle one if there is, else a new one.
+  /// Returns a connection for exclusive use, reusing an idle one if possible.
   OriginConnection connect(Origin origin) throws IOException, InterruptedException {
     @Nullable OriginConnection idle = pool.take(origin, System.nanoTime());
     return idle == null ? dialer.open(origin) : idle;
   }
 
-  /// Takes `connection` back after a call that another may follow.
+  /// Returns a reusable connection to the pool.
   void release(OriginConnection connection) {
     pool.put(connection, System.nanoTime());
   }

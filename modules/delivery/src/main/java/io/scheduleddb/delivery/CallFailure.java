@@ -9,14 +9,13 @@ import java.io.IOException;
 import java.net.UnknownHostException;
 import javax.net.ssl.SSLException;
 
-/// Why a call failed, in the words of the ledger. Messages name the receiver and what happened,
-/// never a header, a payload or a path: they may hold secrets.
+/// The reason why a call failed, as recorded in the history. Messages name the receiver and the
+/// error, but never a header, payload or path, which may contain secrets.
 record CallFailure(ErrorType type, String message) {
-  /// Longest message, in characters.
-  private static final int LONGEST = 500;
+  private static final int MAX_MESSAGE_CHARS = 500;
 
   CallFailure {
-    message = Excerpt.line(message, LONGEST);
+    message = Excerpt.line(message, MAX_MESSAGE_CHARS);
   }
 
   static CallFailure status(String receiver, int status) {
@@ -29,20 +28,23 @@ record CallFailure(ErrorType type, String message) {
   }
 
   static CallFailure cancelled(String receiver) {
-    return new CallFailure(ErrorType.CANCELLED, receiver + ": ended by the stop of this node");
+    return new CallFailure(
+        ErrorType.CANCELLED, receiver + ": aborted because this node is shutting down");
   }
 
-  /// What `thrown` means for a call to `receiver`.
+  /// Classifies an exception from a call to `receiver`.
   ///
-  /// @param answered whether a part of a response had come
+  /// @param answered whether any part of a response had arrived
   static CallFailure of(Throwable thrown, String receiver, boolean answered) {
     return switch (thrown) {
       case UnknownHostException e ->
           new CallFailure(ErrorType.DNS_ERROR, receiver + ": the host name has no address");
-      case HandshakeException e -> new CallFailure(ErrorType.TLS_ERROR, receiver + ": " + said(e));
-      case SSLException e -> new CallFailure(ErrorType.TLS_ERROR, receiver + ": " + said(e));
+      case HandshakeException e ->
+          new CallFailure(ErrorType.TLS_ERROR, receiver + ": " + messageOf(e));
+      case SSLException e -> new CallFailure(ErrorType.TLS_ERROR, receiver + ": " + messageOf(e));
       case EOFException e -> closed(receiver, answered);
-      case IOException e -> new CallFailure(ErrorType.CONNECTION_ERROR, receiver + ": " + said(e));
+      case IOException e ->
+          new CallFailure(ErrorType.CONNECTION_ERROR, receiver + ": " + messageOf(e));
       case BlockedTargetException e ->
           new CallFailure(ErrorType.BLOCKED, receiver + ": " + e.getMessage());
       case MalformedTargetException e ->
@@ -57,7 +59,7 @@ record CallFailure(ErrorType type, String message) {
     return new CallFailure(ErrorType.CONNECTION_ERROR, receiver + ": connection closed " + when);
   }
 
-  private static String said(IOException e) {
+  private static String messageOf(IOException e) {
     return e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
   }
 }

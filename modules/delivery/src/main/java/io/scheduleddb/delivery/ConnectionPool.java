@@ -11,23 +11,23 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// The connections that wait for their next call.
+/// A pool of idle connections.
 ///
 /// ## Stale connections
 ///
-/// A receiver may close an idle connection at any time, and a request that is written then is lost
-/// in a way that can't be told from one that was acted on: sending it again within the same attempt
-/// could deliver twice what was to be delivered at most once. So nothing is ever sent again here;
-/// instead the youngest connection is taken first, none is kept for longer than receivers commonly
-/// do, and each is asked before use whether it was closed. What remains is a close that crosses the
-/// request on its way; that is a failed attempt, and the job's retry policy decides.
+/// A receiver may close an idle connection at any time. A request written at that moment cannot be
+/// distinguished from one that was processed, so resending it within the attempt could violate
+/// at-most-once delivery. Requests are therefore never resent. Instead, the pool hands out the most
+/// recently used connection, expires connections sooner than receivers usually do, and checks each
+/// one before use. If a close still races with a request, the attempt fails and the job's retry
+/// policy applies.
 ///
-/// ## Names that lead elsewhere
+/// ## DNS changes
 ///
-/// A receiver that moves is found by a new lookup, and only a new connection makes one. A busy
-/// connection is never idle for long, so each has an age at which it is closed.
+/// Only a new connection resolves the host name again. A busy connection is never idle for long, so
+/// connections also have a maximum age.
 ///
-/// Any thread. The lock is held for a few map operations, never over a socket.
+/// Thread-safe. The lock covers only map operations, never socket I/O.
 final class ConnectionPool implements AutoCloseable {
   private final Map<Origin, ArrayDeque<OriginConnection>> idle = new HashMap<>();
   private final CourierOptions.Reuse reuse;
@@ -38,7 +38,7 @@ final class ConnectionPool implements AutoCloseable {
     this.reuse = reuse;
   }
 
-  /// The most recently used connection to `origin` that is still good; null when there is none.
+  /// Returns the most recently used healthy connection to `origin`, or null if there is none.
   @Nullable OriginConnection take(Origin origin, long nowNanos) {
     OriginConnection connection;
     while ((connection = poll(origin)) != null) {
@@ -52,7 +52,7 @@ final class ConnectionPool implements AutoCloseable {
     return null;
   }
 
-  /// Keeps `connection` for another call, or closes it when it is old, or there are enough.
+  /// Pools `connection`, or closes it if it is too old or the pool is full.
   void put(OriginConnection connection, long nowNanos) {
     connection.idleSince(nowNanos);
     if (isOld(connection, nowNanos) || !offer(connection)) {
@@ -64,12 +64,12 @@ final class ConnectionPool implements AutoCloseable {
     return connection.isOlderThan(reuse.ageLimit(), nowNanos);
   }
 
-  /// Closes what has been idle for too long.
+  /// Closes connections that have been idle for too long.
   void sweep(long nowNanos) {
     removeIdleFor(reuse.idleLimit(), nowNanos).forEach(OriginConnection::close);
   }
 
-  /// Closes all, and what is put back from now on.
+  /// Closes all idle connections, and any that are returned later.
   @Override
   public void close() {
     synchronized (this) {

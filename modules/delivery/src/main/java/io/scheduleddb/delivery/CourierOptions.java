@@ -10,14 +10,14 @@ import java.time.Duration;
 import java.time.InstantSource;
 import javax.net.ssl.SSLContext;
 
-/// How calls are made.
+/// The settings for outgoing calls.
 ///
-/// @param version of the program, for `User-Agent`
-/// @param drainLimitBytes how much of a response is read so that its connection can be used again;
-///   a longer one costs the connection
-/// @param excerptBytes how much of a response is kept
-/// @param clock where the start of a call is read
-/// @param signing by what receivers know who calls
+/// @param version the program version, for `User-Agent`
+/// @param drainLimitBytes how much of a response is read to keep its connection reusable; after a
+///   longer response, the connection is closed
+/// @param excerptBytes how much of a response is recorded
+/// @param clock provides the start time of a call
+/// @param signing how receivers authenticate calls
 public record CourierOptions(
     String version,
     int drainLimitBytes,
@@ -27,17 +27,17 @@ public record CourierOptions(
     InstantSource clock,
     SigningOptions signing) {
 
-  /// What suits a node that may have files enough open.
+  /// The default for a node whose open file limit is high enough.
   public static final int MAX_IDLE_CONNECTIONS = 512;
 
-  /// How connections are used again.
+  /// The limits of the connection pool.
   ///
-  /// @param idleLimit how long one may lie unused; below the five seconds after which common
-  ///   receivers close theirs, so that a call rarely meets a connection that is being closed
-  /// @param ageLimit how long one may be used at all, so that a name which leads elsewhere is
-  ///   followed, and a receiver that was added gets its share
-  /// @param maxIdle over all receivers; each holds a file descriptor and some 16 KB
-  /// @param maxIdlePerOrigin for one scheme, host and port
+  /// @param idleLimit the maximum idle time. It is below the five seconds that common servers use,
+  ///   so a call rarely picks a connection that is being closed
+  /// @param ageLimit the maximum lifetime, so that calls follow DNS changes and reach newly added
+  ///   receivers
+  /// @param maxIdle the total limit; each connection holds a file descriptor and about 16 KB
+  /// @param maxIdlePerOrigin the limit for one scheme, host and port
   public record Reuse(Duration idleLimit, Duration ageLimit, int maxIdle, int maxIdlePerOrigin) {
     public Reuse {
       Invariant.check(!idleLimit.isNegative(), "idle limit below zero", idleLimit);
@@ -47,31 +47,31 @@ public record CourierOptions(
     }
   }
 
-  /// How receivers are found and known.
+  /// How receivers are resolved, reached and verified.
   ///
-  /// @param names where the addresses of a host are looked up
-  /// @param resolverThreads how many names are looked up at once; a lookup holds a platform thread
-  /// @param tls what is trusted in `https` calls
-  /// @param rules which of them may be called
-  /// @param proxies by what way
+  /// @param names resolves host names
+  /// @param resolverThreads the maximum number of concurrent lookups; each holds a platform thread
+  /// @param tls the trust for `https` calls
+  /// @param rules which receivers may be called
+  /// @param proxies which proxies to use
   public record Network(
       Names names, int resolverThreads, SSLContext tls, EgressRules rules, EgressProxies proxies) {
-    /// Whoever isn't a cloud's metadata service.
+    /// Allows direct calls to every address except cloud metadata services.
     public Network(Names names, int resolverThreads, SSLContext tls) {
       this(names, resolverThreads, tls, EgressRules.OPEN, EgressProxies.NONE);
     }
 
-    /// The same with other rules.
+    /// Returns a copy with these egress rules.
     public Network ruledBy(EgressRules other) {
       return new Network(names, resolverThreads, tls, other, proxies);
     }
 
-    /// The same by way of these proxies.
+    /// Returns a copy that uses these proxies.
     public Network by(EgressProxies other) {
       return new Network(names, resolverThreads, tls, rules, other);
     }
 
-    /// The same, where others are trusted.
+    /// Returns a copy with this TLS context.
     public Network trusting(SSLContext other) {
       return new Network(names, resolverThreads, other, rules, proxies);
     }
@@ -81,7 +81,7 @@ public record CourierOptions(
     }
   }
 
-  /// Looks up the addresses of a host, in the order in which to try them; at least one.
+  /// Resolves a host to at least one address, in the order in which to try them.
   @FunctionalInterface
   public interface Names {
     InetAddress[] addresses(String host) throws UnknownHostException;
@@ -93,9 +93,9 @@ public record CourierOptions(
     Invariant.check(drainLimitBytes >= excerptBytes, "drain limit below excerpt", drainLimitBytes);
   }
 
-  /// What suits a node: 64 KB drained, 1 KB kept, 512 idle connections for 3 s, none used for
-  /// longer than a minute. One receiver may have all of them: it has no more than there were calls
-  /// to it at once, and what isn't kept is opened again for the next ones.
+  /// Returns the defaults: drain 64 KB, record 1 KB, and keep 512 idle connections for 3 s with a
+  /// maximum age of one minute. One receiver may fill the pool, because it never has more
+  /// connections than it had concurrent calls.
   public static CourierOptions defaults(String version, InstantSource clock) {
     Reuse reuse =
         new Reuse(
@@ -107,23 +107,23 @@ public record CourierOptions(
     return new CourierOptions(version, 64 << 10, 1024, reuse, network, clock, SigningOptions.NONE);
   }
 
-  /// The same with at most so many idle connections over all receivers.
+  /// Returns a copy with this total limit on idle connections.
   public CourierOptions keeping(int maxIdle) {
     return reusing(new Reuse(reuse.idleLimit, reuse.ageLimit, maxIdle, reuse.maxIdlePerOrigin));
   }
 
-  /// The same with connections used again in this way.
+  /// Returns a copy with these pool limits.
   public CourierOptions reusing(Reuse other) {
     return new CourierOptions(
         version, drainLimitBytes, excerptBytes, other, network, clock, signing);
   }
 
-  /// The same with receivers found and known in this way.
+  /// Returns a copy with these network settings.
   public CourierOptions over(Network other) {
     return new CourierOptions(version, drainLimitBytes, excerptBytes, reuse, other, clock, signing);
   }
 
-  /// The same, known to receivers by this.
+  /// Returns a copy with these signing settings.
   public CourierOptions signingBy(SigningOptions other) {
     return new CourierOptions(version, drainLimitBytes, excerptBytes, reuse, network, clock, other);
   }

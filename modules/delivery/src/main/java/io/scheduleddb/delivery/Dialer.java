@@ -21,10 +21,10 @@ import java.time.Duration;
 import java.util.List;
 import javax.net.ssl.SSLContext;
 
-/// Opens connections. Any thread; waits until the thread is interrupted.
+/// Opens connections. Thread-safe. It has no timeout: the caller's deadline interrupts the thread.
 final class Dialer {
-  /// How long a call by way of a proxy waits for a name that may be known to the proxy alone.
-  private static final Duration PATIENCE = Duration.ofSeconds(1);
+  /// How long a proxied call waits for a local lookup of a name that only the proxy may know.
+  private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(1);
 
   private final Resolver resolver;
   private final AddressOrder order = new AddressOrder();
@@ -53,9 +53,9 @@ final class Dialer {
     this.connector = connector;
   }
 
-  /// Connects to the first address of `origin` that accepts, and shakes hands when it wants TLS.
-  /// Throws [BlockedTargetException], [java.net.UnknownHostException], [HandshakeException], or
-  /// what else went wrong.
+  /// Connects to the first address of `origin` that accepts, and performs the TLS handshake if
+  /// needed. Throws [BlockedTargetException], [java.net.UnknownHostException], [HandshakeException]
+  /// or another I/O error.
   OriginConnection open(Origin origin) throws IOException, InterruptedException {
     try {
       return open(origin, true);
@@ -63,18 +63,18 @@ final class Dialer {
       if (TlsClient.isOrdinary(origin.host())) {
         throw e;
       }
-      // Receivers written in Java want no name rather than one with an underscore.
+      // Java servers reject a server name with an underscore, so retry without SNI.
       return open(origin, false);
     }
   }
 
-  /// @param named whether a receiver by TLS is told its name
+  /// @param named whether to send the server name (SNI)
   private OriginConnection open(Origin origin, boolean named)
       throws IOException, InterruptedException {
     SocketChannel channel = connect(origin);
     try {
       Socket socket =
-          origin.tls() ? tls.shakeHands(origin, channel.socket(), named) : channel.socket();
+          origin.tls() ? tls.handshake(origin, channel.socket(), named) : channel.socket();
       return new OriginConnection(origin, channel, socket, System.nanoTime());
     } catch (IOException | RuntimeException e) {
       channel.close();
@@ -101,11 +101,10 @@ final class Dialer {
     }
   }
 
-  /// The proxy may connect to any address of the receiver, so each one that this node can look up
-  /// must be allowed.
+  /// Checks every locally resolvable address, because the proxy may connect to any of them.
   private void requirePermitted(Origin origin) throws InterruptedException {
     try {
-      for (InetAddress address : resolver.addresses(origin.host(), PATIENCE)) {
+      for (InetAddress address : resolver.addresses(origin.host(), LOOKUP_TIMEOUT)) {
         rules.permitted(origin.host(), List.of(new InetSocketAddress(address, origin.port())));
       }
     } catch (UnknownHostException e) {
@@ -133,8 +132,8 @@ final class Dialer {
   private SocketChannel connect(List<InetSocketAddress> addresses)
       throws IOException, InterruptedException {
     HappyEyeballs.Winner winner = connector.connect(addresses);
-    if (!winner.passed().isEmpty()) {
-      order.passedBy(winner.passed(), System.nanoTime());
+    if (!winner.slower().isEmpty()) {
+      order.demote(winner.slower(), System.nanoTime());
     }
     return winner.channel();
   }

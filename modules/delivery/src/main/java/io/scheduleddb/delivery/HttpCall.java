@@ -13,9 +13,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// One call, on a virtual thread of its own from start to report. Whoever cuts it short sets why
-/// and interrupts that thread; every wait in it (lookup, connect, handshake, write, read) ends
-/// then.
+/// One call, which runs on its own virtual thread until it has reported its result. A timeout or
+/// cancellation records the reason and interrupts that thread, which ends any wait: lookup,
+/// connect, handshake, write or read.
 final class HttpCall implements Runnable {
   private enum State {
     RUNNING,
@@ -61,19 +61,19 @@ final class HttpCall implements Runnable {
     }
   }
 
-  /// Ends the call unless it has ended. Any thread.
+  /// Aborts the call unless it has already ended. Thread-safe.
   void cancel() {
-    cut(State.CANCELLED);
+    abort(State.CANCELLED);
   }
 
-  /// Waits until the call has reported, for `nanos` at most; whether it has.
+  /// Waits up to `nanos` for the call to report its result, and returns whether it did.
   boolean awaitReport(long nanos) throws InterruptedException {
     return reported.await(nanos, TimeUnit.NANOSECONDS);
   }
 
   private @Nullable CallFailure failure(Instant startedAt) {
     Duration timeout = delivery.target().timeout();
-    Future<?> deadline = context.after(timeout, () -> cut(State.TIMED_OUT));
+    Future<?> deadline = context.after(timeout, () -> abort(State.TIMED_OUT));
     Throwable thrown = null;
     try {
       exchange(startedAt);
@@ -94,8 +94,8 @@ final class HttpCall implements Runnable {
     };
   }
 
-  /// Whether the receiver has decided, though its response didn't end. One that doesn't end in time
-  /// is a timeout, unless it never said where it ends.
+  /// Returns whether the status decides the result even though the response is incomplete. A
+  /// response that does not finish in time is a timeout, unless it declared no length.
   private boolean isDecided(State was) {
     return response.status() > 0 && (was != State.TIMED_OUT || response.isEndless());
   }
@@ -128,8 +128,9 @@ final class HttpCall implements Runnable {
     }
   }
 
-  /// Sends the request and reads the response, which may come before all of the request was read: a
-  /// receiver that refuses a large one answers and closes. Whether another call may follow.
+  /// Sends the request, reads the response, and returns whether the connection is reusable. The
+  /// response is read even if the write fails, because a receiver may reject a large request and
+  /// close the connection early.
   private boolean exchange(OutgoingRequest request, OriginConnection connection)
       throws IOException {
     IOException broken = null;
@@ -161,7 +162,7 @@ final class HttpCall implements Runnable {
     return state == State.RUNNING;
   }
 
-  private synchronized void cut(State why) {
+  private synchronized void abort(State why) {
     if (state == State.RUNNING) {
       state = why;
       if (thread != null) {
@@ -170,8 +171,8 @@ final class HttpCall implements Runnable {
     }
   }
 
-  /// Ends the time in which the call can be cut, and forgets an interrupt: the report isn't part of
-  /// what was cut.
+  /// Makes the call unabortable and clears the interrupt flag, so that reporting is not
+  /// interrupted.
   private synchronized State end() {
     State was = state;
     state = State.ENDED;

@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/// Makes calls by HTTP/1.1, each on a virtual thread of its own. Redirects aren't followed, and
-/// nothing is sent twice in one call. Any thread.
+/// Makes HTTP/1.1 calls, each on its own virtual thread. It never follows redirects or resends a
+/// request within a call. Thread-safe.
 public final class HttpCourier implements Courier {
   private final CallContext context;
   private final Set<HttpCall> calls = ConcurrentHashMap.newKeySet();
@@ -18,7 +18,7 @@ public final class HttpCourier implements Courier {
     this.context = new CallContext(options);
   }
 
-  /// After [#close] the report is `CANCELLED`, and no call is made.
+  /// After [#close], reports `CANCELLED` without making the call.
   @Override
   public Ongoing deliver(Delivery delivery, Caller caller) {
     HttpCall call = new HttpCall(delivery, caller, context);
@@ -43,11 +43,11 @@ public final class HttpCourier implements Courier {
     return context.objection(url);
   }
 
-  /// Concerns the calls that run now; what is handed in meanwhile isn't waited for.
+  /// Waits only for the calls in flight now, not for those that start later.
   @Override
-  public void drain(Duration patience) {
+  public void drain(Duration gracePeriod) {
     List<HttpCall> running = List.copyOf(calls);
-    long deadline = System.nanoTime() + patience.toNanos();
+    long deadline = System.nanoTime() + gracePeriod.toNanos();
     try {
       for (HttpCall call : running) {
         call.awaitReport(deadline - System.nanoTime());
@@ -62,7 +62,7 @@ public final class HttpCourier implements Courier {
     }
   }
 
-  /// Ends what still runs, waits for the reports, and closes all connections.
+  /// Aborts the calls in flight, waits for their results, and closes all connections.
   @Override
   public void close() {
     closed = true;

@@ -1,14 +1,13 @@
 package io.scheduleddb.delivery;
 
-/// Parses strings of JSON.
+/// Decodes JSON string literals.
 final class JsonStringParser {
   private static final String ESCAPES = "\"\\/bfnrt";
   private static final String MEANINGS = "\"\\/\b\f\n\r\t";
 
   private JsonStringParser() {}
 
-  /// The text that `json` stands for: one string with its quotes, which was checked when the job
-  /// was stored.
+  /// Decodes one quoted string, which was validated when the job was stored.
   static String text(String json) {
     int end = json.lastIndexOf('"');
     StringBuilder text = new StringBuilder(end);

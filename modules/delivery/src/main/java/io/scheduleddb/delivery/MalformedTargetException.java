@@ -1,6 +1,6 @@
 package io.scheduleddb.delivery;
 
-/// A job's target can't be made into a request. The message holds nothing of the target.
+/// Thrown when a job's target cannot be turned into a request. The message never quotes the target.
 final class MalformedTargetException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

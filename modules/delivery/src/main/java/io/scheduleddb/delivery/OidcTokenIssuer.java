@@ -8,16 +8,16 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 
-/// Makes the tokens by which receivers that trust this installation as an identity provider know
-/// which job calls.
+/// Issues the tokens that identify the calling job to receivers that trust this cluster as an
+/// identity provider.
 final class OidcTokenIssuer {
-  /// Long enough for clocks that are apart, and for a receiver that passes the call on.
-  private static final Duration TOKEN_LASTS = Duration.ofMinutes(10);
+  /// Long enough for clock skew, and for a receiver that forwards the call.
+  private static final Duration TOKEN_LIFETIME = Duration.ofMinutes(10);
 
   private OidcTokenIssuer() {}
 
-  /// An OpenID Connect token that says which job calls; it goes in the place of what the job sends
-  /// as `Authorization`. Nothing when the job wants none.
+  /// Returns the `Authorization` header with the job's OpenID Connect token, or no header if the
+  /// job has no audience. It replaces the job's own `Authorization` header.
   static List<Header> authorization(Delivery delivery, Instant now, SigningOptions options) {
     String audience = delivery.target().proof().audience();
     if (audience == null) {
@@ -29,7 +29,7 @@ final class OidcTokenIssuer {
       throw new MalformedTargetException(
           "oidc_audience needs SIGNING_KEY_FILE and PUBLIC_URL, which this node doesn't have");
     }
-    // Fewer receivers know the other kind.
+    // Prefers RSA, because fewer receivers support Ed25519.
     SigningKey key =
         known.stream()
             .filter(each -> !each.algorithm().equals(SigningKey.ED25519))
@@ -45,7 +45,7 @@ final class OidcTokenIssuer {
                 json(delivery.job().value()),
                 json(audience),
                 second,
-                second + TOKEN_LASTS.toSeconds());
+                second + TOKEN_LIFETIME.toSeconds());
     String content = url64(head.getBytes(StandardCharsets.UTF_8));
     content += "." + url64(claims.getBytes(StandardCharsets.UTF_8));
     byte[] signature = Signatures.sign(key, content.getBytes(StandardCharsets.US_ASCII));

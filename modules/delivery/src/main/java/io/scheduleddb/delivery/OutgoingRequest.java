@@ -13,7 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-/// What is sent for a delivery, and where.
+/// The serialized HTTP request of a delivery, and its destination.
 final class OutgoingRequest {
   private final Origin origin;
   private final String method;
@@ -25,10 +25,9 @@ final class OutgoingRequest {
     this.bytes = bytes;
   }
 
-  /// The request for `delivery` when it is sent at `now`. Throws [MalformedTargetException] when
-  /// the job's URL or method can't be sent.
+  /// Builds the request for `delivery`, to be sent at `now`.
   ///
-  /// @param proxies which may be on its way
+  /// @throws MalformedTargetException if the job's URL or method is invalid
   static OutgoingRequest of(
       Delivery delivery,
       Instant now,
@@ -51,7 +50,7 @@ final class OutgoingRequest {
     ProxyServer proxy = origin.tls() ? null : proxies.of(false, origin.host(), origin.port());
     String target = url.target();
     if (proxy != null) {
-      // To what speaks HTTPS there is a tunnel, in which nobody sees a proxy.
+      // Only plain HTTP uses the proxy form. HTTPS goes through a tunnel.
       target = "http://" + url.authority() + target;
       if (proxy.authorization() != null) {
         headers.add(new Header("Proxy-Authorization", proxy.authorization()));
@@ -68,7 +67,7 @@ final class OutgoingRequest {
     return method;
   }
 
-  /// The whole request, head and body.
+  /// Returns the whole request, including the body.
   byte[] bytes() {
     return bytes;
   }

@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.Locale;
 import java.util.Set;
 
-/// The body of a request: the payload, in its envelope or alone.
+/// Builds a request body: the payload, with or without its envelope.
 final class RequestBody {
   private static final Set<String> BARE = Set.of("GET", "HEAD", "DELETE");
 
@@ -20,7 +20,7 @@ final class RequestBody {
 
   private RequestBody() {}
 
-  /// The body of the request for `delivery` when it is sent at `now`; empty when it has none.
+  /// Returns the body for `delivery`, to be sent at `now`, or an empty array if there is none.
   static byte[] of(Delivery delivery, String method, Instant now) {
     String payload = delivery.target().payload();
     if (method.equals("HEAD") || (payload == null && isBare(method))) {
@@ -32,20 +32,21 @@ final class RequestBody {
     };
   }
 
-  /// The payload as it is; but a string whose content type isn't JSON is sent as the text that it
-  /// stands for, which is how a job carries a form, XML or plain text.
+  /// Returns the payload unchanged, except that a string with a non-JSON content type is sent
+  /// decoded. That is how a job sends a form, XML or plain text.
   private static byte[] raw(Target target, String payload) {
     boolean text = payload.startsWith("\"") && !isJson(RequestHeaders.contentType(target));
     return (text ? JsonStringParser.text(payload) : payload).getBytes(StandardCharsets.UTF_8);
   }
 
-  /// Whether `type`, the value of a `Content-Type`, is one of the names of JSON.
+  /// Returns whether a `Content-Type` value denotes JSON.
   private static boolean isJson(String type) {
     String name = type.split(";", 2)[0].strip().toLowerCase(Locale.ROOT);
     return JSON.contains(name) || name.endsWith("+json");
   }
 
-  /// Nothing in it but the payload, which is JSON already, can hold a character to be escaped.
+  /// Needs no escaping: the payload is already JSON, and the other values have restricted
+  /// alphabets.
   private static byte[] envelope(Delivery delivery, String payload, Instant now) {
     String type = delivery.recurring() ? "recurring" : "one_time";
     NamespaceName namespace = delivery.job().namespace();
@@ -67,7 +68,7 @@ final class RequestBody {
     return envelope.getBytes(StandardCharsets.UTF_8);
   }
 
-  /// Whether requests by `method` carry a body only when the job has a payload.
+  /// Returns whether `method` has a body only if the job has a payload.
   static boolean isBare(String method) {
     return BARE.contains(method);
   }

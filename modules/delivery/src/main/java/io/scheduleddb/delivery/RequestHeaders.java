@@ -11,11 +11,10 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// The headers of a request: the job's own, and those by which the receiver knows the occurrence
-/// and the trace. A job can't set the latter, nor what frames the message; what it sets of these is
-/// left out.
+/// Builds the request headers: the job's own, and those that identify the occurrence and the trace.
+/// A job cannot override the latter or the framing headers; such values are ignored.
 final class RequestHeaders {
-  /// Headers that say how the message is framed or where it goes; the client's alone.
+  /// The headers that control framing and routing, which only the HTTP client sets.
   private static final Set<String> FRAMING =
       Set.of(
           "host",
@@ -36,7 +35,7 @@ final class RequestHeaders {
 
   private RequestHeaders() {}
 
-  /// All but those that frame the message.
+  /// Returns all headers except the framing headers.
   static List<Header> of(
       Delivery delivery, byte[] body, Instant now, String userAgent, SigningOptions signing) {
     List<Header> headers = new ArrayList<>(OidcTokenIssuer.authorization(delivery, now, signing));
@@ -63,7 +62,7 @@ final class RequestHeaders {
     return headers;
   }
 
-  /// What the receiver is told of the kind of a body.
+  /// Returns the content type of the body.
   static String contentType(Target target) {
     for (Header header : target.headers()) {
       if (header.name().equalsIgnoreCase(CONTENT_TYPE)) {
@@ -73,14 +72,14 @@ final class RequestHeaders {
     return JSON;
   }
 
-  /// The headers of Standard Webhooks 1.0 but for the signature, which is over these and the body.
+  /// Returns the Standard Webhooks 1.0 headers that the signature covers.
   private static List<Header> webhook(Delivery delivery, Instant now) {
     return List.of(
         new Header("webhook-id", delivery.webhookId()),
         new Header("webhook-timestamp", Long.toString(now.getEpochSecond())));
   }
 
-  /// Whether `text` can be the name of a header or a method (RFC 9110 §5.6.2).
+  /// Returns whether `text` is a valid header name or method (RFC 9110 §5.6.2).
   static boolean isToken(String text) {
     return TOKEN.matcher(text).matches();
   }

@@ -6,11 +6,11 @@ import java.util.Base64;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/// What receivers verify.
+/// Computes HMACs and digital signatures.
 final class Signatures {
   private static final String HMAC = "HmacSHA256";
 
-  /// With what a secret of Standard Webhooks begins.
+  /// The prefix of a Standard Webhooks secret.
   private static final String PREFIX = "whsec_";
 
   private Signatures() {}

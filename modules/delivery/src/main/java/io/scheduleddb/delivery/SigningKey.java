@@ -2,14 +2,14 @@ package io.scheduleddb.delivery;
 
 import java.security.PrivateKey;
 
-/// A key of this installation, whose public half receivers know.
+/// A private key of the cluster, whose public key is published to receivers.
 ///
-/// @param id by which they find it
-/// @param algorithm as JSON Web Signatures name it: `EdDSA` for Ed25519, or `RS256`
+/// @param id the key ID in the published key set
+/// @param algorithm the JWS algorithm: `EdDSA` for Ed25519, or `RS256`
 public record SigningKey(String id, String algorithm, PrivateKey key) {
   static final String ED25519 = "EdDSA";
 
-  /// Without the key.
+  /// Omits the key material.
   @Override
   public String toString() {
     return algorithm + " " + id;

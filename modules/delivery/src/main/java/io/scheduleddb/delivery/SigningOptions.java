@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// By what receivers know that a call comes from here.
+/// The keys with which the cluster authenticates its calls.
 ///
-/// @param issuer who makes tokens; null: nobody does
-/// @param keys those of this installation, the newest first
+/// @param issuer the issuer of tokens; null if tokens are disabled
+/// @param keys the cluster's keys, newest first
 public record SigningOptions(@Nullable String issuer, Supplier<List<SigningKey>> keys) {
-  /// Of an installation without keys.
+  /// The options of a cluster without keys.
   public static final SigningOptions NONE = new SigningOptions(null, List::of);
 }

@@ -14,34 +14,33 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Says of a target, before a job is stored, what its calls would come to by the [EgressRules].
-/// What counts is the address that a call connects to: this is to spare users a job that can't
-/// work.
+/// Checks a URL against the [EgressRules] before its job is stored, to reject jobs that could never
+/// work. This is only a convenience: the rules are enforced on the actual address of each call.
 final class TargetCheck {
-  /// Names are looked up only where an operator has closed something: a slow name server would hold
-  /// up every new job.
-  private static final Duration FRESH = Duration.ofSeconds(5);
+  /// How long a result is cached. Names are resolved only if the operator has restricted egress,
+  /// because a slow name server would delay every new job.
+  private static final Duration CACHE_TTL = Duration.ofSeconds(5);
 
-  /// How long a new job waits for a name server that keeps silent.
-  private static final Duration PATIENCE = Duration.ofSeconds(2);
+  /// How long a new job waits for an unresponsive name server.
+  private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(2);
 
-  /// Receivers that are remembered; beyond that, all are forgotten.
-  private static final int MOST = 10_000;
+  /// The cache is cleared when it reaches this size.
+  private static final int MAX_CACHED_ORIGINS = 10_000;
 
   private final Resolver resolver;
   private final EgressRules rules;
-  private final Map<Origin, Answer> answers = new ConcurrentHashMap<>();
+  private final Map<Origin, Result> results = new ConcurrentHashMap<>();
 
-  /// What was asked last, as many jobs in a row have the same address; null: nothing so far.
+  /// The last result, because consecutive jobs often have the same URL.
   private volatile @Nullable Recent recent;
 
-  private record Answer(@Nullable String objection, long at) {
+  private record Result(@Nullable String objection, long at) {
     boolean isFresh(long now) {
-      return now - at <= FRESH.toNanos();
+      return now - at <= CACHE_TTL.toNanos();
     }
   }
 
-  private record Recent(String url, Answer answer) {}
+  private record Recent(String url, Result result) {}
 
   TargetCheck(Resolver resolver, EgressRules rules) {
     this.resolver = resolver;
@@ -51,32 +50,32 @@ final class TargetCheck {
   @Nullable String objection(String url) {
     long now = System.nanoTime();
     Recent last = recent;
-    if (last != null && last.url.equals(url) && last.answer.isFresh(now)) {
-      return last.answer.objection;
+    if (last != null && last.url.equals(url) && last.result.isFresh(now)) {
+      return last.result.objection;
     }
-    Answer answer = answer(Origin.of(HttpUrl.of(url)), now);
-    recent = new Recent(url, answer);
-    return answer.objection;
+    Result result = result(Origin.of(HttpUrl.of(url)), now);
+    recent = new Recent(url, result);
+    return result.objection;
   }
 
-  private Answer answer(Origin origin, long now) {
+  private Result result(Origin origin, long now) {
     if (!Resolver.isLiteral(origin.host()) && !rules.isRestricted()) {
-      return new Answer(null, now);
+      return new Result(null, now);
     }
-    Answer known = answers.get(origin);
+    Result known = results.get(origin);
     if (known == null || !known.isFresh(now)) {
-      known = new Answer(ask(origin), now);
-      if (answers.size() >= MOST) {
-        answers.clear();
+      known = new Result(check(origin), now);
+      if (results.size() >= MAX_CACHED_ORIGINS) {
+        results.clear();
       }
-      answers.put(origin, known);
+      results.put(origin, known);
     }
     return known;
   }
 
-  private @Nullable String ask(Origin origin) {
+  private @Nullable String check(Origin origin) {
     try {
-      InetAddress[] addresses = resolver.addresses(origin.host(), PATIENCE);
+      InetAddress[] addresses = resolver.addresses(origin.host(), LOOKUP_TIMEOUT);
       rules.permitted(
           origin.host(),
           Stream.of(addresses).map(each -> new InetSocketAddress(each, origin.port())).toList());
@@ -84,7 +83,7 @@ final class TargetCheck {
     } catch (BlockedTargetException e) {
       return "can't be called: " + e.getMessage();
     } catch (UnknownHostException e) {
-      // It may have an address when the job is due.
+      // The name may resolve by the time the job is due.
       return null;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

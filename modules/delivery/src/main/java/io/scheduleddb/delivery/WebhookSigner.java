@@ -9,14 +9,14 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 
-/// Signs webhooks, so that receivers know that a call comes from here and is whole.
+/// Signs calls, so that receivers can verify their origin and integrity.
 final class WebhookSigner {
   private static final String SIGNATURE = "webhook-signature";
 
   private WebhookSigner() {}
 
-  /// The signatures of Standard Webhooks 1.0.0: `v1` for each secret, `v1a` for the newest key of
-  /// its kind. Nothing when there is none of them.
+  /// Returns the Standard Webhooks 1.0.0 signature header: `v1` for each secret, and `v1a` for the
+  /// newest Ed25519 key. Returns no header if there is neither.
   static List<Header> signature(
       Delivery delivery, byte[] body, Instant now, List<SigningKey> keys) {
     byte[] head =

@@ -1,16 +1,15 @@
-/// Makes the HTTP call.
+/// Makes HTTP calls.
 ///
-/// [HttpCourier] starts an [HttpCall] per delivery, each on a virtual thread of its own. The call
-/// writes an [OutgoingRequest] on an [OriginConnection] out of the [ConnectionPool], and reads a
-/// [PartialResponse] from it. New connections come from the [Dialer].
+/// [HttpCourier] starts one [HttpCall] per delivery, each on its own virtual thread. The call
+/// writes an [OutgoingRequest] to an [OriginConnection] from the [ConnectionPool], and reads a
+/// [PartialResponse]. The [Dialer] opens new connections.
 ///
-/// ## Why HTTP/1.1 is spoken here and not by a library
+/// ## Why not an HTTP client library
 ///
-/// The client that the server side would have brought along (Helidon 4.5) was tried first. It
-/// decodes and reorders the URL (`%2F` becomes `/`), waits for the body that `HEAD` and 304 only
-/// announce, sees no body that ends with the connection, takes an interim response for the final
-/// one, keeps idle connections without a limit in time and a thread on each, and counts its timeout
-/// anew with every byte. The JDK's client has no deadline for the body and can't be asked whether a
-/// pooled connection is still open. What a courier needs of the protocol is small: one request in
-/// one piece, one response whose body is looked at for a kilobyte and then thrown away.
+/// Helidon 4.5's client decodes and reorders URLs (`%2F` becomes `/`), waits for a body after
+/// `HEAD` and 304, misses bodies that end with the connection, mistakes an interim response for the
+/// final one, keeps idle connections and their threads indefinitely, and restarts its timeout with
+/// every byte. The JDK's client has no deadline for the body and cannot check whether a pooled
+/// connection is still open. Delivery needs only a small part of the protocol: write one request,
+/// keep the first kilobyte of the response, and discard the rest.
 package io.scheduleddb.delivery;

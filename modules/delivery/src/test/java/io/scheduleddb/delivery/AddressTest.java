@@ -126,7 +126,7 @@ class AddressTest {
   void putsLastWhatWasPassedBy() {
     AddressOrder order = new AddressOrder();
     String[] all = {"10.0.0.1", "10.0.0.2", "10.0.0.3"};
-    order.passedBy(order.of(addresses("10.0.0.1"), 80, NOW), NOW);
+    order.demote(order.of(addresses("10.0.0.1"), 80, NOW), NOW);
     assertEquals(List.of("10.0.0.2", "10.0.0.3", "10.0.0.1"), order(order, NOW + 1, all));
     assertEquals(List.of("10.0.0.1"), order(order, NOW + 1, "10.0.0.1"));
     long later = NOW + Duration.ofMinutes(10).toNanos();

@@ -6,10 +6,9 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.Callable;
 
-/// Looks up the addresses of a name, as every other program on this machine would: `/etc/hosts`,
-/// search domains and all.
+/// Resolves a name with the system resolver, which honors `/etc/hosts` and search domains.
 ///
-/// @param port which all of them are given
+/// @param port the port to combine with each address
 record AddressRecords(String name, int port) implements Callable<Set<String>> {
   @Override
   public Set<String> call() throws UnknownHostException {
@@ -20,7 +19,7 @@ record AddressRecords(String name, int port) implements Callable<Set<String>> {
     return found;
   }
 
-  /// The zone of a link-local address is a name of this machine's, and means nothing in a URL.
+  /// Strips the zone of a link-local address, which is meaningful only on this machine.
   private static String withoutZone(String address) {
     int zone = address.indexOf('%');
     return zone < 0 ? address : address.substring(0, zone);

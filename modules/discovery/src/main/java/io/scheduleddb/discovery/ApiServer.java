@@ -27,32 +27,32 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/// Kubernetes' API server, asked as this pod's service account. Any thread.
+/// A client of the Kubernetes API server that uses this pod's service account. Thread-safe.
 ///
-/// The token is read anew for each request, because it expires and is replaced. So is the
-/// certificate that the server must have been signed with: there is no way to do without it.
+/// The token and the CA certificate are reread for each request, because Kubernetes rotates them.
+/// Certificate verification cannot be turned off.
 final class ApiServer implements AutoCloseable {
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
 
-  /// For the answer as a whole, or the beginning of a watch.
-  private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(4);
+  /// The limit for a complete response, or for the start of a watch.
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(4);
 
-  /// How long the server is to keep a watch open. Also bounds how long a connection that died
-  /// without a word goes unnoticed.
+  /// How long the server keeps a watch open. This also bounds how long a dead connection goes
+  /// undetected.
   static final Duration WATCH = Duration.ofSeconds(60);
 
   private static final Duration WATCH_LIMIT = WATCH.plusSeconds(10);
 
-  /// Of one answer, and of all events of one watch; thousands of endpoints fit.
+  /// The limit for one response, or for all events of one watch. Thousands of endpoints fit.
   private static final long MAX_BYTES = 16 << 20;
 
   private static final int OK = 200;
 
-  /// Without Parsson's own limit of 15 million characters: what is read here has a limit already.
+  /// Lifts Parsson's limit of 15 million characters, because [#MAX_BYTES] already applies.
   private static final JsonReaderFactory READERS =
       Json.createReaderFactory(Map.of("org.eclipse.parsson.maxParsingLimit", Integer.MAX_VALUE));
 
-  /// What becomes of each event of a watch.
+  /// Handles the events of a watch.
   interface Events {
     void accept(JsonObject event) throws IOException;
   }
@@ -66,9 +66,9 @@ final class ApiServer implements AutoCloseable {
     this.base = base;
   }
 
-  /// The object at `path`.
+  /// Fetches the object at `path`.
   ///
-  /// @throws ApiServerException when the server answers with anything but 200
+  /// @throws ApiServerException if the status is not 200
   JsonObject get(String path) throws IOException, InterruptedException {
     HttpResponse<byte[]> response = send(path, BodyHandlers.ofByteArray());
     String body = new String(response.body(), StandardCharsets.UTF_8);
@@ -78,11 +78,11 @@ final class ApiServer implements AutoCloseable {
     return object(body);
   }
 
-  /// Hands the events of a watch to `events`, on this thread, until the server ends it.
+  /// Passes the events of a watch to `events` on this thread, until the server ends the watch.
   ///
-  /// @param opened called once, when the server has agreed
-  /// @throws ApiServerException when it doesn't
-  /// @throws IOException also when the connection breaks
+  /// @param opened called once, when the server accepts the watch
+  /// @throws ApiServerException if the server rejects the watch
+  /// @throws IOException if the connection fails
   void watch(String path, Runnable opened, Events events) throws IOException, InterruptedException {
     HttpResponse<InputStream> response = send(path, BodyHandlers.ofInputStream());
     Executor later =
@@ -116,9 +116,9 @@ final class ApiServer implements AutoCloseable {
     CompletableFuture<HttpResponse<T>> answer =
         client.sendAsync(request, BodyHandlers.limiting(body, MAX_BYTES));
     try {
-      return answer.get(ANSWER_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+      return answer.get(RESPONSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
-      throw new IOException("no answer within " + ANSWER_TIMEOUT.toSeconds() + " s", e);
+      throw new IOException("no response within " + RESPONSE_TIMEOUT.toSeconds() + " s", e);
     } catch (ExecutionException e) {
       Throwable cause = Objects.requireNonNull(e.getCause());
       throw new IOException(String.valueOf(cause.getMessage()), cause);
@@ -131,7 +131,7 @@ final class ApiServer implements AutoCloseable {
     try (JsonReader reader = READERS.createReader(new StringReader(text))) {
       return reader.readObject();
     } catch (JsonException e) {
-      throw new IOException("no JSON object: " + e.getMessage(), e);
+      throw new IOException("expected a JSON object: " + e.getMessage(), e);
     }
   }
 
@@ -143,7 +143,7 @@ final class ApiServer implements AutoCloseable {
     }
   }
 
-  /// Ends what is under way.
+  /// Aborts requests in flight.
   @Override
   public void close() {
     trusted.close();

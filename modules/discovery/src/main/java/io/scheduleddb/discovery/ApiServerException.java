@@ -4,7 +4,7 @@ import jakarta.json.JsonObject;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/// The API server answered, but not with what it was asked for.
+/// Thrown when the API server responds with an error.
 final class ApiServerException extends IOException {
   private static final long serialVersionUID = 1L;
   private static final int GONE = 410;
@@ -16,7 +16,7 @@ final class ApiServerException extends IOException {
     this.status = status;
   }
 
-  /// @param body an object of kind `Status`, or whatever something on the way said instead
+  /// @param body a `Status` object, or an arbitrary response from a proxy
   static ApiServerException of(int status, @Nullable String body) {
     try {
       return of(status, ApiServer.object(body == null ? "" : body));
@@ -29,7 +29,7 @@ final class ApiServerException extends IOException {
     return new ApiServerException(body.getInt("code", status), body.getString("message", ""));
   }
 
-  /// The asked resource version is older than what the server remembers.
+  /// Returns whether the requested resource version has expired.
   boolean isGone() {
     return status == GONE;
   }

@@ -4,11 +4,11 @@ import io.scheduleddb.api.cluster.Discovery;
 import io.scheduleddb.api.cluster.DiscoveryStrategy;
 import java.util.regex.Pattern;
 
-/// The strategy `dns`: the peers are what `DNS_NAME` resolves to.
+/// The `dns` strategy, which finds peers by resolving `DNS_NAME`.
 ///
-/// The addresses (A and AAAA) of a plain name, each with the HTTP port of this node; the targets,
-/// with their ports, of the SRV records of a name that begins with `_`. Prefer SRV where there is a
-/// choice: targets are names, and stay right when a node gets another address.
+/// A plain name yields its A and AAAA records, combined with this node's HTTP port. A name that
+/// starts with `_` yields the targets and ports of its SRV records. SRV is preferable, because
+/// targets are names and stay valid when a node's address changes.
 public final class DnsDiscovery implements DiscoveryStrategy {
   private static final Pattern NAME =
       Pattern.compile(
@@ -20,8 +20,7 @@ public final class DnsDiscovery implements DiscoveryStrategy {
     this(SrvRecords.SYSTEM);
   }
 
-  /// @param servers the name servers to ask for SRV records, a URL as the JDK's DNS provider knows
-  ///   it
+  /// @param servers the name servers for SRV queries, as a URL for the JDK's DNS provider
   DnsDiscovery(String servers) {
     this.servers = servers;
   }

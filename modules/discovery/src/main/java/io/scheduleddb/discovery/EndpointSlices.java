@@ -12,13 +12,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// The endpoints of a service, as its EndpointSlices (`discovery.k8s.io/v1`) tell them. One thread.
+/// The endpoints of a service, collected from its EndpointSlices (`discovery.k8s.io/v1`). Not
+/// thread-safe.
 ///
-/// Endpoints that aren't ready count too: a node that forms a cluster isn't ready, and would never
-/// be if the others didn't find it.
+/// Unready endpoints are included: a node cannot become ready until its peers have found it.
 ///
-/// An endpoint with a host name is given by its DNS name, which outlives the pod; another by its
-/// address.
+/// An endpoint with a host name is identified by its DNS name, which outlives the pod. Others are
+/// identified by address.
 final class EndpointSlices {
   private static final String PORT_NAME = "http";
 
@@ -26,14 +26,14 @@ final class EndpointSlices {
   private final int port;
   private final Map<String, Set<String>> peers = new HashMap<>();
 
-  /// @param suffix what follows the host name in the names of endpoints
-  /// @param port of endpoints whose slice names no port `http`
+  /// @param suffix the domain that is appended to an endpoint's host name
+  /// @param port the port to use if a slice has no port named `http`
   EndpointSlices(String suffix, int port) {
     this.suffix = suffix;
     this.port = port;
   }
 
-  /// Forgets all, and takes these instead.
+  /// Replaces all known slices.
   void replace(List<JsonObject> slices) {
     peers.clear();
     slices.forEach(this::put);
@@ -53,7 +53,7 @@ final class EndpointSlices {
     return Collections.unmodifiableSet(all);
   }
 
-  /// The objects in the array `name`; none where it is null or missing, as it is when empty.
+  /// Returns the objects in the array `name`. Kubernetes sends an empty array as null or omits it.
   static List<JsonObject> objects(JsonObject parent, String name) {
     return parent.get(name) instanceof JsonArray array
         ? array.getValuesAs(JsonValue::asJsonObject)

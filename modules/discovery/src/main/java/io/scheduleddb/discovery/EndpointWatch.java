@@ -8,25 +8,27 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps the peers of a service up to date: a list, then a watch that begins where the list ended.
+/// Tracks the peers of a service: it lists the EndpointSlices, then watches from the list's
+/// version.
 ///
-/// ## What breaks, and what is done
+/// ## Failure handling
 ///
-/// - The server ends a watch when its time is up: the next begins at the last version that was
-///   seen. Bookmarks keep that version young while nothing happens.
-/// - The connection breaks: the same, after a pause that doubles with each failure.
-/// - The version is too old (410), or the watch is refused: list again. Without the permission to
-///   watch, this makes a slow poll of it.
-/// - Nothing can be reached: the last known peers stay. They are names, and make nobody a member.
+/// - When a watch times out, the next one resumes from the last version seen. Bookmarks keep that
+///   version current while nothing changes.
+/// - When the connection fails, the watch resumes after an exponential backoff.
+/// - When the version has expired (410) or the watch is rejected, the slices are listed again.
+///   Without the watch permission, this degrades to slow polling.
+/// - While the API server is unreachable, the last known peers are kept. That is safe, because
+///   discovery never changes membership.
 ///
-/// One thread runs it; the peers may be read by any.
+/// One thread runs the watch; any thread may read the peers.
 final class EndpointWatch implements Runnable {
-  private static final Duration FIRST_PAUSE = Duration.ofMillis(250);
+  private static final Duration INITIAL_BACKOFF = Duration.ofMillis(250);
 
-  /// Beyond as many the pause doesn't grow: 8 s.
+  /// Caps the backoff at 8 s.
   private static final int MAX_FAILURES = 6;
 
-  /// What has lasted this long wasn't a failure, however it ended.
+  /// A watch that lasted this long resets the backoff, however it ended.
   private static final Duration STEADY = Duration.ofSeconds(5);
 
   private final ApiServer api;
@@ -39,18 +41,18 @@ final class EndpointWatch implements Runnable {
   private @Nullable String version;
   private int failures;
 
-  /// @param path of the slices, with a query
+  /// @param path the path of the slices, including a query string
   EndpointWatch(ApiServer api, String path, EndpointSlices slices) {
     this.api = api;
     this.path = path;
     this.slices = slices;
   }
 
-  /// What is known now. Waits for the end of the first list, but no longer than `patience`.
-  Set<String> peers(Duration patience) {
+  /// Returns the known peers, after waiting up to `timeout` for the first list.
+  Set<String> peers(Duration timeout) {
     try {
-      if (!tried.await(patience.toMillis(), TimeUnit.MILLISECONDS)) {
-        trouble = "no answer from the API server yet";
+      if (!tried.await(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
+        trouble = "no response from the API server yet";
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -75,14 +77,13 @@ final class EndpointWatch implements Runnable {
         tried.countDown();
         boolean steady = System.nanoTime() - begun >= STEADY.toNanos();
         failures = steady ? 0 : Math.min(failures + 1, MAX_FAILURES);
-      } while (!stopped.await(pause().toMillis(), TimeUnit.MILLISECONDS));
+      } while (!stopped.await(backoff().toMillis(), TimeUnit.MILLISECONDS));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  /// A watch, with a list before it where one is needed. Reports what is wrong, and throws none of
-  /// it.
+  /// Runs one watch, preceded by a list if needed. Records failures instead of throwing them.
   private void round() throws InterruptedException {
     try {
       if (version == null) {
@@ -97,7 +98,7 @@ final class EndpointWatch implements Runnable {
       trouble = "the API server can't be reached: " + e.getMessage();
     } catch (RuntimeException e) {
       version = null;
-      trouble = "the API server's answer isn't understood: " + e;
+      trouble = "cannot parse the API server's response: " + e;
     }
   }
 
@@ -122,19 +123,19 @@ final class EndpointWatch implements Runnable {
       case "ADDED", "MODIFIED" -> slices.put(object);
       case "DELETED" -> slices.remove(object);
       case "ERROR" -> throw ApiServerException.of(0, object);
-      // A bookmark carries nothing but the version.
+      // A bookmark carries only the version.
       default -> {}
     }
     peers = slices.peers();
     version = versionOf(object);
   }
 
-  /// An opaque text, to be handed back as it came.
+  /// Returns the resource version, which is opaque.
   private static String versionOf(JsonObject object) {
     return object.getJsonObject("metadata").getString("resourceVersion");
   }
 
-  private Duration pause() {
-    return failures == 0 ? Duration.ZERO : FIRST_PAUSE.multipliedBy(1L << (failures - 1));
+  private Duration backoff() {
+    return failures == 0 ? Duration.ZERO : INITIAL_BACKOFF.multipliedBy(1L << (failures - 1));
   }
 }

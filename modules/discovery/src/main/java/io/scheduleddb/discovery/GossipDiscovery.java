@@ -6,12 +6,12 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The strategy `gossip`: the peers are the members of a group that nodes join over `GOSSIP_PORT`,
-/// by way of those that `PEERS` lists (`host[:gossip_port]`). One that can be reached is enough to
-/// find all.
+/// The `gossip` strategy: the peers are the members of a group on `GOSSIP_PORT`. A node joins
+/// through the seeds in `PEERS` (`host[:gossip_port]`), and one reachable seed is enough to find
+/// all members.
 ///
-/// The members say to each other under which address their API listens. With a `CLUSTER_TOKEN` only
-/// nodes with the same one can take part, see [TokenEncryption].
+/// Members advertise the address of their API. With a `CLUSTER_TOKEN`, only nodes that share it can
+/// join; see [TokenEncryption].
 public final class GossipDiscovery implements DiscoveryStrategy {
   private static final int MAX_PORT = 65_535;
 
@@ -27,7 +27,8 @@ public final class GossipDiscovery implements DiscoveryStrategy {
       throw SetupValidator.of("GOSSIP_PORT", String.valueOf(port), "from 1 to " + MAX_PORT);
     }
     if (setup.peers().isEmpty()) {
-      throw SetupValidator.of("PEERS", "", "host[:gossip_port] of some nodes, with commas between");
+      throw SetupValidator.of(
+          "PEERS", "", "a comma-separated list of host[:gossip_port] for some nodes");
     }
     Set<HostPort> seeds = new LinkedHashSet<>();
     for (String entry : setup.peers()) {
@@ -36,10 +37,11 @@ public final class GossipDiscovery implements DiscoveryStrategy {
               .orElseThrow(() ->
                   SetupValidator.of("PEERS", entry, "host or host:gossip_port in each entry")));
     }
-    return new GossipPeers(setup.clusterName(), setup.httpAddress(), port, seeds, seal(setup));
+    return new GossipPeers(
+        setup.clusterName(), setup.httpAddress(), port, seeds, encryption(setup));
   }
 
-  private static @Nullable TokenEncryption seal(Discovery.Setup setup) {
+  private static @Nullable TokenEncryption encryption(Discovery.Setup setup) {
     String token = setup.token();
     return token == null || token.isEmpty()
         ? null

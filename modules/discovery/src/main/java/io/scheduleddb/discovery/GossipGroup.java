@@ -25,12 +25,11 @@ import org.jgroups.stack.Protocol;
 import org.jgroups.util.ExtendedUUID;
 import org.jspecify.annotations.Nullable;
 
-/// A group of JGroups, over TCP, that does nothing but know its members.
+/// A JGroups group over TCP that is used only for its membership view.
 ///
-/// A member's address in the group carries the address of its API, so whoever knows the members
-/// knows their APIs, and no message of ours is ever sent. One port does for all: the members notice
-/// by heartbeats, not by sockets of their own, that one is gone. Groups that were apart merge when
-/// one can reach the other's seeds.
+/// Each member's group address embeds its API address, so no application messages are needed.
+/// Failures are detected by heartbeats instead of extra sockets, so one port is enough. Partitioned
+/// groups merge as soon as one can reach the other's seeds.
 final class GossipGroup implements AutoCloseable {
   private static final String API = "http";
   private static final int CONNECT_MILLIS = 1_000;
@@ -44,22 +43,23 @@ final class GossipGroup implements AutoCloseable {
 
   private final TCPPING seeds = new TCPPING();
 
-  /// Tests cut it off.
+  /// Visible so that tests can simulate a partition.
   final JChannel channel;
 
-  /// Blocks until it has found others or is alone in a group of its own: seconds.
+  /// Joins the group, or creates it if no member is found. Blocks for a few seconds.
   ///
-  /// @param cluster groups of other names aren't seen
-  /// @param http the address of this node's API; under its host the others reach `port` too
+  /// @param cluster the group name; groups with other names are ignored
+  /// @param http this node's API address; peers reach `port` on the same host
   GossipGroup(
       String cluster,
       String http,
       int port,
       Collection<HostPort> seeds,
-      @Nullable TokenEncryption seal)
+      @Nullable TokenEncryption encryption)
       throws Exception {
     seed(seeds);
-    channel = new JChannel(stack(InetAddress.getByName(HostPort.of(http).host()), port, seal));
+    channel =
+        new JChannel(stack(InetAddress.getByName(HostPort.of(http).host()), port, encryption));
     channel.addAddressGenerator(
         () -> ExtendedUUID.randomUUID().put(API, http.getBytes(StandardCharsets.UTF_8)));
     try {
@@ -70,8 +70,7 @@ final class GossipGroup implements AutoCloseable {
     }
   }
 
-  /// Resolves the names of the seeds, and looks for the group there from now on. Those that can't
-  /// be resolved are left out; their number is returned.
+  /// Resolves the seeds and uses them from now on. Returns the number that could not be resolved.
   int seed(Collection<HostPort> hosts) {
     List<InetSocketAddress> resolved =
         hosts.stream()
@@ -82,7 +81,7 @@ final class GossipGroup implements AutoCloseable {
     return hosts.size() - resolved.size();
   }
 
-  /// The addresses of the members' APIs, with this one's.
+  /// Returns the API addresses of all members, including this node.
   Set<String> members() {
     Set<String> found = new LinkedHashSet<>();
     View view = channel.getView();
@@ -94,12 +93,12 @@ final class GossipGroup implements AutoCloseable {
     return found;
   }
 
-  private List<Protocol> stack(InetAddress host, int port, @Nullable TokenEncryption seal)
+  private List<Protocol> stack(InetAddress host, int port, @Nullable TokenEncryption encryption)
       throws Exception {
     List<Protocol> layers = new ArrayList<>();
     layers.add(transport(host, port));
-    if (seal != null) {
-      layers.add(seal);
+    if (encryption != null) {
+      layers.add(encryption);
     }
     layers.add(seeds.setPortRange(0));
     layers.add(new MERGE3().setMinInterval(MERGE_MIN_MILLIS).setMaxInterval(MERGE_MAX_MILLIS));
@@ -117,8 +116,7 @@ final class GossipGroup implements AutoCloseable {
     return layers;
   }
 
-  /// Listens on `host`; on all addresses when it belongs to something that passes connections on to
-  /// this machine.
+  /// Binds to `host`, or to all addresses if `host` is not local, as behind NAT.
   private static TCP transport(InetAddress host, int port) throws Exception {
     boolean ours = NetworkInterface.getByInetAddress(host) != null;
     TCP tcp = new TCP();
@@ -131,7 +129,7 @@ final class GossipGroup implements AutoCloseable {
     return tcp;
   }
 
-  /// Tells the others, and leaves; within a second or two.
+  /// Leaves the group gracefully, within a second or two.
   @Override
   public void close() {
     channel.close();

@@ -7,38 +7,42 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// The members of a [GossipGroup]; a thread of its own joins it, and keeps looking up the names of
-/// the seeds, because a seed may come back under another address.
+/// The members of a [GossipGroup]. A background thread joins the group and keeps resolving the
+/// seeds, because a seed can return with a new address.
 final class GossipPeers implements Discovery {
-  private static final Duration PATIENCE = Duration.ofSeconds(3);
+  private static final Duration TIMEOUT = Duration.ofSeconds(3);
   private static final Duration REFRESH = Duration.ofSeconds(5);
 
   private final String cluster;
   private final String http;
   private final int port;
   private final Set<HostPort> seeds;
-  private final @Nullable TokenEncryption seal;
+  private final @Nullable TokenEncryption encryption;
   private final CountDownLatch tried = new CountDownLatch(1);
   private final CountDownLatch stopped = new CountDownLatch(1);
-  private final Thread keeper;
+  private final Thread refresher;
   private volatile @Nullable GossipGroup group;
   private volatile @Nullable String trouble;
 
   GossipPeers(
-      String cluster, String http, int port, Set<HostPort> seeds, @Nullable TokenEncryption seal) {
+      String cluster,
+      String http,
+      int port,
+      Set<HostPort> seeds,
+      @Nullable TokenEncryption encryption) {
     this.cluster = cluster;
     this.http = http;
     this.port = port;
     this.seeds = Set.copyOf(seeds);
-    this.seal = seal;
-    this.keeper = Thread.ofPlatform().daemon().name("discovery-gossip").start(this::keep);
+    this.encryption = encryption;
+    this.refresher = Thread.ofPlatform().daemon().name("discovery-gossip").start(this::refreshLoop);
   }
 
-  /// At once, except that the first call waits for this node to have joined, or be alone.
+  /// Returns immediately, except that the first call waits for the join.
   @Override
   public Set<String> peers() {
     try {
-      if (!tried.await(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
+      if (!tried.await(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
         return Set.of();
       }
     } catch (InterruptedException e) {
@@ -56,13 +60,13 @@ final class GossipPeers implements Discovery {
     }
     return "no other member of the group answers at "
         + seeds
-        + (seal != null && seal.wasBroken()
-            ? ", and messages with another CLUSTER_TOKEN came"
+        + (encryption != null && encryption.hasRejectedMessage()
+            ? ", and messages with a different CLUSTER_TOKEN were received"
             : "");
   }
 
-  /// Until [#close].
-  private void keep() {
+  /// Refreshes the group until [#close] is called.
+  private void refreshLoop() {
     try {
       do {
         refresh();
@@ -81,7 +85,7 @@ final class GossipPeers implements Discovery {
     try {
       GossipGroup joined = group;
       if (joined == null) {
-        group = new GossipGroup(cluster, http, port, seeds, seal);
+        group = new GossipGroup(cluster, http, port, seeds, encryption);
         trouble = null;
       } else {
         int unknown = joined.seed(seeds);
@@ -94,16 +98,16 @@ final class GossipPeers implements Discovery {
     }
   }
 
-  /// Leaves the group, so that the others know at once, and waits for that.
+  /// Leaves the group, so that the others notice immediately, and waits for that to finish.
   @Override
   public void close() {
     stopped.countDown();
     try {
-      if (!keeper.join(PATIENCE)) {
-        keeper.interrupt();
+      if (!refresher.join(TIMEOUT)) {
+        refresher.interrupt();
       }
     } catch (InterruptedException e) {
-      keeper.interrupt();
+      refresher.interrupt();
       Thread.currentThread().interrupt();
     }
   }

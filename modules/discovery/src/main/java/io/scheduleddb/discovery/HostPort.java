@@ -15,7 +15,7 @@ record HostPort(String host, int port) {
       Pattern.compile("(?:\\[([^\\]]+)\\]|([^:\\[\\]]+)):(\\d{1,5})");
   private static final int MAX_PORT = 65_535;
 
-  /// What `text` says; empty when it isn't `host:port`.
+  /// Parses `host:port`, or returns empty if the text is invalid.
   static Optional<HostPort> parse(String text) {
     Matcher matcher = TEXT.matcher(text);
     if (!matcher.matches()) {
@@ -29,15 +29,15 @@ record HostPort(String host, int port) {
     return good ? Optional.of(new HostPort(host, port)) : Optional.empty();
   }
 
-  /// What `text` says.
+  /// Parses `host:port`.
   ///
-  /// @throws IllegalArgumentException when it isn't `host:port`
+  /// @throws IllegalArgumentException if the text is invalid
   static HostPort of(String text) {
     return parse(text)
         .orElseThrow(() -> new IllegalArgumentException("not host:port: \"" + text + "\""));
   }
 
-  /// What `text` says; with `port` when it is a host alone.
+  /// Parses `host[:port]`, with `port` as the default.
   static Optional<HostPort> parse(String text, int port) {
     return parse(text).or(() -> parse(text + ":" + port));
   }

@@ -7,12 +7,12 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// The strategy `kubernetes`: the peers are the endpoints of the headless service
-/// `KUBERNETES_SERVICE_NAME`, or else of the one that this pod has its name from. The API server is
-/// asked for them.
+/// The `kubernetes` strategy, which reads the endpoints of a headless service from the API server.
+/// The service is `KUBERNETES_SERVICE_NAME`, and defaults to the one in this pod's DNS name.
 public final class KubernetesDiscovery implements DiscoveryStrategy {
   private static final Pattern LABEL = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
-  private static final String A_LABEL = "at most 63 of a-z, 0-9 and -, no - at the ends";
+  private static final String A_LABEL =
+      "a DNS label: at most 63 lowercase letters, digits and inner hyphens";
 
   private final Pod pod;
 
@@ -47,7 +47,7 @@ public final class KubernetesDiscovery implements DiscoveryStrategy {
         new EndpointWatch(api, slicesPath(namespace, service), slices));
   }
 
-  /// What was set, or else what the pod says.
+  /// Validates a setting, whose default comes from the pod.
   private static String checked(
       String setting, @Nullable String value, Supplier<Optional<String>> otherwise) {
     String given = Optional.ofNullable(value).or(otherwise).orElse(null);

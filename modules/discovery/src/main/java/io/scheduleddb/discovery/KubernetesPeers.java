@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The endpoints of a service, kept up to date on a thread of its own, and the StatefulSet behind
-/// them, read when asked for.
+/// The endpoints of a service, which a background thread watches, and their StatefulSet, which is
+/// read on demand.
 final class KubernetesPeers implements Discovery {
-  private static final Duration PATIENCE = Duration.ofSeconds(3);
+  private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
   private final String node;
   private final String sets;
@@ -19,8 +19,8 @@ final class KubernetesPeers implements Discovery {
   private final Thread watcher;
   private volatile @Nullable String troubleWithSet;
 
-  /// @param node the name of this pod
-  /// @param sets path of the namespace's StatefulSets
+  /// @param node this pod's name
+  /// @param sets the API path of the namespace's StatefulSets
   KubernetesPeers(String node, String sets, ApiServer api, EndpointWatch watch) {
     this.node = node;
     this.sets = sets;
@@ -29,10 +29,10 @@ final class KubernetesPeers implements Discovery {
     this.watcher = Thread.ofVirtual().name("discovery-kubernetes").start(watch);
   }
 
-  /// At once, except that the first call waits for the first answer of the API server.
+  /// Returns immediately, except that the first call waits for the API server.
   @Override
   public Set<String> peers() {
-    return watch.peers(PATIENCE);
+    return watch.peers(TIMEOUT);
   }
 
   @Override

@@ -11,29 +11,29 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/// Peers that are looked up anew each time.
+/// Peers that are resolved on every call.
 ///
-/// The system's resolver has no timeout that a program could set, so a lookup has a thread of its
-/// own, and is left behind when it takes too long. There is never more than one: while it hangs,
-/// the next caller waits for the same.
+/// The system resolver has no configurable timeout, so a lookup runs on its own thread and the
+/// caller stops waiting when it takes too long. At most one lookup runs: while it hangs, later
+/// callers wait for the same one.
 final class LookupPeers implements Discovery {
-  /// A resolver that has lost its first server answers after 5 s; forming goes on meanwhile.
-  private static final Duration PATIENCE = Duration.ofSeconds(3);
+  /// Below the 5 s that a resolver needs to fail over, so that cluster formation is not held up.
+  private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
   private final String name;
   private final Callable<Set<String>> lookup;
-  private final Duration patience;
+  private final Duration timeout;
   private @Nullable Future<Set<String>> running;
   private volatile @Nullable String trouble;
 
   LookupPeers(String name, Callable<Set<String>> lookup) {
-    this(name, lookup, PATIENCE);
+    this(name, lookup, TIMEOUT);
   }
 
-  LookupPeers(String name, Callable<Set<String>> lookup, Duration patience) {
+  LookupPeers(String name, Callable<Set<String>> lookup, Duration timeout) {
     this.name = name;
     this.lookup = lookup;
-    this.patience = patience;
+    this.timeout = timeout;
   }
 
   @Override
@@ -41,12 +41,12 @@ final class LookupPeers implements Discovery {
     Future<Set<String>> mine = running == null ? start() : running;
     running = mine;
     try {
-      Set<String> found = mine.get(patience.toMillis(), TimeUnit.MILLISECONDS);
+      Set<String> found = mine.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
       running = null;
       trouble = found.isEmpty() ? name + " has no records" : null;
       return found;
     } catch (TimeoutException e) {
-      trouble = "no answer for " + name + " within " + patience.toMillis() + " ms";
+      trouble = "no DNS response for " + name + " within " + timeout.toMillis() + " ms";
     } catch (ExecutionException e) {
       running = null;
       trouble = name + " can't be resolved: " + e.getCause();

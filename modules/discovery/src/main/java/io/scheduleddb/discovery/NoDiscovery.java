@@ -4,7 +4,7 @@ import io.scheduleddb.api.cluster.Discovery;
 import io.scheduleddb.api.cluster.DiscoveryStrategy;
 import java.util.Set;
 
-/// The strategy `none`: the node looks for nobody.
+/// The `none` strategy, which finds no peers.
 public final class NoDiscovery implements DiscoveryStrategy {
   @Override
   public String name() {
@@ -13,10 +13,10 @@ public final class NoDiscovery implements DiscoveryStrategy {
 
   @Override
   public Discovery open(Discovery.Setup setup) {
-    return new Nobody();
+    return new NoPeers();
   }
 
-  private static final class Nobody implements Discovery {
+  private static final class NoPeers implements Discovery {
     @Override
     public Set<String> peers() {
       return Set.of();

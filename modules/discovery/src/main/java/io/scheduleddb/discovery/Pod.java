@@ -8,19 +8,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// What Kubernetes puts into each pod.
+/// The files and variables that Kubernetes provides in every pod.
 ///
-/// @param account the folder with the service account's `token`, `ca.crt` and `namespace`. Their
-///   contents are replaced while the pod runs, so they are read whenever they are needed
+/// @param account the directory with the service account's `token`, `ca.crt` and `namespace`. They
+///   are rotated while the pod runs, so they are read on each use
 /// @param host `KUBERNETES_SERVICE_HOST`
 /// @param port `KUBERNETES_SERVICE_PORT`
-/// @param resolver the resolver's configuration, which tells the domain of the cluster
-/// @param hosts the hosts file, which tells the pod's own name
+/// @param resolver the resolver configuration, which contains the cluster domain
+/// @param hosts the hosts file, which contains the pod's own name
 record Pod(Path account, @Nullable String host, @Nullable String port, Path resolver, Path hosts) {
   private static final Pattern DOMAIN = Pattern.compile("(?m)^search\\s(?:.*\\s)?svc\\.(\\S+)");
 
-  /// The line that the kubelet writes for a pod with a subdomain: its address, its full name, and
-  /// the first label of that again.
+  /// Matches the line that the kubelet writes for a pod with a subdomain: its address, its fully
+  /// qualified name, and its short name.
   private static final Pattern OWN_NAME =
       Pattern.compile("(?m)^\\S+\\s+([a-z0-9-]+)\\.([a-z0-9-]+)\\.[a-z0-9-]+\\.svc\\.\\S+\\s+\\1$");
 
@@ -33,7 +33,7 @@ record Pod(Path account, @Nullable String host, @Nullable String port, Path reso
         Path.of("/etc/hosts"));
   }
 
-  /// The API server, `https://host:port`; empty outside of Kubernetes.
+  /// Returns the API server's URL, or empty outside Kubernetes.
   Optional<String> api() {
     if (host == null || host.isBlank()) {
       return Optional.empty();
@@ -54,14 +54,13 @@ record Pod(Path account, @Nullable String host, @Nullable String port, Path reso
     return read(account.resolve("namespace")).map(String::strip).filter(n -> !n.isEmpty());
   }
 
-  /// The headless service that this pod has its name from, as pods of a StatefulSet have; empty
-  /// when it has none.
+  /// Returns the headless service in this pod's DNS name, if any. StatefulSet pods have one.
   Optional<String> service() {
     return read(hosts).map(OWN_NAME::matcher).filter(Matcher::find).map(found -> found.group(2));
   }
 
-  /// What full names end with behind `svc`, with a dot before it, as in `.cluster.local`; empty
-  /// when that isn't known, and the search domains must do.
+  /// Returns the cluster domain with a leading dot, such as `.cluster.local`. If it is unknown,
+  /// returns an empty string, and names rely on the search domains.
   String domain() {
     return read(resolver)
         .map(DOMAIN::matcher)

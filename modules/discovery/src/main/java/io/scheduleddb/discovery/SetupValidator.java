@@ -3,11 +3,11 @@ package io.scheduleddb.discovery;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// What a strategy says of a setup that it can't use.
+/// Builds the errors for invalid discovery settings.
 final class SetupValidator {
   private SetupValidator() {}
 
-  /// The value, when it has the shape; throws what is wrong with it otherwise.
+  /// Returns the value if it matches `shape`, and throws otherwise.
   static String checked(String setting, @Nullable String value, Pattern shape, String allowed) {
     if (value == null || !shape.matcher(value).matches()) {
       throw of(setting, value == null ? "" : value, allowed);

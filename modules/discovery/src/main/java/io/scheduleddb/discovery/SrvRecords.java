@@ -13,24 +13,23 @@ import javax.naming.directory.DirContext;
 import javax.naming.directory.InitialDirContext;
 import org.jspecify.annotations.Nullable;
 
-/// Looks up the SRV records of a name (RFC 2782) by the JDK's DNS provider.
+/// Looks up the SRV records of a name (RFC 2782) with the JDK's DNS provider.
 ///
-/// The provider knows no search domains: the name must be complete. Priorities and weights say whom
-/// to prefer, which is of no use here, where all are asked.
+/// The provider ignores search domains, so the name must be fully qualified. Priorities and weights
+/// are ignored, because every peer is contacted.
 ///
-/// @param servers the name servers, `dns:` for those of the system
+/// @param servers the name servers, or `dns:` for the system's
 record SrvRecords(String servers, String name) implements Callable<Set<String>> {
   static final String SYSTEM = "dns:";
 
-  /// How long the first query waits for its answer, and how often it is tried, waiting twice as
-  /// long each time, for each name server.
+  /// The initial query timeout, which doubles with each of the tries per name server.
   private static final String TIMEOUT_MILLIS = "500";
 
   private static final String TRIES = "2";
   private static final String TYPE = "SRV";
 
-  /// JNDI is the JDK's only way to SRV records. What it warns of is objects that a directory names:
-  /// only attributes are read here, and they are text.
+  /// JNDI is the JDK's only API for SRV records. The warning concerns deserialized objects, but
+  /// only text attributes are read here.
   @Override
   @SuppressWarnings("BanJNDI")
   public Set<String> call() throws NamingException {
@@ -58,8 +57,8 @@ record SrvRecords(String servers, String name) implements Callable<Set<String>> 
     return found;
   }
 
-  /// Of `priority weight port target.`; empty for the target `.`, by which a domain says that it
-  /// doesn't have the service.
+  /// Parses `priority weight port target.`. Returns empty for the target `.`, which means that the
+  /// service is not offered.
   private static Optional<HostPort> target(String record) {
     String[] fields = record.split(" ");
     if (fields.length != 4) {

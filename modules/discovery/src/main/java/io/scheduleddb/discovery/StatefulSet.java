@@ -7,22 +7,22 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// The StatefulSet that makes the nodes of the cluster, as far as it says who is gone.
+/// The part of the cluster's StatefulSet that determines which nodes were scaled away.
 ///
-/// @param first the least ordinal, `spec.ordinals.start`
-/// @param replicas how many there are to be, `spec.replicas`
+/// @param first the lowest ordinal, `spec.ordinals.start`
+/// @param replicas the desired number of pods, `spec.replicas`
 record StatefulSet(String name, int first, int replicas) {
   /// Kubernetes writes ordinals without leading zeros.
   private static final Pattern POD = Pattern.compile("(.+)-(0|[1-9]\\d{0,8})");
 
-  /// The name of the set that made a pod; empty when no StatefulSet names pods like this.
+  /// Returns the name of the pod's StatefulSet, or empty if the pod's name has no ordinal.
   static Optional<String> nameFor(String pod) {
     Matcher matcher = POD.matcher(pod);
     return matcher.matches() ? Optional.of(matcher.group(1)) : Optional.empty();
   }
 
-  /// Reads an object of `apps/v1`. Empty when it is being deleted, or is to have no replicas: the
-  /// whole cluster is being put away, and no member is gone for the others.
+  /// Parses an `apps/v1` object. Returns empty if the set is being deleted or scaled to zero,
+  /// because the whole cluster is then shutting down and no member should be removed.
   static Optional<StatefulSet> of(JsonObject object) {
     JsonObject metadata = object.getJsonObject("metadata");
     JsonObject spec = object.getJsonObject("spec");
@@ -35,7 +35,7 @@ record StatefulSet(String name, int first, int replicas) {
     return Optional.of(new StatefulSet(metadata.getString("name"), first, replicas));
   }
 
-  /// Those of `nodes` that are named like pods of this set which it won't make again.
+  /// Returns the `nodes` whose ordinals are beyond the set's desired size.
   Set<String> gone(Set<String> nodes) {
     return nodes.stream().filter(this::isGone).collect(Collectors.toUnmodifiableSet());
   }

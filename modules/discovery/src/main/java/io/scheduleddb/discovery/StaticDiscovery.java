@@ -6,11 +6,10 @@ import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
-/// The strategy `static`: the peers are those that `PEERS` lists.
+/// The `static` strategy, which takes the peers from `PEERS`.
 ///
-/// Names are handed on as names. Whoever connects resolves them anew, so a peer that got another
-/// address is found under it as soon as the name says so; an address kept here would be the old one
-/// for ever. A name that can't be resolved yet is no error: its node may not have started.
+/// Names are passed on unresolved, so each connection follows a peer's current address. A name that
+/// does not resolve yet is not an error, because its node may not have started.
 public final class StaticDiscovery implements DiscoveryStrategy {
   @Override
   public String name() {
@@ -20,7 +19,8 @@ public final class StaticDiscovery implements DiscoveryStrategy {
   @Override
   public Discovery open(Discovery.Setup setup) {
     if (setup.peers().isEmpty()) {
-      throw SetupValidator.of("PEERS", "", "one host:http_port for each node, with commas between");
+      throw SetupValidator.of(
+          "PEERS", "", "a comma-separated list with one host:http_port per node");
     }
     Set<String> peers = new LinkedHashSet<>();
     for (String entry : setup.peers()) {

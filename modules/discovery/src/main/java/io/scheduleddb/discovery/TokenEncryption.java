@@ -18,19 +18,19 @@ import org.jgroups.util.MessageBatch;
 import org.jgroups.util.Util;
 import org.jspecify.annotations.Nullable;
 
-/// The layer right above the sockets, when there is a token: encrypts and authenticates whole
-/// messages, and drops those that weren't sealed with the same token. Any thread.
+/// The protocol layer directly above the transport when a cluster token is set. It encrypts and
+/// authenticates whole messages, and drops those from nodes with a different token. Thread-safe.
 ///
-/// ## Why not the one of JGroups
+/// ## Why not JGroups' encryption
 ///
-/// Its `SYM_ENCRYPT` covers the payload alone and authenticates nothing: who joins, who is
-/// suspected and who has left stands in headers. It also sends a digest of the key with each
-/// message. Here a message goes, headers and all, into the payload of another one: AES in
-/// Galois/counter mode (NIST SP 800-38D) with 96 random bits as nonce, under a key that is derived
-/// from the token and the cluster's name (HKDF, RFC 5869).
+/// `SYM_ENCRYPT` covers only the payload and authenticates nothing, while joins, suspicions and
+/// departures travel in headers. It also sends a digest of the key with each message. This layer
+/// wraps each message, including its headers, in another one. It uses AES-GCM (NIST SP 800-38D)
+/// with a random 96-bit nonce and a key derived from the token and the cluster name (HKDF, RFC
+/// 5869).
 ///
-/// A recorded message can be sent again. It can at most confuse the group about who is in it, for a
-/// while; it can't bring in an address that no node with the token has said.
+/// A recorded message can be replayed. At worst, that briefly confuses the membership view; it
+/// cannot introduce an address that no token holder advertised.
 final class TokenEncryption extends Protocol {
   private static final int NONCE_BYTES = 12;
   private static final int TAG_BITS = 128;
@@ -39,7 +39,7 @@ final class TokenEncryption extends Protocol {
 
   private final SecretKey key;
   private final SecureRandom random = new SecureRandom();
-  private volatile boolean broken;
+  private volatile boolean rejected;
 
   TokenEncryption(String token, String cluster) {
     HKDFParameterSpec spec =
@@ -54,9 +54,9 @@ final class TokenEncryption extends Protocol {
     }
   }
 
-  /// Whether a message has come in that was sealed with another token, or not at all.
-  boolean wasBroken() {
-    return broken;
+  /// Returns whether a message has arrived that was unencrypted or used a different token.
+  boolean hasRejectedMessage() {
+    return rejected;
   }
 
   @Override
@@ -109,7 +109,7 @@ final class TokenEncryption extends Protocol {
               .doFinal(all, offset + NONCE_BYTES, sealed.getLength() - NONCE_BYTES);
       return Util.messageFromBuffer(plain, 0, plain.length);
     } catch (Exception e) {
-      broken = true;
+      rejected = true;
       return null;
     }
   }

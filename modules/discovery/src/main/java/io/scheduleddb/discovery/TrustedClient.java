@@ -14,8 +14,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
-/// A client that trusts certain authorities and no others, not even those that the JDK knows. Any
-/// thread.
+/// Provides an HTTP client that trusts only the given CAs, not the JDK's defaults. Thread-safe.
 final class TrustedClient implements AutoCloseable {
   private final Duration connectTimeout;
   private byte[] authorities = new byte[0];
@@ -26,8 +25,7 @@ final class TrustedClient implements AutoCloseable {
     this.connectTimeout = connectTimeout;
   }
 
-  /// The client for these authorities, X.509 certificates in PEM: the last one, unless they
-  /// changed.
+  /// Returns a client for these PEM certificates, reusing the previous one if they are unchanged.
   synchronized HttpClient with(byte[] pem) throws IOException {
     if (closed) {
       throw new IOException("closed");
@@ -45,8 +43,8 @@ final class TrustedClient implements AutoCloseable {
     return made;
   }
 
-  /// HTTP/1.1, so that a watch has a connection of its own and ends with it. No proxy: the API
-  /// server is inside of the cluster, and the token is for it alone.
+  /// Uses HTTP/1.1 so that each watch has its own connection. Bypasses proxies, because the API
+  /// server is inside the cluster and must be the only recipient of the token.
   private HttpClient make(byte[] pem) throws IOException {
     return HttpClient.newBuilder()
         .version(HttpClient.Version.HTTP_1_1)

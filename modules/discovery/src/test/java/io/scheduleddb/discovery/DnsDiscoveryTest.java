@@ -109,7 +109,7 @@ class DnsDiscoveryTest {
             },
             Duration.ofMillis(20))) {
       assertEquals(Set.of(), discovery.peers());
-      assertEquals("no answer for slow.example within 20 ms", discovery.trouble());
+      assertEquals("no DNS response for slow.example within 20 ms", discovery.trouble());
       assertEquals(Set.of(), discovery.peers());
       hanging.countDown();
       Set<String> late = discovery.peers();

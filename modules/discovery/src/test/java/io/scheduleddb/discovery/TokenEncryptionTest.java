@@ -102,14 +102,14 @@ class TokenEncryptionTest {
     Message sealed = sealed(message());
     TokenEncryption another = seal("another", "test");
     another.up(sealed);
-    assertTrue(another.wasBroken());
+    assertTrue(another.hasRejectedMessage());
     seal("secret", "elsewhere").up(sealed);
     TokenEncryption seal = seal("secret", "test");
-    assertFalse(seal.wasBroken());
+    assertFalse(seal.hasRejectedMessage());
     seal.up(message());
     seal.up(new EmptyMessage(null));
     seal.up(new BytesMessage(null, new byte[3]));
-    assertTrue(seal.wasBroken());
+    assertTrue(seal.hasRejectedMessage());
     assertEquals(List.of(), above.messages);
   }
 }

@@ -10,21 +10,20 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Signs in people who come with a browser: the authorization code flow of OpenID Connect, with a
-/// proof key (PKCE, RFC 7636).
+/// Signs in browser users with the OpenID Connect authorization code flow and PKCE (RFC 7636).
 ///
-/// @param provider what it tells of itself
+/// @param provider supplies the provider's discovery metadata
 record BrowserSignIn(
     OidcOptions options, ProviderClient client, Supplier<ProviderMetadata> provider) {
 
-  /// Begins to sign somebody in. What the browser remembers is a key. That the same browser comes
-  /// back shows by the hash of it, which it has as `state`.
-  SignIn begin(URI back) {
+  /// Starts a sign-in. The browser stores the PKCE verifier, and its hash doubles as `state`, which
+  /// proves that the same browser returns.
+  SignIn begin(URI redirectUri) {
     ProofKey key = ProofKey.random();
     Map<String, String> query = new LinkedHashMap<>();
     query.put("response_type", "code");
     query.put("client_id", options.clientId());
-    query.put("redirect_uri", back.toString());
+    query.put("redirect_uri", redirectUri.toString());
     query.put("scope", "openid profile email");
     query.put("state", key.challenge());
     query.put("code_challenge", key.challenge());
@@ -34,22 +33,22 @@ record BrowserSignIn(
     return new SignIn(URI.create(page + separator + ProviderClient.encoded(query)), key.verifier());
   }
 
-  /// Ends it; returns the token that the provider gave for `code`, which is still to be verified.
-  String end(URI back, String memory, String state, String code) {
-    if (!new ProofKey(memory).challenge().equals(state)) {
+  /// Exchanges `code` for an ID token, which the caller must still verify.
+  String end(URI redirectUri, String verifier, String state, String code) {
+    if (!new ProofKey(verifier).challenge().equals(state)) {
       throw new ProblemException(
-          Problem.Kind.UNAUTHORIZED, "this browser didn't begin to sign in, or took too long");
+          Problem.Kind.UNAUTHORIZED, "the sign-in was not started in this browser, or has expired");
     }
     Map<String, String> form = new LinkedHashMap<>();
     form.put("grant_type", "authorization_code");
     form.put("code", code);
-    form.put("redirect_uri", back.toString());
+    form.put("redirect_uri", redirectUri.toString());
     form.put("client_id", options.clientId());
-    form.put("code_verifier", memory);
+    form.put("code_verifier", verifier);
     return client.post(provider.get().token(), form, secret()).getString("id_token", "");
   }
 
-  /// As RFC 6749 has it, both parts encoded.
+  /// Returns the client credentials, each part form-encoded as RFC 6749 requires.
   private @Nullable String secret() {
     Supplier<String> secret = options.clientSecret();
     return secret == null

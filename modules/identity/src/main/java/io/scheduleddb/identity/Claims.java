@@ -7,16 +7,16 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Reads what a token says.
+/// Reads the claims of a token.
 final class Claims {
   private static final List<String> NAMES = List.of("preferred_username", "email", "name", "sub");
 
-  /// Claims that have spaces between their names (RFC 8693, 4.2).
+  /// The claims whose value is a space-separated list (RFC 8693, section 4.2).
   private static final List<String> SCOPES = List.of("scope", "scp");
 
   private Claims() {}
 
-  /// By which people know whom a token names.
+  /// Returns a display name for the token's subject.
   static String name(JWTClaimsSet claims) {
     return NAMES.stream()
         .map(claims::getClaim)
@@ -24,11 +24,11 @@ final class Claims {
         .map(String.class::cast)
         .filter(name -> !name.isBlank())
         .findFirst()
-        .orElse("somebody without a name");
+        .orElse("unnamed user");
   }
 
-  /// The texts at `path`: a claim, or one inside others with dots between the names. A single text
-  /// is one name, such as the group "Wiki admin", unless it is a list of scopes.
+  /// Returns the strings in the claim at `path`, where dots select nested claims. A single string
+  /// is one value, such as the group "Wiki admin", unless the claim is a list of scopes.
   static List<String> texts(JWTClaimsSet claims, String path) {
     Object claim = claims.getClaim(path);
     Object value = claim == null ? inside(claims.getClaims(), path) : claim;

@@ -1,6 +1,6 @@
 package io.scheduleddb.identity;
 
-/// A token that nobody can rely on. The message says why.
+/// Thrown when a token fails verification. The message gives the reason.
 final class InvalidTokenException extends Exception {
   private static final long serialVersionUID = 1;
 

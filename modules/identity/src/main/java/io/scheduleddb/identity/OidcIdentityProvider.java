@@ -12,46 +12,46 @@ import java.time.Duration;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// An identity provider that speaks OpenID Connect. It is first asked when somebody comes with a
-/// token: a node starts without it.
+/// An OpenID Connect identity provider. It is contacted only when the first token arrives, so a
+/// node can start while it is down.
 public final class OidcIdentityProvider implements IdentityProvider {
   private final OidcOptions options;
   private final ProviderClient client;
   private final BrowserSignIn signIn;
-  private volatile @Nullable Known known;
-  private volatile @Nullable Absence absence;
+  private volatile @Nullable Discovered discovered;
+  private volatile @Nullable Failure lastFailure;
 
-  /// What it has told of itself.
-  private record Known(ProviderMetadata metadata, TokenVerifier verifier) {}
+  /// The result of a successful discovery.
+  private record Discovered(ProviderMetadata metadata, TokenVerifier verifier) {}
 
-  /// It couldn't be asked.
-  private record Absence(ProblemException why, long since) {}
+  /// The last failed discovery.
+  private record Failure(ProblemException why, long since) {}
 
-  /// For how long it isn't asked again after that.
-  private static final long PAUSE = Duration.ofSeconds(3).toNanos();
+  /// The delay in nanoseconds before a failed discovery is retried.
+  private static final long RETRY_DELAY_NANOS = Duration.ofSeconds(3).toNanos();
 
   public OidcIdentityProvider(OidcOptions options) {
     this.options = options;
     this.client = new ProviderClient(options.tls());
-    this.signIn = new BrowserSignIn(options, client, () -> known().metadata());
+    this.signIn = new BrowserSignIn(options, client, () -> discovered().metadata());
   }
 
-  private Known known() {
-    Known now = known;
+  private Discovered discovered() {
+    Discovered now = discovered;
     if (now != null) {
       return now;
     }
-    Absence before = absence;
-    if (before != null && System.nanoTime() - before.since < PAUSE) {
+    Failure before = lastFailure;
+    if (before != null && System.nanoTime() - before.since < RETRY_DELAY_NANOS) {
       throw before.why;
     }
     try {
-      ProviderMetadata metadata = ProviderMetadata.ask(client, options.issuer());
-      now = new Known(metadata, new TokenVerifier(options, metadata.keys(), client));
-      known = now;
+      ProviderMetadata metadata = ProviderMetadata.discover(client, options.issuer());
+      now = new Discovered(metadata, new TokenVerifier(options, metadata.keys(), client));
+      discovered = now;
       return now;
     } catch (ProblemException e) {
-      absence = new Absence(e, System.nanoTime());
+      lastFailure = new Failure(e, System.nanoTime());
       throw e;
     }
   }
@@ -91,20 +91,21 @@ public final class OidcIdentityProvider implements IdentityProvider {
 
   private JWTClaimsSet verify(String token) throws InvalidTokenException {
     try {
-      return known().verifier().verify(token);
+      return discovered().verifier().verify(token);
     } catch (KeySourceException e) {
-      throw ProviderClient.away(URI.create(options.issuer()), String.valueOf(e.getMessage()));
+      throw ProviderClient.unavailable(
+          URI.create(options.issuer()), String.valueOf(e.getMessage()));
     }
   }
 
   @Override
-  public SignIn begin(URI back) {
-    return signIn.begin(back);
+  public SignIn begin(URI redirectUri) {
+    return signIn.begin(redirectUri);
   }
 
   @Override
-  public String end(URI back, String memory, String state, String code) {
-    String token = signIn.end(back, memory, state, code);
+  public String end(URI redirectUri, String verifier, String state, String code) {
+    String token = signIn.end(redirectUri, verifier, state, code);
     if (identify(token) == null) {
       throw new ProblemException(
           Problem.Kind.UNAUTHORIZED,

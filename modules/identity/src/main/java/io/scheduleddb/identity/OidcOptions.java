@@ -5,15 +5,15 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/// How to deal with an identity provider.
+/// The settings for an OpenID Connect provider.
 ///
-/// @param issuer the address by which it names itself, which is also where it tells the rest
-/// @param clientId by which it knows this cluster
-/// @param clientSecret what it asks of the cluster besides; null: nothing
-/// @param audiences for whom tokens may be; any one of these
-/// @param rolesClaim where tokens name roles or groups, such as `realm_access.roles`
-/// @param roles what those may do, asked at each request
-/// @param tls whom to trust when the provider is asked; null: whomever the platform trusts
+/// @param issuer the issuer URL, which is also the base of the discovery document
+/// @param clientId this cluster's client ID
+/// @param clientSecret null for a public client
+/// @param audiences the accepted audiences; a token must have one of them
+/// @param rolesClaim the claim that lists roles or groups, such as `realm_access.roles`
+/// @param roles the role definitions, read on each request
+/// @param tls the trust for connections to the provider; null for the platform's
 public record OidcOptions(
     String issuer,
     String clientId,

@@ -24,29 +24,28 @@ import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/// Asks the identity provider. Any thread.
+/// Sends HTTP requests to the identity provider. Thread-safe.
 final class ProviderClient implements ResourceRetriever {
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private final HttpClient http;
 
-  /// @param tls null: the platform's
+  /// @param tls null for the platform's trust store
   ProviderClient(@Nullable SSLContext tls) {
     HttpClient.Builder builder =
-        HttpClient.newBuilder()
-            .connectTimeout(PATIENCE)
-            .followRedirects(HttpClient.Redirect.NORMAL);
+        HttpClient.newBuilder().connectTimeout(TIMEOUT).followRedirects(HttpClient.Redirect.NORMAL);
     http = tls == null ? builder.build() : builder.sslContext(tls).build();
   }
 
-  /// Its keys.
+  /// Fetches the provider's key set.
   @Override
   public Resource retrieveResource(URL url) throws IOException {
-    HttpResponse<String> answer = send(request(URI.create(url.toString())).build());
-    if (answer.statusCode() != 200) {
-      throw new IOException(url + " answers " + answer.statusCode());
+    HttpResponse<String> response = send(request(URI.create(url.toString())).build());
+    if (response.statusCode() != 200) {
+      throw new IOException(url + " returned status " + response.statusCode());
     }
-    return new Resource(answer.body(), answer.headers().firstValue("Content-Type").orElse(null));
+    return new Resource(
+        response.body(), response.headers().firstValue("Content-Type").orElse(null));
   }
 
   JsonObject get(URI address) {
@@ -55,7 +54,7 @@ final class ProviderClient implements ResourceRetriever {
 
   /// Posts a form.
   ///
-  /// @param client name and secret of this cluster, with a colon between; null: it has no secret
+  /// @param client the credentials as `id:secret`, or null for a public client
   JsonObject post(URI address, Map<String, String> form, @Nullable String client) {
     HttpRequest.Builder request =
         request(address)
@@ -79,24 +78,24 @@ final class ProviderClient implements ResourceRetriever {
   }
 
   private static HttpRequest.Builder request(URI address) {
-    return HttpRequest.newBuilder(address).timeout(PATIENCE).header("Accept", "application/json");
+    return HttpRequest.newBuilder(address).timeout(TIMEOUT).header("Accept", "application/json");
   }
 
   private JsonObject object(URI address, HttpRequest request) {
     try {
-      HttpResponse<String> answer = send(request);
-      JsonObject body = object(answer.body());
-      if (answer.statusCode() == 200) {
+      HttpResponse<String> response = send(request);
+      JsonObject body = object(response.body());
+      if (response.statusCode() == 200) {
         return body;
       }
       String why = body.getString("error_description", body.getString("error", "no reason"));
-      if (answer.statusCode() < 500) {
+      if (response.statusCode() < 500) {
         throw new ProblemException(
-            Problem.Kind.UNAUTHORIZED, "the identity provider refuses: " + why);
+            Problem.Kind.UNAUTHORIZED, "the identity provider rejected the request: " + why);
       }
-      throw away(address, "it answers " + answer.statusCode());
+      throw unavailable(address, "it returned status " + response.statusCode());
     } catch (IOException | JsonException | ClassCastException e) {
-      throw away(address, String.valueOf(e.getMessage()));
+      throw unavailable(address, String.valueOf(e.getMessage()));
     }
   }
 
@@ -115,9 +114,9 @@ final class ProviderClient implements ResourceRetriever {
     }
   }
 
-  static ProblemException away(URI address, String why) {
+  static ProblemException unavailable(URI address, String why) {
     return new ProblemException(
         Problem.Kind.UNAVAILABLE,
-        "the identity provider can't be asked just now: " + address.getHost() + ": " + why);
+        "the identity provider is unavailable: " + address.getHost() + ": " + why);
   }
 }

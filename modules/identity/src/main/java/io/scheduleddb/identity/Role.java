@@ -7,9 +7,9 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Set;
 
-/// What somebody may do, under one name.
+/// A named set of permissions.
 ///
-/// @param members who has it: what tokens say in the claim for roles
+/// @param members the values of the roles claim that grant this role
 /// @param binding the jobs that it covers
 public record Role(String name, Set<String> members, Set<Scope> scopes, KeyBinding binding) {
   public Role {
@@ -17,7 +17,7 @@ public record Role(String name, Set<String> members, Set<Scope> scopes, KeyBindi
     scopes = Collections.unmodifiableSet(EnumSet.copyOf(scopes));
   }
 
-  /// One for all jobs, which tokens name as it is called.
+  /// Returns a standard role, which covers all jobs and is granted by its own name.
   static Role of(StandardRole role) {
     return new Role(role.text(), Set.of(role.text()), role.scopes(), KeyBinding.NONE);
   }

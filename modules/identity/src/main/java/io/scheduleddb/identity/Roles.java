@@ -8,28 +8,28 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The roles of an installation, in their order, and behind them those that every installation has.
+/// The configured roles in order of precedence, followed by the standard roles.
 public record Roles(List<Role> all) {
-  private static final List<Role> READY =
+  private static final List<Role> STANDARD_ROLES =
       Arrays.stream(StandardRole.values()).map(Role::of).toList();
 
-  /// Those that every installation has.
-  public static final Roles STANDARD = new Roles(READY);
+  /// The standard roles alone.
+  public static final Roles STANDARD = new Roles(STANDARD_ROLES);
 
   public Roles {
     all = List.copyOf(all);
   }
 
-  /// `own` before the ready ones; one with the name of a ready one takes its place.
+  /// Puts `own` before the standard roles. A role with a standard role's name replaces it.
   static Roles with(List<Role> own) {
     List<Role> all = new ArrayList<>(own);
-    READY.stream()
-        .filter(ready -> own.stream().noneMatch(role -> role.name().equals(ready.name())))
+    STANDARD_ROLES.stream()
+        .filter(standard -> own.stream().noneMatch(role -> role.name().equals(standard.name())))
         .forEach(all::add);
     return new Roles(all);
   }
 
-  /// The role of somebody whose token names these; of several the first. Null: none.
+  /// Returns the first role that any of these claim values grants, or null if there is none.
   @Nullable Role of(Collection<String> named) {
     return all.stream()
         .filter(role -> !Collections.disjoint(role.members(), named))

@@ -24,7 +24,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/// Reads the roles of an installation from the text of `ROLES_FILE`, which is JSON:
+/// Parses `ROLES_FILE`, which is JSON:
 ///
 /// ```json
 /// {"support": {"members": ["/staff/support"], "scopes": ["read", "trigger"]},
@@ -36,7 +36,7 @@ public final class RolesFileParser {
 
   private RolesFileParser() {}
 
-  /// @throws IllegalArgumentException which says what is wrong, and in which role
+  /// @throws IllegalArgumentException if the file is invalid; the message names the role
   public static Roles parse(String json) {
     try (JsonReader reader = Json.createReader(new StringReader(json))) {
       List<Role> roles = new ArrayList<>();
@@ -55,7 +55,9 @@ public final class RolesFileParser {
     }
     for (String field : fields.keySet()) {
       if (!FIELDS.contains(field)) {
-        throw refusal(name, "has no field \"" + field + "\"; there are " + new TreeSet<>(FIELDS));
+        throw refusal(
+            name,
+            "has the unknown field \"" + field + "\"; expected one of " + new TreeSet<>(FIELDS));
       }
     }
     Set<Scope> scopes = new LinkedHashSet<>();
@@ -94,7 +96,8 @@ public final class RolesFileParser {
     return Arrays.stream(Scope.values())
         .filter(scope -> scope.text().equals(text.toLowerCase(Locale.ROOT)))
         .findFirst()
-        .orElseThrow(() -> refusal(role, "has the scope \"" + text + "\"; there are " + scopes()));
+        .orElseThrow(() ->
+            refusal(role, "has the unknown scope \"" + text + "\"; expected one of " + scopes()));
   }
 
   private static String scopes() {
@@ -110,7 +113,7 @@ public final class RolesFileParser {
         && several.stream().allMatch(JsonString.class::isInstance)) {
       several.getValuesAs(JsonString::getString).forEach(texts::add);
     } else if (value.getValueType() != JsonValue.ValueType.NULL) {
-      throw refusal(role, "must have a list of texts as \"" + field + "\"");
+      throw refusal(role, "must have a list of strings as \"" + field + "\"");
     }
     return texts;
   }
@@ -121,7 +124,7 @@ public final class RolesFileParser {
     if (value instanceof JsonObject named) {
       for (Map.Entry<String, JsonValue> label : named.entrySet()) {
         if (!(label.getValue() instanceof JsonString text)) {
-          throw refusal(role, "must have a text as label \"" + label.getKey() + "\"");
+          throw refusal(role, "must have a string as label \"" + label.getKey() + "\"");
         }
         labels.put(label.getKey(), text.getString());
       }

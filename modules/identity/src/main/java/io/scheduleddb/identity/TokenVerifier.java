@@ -21,14 +21,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Checks tokens with the keys of the identity provider. Those are asked for again when a token
-/// names one that isn't known, though not more than twice in half a minute, and every few minutes;
-/// while the provider is away, those of before go on counting. Any thread.
+/// Verifies tokens with the provider's keys. The keys are refreshed every few minutes, and also
+/// when a token names an unknown key, at most twice in 30 seconds. Cached keys stay valid while the
+/// provider is down. Thread-safe.
 final class TokenVerifier {
-  /// For how long tokens are believed without having heard of the provider.
+  /// How long cached keys are used while the provider is unreachable.
   private static final Duration OUTAGE = Duration.ofHours(12);
 
-  /// Signed with a private key: whoever can check a token with a shared secret could also make one.
+  /// Only asymmetric algorithms: with a shared secret, any verifier could also forge tokens.
   private static final Set<JWSAlgorithm> ALGORITHMS =
       Stream.concat(JWSAlgorithm.Family.RSA.stream(), JWSAlgorithm.Family.EC.stream())
           .filter(algorithm -> !algorithm.equals(JWSAlgorithm.ES256K))
@@ -41,7 +41,7 @@ final class TokenVerifier {
         new DefaultJOSEObjectTypeVerifier<>(
             JOSEObjectType.JWT, new JOSEObjectType("at+jwt"), null));
     processor.setJWSKeySelector(new JWSVerificationKeySelector<>(ALGORITHMS, keys(keys, client)));
-    // A minute of difference between the clocks does no harm.
+    // The default verifier tolerates one minute of clock skew.
     processor.setJWTClaimsSetVerifier(
         new DefaultJWTClaimsVerifier<>(
             options.audiences(),
@@ -57,14 +57,14 @@ final class TokenVerifier {
           .outageTolerant(OUTAGE.toMillis())
           .build();
     } catch (MalformedURLException | IllegalArgumentException e) {
-      throw ProviderClient.away(address, "its keys have no address");
+      throw ProviderClient.unavailable(address, "its jwks_uri is not a valid URL");
     }
   }
 
-  /// What a token says.
+  /// Verifies a token and returns its claims.
   ///
-  /// @throws InvalidTokenException when nobody can rely on it
-  /// @throws KeySourceException when the provider's keys can't be had
+  /// @throws InvalidTokenException if the token is invalid
+  /// @throws KeySourceException if the provider's keys cannot be fetched
   JWTClaimsSet verify(String token) throws InvalidTokenException, KeySourceException {
     try {
       return processor.process(token, null);

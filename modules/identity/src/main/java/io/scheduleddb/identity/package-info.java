@@ -1,2 +1,2 @@
-/// Who somebody is by OpenID Connect, and what they may do here.
+/// Authenticates users with OpenID Connect and maps them to roles.
 package io.scheduleddb.identity;

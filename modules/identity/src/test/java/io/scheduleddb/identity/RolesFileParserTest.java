@@ -48,7 +48,7 @@ class RolesFileParserTest {
         "{'a': {}}                                | needs scopes: read, write, trigger, admin",
         "{'a': {'scopes': ['reed']}}              | the scope \"reed\"",
         "{'a': {'scopes': ['read'], 'role': 1}}   | no field \"role\"",
-        "{'a': {'scopes': [1]}}                   | a list of texts",
+        "{'a': {'scopes': [1]}}                   | a list of strings",
         "{'a': {'scopes': 'read', 'labels': []}}  | must have \"labels\" as"
       })
   void saysWhatIsWrong(String json, String expected) {

@@ -5,7 +5,7 @@ import io.scheduleddb.api.TraceContext;
 import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.telemetry.Tracing;
 
-/// A slot from the question for its grant until the log has granted it.
+/// The span from proposing a slot's grant until the grant is committed.
 record GrantingSpan(Span span) implements Tracing.Granting {
   @Override
   public TraceContext context() {

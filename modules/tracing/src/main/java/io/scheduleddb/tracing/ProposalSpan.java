@@ -12,7 +12,8 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// A command on its way through the log, and, within, the transaction that applied it here.
+/// The span of a command's replication, with a child span for the transaction that applied it
+/// locally.
 record ProposalSpan(Span span, Tracer tracer, Clock clock) implements Tracing.Proposal {
   @Override
   public void sentTo(String node) {

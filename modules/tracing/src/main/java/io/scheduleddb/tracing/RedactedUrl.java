@@ -6,15 +6,14 @@ import java.net.URISyntaxException;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Where a call goes, as far as it may be told: neither who asks nor what the values of the query
-/// are, which may be secrets.
+/// A call's URL without user information and query values, which may be secrets.
 ///
-/// @param url with each value of the query as `REDACTED`
+/// @param url the URL with each query value replaced by `REDACTED`
 record RedactedUrl(String url, String host, int port) {
-  /// A value behind its name, or a word without one.
+  /// Matches a parameter's value, or a parameter that has no `=`.
   private static final Pattern VALUE = Pattern.compile("(?<==)[^&]+|(?<=^|&)[^=&]+(?=&|$)");
 
-  /// Null for what can't be called.
+  /// Returns null if the URL is invalid.
   static @Nullable RedactedUrl of(String url) {
     try {
       return of(HttpUrl.of(url), new URI(url));
@@ -24,14 +23,14 @@ record RedactedUrl(String url, String host, int port) {
   }
 
   private static RedactedUrl of(HttpUrl called, URI uri) {
-    StringBuilder told =
+    StringBuilder redacted =
         new StringBuilder(called.tls() ? "https://" : "http://").append(called.authority());
-    told.append(uri.getRawPath());
+    redacted.append(uri.getRawPath());
     if (uri.getRawQuery() != null) {
-      told.append('?').append(VALUE.matcher(uri.getRawQuery()).replaceAll("REDACTED"));
+      redacted.append('?').append(VALUE.matcher(uri.getRawQuery()).replaceAll("REDACTED"));
     }
     boolean bare = called.host().indexOf(':') < 0;
     String host = bare ? called.host() : "[" + called.host() + "]";
-    return new RedactedUrl(told.toString(), host, called.port());
+    return new RedactedUrl(redacted.toString(), host, called.port());
   }
 }

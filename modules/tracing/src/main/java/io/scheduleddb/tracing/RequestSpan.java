@@ -5,7 +5,7 @@ import io.opentelemetry.api.trace.StatusCode;
 import io.scheduleddb.api.TraceContext;
 import io.scheduleddb.api.telemetry.Tracing;
 
-/// A client's request. By the conventions for servers, what the client did wrong is no error.
+/// The span of an API request. The conventions for servers do not count a 4xx status as an error.
 record RequestSpan(Span span) implements Tracing.Request {
   @Override
   public TraceContext context() {

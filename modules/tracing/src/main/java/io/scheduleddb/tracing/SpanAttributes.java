@@ -2,7 +2,7 @@ package io.scheduleddb.tracing;
 
 import io.opentelemetry.api.common.AttributeKey;
 
-/// The attributes of spans: those of the semantic conventions for HTTP, and our own.
+/// Span attributes: the HTTP semantic conventions and the project's own.
 final class SpanAttributes {
   static final AttributeKey<String> METHOD = AttributeKey.stringKey("http.request.method");
   static final AttributeKey<String> ROUTE = AttributeKey.stringKey("http.route");

@@ -19,32 +19,32 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/// Spans on their way to the collector: what has ended waits in a bounded queue, and the thread
-/// `traces` sends it in batches. A full queue drops what comes; what was lost is logged once a
-/// minute. Nobody ever waits for the collector, but a stop, for [#FLUSH].
+/// Buffers finished spans in a bounded queue, from which the thread `traces` exports them in
+/// batches. A full queue drops new spans, and losses are logged once a minute. Only shutdown waits
+/// for the collector, for at most [#FLUSH].
 ///
-/// OpenTelemetry's own processor does the same, but tells of dropped spans as a metric only, and
-/// waits at a stop also for a collector that is away.
+/// OpenTelemetry's batch processor is similar, but reports dropped spans only as a metric, and
+/// delays shutdown even when the collector is down.
 final class SpanQueue implements SpanProcessor {
-  /// Half a second of some 8 000 spans; 4 MB at the most.
+  /// Half a second's worth at about 8,000 spans per second; at most 4 MB.
   static final int CAPACITY = 4_096;
 
   static final int BATCH = 512;
 
-  /// How long the first span of a batch waits for others.
+  /// How long a batch waits to fill.
   private static final Duration LINGER = Duration.ofSeconds(1);
 
-  /// How long a stop waits for what is left.
+  /// How long shutdown waits for the remaining spans.
   private static final Duration FLUSH = Duration.ofSeconds(2);
 
-  private static final Duration COMPLAINT = Duration.ofMinutes(1);
+  private static final Duration WARNING_INTERVAL = Duration.ofMinutes(1);
   private static final Logger LOG = Logger.getLogger("scheduled-db.tracing");
 
-  /// Tells each failure as a stack trace; here it is told in a line.
+  /// Silenced, because it logs a stack trace for each failure. This class logs one line instead.
   private static final Logger EXPORTER =
       Logger.getLogger("io.opentelemetry.exporter.otlp.internal.HttpExporter");
 
-  /// The last in the queue, so that nobody waits for more.
+  /// A sentinel that wakes the export thread at shutdown.
   private static final Object END = new Object();
 
   private final SpanExporter exporter;
@@ -52,11 +52,11 @@ final class SpanQueue implements SpanProcessor {
   private final BlockingQueue<Object> queue = new ArrayBlockingQueue<>(CAPACITY);
   private final AtomicLong lost = new AtomicLong();
   private final Thread thread;
-  private @Nullable Long complainedAt;
+  private @Nullable Long warnedAt;
   private volatile boolean closing;
-  private volatile boolean away;
+  private volatile boolean lastExportFailed;
 
-  /// @param timeout after which the exporter has given a batch up
+  /// @param timeout the exporter's time limit for one batch
   SpanQueue(SpanExporter exporter, Duration timeout) {
     this.exporter = exporter;
     this.timeout = timeout;
@@ -84,7 +84,7 @@ final class SpanQueue implements SpanProcessor {
     return true;
   }
 
-  /// How many spans the collector will never have.
+  /// Returns the number of spans that were dropped.
   long lost() {
     return lost.get();
   }
@@ -122,38 +122,38 @@ final class SpanQueue implements SpanProcessor {
     if (Thread.interrupted()) {
       throw new InterruptedException();
     }
-    away = !sent.isSuccess();
-    if (away) {
+    lastExportFailed = !sent.isSuccess();
+    if (lastExportFailed) {
       lost.addAndGet(batch.size());
     }
-    complain(away ? reason(sent.getFailureThrowable()) : "more came than were sent");
+    warn(lastExportFailed ? reason(sent.getFailureThrowable()) : "the export queue was full");
   }
 
-  private void complain(String why) {
+  private void warn(String why) {
     long now = System.nanoTime();
-    boolean lately = complainedAt != null && now - complainedAt < COMPLAINT.toNanos();
+    boolean lately = warnedAt != null && now - warnedAt < WARNING_INTERVAL.toNanos();
     if (lost.get() > 0 && !lately) {
-      complainedAt = now;
-      LOG.log(Level.WARNING, "{0} spans were lost in all: {1}", new Object[] {lost.get(), why});
+      warnedAt = now;
+      LOG.log(Level.WARNING, "{0} spans were lost in total: {1}", new Object[] {lost.get(), why});
     }
   }
 
-  /// Why the collector hasn't taken a batch; null: it hasn't said anything.
+  /// Describes a failed export. `why` is null if the collector did not respond.
   private static String reason(@Nullable Throwable why) {
     if (why instanceof HttpExportException export && export.getResponse() != null) {
-      return "the collector answers " + export.getResponse().getStatusCode();
+      return "the collector returned status " + export.getResponse().getStatusCode();
     }
     Throwable cause = why == null || why.getCause() == null ? why : why.getCause();
     return "the collector can't be reached" + (cause == null ? "" : ": " + cause);
   }
 
-  /// Sends what is left, for two seconds at most; not at all when the collector was away at last.
+  /// Flushes the queue for at most two seconds, unless the last export failed.
   @Override
   public void close() {
     closing = true;
     var _ = queue.offer(END);
     try {
-      if (!away) {
+      if (!lastExportFailed) {
         thread.join(FLUSH);
       }
       thread.interrupt();

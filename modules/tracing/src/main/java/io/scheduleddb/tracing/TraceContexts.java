@@ -8,16 +8,17 @@ import io.opentelemetry.context.Context;
 import io.scheduleddb.api.TraceContext;
 import org.jspecify.annotations.Nullable;
 
-/// Our contexts and OpenTelemetry's. Its thread-local one is never used.
+/// Converts between [TraceContext] and OpenTelemetry's contexts, without using its thread-local
+/// one.
 final class TraceContexts {
   private TraceContexts() {}
 
-  /// The parent of what another process asked for; the root when it tells none.
+  /// Returns the parent context for a remote caller, or the root context if it sent none.
   static Context caller(@Nullable TraceContext caller) {
     return caller == null ? Context.root() : Context.root().with(Span.wrap(remote(caller)));
   }
 
-  /// The parent of what a span of this process asked for.
+  /// Returns the parent context for a span of this process.
   static Context parent(TraceContext own) {
     TraceFlags flags = TraceFlags.fromByte(own.flags());
     return Context.root()

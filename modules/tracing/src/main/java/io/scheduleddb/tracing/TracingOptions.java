@@ -5,12 +5,12 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 
-/// Where traces go, and which.
+/// The destination and sampling of traces.
 ///
-/// @param endpoint where the collector takes traces, whole: `http://collector:4318/v1/traces`
-/// @param headers sent with each message; may hold secrets
-/// @param timeout for one message, with what is tried again
-/// @param resource what they are told to come from, by the names of the semantic conventions
+/// @param endpoint the collector's full URL, such as `http://collector:4318/v1/traces`
+/// @param headers sent with each export; may contain secrets
+/// @param timeout the limit for one export, including retries
+/// @param resource the resource attributes, named by the semantic conventions
 public record TracingOptions(
     URI endpoint,
     Map<String, String> headers,
@@ -26,23 +26,23 @@ public record TracingOptions(
     }
   }
 
-  /// The same, told to come from one of several processes.
+  /// Returns a copy whose resource identifies this process.
   public TracingOptions of(String instance, String version) {
-    Map<String, String> told = new HashMap<>(resource);
-    told.put("service.instance.id", instance);
-    told.put("service.version", version);
-    return new TracingOptions(endpoint, headers, timeout, sampling, told);
+    Map<String, String> attributes = new HashMap<>(resource);
+    attributes.put("service.instance.id", instance);
+    attributes.put("service.version", version);
+    return new TracingOptions(endpoint, headers, timeout, sampling, attributes);
   }
 
-  /// Shows no header.
+  /// Omits the headers.
   @Override
   public String toString() {
     return "traces to " + endpoint + ", " + sampling;
   }
 
-  /// Which traces are recorded.
+  /// Selects the traces that are recorded.
   ///
-  /// @param ratio of those that this node begins, for the kinds that ask for it; 0 to 1
+  /// @param ratio the fraction of root traces that ratio-based samplers record, from 0 to 1
   public record Sampling(Kind kind, double ratio) {
     public Sampling {
       if (!(ratio >= 0 && ratio <= 1)) {
@@ -51,8 +51,8 @@ public record TracingOptions(
     }
   }
 
-  /// The samplers of OpenTelemetry. Those that are parent-based do as the caller's `traceparent`
-  /// says, and go by the rest of their name where there is none.
+  /// OpenTelemetry's samplers. A parent-based sampler follows the caller's `traceparent`, and falls
+  /// back to the sampler in the rest of its name.
   public enum Kind {
     ALWAYS_ON,
     ALWAYS_OFF,
@@ -61,7 +61,7 @@ public record TracingOptions(
     PARENTBASED_ALWAYS_OFF,
     PARENTBASED_TRACEIDRATIO;
 
-    /// Whether it goes by the ratio.
+    /// Returns whether this sampler uses the ratio.
     public boolean hasRatio() {
       return this == TRACEIDRATIO || this == PARENTBASED_TRACEIDRATIO;
     }

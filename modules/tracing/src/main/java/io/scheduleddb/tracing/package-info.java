@@ -1,2 +1,2 @@
-/// Traces by OpenTelemetry: the only package that knows it. `docs/tracing.md` says what is told.
+/// The only package that depends on OpenTelemetry. `docs/tracing.md` lists the spans.
 package io.scheduleddb.tracing;

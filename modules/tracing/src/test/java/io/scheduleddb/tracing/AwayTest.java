@@ -42,7 +42,7 @@ class AwayTest {
       tracing.granting(1, 1).granted(TracingSamples.GRANT);
       tracing.close();
       Await.until(PATIENCE, () -> !told.isEmpty(), () -> "nothing is told");
-      assertEquals(List.of("1 spans were lost in all: the collector answers 401"), told);
+      assertEquals(List.of("1 spans were lost in total: the collector returned status 401"), told);
       LOG.removeHandler(listening);
     }
   }

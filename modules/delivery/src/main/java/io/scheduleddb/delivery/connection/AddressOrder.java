@@ -10,21 +10,20 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The order in which the addresses of a host are tried: as the name server gives them, but with
-/// IPv4 and IPv6 in turn, and at the end those that were passed by lately while another accepted.
-/// So a dead address keeps one call waiting and not each, and those that live share the others as
-/// before. Any thread.
+/// Orders the addresses of a host. It keeps the DNS order, alternates IPv4 and IPv6, and moves
+/// addresses that recently lost a connection race to the end. A dead address thus delays one call
+/// instead of every call, and the healthy ones still share the load. Thread-safe.
 public final class AddressOrder {
-  /// After that an address gets another chance to be the first.
-  private static final Duration MEMORY = Duration.ofMinutes(10);
+  /// How long an address stays demoted.
+  private static final Duration DEMOTION_TIME = Duration.ofMinutes(10);
 
-  /// How many addresses are remembered; beyond that, all are forgotten.
-  private static final int MOST = 1000;
+  /// The map is cleared when it reaches this size.
+  private static final int MAX_DEMOTED = 1000;
 
-  /// The time, by [System#nanoTime], at which an address was passed by.
-  private final Map<InetSocketAddress, Long> passed = new HashMap<>();
+  /// When each address was demoted, by [System#nanoTime].
+  private final Map<InetSocketAddress, Long> demoted = new HashMap<>();
 
-  /// `addresses` with `port`, the first to be tried first.
+  /// Returns `addresses` with `port`, in the order in which to try them.
   public synchronized List<InetSocketAddress> of(InetAddress[] addresses, int port, long nowNanos) {
     List<InetSocketAddress> order = new ArrayList<>(addresses.length);
     for (InetAddress address : addresses) {
@@ -33,25 +32,25 @@ public final class AddressOrder {
     if (addresses.length == 1) {
       return order;
     }
-    order = inTurn(order);
-    if (!passed.isEmpty()) {
-      passed.values().removeIf(at -> nowNanos - at >= MEMORY.toNanos());
-      List<InetSocketAddress> last = order.stream().filter(passed::containsKey).toList();
+    order = interleaved(order);
+    if (!demoted.isEmpty()) {
+      demoted.values().removeIf(at -> nowNanos - at >= DEMOTION_TIME.toNanos());
+      List<InetSocketAddress> last = order.stream().filter(demoted::containsKey).toList();
       order.removeAll(last);
       order.addAll(last);
     }
     return order;
   }
 
-  /// Another address than these accepted first.
-  public synchronized void passedBy(List<InetSocketAddress> addresses, long nowNanos) {
-    if (passed.size() >= MOST) {
-      passed.clear();
+  /// Records that another address accepted a connection before these did.
+  public synchronized void demote(List<InetSocketAddress> addresses, long nowNanos) {
+    if (demoted.size() >= MAX_DEMOTED) {
+      demoted.clear();
     }
-    addresses.forEach(address -> passed.put(address, nowNanos));
+    addresses.forEach(address -> demoted.put(address, nowNanos));
   }
 
-  private static List<InetSocketAddress> inTurn(List<InetSocketAddress> addresses) {
+  private static List<InetSocketAddress> interleaved(List<InetSocketAddress> addresses) {
     Deque<InetSocketAddress> one = new ArrayDeque<>();
     Deque<InetSocketAddress> other = new ArrayDeque<>();
     Class<?> family = addresses.getFirst().getAddress().getClass();

@@ -2,7 +2,7 @@ package io.scheduleddb.delivery.connection;
 
 import java.io.IOException;
 
-/// TLS couldn't be agreed on. No request was sent.
+/// Thrown when the TLS handshake fails. No request was sent.
 public final class HandshakeException extends IOException {
   private static final long serialVersionUID = 1L;
 

@@ -13,32 +13,32 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Connects to the first of several addresses that accepts (RFC 8305, Happy Eyeballs). Each gets a
-/// head start; whoever is still silent then goes on beside the next, so that an address that is
-/// dead costs a moment, and one that is merely slow isn't given up.
+/// Connects to the first of several addresses that accepts (RFC 8305). Each attempt gets a head
+/// start and then continues concurrently with the next, so a dead address costs little time and a
+/// slow one is not abandoned.
 public final class HappyEyeballs {
-  /// What RFC 8305 recommends.
+  /// The delay that RFC 8305 recommends.
   private static final Duration HEAD_START = Duration.ofMillis(250);
 
   private final List<InetSocketAddress> addresses;
   private final List<SocketChannel> runners = new ArrayList<>();
   private final BlockingQueue<Finish> finishes = new LinkedBlockingQueue<>();
 
-  /// @param failure null when the connection stands
+  /// @param failure null if the connection was established
   private record Finish(
       InetSocketAddress address, SocketChannel channel, @Nullable IOException failure) {}
 
-  /// A connection that stands.
+  /// An established connection.
   ///
-  /// @param passed the addresses that had a head start, and were slower all the same
-  public record Winner(SocketChannel channel, List<InetSocketAddress> passed) {}
+  /// @param slower the addresses that started earlier but did not connect first
+  public record Winner(SocketChannel channel, List<InetSocketAddress> slower) {}
 
   private HappyEyeballs(List<InetSocketAddress> addresses) {
     this.addresses = addresses;
   }
 
   /// Waits until an address accepts, all have failed, or the thread is interrupted. A single
-  /// address is connected to without more ado.
+  /// address is connected on the calling thread.
   public static Winner connect(List<InetSocketAddress> addresses)
       throws IOException, InterruptedException {
     if (addresses.size() > 1) {
@@ -57,7 +57,7 @@ public final class HappyEyeballs {
     } finally {
       for (SocketChannel runner : runners) {
         if (winner == null || !runner.equals(winner.channel)) {
-          // Ends its thread, too.
+          // This also ends the connecting thread.
           runner.close();
         }
       }
@@ -81,7 +81,7 @@ public final class HappyEyeballs {
       if (finish.failure == null) {
         return finish;
       }
-      failure = plainer(failure, finish.failure);
+      failure = moreInformative(failure, finish.failure);
       failed++;
       if (failed == addresses.size()) {
         throw failure;
@@ -89,9 +89,9 @@ public final class HappyEyeballs {
     }
   }
 
-  /// What to tell of two failures: that a receiver refused says more than that there is no way to
-  /// another of its addresses.
-  private static IOException plainer(@Nullable IOException one, IOException other) {
+  /// Picks the failure to report. A refused connection is more informative than an unreachable
+  /// address.
+  private static IOException moreInformative(@Nullable IOException one, IOException other) {
     return one == null || (other instanceof ConnectException && !(one instanceof ConnectException))
         ? other
         : one;

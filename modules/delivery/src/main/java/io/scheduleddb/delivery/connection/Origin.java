@@ -2,9 +2,9 @@ package io.scheduleddb.delivery.connection;
 
 import io.scheduleddb.api.HttpUrl;
 
-/// Where connections lead to: what makes two calls able to share one.
+/// The destination of a connection. Calls with the same origin can share one.
 ///
-/// @param host a name or an address, without the brackets of IPv6
+/// @param host a name or an address; an IPv6 address has no brackets
 public record Origin(boolean tls, String host, int port) {
 
   public static Origin of(HttpUrl url) {

@@ -8,12 +8,11 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
 
-/// One connection to a receiver, used for one call after the other. It stands on a [SocketChannel]
-/// because every wait on one ends when the waiting thread is interrupted, which is how a call is
-/// held to its deadline, and because it can be asked without waiting whether the other side has
-/// closed it.
+/// A connection to a receiver, used for one call at a time. It is built on a [SocketChannel] for
+/// two reasons: an interrupt ends any wait on it, which enforces the call's deadline, and a
+/// non-blocking read detects whether the peer has closed it.
 ///
-/// Used by one thread at a time.
+/// Not thread-safe.
 public final class OriginConnection implements AutoCloseable {
   private final Origin origin;
   private final SocketChannel channel;
@@ -22,7 +21,7 @@ public final class OriginConnection implements AutoCloseable {
   private final long openedNanos;
   private long idleSinceNanos;
 
-  /// @param socket what reads and writes by way of `channel`, encrypted or not
+  /// @param socket the plain or TLS socket on top of `channel`
   public OriginConnection(Origin origin, SocketChannel channel, Socket socket, long nowNanos)
       throws IOException {
     this.origin = origin;
@@ -40,15 +39,15 @@ public final class OriginConnection implements AutoCloseable {
     return reader;
   }
 
-  /// Writes a whole request in one piece.
+  /// Writes a whole request with one call.
   public void send(byte[] request) throws IOException {
     reader.begin();
     out.write(request);
     out.flush();
   }
 
-  /// Whether it is open and the other side has neither closed it nor sent what nobody asked for.
-  /// Doesn't wait. Under TLS any record counts as unasked for: most are a good-bye.
+  /// Returns, without blocking, whether the connection is open and has no unexpected data. With
+  /// TLS, any record counts as unexpected, since it is usually a `close_notify`.
   public boolean isQuiet() {
     try {
       channel.configureBlocking(false);
@@ -72,13 +71,13 @@ public final class OriginConnection implements AutoCloseable {
     return nowNanos - openedNanos >= limit.toNanos();
   }
 
-  /// Closes the channel at once. TLS isn't told good-bye, which could wait for the other side.
+  /// Closes the channel immediately, without a TLS `close_notify`, which could block.
   @Override
   public void close() {
     try {
       channel.close();
     } catch (IOException e) {
-      // Nothing is left to lose: whatever mattered was read, and the descriptor is gone.
+      // Harmless: the response has been read, and the descriptor is released.
     }
   }
 }

@@ -10,14 +10,14 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/// Looks up the addresses of hosts. The platform's lookup can't be interrupted and holds its thread
-/// for as long as a name server keeps silent, so it runs on a few platform threads of its own: a
-/// virtual thread would hold one of the carriers that all other calls need. Any thread.
+/// Resolves host names. The platform's lookup is uninterruptible and blocks for as long as the name
+/// server is unresponsive. It therefore runs on a few platform threads: on a virtual thread, it
+/// would pin a carrier that other calls need. Thread-safe.
 public final class Resolver implements AutoCloseable {
   private final Lookup names;
   private final ThreadPoolExecutor lookups;
 
-  /// What is asked for the addresses of a host; it may take its time.
+  /// A blocking name lookup.
   @FunctionalInterface
   public interface Lookup {
     InetAddress[] addresses(String host) throws UnknownHostException;
@@ -36,21 +36,23 @@ public final class Resolver implements AutoCloseable {
     lookups.allowCoreThreadTimeOut(true);
   }
 
-  /// The addresses of `host`, in the order in which to try them; at least one. Waits until the
-  /// thread is interrupted. Throws [UnknownHostException] when there is none.
+  /// Returns at least one address of `host`, in the order in which to try them. Waits until the
+  /// thread is interrupted.
+  ///
+  /// @throws UnknownHostException if the host has no address
   public InetAddress[] addresses(String host) throws UnknownHostException, InterruptedException {
     return addresses(host, Duration.ofDays(1));
   }
 
-  /// The same; throws [UnknownHostException] also when nobody knows it within `patience`.
-  public InetAddress[] addresses(String host, Duration patience)
+  /// Resolves `host`, and treats a lookup that exceeds `timeout` as an unknown host.
+  public InetAddress[] addresses(String host, Duration timeout)
       throws UnknownHostException, InterruptedException {
     if (isLiteral(host)) {
       return literal(host);
     }
     Future<InetAddress[]> lookup = lookups.submit(() -> names.addresses(host));
     try {
-      return lookup.get(patience.toNanos(), TimeUnit.NANOSECONDS);
+      return lookup.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {
       throw new UnknownHostException(host);
     } catch (ExecutionException e) {
@@ -63,7 +65,7 @@ public final class Resolver implements AutoCloseable {
     }
   }
 
-  /// One of IPv6 may have a zone, which names an interface that this machine must have.
+  /// Parses an address. An IPv6 zone must name an interface of this machine.
   private static InetAddress[] literal(String host) throws UnknownHostException {
     try {
       return new InetAddress[] {InetAddress.ofLiteral(host)};
@@ -72,7 +74,7 @@ public final class Resolver implements AutoCloseable {
     }
   }
 
-  /// Whether `host` is an address.
+  /// Returns whether `host` is an IP address.
   public static boolean isLiteral(String host) {
     return host.indexOf(':') >= 0 || isDotted(host);
   }

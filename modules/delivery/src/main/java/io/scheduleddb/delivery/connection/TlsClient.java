@@ -15,14 +15,14 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.StandardConstants;
 
-/// Agrees on TLS with receivers, and makes sure that they are who they are to be.
+/// Performs TLS handshakes and verifies receivers' certificates.
 ///
-/// By itself, the platform tells a receiver which name was called (SNI) only when that has a dot,
-/// and knows no name with an underscore. Services in Docker and Kubernetes are named so, and the
-/// proxies before them choose the certificate by that name. So it is always told here, and the
-/// certificate for a name with an underscore is checked here, too.
+/// The JDK sends the server name (SNI) only if it contains a dot, and rejects names with an
+/// underscore. Docker and Kubernetes services have such names, and their proxies select
+/// certificates by SNI. This class therefore always sends the name, and verifies host names with an
+/// underscore itself.
 public final class TlsClient {
-  /// The kind of a name in a certificate that is one of DNS (RFC 5280 §4.2.1.6).
+  /// The type of a DNS entry among a certificate's alternative names (RFC 5280 §4.2.1.6).
   private static final Integer DNS_NAME = 2;
 
   private final SSLContext context;
@@ -31,23 +31,23 @@ public final class TlsClient {
     this.context = context;
   }
 
-  /// A name as it goes over the wire; the platform's own class takes none with an underscore.
+  /// An SNI host name. The JDK's own class rejects underscores.
   private static final class Name extends SNIServerName {
     Name(String host) {
       super(StandardConstants.SNI_HOST_NAME, host.getBytes(StandardCharsets.US_ASCII));
     }
   }
 
-  /// Whether the platform knows names like `host`.
+  /// Returns whether the JDK can verify `host`.
   public static boolean isOrdinary(String host) {
     return host.indexOf('_') < 0;
   }
 
-  /// Encrypts `connection`, which leads to `origin`. Throws a [HandshakeException] when that can't
-  /// be: nothing was sent then.
+  /// Starts TLS on a connection to `origin`.
   ///
-  /// @param named whether the receiver is told which name was called
-  public SSLSocket shakeHands(Origin origin, Socket connection, boolean named) throws IOException {
+  /// @param named whether to send the server name (SNI)
+  /// @throws HandshakeException if the handshake fails, in which case no request was sent
+  public SSLSocket handshake(Origin origin, Socket connection, boolean named) throws IOException {
     String host = name(origin.host());
     boolean ordinary = isOrdinary(host);
     try {
@@ -70,7 +70,7 @@ public final class TlsClient {
     }
   }
 
-  /// `host` as certificates have it: without the dot that ends a whole name, and without a zone.
+  /// Returns `host` as it appears in certificates: without a trailing dot or an IPv6 zone.
   private static String name(String host) {
     int zone = host.indexOf('%');
     return zone >= 0
@@ -88,12 +88,13 @@ public final class TlsClient {
         return;
       }
     } catch (CertificateParsingException e) {
-      // Names nobody.
+      // Unparseable names match no host.
     }
     throw new SSLPeerUnverifiedException("the certificate doesn't name " + host);
   }
 
-  /// Whether `name` is `host`, or `*` in place of its first label and two more (RFC 9525 §6.3).
+  /// Returns whether `name` is `host`, or a wildcard for its first label above at least two more
+  /// (RFC 9525 §6.3).
   private static boolean covers(Object name, String host) {
     int dot = host.indexOf('.');
     boolean parent = dot > 0 && host.indexOf('.', dot + 1) > 0;

@@ -1,2 +1,2 @@
-/// How a receiver is reached: its addresses, and connections to them.
+/// Resolves receivers and opens connections to them.
 package io.scheduleddb.delivery.connection;

@@ -1,10 +1,10 @@
 package io.scheduleddb.delivery.egress;
 
-/// The receiver isn't one that this server calls.
+/// Thrown when the egress rules forbid calling a receiver.
 public final class BlockedTargetException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /// @param reason continues a sentence about the receiver
+  /// @param reason the text that follows the receiver's name in an error message
   public BlockedTargetException(String reason) {
     super(reason);
   }

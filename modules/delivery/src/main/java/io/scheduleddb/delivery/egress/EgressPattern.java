@@ -9,13 +9,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Some receivers: an address, a range of addresses, a host, or all hosts below a domain, each with
-/// a port or without.
+/// Matches receivers by address, address range, host or wildcard domain, with an optional port.
 final class EgressPattern {
   static final String SHAPE =
-      "an address, a range such as 10.0.0.0/8, a host, or *.example.com, each perhaps with a :port";
+      "an address, a range such as 10.0.0.0/8, a host, or *.example.com, each with an optional :port";
 
-  /// Host, length of the prefix, port. Brackets stand around an address of IPv6 with a port.
+  /// Captures the host, prefix length and port. An IPv6 address with a port is in brackets.
   private static final Pattern PARTS =
       Pattern.compile(
           "(?:\\[([^]]+)]|([^/:]*|[^/]*:[^/]*:[^/]*?))(?:/(\\d{1,3}))?(?::(\\d{1,5}))?");
@@ -26,13 +25,13 @@ final class EgressPattern {
 
   private final String text;
 
-  /// In lower case; null when it is about addresses.
+  /// In lowercase; null for an address pattern.
   private final @Nullable String host;
 
   private final byte[] network;
   private final int prefix;
 
-  /// 0: any.
+  /// 0 matches any port.
   private final int port;
 
   private EgressPattern(String text, @Nullable String host, byte[] network, int prefix, int port) {
@@ -43,7 +42,7 @@ final class EgressPattern {
     this.port = port;
   }
 
-  /// @throws IllegalArgumentException when it is none
+  /// @throws IllegalArgumentException if the pattern is invalid
   static EgressPattern of(String text) {
     Matcher parts = PARTS.matcher(text);
     if (!parts.matches()) {
@@ -55,7 +54,7 @@ final class EgressPattern {
       throw new IllegalArgumentException(text);
     }
     if (Resolver.isLiteral(name)) {
-      // Java takes 10.1 for 10.0.0.1.
+      // Java would read 10.1 as 10.0.0.1.
       if (name.indexOf(':') < 0 && name.split("\\.", -1).length != 4) {
         throw new IllegalArgumentException(text);
       }
@@ -79,7 +78,7 @@ final class EgressPattern {
     return lower.endsWith(".") ? lower.substring(0, lower.length() - 1) : lower;
   }
 
-  /// Whether a receiver is one of these by its name, whatever its address.
+  /// Returns whether a receiver matches by name.
   boolean hasHost(String name, int port) {
     if (host == null || !hasPort(port)) {
       return false;
@@ -90,13 +89,13 @@ final class EgressPattern {
         || (host.startsWith(WILDCARD) && other.endsWith(host.substring(1)));
   }
 
-  /// Whether a receiver is one of these by its address.
+  /// Returns whether a receiver matches by address.
   boolean hasAddress(InetAddress address, int port) {
     byte[] other = address.getAddress();
     return host == null && hasPort(port) && other.length == network.length && isWithin(other);
   }
 
-  /// Whether a receiver is one of these by what its URL has as the host: a name or an address.
+  /// Returns whether the host in a receiver's URL matches, be it a name or an address.
   boolean hasOrigin(Origin origin) {
     return Resolver.isLiteral(origin.host())
         ? hasAddress(InetAddress.ofLiteral(origin.host()), origin.port())
@@ -114,7 +113,7 @@ final class EgressPattern {
         && (rest == 0 || ((network[whole] ^ other[whole]) & 0xFF) >>> (Byte.SIZE - rest) == 0);
   }
 
-  /// As the operator wrote it.
+  /// Returns the pattern as configured.
   @Override
   public String toString() {
     return text;

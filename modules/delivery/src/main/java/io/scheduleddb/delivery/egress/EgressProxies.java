@@ -8,18 +8,18 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Which receivers are called by way of a proxy.
+/// Selects the proxy for each receiver.
 public final class EgressProxies {
-  /// None of them.
+  /// Uses no proxy.
   public static final EgressProxies NONE = new EgressProxies(null, null, List.of());
 
   private final @Nullable ProxyServer plain;
   private final @Nullable ProxyServer encrypted;
   private final List<EgressPattern> direct;
 
-  /// @param plain for receivers that speak HTTP; null: none
-  /// @param encrypted for those that speak HTTPS
-  /// @param direct which are called without a proxy all the same
+  /// @param plain the proxy for HTTP, or null
+  /// @param encrypted the proxy for HTTPS, or null
+  /// @param direct the receivers that bypass the proxies
   private EgressProxies(
       @Nullable ProxyServer plain, @Nullable ProxyServer encrypted, List<EgressPattern> direct) {
     this.plain = plain;
@@ -27,17 +27,17 @@ public final class EgressProxies {
     this.direct = direct;
   }
 
-  /// All receivers by way of one proxy.
+  /// Uses one proxy for all receivers.
   ///
-  /// @throws IllegalArgumentException when `url` isn't that of a proxy
+  /// @throws IllegalArgumentException if `url` is not a proxy URL
   public static EgressProxies of(String url) {
     ProxyServer proxy = ProxyServer.of(url);
     return new EgressProxies(proxy, proxy, List.of());
   }
 
-  /// As `HTTP_PROXY`, `HTTPS_PROXY` and `NO_PROXY` say, in capitals or not.
+  /// Reads `HTTP_PROXY`, `HTTPS_PROXY` and `NO_PROXY`, in uppercase or lowercase.
   ///
-  /// @throws IllegalArgumentException naming the variable that can't be read
+  /// @throws IllegalArgumentException if a variable is invalid; the message names it
   public static EgressProxies of(Map<String, String> environment) {
     return new EgressProxies(
         proxy(environment, "HTTP_PROXY"), proxy(environment, "HTTPS_PROXY"), direct(environment));
@@ -59,7 +59,7 @@ public final class EgressProxies {
         .toList();
   }
 
-  /// A domain stands for all hosts below it, too, with a dot before it or without.
+  /// Parses a `NO_PROXY` entry. A domain includes its subdomains, with or without a leading dot.
   private static Stream<EgressPattern> patterns(String text) {
     try {
       String name = text.startsWith(".") ? text.substring(1) : text;
@@ -68,23 +68,22 @@ public final class EgressProxies {
           ? Stream.of(EgressPattern.of(name), EgressPattern.of("*." + name))
           : Stream.of(EgressPattern.of(name));
     } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException("NO_PROXY has \"" + text + "\", which is no host", e);
+      throw new IllegalArgumentException(
+          "NO_PROXY has \"" + text + "\", which is not a valid host", e);
     }
   }
 
-  /// Whether it is one of IPv6: a name has one colon at the most.
+  /// Returns whether this is an IPv6 address. A host name has at most one colon.
   private static boolean isAddress(String name) {
     return name.indexOf(':') != name.lastIndexOf(':');
   }
 
   private static String value(Map<String, String> environment, String name) {
-    String small = environment.getOrDefault(name.toLowerCase(Locale.ROOT), "");
-    return (small.isBlank() ? environment.getOrDefault(name, "") : small).strip();
+    String lowercase = environment.getOrDefault(name.toLowerCase(Locale.ROOT), "");
+    return (lowercase.isBlank() ? environment.getOrDefault(name, "") : lowercase).strip();
   }
 
-  /// The proxy that leads to a receiver; null: none.
-  ///
-  /// @param tls whether it speaks HTTPS
+  /// Returns the proxy for a receiver, or null for a direct connection.
   public @Nullable ProxyServer of(boolean tls, String host, int port) {
     Origin origin = new Origin(tls, host, port);
     ProxyServer proxy = tls ? encrypted : plain;

@@ -7,23 +7,23 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// Which receivers may be called.
+/// Decides which receivers may be called.
 ///
-/// In this order: a cloud's metadata address never, what is denied not, what is allowed may, and
-/// the preset decides of the rest. An address is judged, not a name that leads to it: the very
-/// address that is connected to, at each attempt.
+/// Cloud metadata addresses are always blocked. Then the deny list applies, then the allow list,
+/// and finally the preset. The rules are checked on every attempt against the address that is
+/// actually connected to, so DNS changes cannot bypass them.
 public final class EgressRules {
-  /// What may be called when nothing else is said.
+  /// The policy for receivers that are on neither list.
   public enum Preset {
-    /// Everything.
+    /// Allows all addresses.
     OPEN,
-    /// Only what everybody on the Internet can reach.
+    /// Allows only public internet addresses.
     PUBLIC,
-    /// Nothing.
+    /// Allows no address.
     NONE
   }
 
-  /// Everything but metadata addresses.
+  /// Allows everything except metadata addresses.
   public static final EgressRules OPEN = new EgressRules(Preset.OPEN, List.of(), List.of());
 
   private final Preset preset;
@@ -36,15 +36,16 @@ public final class EgressRules {
     this.denied = denied;
   }
 
-  /// @param allowed patterns, with commas between them; as `denied`
-  /// @throws IllegalArgumentException when one can't be read; the message is that one
+  /// Creates rules from two comma-separated lists of patterns.
+  ///
+  /// @throws IllegalArgumentException if a pattern is invalid; the message is that pattern
   public static EgressRules of(Preset preset, String allowed, String denied) {
     return new EgressRules(preset, patterns(allowed), patterns(denied));
   }
 
-  /// What a pattern must be like.
+  /// Describes the syntax of a pattern list, for error messages.
   public static String shape() {
-    return EgressPattern.SHAPE + ", with commas between several";
+    return EgressPattern.SHAPE + ", separated by commas";
   }
 
   private static List<EgressPattern> patterns(String list) {
@@ -55,14 +56,14 @@ public final class EgressRules {
         .toList();
   }
 
-  /// Whether an operator has closed anything.
+  /// Returns whether the operator has blocked anything.
   public boolean isRestricted() {
     return preset != Preset.OPEN || !denied.isEmpty();
   }
 
-  /// Those addresses of a receiver that may be called.
+  /// Returns the addresses of a receiver that may be called.
   ///
-  /// @throws BlockedTargetException when none may
+  /// @throws BlockedTargetException if there are none
   public List<InetSocketAddress> permitted(String host, List<InetSocketAddress> addresses) {
     List<InetSocketAddress> permitted =
         addresses.stream()
@@ -76,15 +77,15 @@ public final class EgressRules {
     return permitted;
   }
 
-  /// Why a receiver may not be called; null when it may.
+  /// Returns why a receiver may not be called, or null if it may.
   @Nullable String objection(String host, InetAddress address, int port) {
     String shown = address.getHostAddress();
     if (SpecialAddresses.isMetadata(address)) {
-      return shown + " is a metadata address of a cloud, which is never called";
+      return shown + " is a cloud metadata address, which is never called";
     }
-    EgressPattern barrier = first(denied, host, address, port);
-    if (barrier != null) {
-      return shown + " isn't allowed: EGRESS_DENY has " + barrier;
+    EgressPattern denying = first(denied, host, address, port);
+    if (denying != null) {
+      return shown + " isn't allowed: EGRESS_DENY has " + denying;
     }
     if (preset == Preset.OPEN
         || first(allowed, host, address, port) != null
@@ -94,8 +95,8 @@ public final class EgressRules {
     return shown + " isn't allowed: EGRESS_PRESET is " + preset.name().toLowerCase(Locale.ROOT);
   }
 
-  /// Why a receiver may not be called whose address nobody but a proxy knows; null when it may.
-  /// What is said of addresses can't be judged then.
+  /// Returns why a receiver that only a proxy can resolve may not be called, or null if it may.
+  /// Address patterns cannot be checked in that case.
   public @Nullable String objection(String host, int port) {
     for (EgressPattern pattern : denied) {
       if (pattern.hasHost(host, port)) {

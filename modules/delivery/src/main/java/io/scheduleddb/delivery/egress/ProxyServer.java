@@ -13,16 +13,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
-/// A proxy for HTTP.
+/// An HTTP proxy.
 ///
-/// @param authorization what `Proxy-Authorization` says; null: nothing
+/// @param authorization the value of `Proxy-Authorization`, or null
 public record ProxyServer(String host, int port, @Nullable String authorization) {
   private static final int USUAL_PORT = 80;
 
-  /// Reads a URL such as `http://user:password@proxy:3128`, or one without `http://`.
+  /// Parses a URL such as `http://user:password@proxy:3128`. The scheme is optional.
   ///
-  /// @throws IllegalArgumentException when it is none; without a message, for it may have a
-  ///   password
+  /// @throws IllegalArgumentException if the URL is invalid. Do not log the message, which may
+  ///   contain the password
   static ProxyServer of(String url) {
     URI uri = URI.create(url.contains("://") ? url : "http://" + url);
     boolean bare = uri.getRawQuery() == null && uri.getRawPath().matches("/?");
@@ -38,9 +38,9 @@ public record ProxyServer(String host, int port, @Nullable String authorization)
             : "Basic " + Base64.getEncoder().encodeToString(user.getBytes(StandardCharsets.UTF_8)));
   }
 
-  /// Has it connect to a receiver: from then on, `connection` leads there.
+  /// Opens a `CONNECT` tunnel, after which `connection` leads to the receiver.
   ///
-  /// @param receiver its host and port
+  /// @param receiver the receiver's host and port
   public void tunnel(String receiver, Socket connection) throws IOException {
     StringBuilder head = new StringBuilder("CONNECT " + receiver + " HTTP/1.1\r\n");
     head.append("Host: ").append(receiver).append("\r\n");
@@ -64,7 +64,7 @@ public record ProxyServer(String host, int port, @Nullable String authorization)
     }
   }
 
-  /// Without the password.
+  /// Omits the credentials.
   @Override
   public String toString() {
     return new Origin(false, host, port).toString();

@@ -7,11 +7,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// What addresses are for, by the registries of special-purpose addresses (RFC 6890).
+/// Classifies addresses by the special-purpose address registries (RFC 6890).
 final class SpecialAddresses {
-  /// Where clouds tell a machine its credentials, whoever asks. Most have the first, and another
-  /// one in IPv6: those of AWS, Google, Oracle, Akamai and OpenStack. Then come those that Alibaba,
-  /// Azure, Oracle, Tencent and Scaleway have for themselves.
+  /// The metadata services, which hand out credentials without authentication. The first address is
+  /// common to most clouds. It is followed by further IPv4 and IPv6 addresses of AWS, Google,
+  /// Oracle, Akamai and OpenStack, and then by those of Alibaba, Azure, Oracle, Tencent and
+  /// Scaleway.
   private static final List<EgressPattern> METADATA =
       patterns(
           "169.254.169.254",
@@ -51,8 +52,7 @@ final class SpecialAddresses {
           "2001:db8::/32",
           "3fff::/20");
 
-  /// All that is public in IPv6, but for what stands above; and what leads to IPv4, which is judged
-  /// by where it leads.
+  /// Global IPv6 addresses (unless listed above), and NAT64, which is judged by its IPv4 address.
   private static final List<EgressPattern> GLOBAL = patterns("2000::/3", "64:ff9b::/96");
 
   private static final EgressPattern NAT64 = EgressPattern.of("64:ff9b::/96");
@@ -65,7 +65,7 @@ final class SpecialAddresses {
     return Stream.of(texts).map(EgressPattern::of).toList();
   }
 
-  /// The address, and the one of IPv4 that it stands for when there is one inside.
+  /// Returns the address, followed by its embedded IPv4 address if it has one.
   static List<InetAddress> unwrapped(InetAddress address) {
     int inner =
         is(NAT64, address) || is(COMPATIBLE, address) ? 12 : is(SIX_TO_FOUR, address) ? 2 : -1;
@@ -92,7 +92,7 @@ final class SpecialAddresses {
     return unwrapped(address).stream().anyMatch(each -> isIn(METADATA, each));
   }
 
-  /// Whether everybody on the Internet can reach it.
+  /// Returns whether the address is reachable from the public internet.
   static boolean isPublic(InetAddress address) {
     return unwrapped(address).stream()
         .allMatch(each ->

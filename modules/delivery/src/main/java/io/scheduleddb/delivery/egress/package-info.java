@@ -1,2 +1,2 @@
-/// Which receivers may be called, and by way of which proxy.
+/// Decides which receivers may be called, and through which proxy.
 package io.scheduleddb.delivery.egress;

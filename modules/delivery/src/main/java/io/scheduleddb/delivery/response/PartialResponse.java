@@ -5,8 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// What is known of a response. It grows while that is read, so that what had come counts when the
-/// rest fails to.
+/// The part of a response that has been read so far, which still counts if the rest never arrives.
 public final class PartialResponse {
   private final int excerptBytes;
   private final int drainLimitBytes;
@@ -15,34 +14,34 @@ public final class PartialResponse {
   private @Nullable String excerpt;
   private @Nullable String retryAfter;
 
-  /// @param excerptBytes how much of it is kept
-  /// @param drainLimitBytes how much of it is read so that its connection can be used again
+  /// @param excerptBytes how much of the body is recorded
+  /// @param drainLimitBytes how much of the body is read to keep the connection reusable
   public PartialResponse(int excerptBytes, int drainLimitBytes) {
     this.excerptBytes = excerptBytes;
     this.drainLimitBytes = drainLimitBytes;
   }
 
-  /// 0 before there is one.
+  /// Returns the status, or 0 if none has arrived.
   public int status() {
     return status;
   }
 
-  /// What it begins with; null when it has no content.
+  /// Returns the start of the body, or null if there is none.
   public @Nullable String excerpt() {
     return excerpt;
   }
 
-  /// The wait that the receiver asks for, from `now`; null when it asks for none.
+  /// Returns the `Retry-After` delay relative to `now`, or null if there is none.
   public @Nullable Duration retryAfter(Instant now) {
     return retryAfter == null ? null : RetryAfterParser.parse(retryAfter, now);
   }
 
-  /// Whether it never said where it ends, on a connection that stays open.
+  /// Returns whether the body has no declared length although the connection stays open.
   public boolean isEndless() {
     return endless;
   }
 
-  /// Reads the response; whether another call may follow on the connection.
+  /// Reads the response, and returns whether the connection is reusable.
   public boolean receive(String method, ResponseReader reader) throws IOException {
     StatusLine line = StatusLine.read(reader);
     status = line.status();
@@ -51,10 +50,10 @@ public final class PartialResponse {
     ResponseBody body = ResponseBody.of(head, method, reader);
     endless = head.keepsAlive() && body.isEndless();
     read(body);
-    return head.keepsAlive() && !head.isOdd() && body.isComplete() && reader.isEmpty();
+    return head.keepsAlive() && !head.isMalformed() && body.isComplete() && reader.isEmpty();
   }
 
-  /// Reads what the response holds, as far as the limits allow; what is left costs the connection.
+  /// Reads the body up to the limits. If more remains, the connection cannot be reused.
   private void read(ResponseBody body) throws IOException {
     if (body.isComplete()) {
       return;

@@ -5,19 +5,19 @@ import java.io.IOException;
 import java.net.ProtocolException;
 import java.util.Arrays;
 
-/// The content of a response: where it ends is told by its head (RFC 9112 §6.3).
+/// Reads a response body, whose length follows from the headers (RFC 9112 §6.3).
 final class ResponseBody {
   private static final long TO_THE_END = -1;
   private static final long UNREADABLE = -2;
 
-  /// Longest line of a chunk or trailer, in bytes.
-  private static final int LONGEST_LINE = 4096;
+  /// The maximum length of a chunk header or trailer line, in bytes.
+  private static final int MAX_LINE_BYTES = 4096;
 
   private final ResponseReader reader;
   private final boolean chunked;
 
-  /// Bytes left in the body or in the chunk; [#TO_THE_END] when the connection's end is the body's,
-  /// [#UNREADABLE] when nobody can tell.
+  /// The bytes left in the body or chunk; [#TO_THE_END] if the body ends with the connection, or
+  /// [#UNREADABLE] if its length is invalid.
   private long left;
 
   private boolean complete;
@@ -30,8 +30,8 @@ final class ResponseBody {
     this.complete = !chunked && (left == 0 || left == UNREADABLE);
   }
 
-  /// The body that follows `head` in the answer to a request by `method`. None is read where none
-  /// may be, nor where it can't be told how long it is.
+  /// Returns the body that follows `head`. It is empty if the response cannot have a body, or if
+  /// its length is invalid.
   static ResponseBody of(ResponseHead head, String method, ResponseReader reader) {
     int status = head.status();
     if (method.equals("HEAD") || status == 304) {
@@ -40,7 +40,7 @@ final class ResponseBody {
     String coding = head.coding() == null || head.coding().equals("identity") ? "" : head.coding();
     long length = head.length() == null ? TO_THE_END : length(head.length());
     if (status < 200 || status == 204 || status == 205) {
-      // Some receivers send one all the same.
+      // Some receivers send a body anyway.
       boolean none = coding.isEmpty() && (length == 0 || length == TO_THE_END);
       return new ResponseBody(reader, false, none ? 0 : UNREADABLE);
     }
@@ -51,11 +51,11 @@ final class ResponseBody {
     return new ResponseBody(reader, chunked, chunked ? 0 : TO_THE_END);
   }
 
-  /// The length that `said` has, once or again and again.
-  private static long length(String said) {
-    String length = said;
-    if (said.indexOf(',') >= 0) {
-      String[] lengths = said.split("\\s*,\\s*", -1);
+  /// Parses `Content-Length`, which may repeat the same value.
+  private static long length(String header) {
+    String length = header;
+    if (header.indexOf(',') >= 0) {
+      String[] lengths = header.split("\\s*,\\s*", -1);
       length = Arrays.stream(lengths).allMatch(lengths[0]::equals) ? lengths[0] : "";
     }
     boolean number = !length.isEmpty() && length.length() <= 18;
@@ -65,18 +65,19 @@ final class ResponseBody {
     return number ? Long.parseLong(length) : UNREADABLE;
   }
 
-  /// Whether it was read to its end, so that the next response may follow.
+  /// Returns whether the whole body was read, so that another response can follow.
   boolean isComplete() {
     return complete && left == 0;
   }
 
-  /// Whether the connection's end is its end, and nothing else.
+  /// Returns whether only the end of the connection ends the body.
   boolean isEndless() {
     return left == TO_THE_END;
   }
 
-  /// Reads one byte or more; -1 at the end. Throws [EOFException] when the connection ends before
-  /// it.
+  /// Reads at least one byte, or returns -1 at the end of the body.
+  ///
+  /// @throws EOFException if the connection ends first
   int read(byte[] bytes, int offset, int length) throws IOException {
     if (chunked && left == 0 && !complete) {
       nextChunk();
@@ -99,11 +100,11 @@ final class ResponseBody {
   }
 
   private void nextChunk() throws IOException {
-    if (begun && !reader.line(LONGEST_LINE).isEmpty()) {
+    if (begun && !reader.line(MAX_LINE_BYTES).isEmpty()) {
       throw new ProtocolException("the response has a malformed chunk");
     }
     begun = true;
-    String size = reader.line(LONGEST_LINE).split(";", 2)[0].strip();
+    String size = reader.line(MAX_LINE_BYTES).split(";", 2)[0].strip();
     if (!size.matches("[0-9a-fA-F]{1,15}")) {
       throw new ProtocolException("the response has a malformed chunk");
     }
@@ -115,7 +116,7 @@ final class ResponseBody {
   }
 
   private void skipTrailers() throws IOException {
-    for (int lines = 0; !reader.line(LONGEST_LINE).isEmpty(); lines++) {
+    for (int lines = 0; !reader.line(MAX_LINE_BYTES).isEmpty(); lines++) {
       if (lines > 64) {
         throw new ProtocolException("the response has too many trailers");
       }

@@ -4,17 +4,17 @@ import java.io.IOException;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// The headers of a response, as far as a call needs them (RFC 9112 §5). Nothing in them can make a
-/// call fail: what is odd is read as well as it can be, and costs the connection.
+/// The response headers that a call needs (RFC 9112 §5). A malformed header never fails the call:
+/// it is parsed leniently, and the connection is not reused.
 public final class ResponseHead {
-  /// How much of a header is kept, in bytes.
-  private static final int LONGEST_FIELD = 4096;
+  /// How much of each header is kept, in bytes.
+  private static final int MAX_FIELD_BYTES = 4096;
 
-  /// What common servers send at most, in bytes; more costs the connection.
+  /// The most that common servers send, in bytes. After more, the connection is not reused.
   private static final int ORDINARY = 16 << 10;
 
   private final StatusLine line;
-  private boolean odd;
+  private boolean malformed;
   private @Nullable String length;
   private @Nullable String coding;
   private @Nullable String connection;
@@ -24,22 +24,22 @@ public final class ResponseHead {
     this.line = line;
   }
 
-  /// Reads the headers that follow `line`, and the empty line behind them.
+  /// Reads the headers after `line`, including the empty line that ends them.
   public static ResponseHead read(StatusLine line, ResponseReader reader) throws IOException {
     ResponseHead head = new ResponseHead(line);
-    String field = reader.line(LONGEST_FIELD);
+    String field = reader.line(MAX_FIELD_BYTES);
     while (!field.isEmpty()) {
-      String next = reader.line(LONGEST_FIELD);
+      String next = reader.line(MAX_FIELD_BYTES);
       while (isContinued(next)) {
-        // An old way to break a long header into lines.
-        head.odd = true;
-        field = field.length() < LONGEST_FIELD ? field + ' ' + next.strip() : field;
-        next = reader.line(LONGEST_FIELD);
+        // Obsolete line folding.
+        head.malformed = true;
+        field = field.length() < MAX_FIELD_BYTES ? field + ' ' + next.strip() : field;
+        next = reader.line(MAX_FIELD_BYTES);
       }
       head.take(field);
       field = next;
     }
-    head.odd |= reader.count() > ORDINARY;
+    head.malformed |= reader.count() > ORDINARY;
     return head;
   }
 
@@ -53,7 +53,7 @@ public final class ResponseHead {
     while (end > 0 && field.charAt(end - 1) <= ' ') {
       end--;
     }
-    odd |= end < 1 || end < colon;
+    malformed |= end < 1 || end < colon;
     switch (end) {
       case 10 -> connection = is(field, "connection") ? joined(connection, field) : connection;
       case 11 -> retryAfter = is(field, "retry-after") ? first(retryAfter, field) : retryAfter;
@@ -71,10 +71,12 @@ public final class ResponseHead {
     return before == null ? value(field) : before;
   }
 
-  /// A header that comes twice means the same as one with both values.
+  /// Combines the values of a repeated header.
   private static String joined(@Nullable String before, String field) {
     String value = value(field).toLowerCase(Locale.ROOT);
-    return before == null ? value : before.length() > LONGEST_FIELD ? before : before + ',' + value;
+    return before == null
+        ? value
+        : before.length() > MAX_FIELD_BYTES ? before : before + ',' + value;
   }
 
   private static String value(String field) {
@@ -85,30 +87,30 @@ public final class ResponseHead {
     return line.status();
   }
 
-  /// What `Content-Length` says, in all headers of that name; null when there is none.
+  /// Returns the combined `Content-Length` headers, or null if there are none.
   @Nullable String length() {
     return length;
   }
 
-  /// What `Transfer-Encoding` says, likewise, in lower case.
+  /// Returns the combined `Transfer-Encoding` headers in lowercase, or null if there are none.
   @Nullable String coding() {
     return coding;
   }
 
-  /// What `Retry-After` says.
+  /// Returns the first `Retry-After` header, or null if there is none.
   @Nullable String retryAfter() {
     return retryAfter;
   }
 
-  /// Whether the receiver lets another request follow on the same connection, as far as it says.
+  /// Returns whether the receiver allows another request on this connection.
   boolean keepsAlive() {
     return line.current()
         && line.status() != 101
         && (connection == null || !connection.contains("close"));
   }
 
-  /// Whether it is written in a way that makes one doubt where the response ends.
-  boolean isOdd() {
-    return odd;
+  /// Returns whether the headers are irregular enough that the end of the response is uncertain.
+  boolean isMalformed() {
+    return malformed;
   }
 }

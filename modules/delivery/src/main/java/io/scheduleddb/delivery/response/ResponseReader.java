@@ -6,10 +6,10 @@ import java.io.InputStream;
 import java.net.ProtocolException;
 import java.nio.charset.StandardCharsets;
 
-/// The bytes that a receiver sends, buffered. One thread at a time.
+/// A buffered reader of a receiver's responses. Not thread-safe.
 public final class ResponseReader {
-  /// How much of a response may be lines, in bytes: what has more will never end.
-  private static final int MOST_LINES = 1 << 20;
+  /// The limit on all header, chunk and trailer lines of a response together.
+  private static final int MAX_LINE_BYTES_PER_RESPONSE = 1 << 20;
 
   private final InputStream in;
   private final byte[] buffer = new byte[4096];
@@ -22,28 +22,28 @@ public final class ResponseReader {
     this.in = in;
   }
 
-  /// Notes that a response is to come.
+  /// Prepares for the next response.
   public void begin() {
     answered = false;
     count = 0;
   }
 
-  /// Whether a byte has come since [#begin].
+  /// Returns whether any byte has arrived since [#begin].
   public boolean isAnswered() {
     return answered;
   }
 
-  /// How many bytes the lines had since [#begin].
+  /// Returns the number of bytes read as lines since [#begin].
   int count() {
     return count;
   }
 
-  /// Whether all that came was read.
+  /// Returns whether the buffer has no unread bytes.
   public boolean isEmpty() {
     return position == end;
   }
 
-  /// Reads one byte or more; -1 at the end.
+  /// Reads at least one byte, or returns -1 at the end of the stream.
   int read(byte[] bytes, int offset, int length) throws IOException {
     if (isEmpty() && !fill()) {
       return -1;
@@ -54,9 +54,11 @@ public final class ResponseReader {
     return read;
   }
 
-  /// Reads a line and its end (CRLF or LF), which isn't part of the answer; of a longer one, the
-  /// first `limit` bytes or some more. Throws [EOFException] when the connection ends before it,
-  /// [ProtocolException] when there are too many lines.
+  /// Reads a line and returns it without its CRLF or LF. A long line is truncated after at least
+  /// `limit` bytes.
+  ///
+  /// @throws EOFException if the connection ends first
+  /// @throws ProtocolException if the response has too many bytes in lines
   String line(int limit) throws IOException {
     String line = "";
     while (true) {
@@ -68,7 +70,7 @@ public final class ResponseReader {
         position++;
       }
       count += position - start + 1;
-      if (count > MOST_LINES) {
+      if (count > MAX_LINE_BYTES_PER_RESPONSE) {
         throw new ProtocolException("the response's header is too long");
       }
       boolean ends = position < end;

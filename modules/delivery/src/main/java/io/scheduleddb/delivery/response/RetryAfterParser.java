@@ -10,16 +10,15 @@ import org.jspecify.annotations.Nullable;
 
 /// Reads the `Retry-After` header: seconds, or a date (RFC 9110 §10.2.3).
 final class RetryAfterParser {
-  /// Nobody means more; it keeps sums of instants in range. The job's retry policy sets its own
-  /// cap.
-  private static final Duration LONGEST = Duration.ofDays(366);
+  /// Prevents overflow when the delay is added to an instant. The retry policy applies its own cap.
+  private static final Duration MAX_DELAY = Duration.ofDays(366);
 
   private static final Pattern SECONDS = Pattern.compile("[0-9]{1,15}");
 
   private RetryAfterParser() {}
 
-  /// The wait that `value` asks for, from `now`; null when it is neither form. A date that has
-  /// passed asks for none.
+  /// Returns the delay relative to `now`, or null if `value` is invalid. A past date means no
+  /// delay.
   static @Nullable Duration parse(String value, Instant now) {
     String text = value.strip();
     if (SECONDS.matcher(text).matches()) {
@@ -34,6 +33,6 @@ final class RetryAfterParser {
   }
 
   private static Duration bounded(Duration wait) {
-    return wait.isNegative() ? Duration.ZERO : wait.compareTo(LONGEST) > 0 ? LONGEST : wait;
+    return wait.isNegative() ? Duration.ZERO : wait.compareTo(MAX_DELAY) > 0 ? MAX_DELAY : wait;
   }
 }

@@ -3,22 +3,24 @@ package io.scheduleddb.delivery.response;
 import java.io.IOException;
 import java.net.ProtocolException;
 
-/// The first line of a response (RFC 9112 §4). Once the final one is there, the receiver has
-/// decided; whatever is wrong with the rest of its response changes nothing about that.
+/// The first line of a response (RFC 9112 §4). The final status decides the result of a call, even
+/// if the rest of the response is malformed.
 ///
-/// @param current whether the receiver speaks HTTP/1.1; an older one closes after each response
+/// @param current whether the receiver uses HTTP/1.1; an HTTP/1.0 receiver closes after each
+///   response
 public record StatusLine(int status, boolean current) {
   private static final String VERSION = "HTTP/1.";
 
-  /// How much of a line is looked at, in bytes.
-  private static final int LONGEST = 256;
+  /// How much of a line is examined, in bytes.
+  private static final int MAX_LINE_BYTES = 256;
 
-  /// Reads on until a final response has begun. Interim ones (1xx) and empty lines before it are
-  /// skipped. Throws [ProtocolException] when the answer isn't HTTP/1, and what [ResponseReader]
-  /// throws.
+  /// Reads up to the status line of the final response, skipping interim (1xx) responses and empty
+  /// lines.
+  ///
+  /// @throws ProtocolException if the response is not HTTP/1.x
   public static StatusLine read(ResponseReader reader) throws IOException {
     while (true) {
-      String line = reader.line(LONGEST);
+      String line = reader.line(MAX_LINE_BYTES);
       if (line.isEmpty()) {
         continue;
       }
@@ -27,12 +29,12 @@ public record StatusLine(int status, boolean current) {
         return read;
       }
       while (!line.isEmpty()) {
-        line = reader.line(LONGEST);
+        line = reader.line(MAX_LINE_BYTES);
       }
     }
   }
 
-  /// Reason phrases are optional, and say nothing.
+  /// Parses the version and status. The reason phrase is optional and ignored.
   private static StatusLine parse(String line) throws ProtocolException {
     int start = VERSION.length() + 1;
     while (start < line.length() && line.charAt(start) == ' ') {

@@ -1,2 +1,2 @@
-/// What is read of the answer of a receiver.
+/// Reads the responses of receivers.
 package io.scheduleddb.delivery.response;
