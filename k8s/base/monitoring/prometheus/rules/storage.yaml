@@ -47,3 +47,23 @@ groups:
           summary: "{{ $labels.job }} refused jobs: a limit is reached"
           description: Requests were answered with 507 within the last quarter of an hour.
           runbook: docs/alerts.md#scheduleddbcapacityrefusals
+
+      - alert: ScheduledDbDataQuarantined
+        expr: scheduled_db_quarantine_bytes > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: Node {{ $labels.node }} has quarantined damaged data
+          description: Its data failed a check and was replaced. Check its disk, then delete DATA_DIR/quarantine.
+          runbook: docs/alerts.md#scheduleddbdataquarantined
+
+      - alert: ScheduledDbReplicasDiffer
+        expr: scheduled_db_replicas_differ == 1
+        for: 10m
+        labels:
+          severity: critical
+        annotations:
+          summary: The replicas of {{ $labels.job }} differ
+          description: A content check found different data, and no replica was rebuilt automatically.
+          runbook: docs/alerts.md#scheduleddbreplicasdiffer

@@ -74,3 +74,27 @@ tests:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 23m
         exp_samples: []
+  - name: damaged data is quarantined
+    interval: 1m
+    input_series:
+      - {series: 'scheduled_db_quarantine_bytes{namespace="p",job="scheduled-db",node="n1"}', values: '0 4096x20'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 1m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 2m
+        exp_samples:
+          - {labels: '{alertname="ScheduledDbDataQuarantined"}', value: 1}
+  - name: replicas keep differing
+    interval: 1m
+    input_series:
+      - {series: 'scheduled_db_replicas_differ{namespace="p",job="scheduled-db",node="n1"}', values: '0 1x20'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 11m
+        exp_samples:
+          - {labels: '{alertname="ScheduledDbReplicasDiffer"}', value: 1}

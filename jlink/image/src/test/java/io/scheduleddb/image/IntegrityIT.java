@@ -94,7 +94,8 @@ class IntegrityIT {
       }
 
       assertEquals(0, intact.run(PATIENCE, "recover"), intact::lastOutput);
-      cluster.form(PATIENCE);
+      cluster.awaitMembers(PATIENCE, List.of(intact.start()));
+      damaged.forEach(ServerProcess::start);
       for (ServerProcess node : damaged) {
         awaitRebuilt(cluster, node, 1);
       }

@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /// Removes damaged rows from the store of a stopped node that has no other copy. An operator asks
-/// for it, and is told of every change. Everything happens in one transaction, which commits only
-/// if the store then passes a full check.
+/// for it, and gets a list of the changes. Everything happens in one transaction, which commits
+/// only if the store then passes a full check.
 public final class StoreRepair {
   /// A table with more damaged rows fails the final check.
   private static final int MAX_ROWS_PER_TABLE = 10_000;

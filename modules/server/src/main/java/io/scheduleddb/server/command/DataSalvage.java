@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.UUID;
 
 /// The part of `scheduled-db recover` that deals with damaged data: without `--discard-damaged` it
-/// refuses such data, and with it, it keeps whatever is intact.
+/// refuses such data, and with it, it keeps the intact rows.
 ///
 /// @param log the log of the node's old cluster
 record DataSalvage(

@@ -23,7 +23,7 @@ public final class DamageRecorder implements FailStop {
     this.exit = exit;
   }
 
-  /// Returns what is damaged, or null if `failure` has another cause, such as a full disk.
+  /// Returns the finding, or null if `failure` has another cause, such as a full disk.
   public static @Nullable String finding(Throwable failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof DamagedReplicaException

@@ -14,6 +14,8 @@ import java.util.concurrent.locks.ReentrantLock;
 /// Verifies the whole store of a running node, and stops the node if the store is damaged. One scan
 /// runs at a time, and callers that wait for it share the next one. Any thread.
 public final class StoreVerifier {
+  private static final System.Logger LOG = System.getLogger("scheduled-db");
+
   private final JobStore store;
   private final FailStop failStop;
   private final ReentrantLock scanning = new ReentrantLock(true);
@@ -53,6 +55,7 @@ public final class StoreVerifier {
       if (e.isCorrupt()) {
         failStop.fail("the store failed verification", e);
       }
+      LOG.log(System.Logger.Level.WARNING, "the store could not be verified", e);
       throw new ProblemException(
           Problem.Kind.UNAVAILABLE, "this node's store failed verification; use another node");
     }
