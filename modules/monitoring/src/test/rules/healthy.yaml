@@ -25,6 +25,8 @@ tests:
       - {series: 'scheduled_db_disk_used_ratio{namespace="prod",job="prod-scheduled-db",node="n1"}', values: '0.4x39 stale _x3 0.4x196'}
       - {series: 'scheduled_db_disk_limit_ratio{namespace="prod",job="prod-scheduled-db",node="n1"}', values: '0.8x39 stale _x3 0.8x196'}
       - {series: 'scheduled_db_storage_full{namespace="prod",job="prod-scheduled-db",node="n1"}', values: '0x39 stale _x3 0x196'}
+      - {series: 'scheduled_db_quarantine_bytes{namespace="prod",job="prod-scheduled-db",node="n1"}', values: '0x39 stale _x3 0x196'}
+      - {series: 'scheduled_db_replicas_differ{namespace="prod",job="prod-scheduled-db",node="n1"}', values: '0x39 stale _x3 0x196'}
       - {series: 'process_open_fds{namespace="prod",job="prod-scheduled-db",node="n1"}', values: '80x39 stale _x3 80x196'}
       - {series: 'process_max_fds{namespace="prod",job="prod-scheduled-db",node="n1"}', values: '1024x39 stale _x3 1024x196'}
       - {series: 'process_start_time_seconds{namespace="prod",job="prod-scheduled-db",node="n1"}', values: '0x39 stale _x3 660x196'}
@@ -72,6 +74,8 @@ tests:
       - {series: 'scheduled_db_disk_used_ratio{namespace="prod",job="prod-scheduled-db",node="n2"}', values: '0.4x47 stale _x3 0.4x188'}
       - {series: 'scheduled_db_disk_limit_ratio{namespace="prod",job="prod-scheduled-db",node="n2"}', values: '0.8x47 stale _x3 0.8x188'}
       - {series: 'scheduled_db_storage_full{namespace="prod",job="prod-scheduled-db",node="n2"}', values: '0x47 stale _x3 0x188'}
+      - {series: 'scheduled_db_quarantine_bytes{namespace="prod",job="prod-scheduled-db",node="n2"}', values: '0x47 stale _x3 0x188'}
+      - {series: 'scheduled_db_replicas_differ{namespace="prod",job="prod-scheduled-db",node="n2"}', values: '0x47 stale _x3 0x188'}
       - {series: 'process_open_fds{namespace="prod",job="prod-scheduled-db",node="n2"}', values: '80x47 stale _x3 80x188'}
       - {series: 'process_max_fds{namespace="prod",job="prod-scheduled-db",node="n2"}', values: '1024x47 stale _x3 1024x188'}
       - {series: 'process_start_time_seconds{namespace="prod",job="prod-scheduled-db",node="n2"}', values: '0x47 stale _x3 780x188'}
@@ -119,6 +123,8 @@ tests:
       - {series: 'scheduled_db_disk_used_ratio{namespace="prod",job="prod-scheduled-db",node="n3"}', values: '0.4x55 stale _x3 0.4x180'}
       - {series: 'scheduled_db_disk_limit_ratio{namespace="prod",job="prod-scheduled-db",node="n3"}', values: '0.8x55 stale _x3 0.8x180'}
       - {series: 'scheduled_db_storage_full{namespace="prod",job="prod-scheduled-db",node="n3"}', values: '0x55 stale _x3 0x180'}
+      - {series: 'scheduled_db_quarantine_bytes{namespace="prod",job="prod-scheduled-db",node="n3"}', values: '0x55 stale _x3 0x180'}
+      - {series: 'scheduled_db_replicas_differ{namespace="prod",job="prod-scheduled-db",node="n3"}', values: '0x55 stale _x3 0x180'}
       - {series: 'process_open_fds{namespace="prod",job="prod-scheduled-db",node="n3"}', values: '80x55 stale _x3 80x180'}
       - {series: 'process_max_fds{namespace="prod",job="prod-scheduled-db",node="n3"}', values: '1024x55 stale _x3 1024x180'}
       - {series: 'process_start_time_seconds{namespace="prod",job="prod-scheduled-db",node="n3"}', values: '0x55 stale _x3 900x180'}
