@@ -117,6 +117,11 @@ public final class CallTracker {
     return unsettled.containsKey(entry);
   }
 
+  /// As [Courier#canDeliver].
+  boolean canDeliver(Job job) {
+    return courier.canDeliver(job);
+  }
+
   /// Whether a call of another occurrence of its job is under way. One of its own that was lost
   /// counts as under way, and is what it is to make anew.
   boolean isBusyBeside(SlotEntry entry, Job job) {

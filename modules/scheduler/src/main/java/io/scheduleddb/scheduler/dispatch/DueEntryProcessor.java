@@ -42,6 +42,9 @@ public final class DueEntryProcessor {
   /// to be recorded as missed, so that no limit of calls holds it back.
   private static final Duration BUSY = Duration.ofMillis(10);
 
+  /// How long a call waits when this node lacks the key for one of its secrets.
+  private static final Duration KEY_MISSING = Duration.ofSeconds(5);
+
   private final JobStore.Reader reader;
   private final SlotReader streams;
   private final DueTimes dues;
@@ -282,7 +285,7 @@ public final class DueEntryProcessor {
       complete(entry, job, grant, index);
     } else if (goes
         && (intent instanceof DispatchDecision.Deliver || entries.catchUp().isLetGo(entry))) {
-      Instant start = gate.start(standing, entry, now);
+      Instant start = calls.canDeliver(job) ? gate.start(standing, entry, now) : now.plus(KEY_MISSING);
       start = start.isAfter(now) ? start : namespaces.start(job, entry, now);
       if (start.isAfter(now)) {
         entries.delay(entry, start);
