@@ -1,8 +1,8 @@
 # Rules for the Prometheus adapter, as values of its Helm chart. A metric is that of a StatefulSet, whose name is the label `job`.
 #
 # Both are 0 while another node wouldn't help: when in most nodes no thread has been waiting for a processor within the last two
-# minutes, so that receivers are what is slow. What waits for a busy host, or is made up for after an outage, isn't counted as
-# late.
+# minutes, so that receivers are what is slow. Deliveries that wait for a slow receiver, and the backlog from an outage, don't
+# count as late.
 rules:
   custom:
     # How long the oldest due delivery has been waiting.

@@ -285,7 +285,8 @@ public final class DueEntryProcessor {
       complete(entry, job, grant, index);
     } else if (goes
         && (intent instanceof DispatchDecision.Deliver || entries.catchUp().isLetGo(entry))) {
-      Instant start = calls.canDeliver(job) ? gate.start(standing, entry, now) : now.plus(KEY_MISSING);
+      Instant start =
+          calls.canDeliver(job) ? gate.start(standing, entry, now) : now.plus(KEY_MISSING);
       start = start.isAfter(now) ? start : namespaces.start(job, entry, now);
       if (start.isAfter(now)) {
         entries.delay(entry, start);
