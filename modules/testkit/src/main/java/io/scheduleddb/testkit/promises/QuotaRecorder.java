@@ -1,0 +1,109 @@
+package io.scheduleddb.testkit.promises;
+
+import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.job.JobFilter;
+import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.LogEntry;
+import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.namespace.Quota;
+import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.testkit.simulation.SimulatedCluster;
+import io.scheduleddb.testkit.simulation.SimulatedNode;
+import io.scheduleddb.testkit.simulation.SimulationObserver;
+import io.scheduleddb.testkit.simulation.SimulationTrace;
+import java.time.Duration;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// Observes a history with one namespace that has quotas, and has their promises check it. It also
+/// checks that quotas lose no notification.
+public final class QuotaRecorder implements SimulationObserver {
+  private static final Pattern DIGEST = Pattern.compile("\"count\":(\\d+)");
+
+  private final SimulatedCluster cluster;
+  private final SimulationTrace trace;
+  private final QuotasHold stored;
+  private final CallQuotasHold calls;
+  private long newest = -1;
+  private long notified;
+  private boolean deleted;
+
+  /// @param callLimits the namespace's limits for calls, which never change
+  public QuotaRecorder(
+      SimulatedCluster cluster, SimulationTrace trace, NamespaceName name, Quota callLimits) {
+    this.cluster = cluster;
+    this.trace = trace;
+    this.stored = new QuotasHold(name);
+    this.calls = new CallQuotasHold(callLimits);
+  }
+
+  @Override
+  public void applied(SimulatedNode node, LogEntry entry, List<Reply> replies) {
+    if (entry.position().index() <= newest) {
+      return;
+    }
+    newest = entry.position().index();
+    for (int i = 0; i < replies.size(); i++) {
+      Command command = entry.commands().get(i);
+      Reply reply = replies.get(i);
+      trace.note(cluster.now(), node, entry.position(), command, reply);
+      stored.follow(command, reply, entry.time());
+      deleted |= command instanceof Command.DeleteNamespace;
+      if (command instanceof Command.SendNotices send && reply instanceof Reply.Done) {
+        for (Command.CreateJob job : send.jobs()) {
+          Matcher digest = DIGEST.matcher(String.valueOf(job.spec().target().payload()));
+          notified += digest.find() ? Long.parseLong(digest.group(1)) : 1;
+        }
+      }
+    }
+  }
+
+  @Override
+  public void caughtUp(SimulatedNode node) {
+    stored.checkDeleted(node.reader());
+  }
+
+  /// Calls in flight when the namespace is deleted no longer count against it, so checks end there.
+  @Override
+  public void started(SimulatedNode node, Courier.Delivery delivery) {
+    if (!deleted) {
+      calls.start(leader(node, delivery), node.clock());
+    }
+  }
+
+  /// A call arrives, and its receiver responds after `duration`.
+  public void arrived(SimulatedNode node, Courier.Delivery delivery, Duration duration) {
+    if (!deleted) {
+      calls.occupy(leader(node, delivery), cluster.now(), cluster.now().plus(duration));
+    }
+  }
+
+  private String leader(SimulatedNode node, Courier.Delivery delivery) {
+    return node.id() + " " + cluster.committed().get((int) delivery.fence()).position().term();
+  }
+
+  @Override
+  public void happened(SimulatedNode node, String what) {
+    trace.note(cluster.now(), node, what);
+    if (what.equals(EventRecorder.CUT)) {
+      calls.aborted();
+    }
+  }
+
+  /// Checks, once the cluster is idle, that each completed job with `on_success` was reported once.
+  public void end(JobStore.Reader reader) {
+    stored.check(reader.notices().recipients(1).isEmpty(), "notifications are still held");
+    long completed =
+        reader.jobs(JobFilter.ALL, 0, Integer.MAX_VALUE).stream()
+            .filter(job ->
+                job.status() == JobStatus.COMPLETED
+                    && !job.spec().notices().equals(JobNotices.SILENT))
+            .count();
+    stored.check(
+        deleted || notified == completed, "notifications lost or repeated", notified, completed);
+  }
+}
