@@ -78,7 +78,7 @@ public interface Courier extends AutoCloseable {
   ///
   /// @param due the due instant of the occurrence
   /// @param webhookId the stable id of the occurrence
-  /// @param fence the log index of the grant
+  /// @param fence the leader's log index when it started the call
   /// @param trace what the receiver is told of the trace; null: nothing
   /// @param queue the name of the job's queue; null: it is in none
   /// @param signing the secrets that sign the call

@@ -2,6 +2,7 @@ package io.scheduleddb.scheduler.dispatch;
 
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.scheduler.coordination.InFlightAttempt;
 import io.scheduleddb.scheduler.coordination.JobLocks;
@@ -77,10 +78,11 @@ public final class AttemptRecorder {
     }
   }
 
-  /// A call ended. When the receiver is gone, nothing more of the job starts until the log has
-  /// paused it.
+  /// Records the end of a call. If the record may pause the job, no other call of the job starts
+  /// until it is applied: the pause removes the next entry on the assumption that it hasn't
+  /// started.
   void ended(InFlightAttempt flight, Command.RecordAttempt attempt) {
-    if (attempt.pauseJob() && gone.add(flight.entry())) {
+    if (mayPause(flight.job(), attempt) && gone.add(flight.entry())) {
       holds.hold(flight.job().id(), flight);
     }
     var waiting = advancing.get(new Occurrence(flight.entry().job(), flight.entry().due()));
@@ -89,6 +91,13 @@ public final class AttemptRecorder {
     } else {
       waiting.add(attempt);
     }
+  }
+
+  private static boolean mayPause(Job job, Command.RecordAttempt attempt) {
+    boolean failed =
+        attempt.verdict() instanceof Command.Verdict.Final(Outcome outcome, _)
+            && outcome != Outcome.COMPLETED;
+    return attempt.pauseJob() || (failed && job.spec().policies().pauseAfterFailures() > 0);
   }
 
   /// The log has settled the entry of a call; true when its job was held for it.

@@ -124,13 +124,11 @@ public record SecretCourier(
         .toList();
   }
 
-  /// As a courier tells it: on another thread.
+  /// Reports on the calling thread, which keeps simulations deterministic. The dispatcher's
+  /// callback only enqueues a message.
   private void fail(Caller caller, String why) {
     Instant now = clock.instant();
-    Thread.ofVirtual()
-        .name("delivery-without-secret")
-        .start(() ->
-            caller.ended(new Attempt.Result(now, now, 0, null, ErrorType.UNKNOWN, why, null)));
+    caller.ended(new Attempt.Result(now, now, 0, null, ErrorType.UNKNOWN, why, null));
   }
 
   /// @param secrets that were sent

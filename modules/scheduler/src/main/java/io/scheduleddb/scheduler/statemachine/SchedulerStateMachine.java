@@ -101,6 +101,7 @@ public final class SchedulerStateMachine implements StateMachine {
 
   @Override
   public List<List<Reply>> apply(List<LogEntry> entries) {
+    fence.log().advance(entries);
     List<Inbox.Message> effects = new ArrayList<>();
     List<List<Reply>> replies = store.write(writer -> applyAll(entries, writer, effects));
     entries.stream()

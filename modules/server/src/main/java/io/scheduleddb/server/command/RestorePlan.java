@@ -18,7 +18,7 @@ import java.util.UUID;
 ///
 /// ## The log of the new cluster
 ///
-/// Every call carries the log index of its grant, and receivers refuse calls with a lower one than
+/// Every call carries the log index at its start, and receivers refuse calls with a lower one than
 /// they have seen (`Scheduled-Fence`). The old cluster went on after the backup, nobody knows how
 /// far, and so may have clusters that were restored from the same backup before. So the new log
 /// begins at the microseconds since 1970: every log grows by less than one entry a microsecond, and
