@@ -56,6 +56,9 @@ import org.jspecify.annotations.Nullable;
 final class Simulation implements AutoCloseable {
   static final Instant START = SimulatedCluster.START;
 
+  /// Whether the disk is under pressure.
+  boolean diskPressure;
+
   private final SqliteJobStore store;
   private final SchedulerOptions options;
   private final Random random;
@@ -184,7 +187,8 @@ final class Simulation implements AutoCloseable {
     stateMachine = parts.stateMachine();
     scheduler =
         parts.connect(
-            new SimulatedLog(this::submit, this::readable, () -> confirmed.getAsBoolean()),
+            new SimulatedLog(this::submit, this::readable, () -> confirmed.getAsBoolean())
+                .withDiskPressure(() -> diskPressure),
             courier,
             () -> shortage,
             Tracing.NONE,

@@ -15,6 +15,7 @@ import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.store.ApiKeyStore;
 import io.scheduleddb.api.store.AuditStore;
 import io.scheduleddb.api.store.CalendarStore;
+import io.scheduleddb.api.store.EarlyPurgeStore;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.NamespaceStore;
 import io.scheduleddb.api.store.NoticeStore;
@@ -67,6 +68,11 @@ final class SqliteReader implements JobStore.Reader {
   @Override
   public AuditStore.Reader audit() {
     return new AuditReader(store);
+  }
+
+  @Override
+  public EarlyPurgeStore.Reader earlyPurge() {
+    return new EarlyPurgeReader(store);
   }
 
   @Override

@@ -13,6 +13,7 @@ import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.store.ApiKeyStore;
 import io.scheduleddb.api.store.AuditStore;
 import io.scheduleddb.api.store.CalendarStore;
+import io.scheduleddb.api.store.EarlyPurgeStore;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.NamespaceStore;
 import io.scheduleddb.api.store.NoticeStore;
@@ -26,6 +27,7 @@ import io.scheduleddb.storage.table.ApiKeyTable;
 import io.scheduleddb.storage.table.AuditTable;
 import io.scheduleddb.storage.table.CalendarTable;
 import io.scheduleddb.storage.table.DeliveryStateTable;
+import io.scheduleddb.storage.table.EarlyPurgeTable;
 import io.scheduleddb.storage.table.GrantTable;
 import io.scheduleddb.storage.table.HistoryRows;
 import io.scheduleddb.storage.table.IdempotencyKeyTable;
@@ -74,6 +76,7 @@ final class SqliteWriter implements JobStore.Writer {
   private final NamespaceTable namespaces;
   private final QueueWriter queues;
   private final Purge purge;
+  private final EarlyPurgeWriter earlyPurge;
 
   /// Reads what the store is at. The session must be entered.
   ///
@@ -99,6 +102,7 @@ final class SqliteWriter implements JobStore.Writer {
     counts = new StatusCountTable(session);
     namespaces = new NamespaceTable(session, meta, counts, usage);
     queues = new QueueWriter(session);
+    earlyPurge = new EarlyPurgeWriter(new EarlyPurgeTable(session), this, meta, history);
     purge = new Purge(session, this, keys, history);
   }
 
@@ -154,6 +158,11 @@ final class SqliteWriter implements JobStore.Writer {
   @Override
   public AuditStore.Writer audit() {
     return audit;
+  }
+
+  @Override
+  public EarlyPurgeStore.Writer earlyPurge() {
+    return earlyPurge;
   }
 
   @Override

@@ -75,6 +75,8 @@ public interface JobStore extends AutoCloseable {
 
     NoticeStore.Writer notices();
 
+    EarlyPurgeStore.Writer earlyPurge();
+
     /// Returns whether deliveries are paused.
     DeliveryState deliveryState();
 
@@ -178,6 +180,8 @@ public interface JobStore extends AutoCloseable {
     AuditStore.Reader audit();
 
     NoticeStore.Reader notices();
+
+    EarlyPurgeStore.Reader earlyPurge();
 
     NamespaceStore.Reader namespaces();
 

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 ///   start calls, and so how long its successor waits; what the log's side takes for granted of it
 ///   is [#MAX_FENCE_WINDOW]
 /// @param defaults for jobs that don't say it themselves
+/// @param earlyPurge whether successful history is purged early when space runs short
 public record SchedulerOptions(
     String node,
     Duration slotGap,
@@ -35,7 +36,8 @@ public record SchedulerOptions(
     Duration retention,
     Duration auditRetention,
     Duration fenceWindow,
-    Defaults defaults) {
+    Defaults defaults,
+    EarlyPurge earlyPurge) {
   /// No fence window is longer. A constant, because the application of log entries depends on it,
   /// and must be the same on every node.
   public static final Duration MAX_FENCE_WINDOW = Duration.ofSeconds(5);
@@ -75,6 +77,36 @@ public record SchedulerOptions(
     Invariant.check(maxBuffered >= 1, "max buffered entries", maxBuffered);
   }
 
+  /// Creates options with the default for early purging.
+  public SchedulerOptions(
+      String node,
+      Duration slotGap,
+      int maxInFlight,
+      int maxInFlightPerHost,
+      long maxInFlightBytes,
+      int maxBuffered,
+      int catchUpRate,
+      long jobLimit,
+      Duration retention,
+      Duration auditRetention,
+      Duration fenceWindow,
+      Defaults defaults) {
+    this(
+        node,
+        slotGap,
+        maxInFlight,
+        maxInFlightPerHost,
+        maxInFlightBytes,
+        maxBuffered,
+        catchUpRate,
+        jobLimit,
+        retention,
+        auditRetention,
+        fenceWindow,
+        defaults,
+        EarlyPurge.AUTO);
+  }
+
   /// The same for a store that lives for a moment, in which years may pass.
   public SchedulerOptions keepingAll() {
     return new SchedulerOptions(
@@ -89,7 +121,8 @@ public record SchedulerOptions(
         JobSimulation.MAX_SPAN.multipliedBy(2),
         auditRetention,
         fenceWindow,
-        defaults);
+        defaults,
+        EarlyPurge.OFF);
   }
 
   public Slots slots() {

@@ -2,6 +2,7 @@ package io.scheduleddb.server.config;
 
 import io.scheduleddb.api.cluster.DiscoveryStrategy;
 import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.scheduler.config.EarlyPurge;
 import io.scheduleddb.tracing.TracingOptions;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -107,6 +108,7 @@ public record Configuration(
       int catchUpRate,
       int requestBytes,
       Duration retention,
+      EarlyPurge earlyPurge,
       Duration auditRetention,
       @Nullable Integer attempts,
       Duration attemptTimeout,
@@ -238,6 +240,7 @@ public record Configuration(
             Duration.ofHours(720),
             Duration.ofMinutes(1),
             Duration.ofDays(3660)),
+        settings.choice(Setting.EARLY_HISTORY_PURGE, EarlyPurge.AUTO, EarlyPurge.class),
         settings.duration(
             Setting.AUDIT_RETENTION,
             Duration.ofHours(720),

@@ -213,6 +213,7 @@ public record ModuleOptionsFactory(Configuration configuration, String version) 
             limits.attempts(),
             limits.attemptTimeout(),
             configuration.secrets().signing(),
-            new SchedulerOptions.Notices(configuration.notices(), configuration.publicUrl())));
+            new SchedulerOptions.Notices(configuration.notices(), configuration.publicUrl())),
+        limits.earlyPurge());
   }
 }

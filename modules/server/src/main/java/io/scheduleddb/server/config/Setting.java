@@ -96,6 +96,9 @@ public enum Setting {
   MAX_REQUEST_BODY_SIZE("largest request body, in bytes or with KB or MB; default 1MB"),
   EXECUTION_HISTORY_RETENTION(
       "how long finished jobs and the execution history are kept; default 720h"),
+  EARLY_HISTORY_PURGE(
+      "purge the oldest successful history when space runs short: on, off or auto; default auto,"
+          + " which is on unless the cluster was upgraded from 1.0"),
   AUDIT_RETENTION("how long the audit log is kept; default 720h"),
   MAX_EXECUTION_ATTEMPTS(
       "attempts for jobs without retry settings, 1 to 100, seconds apart; default: 14"

@@ -42,6 +42,9 @@ public final class SimulatedCluster implements AutoCloseable {
   /// Is told of everything.
   public SimulationObserver observer = SimulationObserver.NONE;
 
+  /// Whether a voter's disk is under pressure.
+  public boolean diskPressure;
+
   /// As [SimulatedCourier.Receiver], told who calls.
   @FunctionalInterface
   public interface Receiver {

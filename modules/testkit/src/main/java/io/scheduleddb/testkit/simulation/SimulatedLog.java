@@ -21,6 +21,7 @@ public final class SimulatedLog implements Replicator {
   private final Function<Command, CompletableFuture<Reply>> log;
   private final Reading reading;
   private final BooleanSupplier confirmed;
+  private BooleanSupplier diskPressure = () -> false;
   private boolean asking;
   private @Nullable CompletableFuture<Reply> sent;
 
@@ -44,6 +45,17 @@ public final class SimulatedLog implements Replicator {
     this.log = log;
     this.reading = reading;
     this.confirmed = confirmed;
+  }
+
+  /// Sets how this log learns that a voter's disk is under pressure, and returns it.
+  public SimulatedLog withDiskPressure(BooleanSupplier source) {
+    diskPressure = source;
+    return this;
+  }
+
+  @Override
+  public boolean isUnderDiskPressure() {
+    return diskPressure.getAsBoolean();
   }
 
   /// Asks what a user asks.

@@ -60,7 +60,9 @@ public final class SimulatedNode implements AutoCloseable {
     SchedulerFactory.Starting parts =
         cluster.schedulers().create(limits, store, this::clock, cluster.random());
     stateMachine = parts.stateMachine();
-    log = new SimulatedLog(this::submit, replica::readable, replica::mayDeliver);
+    log =
+        new SimulatedLog(this::submit, replica::readable, replica::mayDeliver)
+            .withDiskPressure(() -> cluster.diskPressure);
     scheduler =
         parts.connect(
             log,

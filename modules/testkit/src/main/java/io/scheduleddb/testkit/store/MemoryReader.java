@@ -16,6 +16,7 @@ import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.store.ApiKeyStore;
 import io.scheduleddb.api.store.AuditStore;
 import io.scheduleddb.api.store.CalendarStore;
+import io.scheduleddb.api.store.EarlyPurgeStore;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.JobStore.DueJob;
 import io.scheduleddb.api.store.JobStore.SlotLoad;
@@ -54,6 +55,11 @@ final class MemoryReader implements JobStore.Reader {
   @Override
   public AuditStore.Reader audit() {
     return new MemoryAudit.Committed(store);
+  }
+
+  @Override
+  public EarlyPurgeStore.Reader earlyPurge() {
+    return new MemoryEarlyPurge.Committed(store);
   }
 
   @Override

@@ -13,6 +13,7 @@ import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.store.ApiKeyStore;
 import io.scheduleddb.api.store.AuditStore;
 import io.scheduleddb.api.store.CalendarStore;
+import io.scheduleddb.api.store.EarlyPurgeStore;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.NamespaceStore;
 import io.scheduleddb.api.store.NoticeStore;
@@ -68,6 +69,11 @@ final class MemoryWriter implements JobStore.Writer {
   @Override
   public SecretStore.Writer secrets() {
     return new MemorySecrets(tables(), this);
+  }
+
+  @Override
+  public EarlyPurgeStore.Writer earlyPurge() {
+    return new MemoryEarlyPurge(tables(), this);
   }
 
   @Override

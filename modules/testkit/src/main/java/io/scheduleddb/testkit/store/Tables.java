@@ -61,6 +61,8 @@ final class Tables {
   final NavigableMap<Occurrence, QueueTicket> turns = new TreeMap<>();
   final NavigableMap<Notice.Place, Notice> notices = new TreeMap<>(MemoryNotices.ORDER);
   final NavigableMap<String, JobNotices> noticeDefaults = new TreeMap<>();
+  final NavigableMap<String, Boolean> newCluster = new TreeMap<>();
+  final NavigableMap<String, Instant> purgeMarks = new TreeMap<>();
   final NavigableMap<String, String> zoneData = new TreeMap<>();
   final NavigableMap<String, DeliveryState> deliveryState = new TreeMap<>();
   final NavigableMap<Long, String> reckonedBy = new TreeMap<>();
@@ -124,6 +126,8 @@ final class Tables {
         turns,
         notices,
         noticeDefaults,
+        newCluster,
+        purgeMarks,
         zoneData,
         deliveryState,
         reckonedBy);

@@ -1,0 +1,65 @@
+package io.scheduleddb.api.store;
+
+import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.log.Command.Recorded;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Port: the part of a [JobStore] that purges successful history before its retention has ended.
+///
+/// History is what keeps a job from being called twice for one scheduled time. A job whose history
+/// was purged early therefore keeps a small **purge mark** under its id, which outlives the job.
+public interface EarlyPurgeStore {
+
+  /// The reading side. Any thread.
+  interface Reader {
+    /// Returns whether the cluster had log format 18 or later before it stored its first job.
+    boolean isNewCluster();
+
+    /// Returns the time up to which executions of a job were purged early; null if none were.
+    @Nullable Instant purgedThrough(JobId id);
+
+    /// Examines up to `limit` executions of all namespaces, oldest first, and returns the completed
+    /// ones of `namespace`. Leaves out jobs with a notification that hasn't been sent.
+    ///
+    /// @param after where the previous scan ended; null to start with the oldest
+    /// @param before only executions that ended before this time are examined
+    Scan scan(NamespaceName namespace, @Nullable Recorded after, Instant before, int limit);
+  }
+
+  /// The writing side, valid inside [JobStore#write] only.
+  interface Writer {
+    /// Makes [Reader#isNewCluster] true, unless a job or a namespace has ever been stored.
+    void markNewIfUnused();
+
+    /// As [Reader#purgedThrough].
+    @Nullable Instant purgedThrough(JobId id);
+
+    /// Sets the purge mark of a job.
+    void mark(JobId id, Instant through);
+
+    /// Removes the purge mark of a job; returns false if it has none.
+    boolean unmark(JobId id);
+
+    /// Removes up to `limit` marks older than `before`, and returns how many.
+    int expireMarks(Instant before, int limit);
+
+    /// Removes the outcome and the attempts of an execution.
+    void removeExecution(long job, Instant due);
+
+    /// Removes a job unless it has any history left.
+    void removeIfWithoutHistory(Job job);
+  }
+
+  /// The result of [Reader#scan].
+  ///
+  /// @param last the last execution that was examined; null if there was none
+  record Scan(List<Recorded> completed, @Nullable Recorded last) {
+    public Scan {
+      completed = List.copyOf(completed);
+    }
+  }
+}

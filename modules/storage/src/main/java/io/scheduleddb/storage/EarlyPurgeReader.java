@@ -1,0 +1,34 @@
+package io.scheduleddb.storage;
+
+import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.log.Command.Recorded;
+import io.scheduleddb.api.store.EarlyPurgeStore;
+import io.scheduleddb.storage.table.EarlyPurgeTable;
+import java.time.Instant;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// The reading side of early purging.
+record EarlyPurgeReader(SqliteJobStore store) implements EarlyPurgeStore.Reader {
+  private <T extends @Nullable Object> T read(Function<EarlyPurgeTable, T> query) {
+    return store.read(
+        open -> open.readers().read(session -> query.apply(new EarlyPurgeTable(session))));
+  }
+
+  @Override
+  public boolean isNewCluster() {
+    return read(EarlyPurgeTable::isNewCluster);
+  }
+
+  @Override
+  public @Nullable Instant purgedThrough(JobId id) {
+    return this.<@Nullable Instant>read(table -> table.purgedThrough(id));
+  }
+
+  @Override
+  public EarlyPurgeStore.Scan scan(
+      NamespaceName namespace, @Nullable Recorded after, Instant before, int limit) {
+    return read(table -> table.scan(namespace, after, before, limit));
+  }
+}

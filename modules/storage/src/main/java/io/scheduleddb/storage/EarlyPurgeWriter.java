@@ -1,0 +1,71 @@
+package io.scheduleddb.storage;
+
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.store.EarlyPurgeStore;
+import io.scheduleddb.storage.table.EarlyPurgeTable;
+import io.scheduleddb.storage.table.HistoryRows;
+import io.scheduleddb.storage.table.MetaTable;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/// The writing side of early purging. Usable only while the writer's session is entered.
+final class EarlyPurgeWriter implements EarlyPurgeStore.Writer {
+  private final EarlyPurgeTable table;
+  private final SqliteWriter writer;
+  private final MetaTable meta;
+  private final HistoryRows history;
+
+  /// False only if there are no marks, which saves a lookup for every new job.
+  private boolean mayHaveMarks;
+
+  EarlyPurgeWriter(
+      EarlyPurgeTable table, SqliteWriter writer, MetaTable meta, HistoryRows history) {
+    this.table = table;
+    this.writer = writer;
+    this.meta = meta;
+    this.history = history;
+    mayHaveMarks = table.hasMarks();
+  }
+
+  @Override
+  public void markNewIfUnused() {
+    if (meta.isUnused()) {
+      table.markNew();
+    }
+  }
+
+  @Override
+  public @Nullable Instant purgedThrough(JobId id) {
+    return mayHaveMarks ? table.purgedThrough(id) : null;
+  }
+
+  @Override
+  public void mark(JobId id, Instant through) {
+    mayHaveMarks = true;
+    table.mark(id, through);
+  }
+
+  @Override
+  public boolean unmark(JobId id) {
+    return mayHaveMarks && table.unmark(id);
+  }
+
+  @Override
+  public int expireMarks(Instant before, int limit) {
+    return mayHaveMarks ? table.expireMarks(before, limit) : 0;
+  }
+
+  @Override
+  public void removeExecution(long job, Instant due) {
+    history.attempts(job, due, Integer.MAX_VALUE);
+    history.outcome(job, due);
+  }
+
+  @Override
+  public void removeIfWithoutHistory(Job job) {
+    if (!table.hasHistory(job.number())) {
+      writer.forget(job);
+    }
+  }
+}

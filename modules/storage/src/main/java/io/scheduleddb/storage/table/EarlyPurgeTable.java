@@ -1,0 +1,126 @@
+package io.scheduleddb.storage.table;
+
+import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.log.Command.Recorded;
+import io.scheduleddb.api.store.EarlyPurgeStore;
+import io.scheduleddb.storage.sqlite.Row;
+import io.scheduleddb.storage.sqlite.Session;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// The tables `purge_mark` and `new_cluster`, and the scan for successful history.
+public final class EarlyPurgeTable {
+  private static final String IS_NEW = "SELECT one FROM new_cluster";
+  private static final String MARK_NEW = "INSERT OR IGNORE INTO new_cluster VALUES (1)";
+  private static final String ANY_MARK = "SELECT key FROM purge_mark LIMIT 1";
+  private static final String THROUGH = "SELECT through FROM purge_mark WHERE key = ?";
+  private static final String MARK = "INSERT OR REPLACE INTO purge_mark VALUES (?, ?)";
+  private static final String UNMARK = "DELETE FROM purge_mark WHERE key = ?";
+  private static final String EXPIRE =
+      """
+      DELETE FROM purge_mark WHERE key IN (
+        SELECT key FROM purge_mark WHERE through < ? ORDER BY through, key LIMIT ?)\
+      """;
+  private static final String HAS_HISTORY =
+      """
+      SELECT EXISTS (SELECT 1 FROM ledger WHERE job = ?1)
+        OR EXISTS (SELECT 1 FROM attempt WHERE job = ?1)\
+      """;
+
+  /// Reads the index alone for executions of other namespaces. Outcome 0 is `completed`.
+  private static final String SCAN =
+      """
+      SELECT job, due, recorded_at, CASE WHEN job BETWEEN ?1 AND ?2 THEN outcome = 0 ELSE 0 END
+      FROM ledger INDEXED BY ledger_by_age
+      WHERE (recorded_at, job, due) > (?3, ?4, ?5) AND recorded_at < ?6
+      ORDER BY recorded_at, job, due LIMIT ?7\
+      """;
+
+  /// Bounded: with a larger backlog, a notification may lose the details of its job.
+  private static final String NOTIFYING = "SELECT job FROM notice LIMIT 10000";
+
+  private static final Recorded START =
+      new Recorded(0, Instant.EPOCH, Instant.ofEpochMilli(Long.MIN_VALUE));
+
+  private final Session session;
+
+  public EarlyPurgeTable(Session session) {
+    this.session = session;
+  }
+
+  public boolean isNewCluster() {
+    return session.sql(IS_NEW).first(Row::number) != null;
+  }
+
+  public void markNew() {
+    session.sql(MARK_NEW).run();
+  }
+
+  public boolean hasMarks() {
+    return session.sql(ANY_MARK).first(Row::number) != null;
+  }
+
+  public @Nullable Instant purgedThrough(JobId id) {
+    return session.sql(THROUGH).number(key(id)).first(Row::instant);
+  }
+
+  public void mark(JobId id, Instant through) {
+    long key = key(id);
+    session.sql(MARK).number(key).instant(through).run();
+  }
+
+  public boolean unmark(JobId id) {
+    return session.sql(UNMARK).number(key(id)).run() > 0;
+  }
+
+  public int expireMarks(Instant before, int limit) {
+    return session.sql(EXPIRE).instant(before).number(limit).run();
+  }
+
+  /// Returns 64 bits of a hash, so that a mark has a fixed, small size. The namespace's number is
+  /// included, so that a later namespace of the same name inherits no marks.
+  private long key(JobId id) {
+    String text = JobNumbers.number(id.namespace(), session) + "/" + id.value();
+    return ByteBuffer.wrap(ContentHash.sha256().digest(text.getBytes(StandardCharsets.UTF_8)))
+        .getLong();
+  }
+
+  public boolean hasHistory(long job) {
+    return Boolean.TRUE.equals(session.sql(HAS_HISTORY).number(job).first(Row::flag));
+  }
+
+  private record Examined(Recorded execution, boolean wanted) {}
+
+  /// As [EarlyPurgeStore.Reader#scan].
+  public EarlyPurgeStore.Scan scan(
+      NamespaceName namespace, @Nullable Recorded after, Instant before, int limit) {
+    JobNumbers numbers = JobNumbers.of(namespace, session);
+    Recorded from = Objects.requireNonNullElse(after, START);
+    List<Examined> rows =
+        session
+            .sql(SCAN)
+            .number(numbers.first())
+            .number(numbers.last())
+            .instant(from.at())
+            .number(from.job())
+            .instant(from.due())
+            .instant(before)
+            .number(limit)
+            .all(row ->
+                new Examined(new Recorded(row.number(), row.instant(), row.instant()), row.flag()));
+    Set<Long> notifying = new HashSet<>(session.sql(NOTIFYING).all(Row::number));
+    return new EarlyPurgeStore.Scan(
+        rows.stream()
+            .filter(each -> each.wanted && !notifying.contains(each.execution.job()))
+            .map(Examined::execution)
+            .toList(),
+        rows.isEmpty() ? null : rows.getLast().execution);
+  }
+}

@@ -1,0 +1,169 @@
+package io.scheduleddb.testkit.fuzzing;
+
+import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.log.Precondition;
+import io.scheduleddb.api.namespace.Quota;
+import io.scheduleddb.api.schema.JobDraft;
+import io.scheduleddb.api.schema.JobSchema;
+import io.scheduleddb.api.schema.JobValues;
+import io.scheduleddb.api.service.RedeliveryService.Backfill;
+import io.scheduleddb.api.service.Services;
+import io.scheduleddb.testkit.promises.EarlyPurgeIsSafe;
+import io.scheduleddb.testkit.simulation.SchedulerFactory;
+import io.scheduleddb.testkit.simulation.SimulatedCluster;
+import io.scheduleddb.testkit.simulation.SimulatedCourier;
+import io.scheduleddb.testkit.simulation.SimulatedNode;
+import io.scheduleddb.testkit.simulation.SimulationSettings;
+import io.scheduleddb.testkit.simulation.SimulationTrace;
+import io.scheduleddb.testkit.store.MemoryJobStore;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// A random history in which disk pressure comes and goes, nodes fail, and users repeat their
+/// requests after the history of their jobs was purged. It is separate from [RandomHistory], whose
+/// checkers rely on a complete history.
+final class DiskPressureHistory implements AutoCloseable {
+  /// One seed in this many has such a history, too.
+  private static final int SEEDS_PER_HISTORY = 20;
+
+  private static final int STEPS = 50;
+  private static final NamespaceName TEAM = new NamespaceName("team");
+
+  private final Random random;
+  private final SimulatedCluster cluster;
+  private final SimulationTrace trace;
+  private final EarlyPurgeIsSafe promise = new EarlyPurgeIsSafe();
+  private final List<JobDraft> drafts = new ArrayList<>();
+  private final Set<JobId> ids = new LinkedHashSet<>();
+
+  private DiskPressureHistory(long seed, SchedulerFactory schedulers, SimulationTrace trace) {
+    this.trace = trace;
+    random = new Random(seed);
+    MemoryJobStore.Files files = new MemoryJobStore.Files();
+    List<Duration> clocks =
+        Stream.generate(() -> SimulationSettings.drawClock(random)).limit(3).toList();
+    cluster =
+        new SimulatedCluster(
+            new SimulationSettings(
+                random,
+                SimulatedCluster.START,
+                Duration.ofSeconds(10),
+                clocks,
+                _ -> new MemoryJobStore(files),
+                schedulers,
+                true));
+    cluster.receiver = (_, call) -> receive(call);
+  }
+
+  /// Runs the history of a seed, if it has one.
+  ///
+  /// @param reader is given each line of the trace; null for no trace
+  /// @throws FailedHistoryException if a promise is broken
+  static void run(long seed, SchedulerFactory schedulers, @Nullable Consumer<String> reader) {
+    if (seed % SEEDS_PER_HISTORY != 0) {
+      return;
+    }
+    SimulationTrace trace = new SimulationTrace(reader);
+    try (DiskPressureHistory history = new DiskPressureHistory(seed, schedulers, trace)) {
+      try {
+        history.play();
+      } catch (RuntimeException | AssertionError failure) {
+        throw new FailedHistoryException(seed, history.cluster.now(), failure, trace.last());
+      }
+    }
+  }
+
+  private void play() {
+    NodeFaults faults = new NodeFaults(cluster);
+    for (int i = 0; i < STEPS; i++) {
+      cluster.advance(Duration.ofMillis(random.nextInt(8_000)));
+      observe();
+      cluster.diskPressure = random.nextInt(4) > 0;
+      act();
+      faults.step();
+    }
+    cluster.trouble().end();
+    cluster.nodes().forEach(SimulatedNode::heal);
+    cluster.diskPressure = true;
+    cluster.advance(Duration.ofSeconds(60));
+    promise.ended(Objects.requireNonNull(cluster.leader()).reader(), cluster.now());
+    LeftoverCheck.checkEqual(cluster.nodes());
+  }
+
+  private void observe() {
+    SimulatedNode leader = cluster.leader();
+    if (leader != null && leader.isUp()) {
+      promise.observe(leader.reader(), ids, cluster.now());
+    }
+  }
+
+  /// Whether an execution fails depends on its scheduled time alone.
+  private SimulatedCourier.Answer receive(Courier.Delivery call) {
+    trace.note(cluster.now(), "call", call.job(), call.due());
+    promise.arrived(call, cluster.now());
+    boolean fails = call.due().getEpochSecond() % 7 < 2;
+    return new SimulatedCourier.Answer(fails ? 400 : 200, Duration.ofMillis(random.nextInt(300)));
+  }
+
+  private void act() {
+    if (drafts.size() < 8 || random.nextInt(6) == 0) {
+      ask("put", TEAM, services -> services.namespaces().put(TEAM, Quota.NONE));
+      JobDraft draft = draw();
+      drafts.add(draft);
+      ask("create", draft.id(), services -> services.jobs().create(draft));
+      return;
+    }
+    JobDraft draft = drafts.get(random.nextInt(drafts.size()));
+    JobId id = Objects.requireNonNull(draft.id());
+    if (draft.values().get(JobSchema.CRON_EXPRESSION) != null) {
+      Backfill all = new Backfill(SimulatedCluster.START, cluster.now(), null, false, null);
+      ask("backfill", id, it -> it.redeliveries().backfill(id, all, Precondition.none()));
+    } else if (random.nextBoolean()) {
+      ask("create again", id, services -> services.jobs().create(draft));
+    } else {
+      ask("replace", id, services -> services.jobs().replace(draft, Precondition.none()));
+    }
+  }
+
+  private JobDraft draw() {
+    String id = (random.nextBoolean() ? "team/" : "") + "job-" + drafts.size();
+    ids.add(new JobId(id));
+    JobValues job = new JobValues();
+    job.set(JobSchema.ID, id);
+    job.set(JobSchema.WEBHOOK_URL, "http://receiver.test/");
+    job.set(JobSchema.MAX_ATTEMPTS, 1L);
+    if (drafts.size() < 2) {
+      job.set(JobSchema.CRON_EXPRESSION, "*/10 * * * * *");
+    } else {
+      Instant due = cluster.now().plusSeconds(random.nextInt(10));
+      job.set(JobSchema.TIMESTAMP, due.truncatedTo(ChronoUnit.SECONDS));
+    }
+    return new JobDraft(job, "print of " + id, null, NamespaceName.of(id));
+  }
+
+  private void ask(String what, @Nullable Object subject, Function<Services, Object> request) {
+    SimulatedNode node = cluster.someNode();
+    if (node.isUp() && !node.isFrozen()) {
+      trace.note(cluster.now(), what, String.valueOf(subject), node);
+      node.ask(request);
+    }
+  }
+
+  @Override
+  public void close() {
+    cluster.close();
+  }
+}

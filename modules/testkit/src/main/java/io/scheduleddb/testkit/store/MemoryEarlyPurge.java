@@ -1,0 +1,119 @@
+package io.scheduleddb.testkit.store;
+
+import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.log.Command.Recorded;
+import io.scheduleddb.api.store.EarlyPurgeStore;
+import io.scheduleddb.testkit.store.Tables.Occurrence;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Early purging in one transaction. Unlike SQLite, it keys marks by the job's id alone.
+record MemoryEarlyPurge(Tables tables, MemoryWriter writer) implements EarlyPurgeStore.Writer {
+  private static final Comparator<Recorded> OLDEST =
+      Comparator.comparing(Recorded::at)
+          .thenComparingLong(Recorded::job)
+          .thenComparing(Recorded::due);
+
+  /// The reading side: sees what is committed.
+  record Committed(MemoryJobStore store) implements EarlyPurgeStore.Reader {
+    @Override
+    public boolean isNewCluster() {
+      return store.committed(tables -> !tables.newCluster.isEmpty());
+    }
+
+    @Override
+    public @Nullable Instant purgedThrough(JobId id) {
+      return store.committed(tables -> tables.purgeMarks.get(id.value()));
+    }
+
+    @Override
+    public EarlyPurgeStore.Scan scan(
+        NamespaceName namespace, @Nullable Recorded after, Instant before, int limit) {
+      return store.committed(tables -> {
+        List<Recorded> examined =
+            tables.ledger.entrySet().stream()
+                .map(each ->
+                    new Recorded(
+                        each.getKey().job(), each.getKey().due(), each.getValue().recordedAt()))
+                .filter(each -> each.at().isBefore(before))
+                .filter(each -> after == null || OLDEST.compare(each, after) > 0)
+                .sorted(OLDEST)
+                .limit(limit)
+                .toList();
+        return new EarlyPurgeStore.Scan(
+            examined.stream().filter(each -> isWanted(tables, namespace, each)).toList(),
+            examined.isEmpty() ? null : examined.getLast());
+      });
+    }
+
+    private static boolean isWanted(Tables tables, NamespaceName namespace, Recorded execution) {
+      Job job = tables.jobs.get(execution.job());
+      Tables.Ending ending = tables.ledger.get(new Occurrence(execution.job(), execution.due()));
+      return job != null
+          && job.id().namespace().equals(namespace)
+          && Objects.requireNonNull(ending).outcome() == Outcome.COMPLETED
+          && tables.notices.keySet().stream().noneMatch(place -> place.job() == job.number());
+    }
+  }
+
+  @Override
+  public void markNewIfUnused() {
+    if (tables.numbers.equals(Map.of(Tables.ONLY, 0L))) {
+      writer.set(tables.newCluster, Tables.ONLY, true);
+    }
+  }
+
+  @Override
+  public @Nullable Instant purgedThrough(JobId id) {
+    return tables.purgeMarks.get(id.value());
+  }
+
+  @Override
+  public void mark(JobId id, Instant through) {
+    writer.set(tables.purgeMarks, id.value(), through);
+  }
+
+  @Override
+  public boolean unmark(JobId id) {
+    boolean marked = tables.purgeMarks.containsKey(id.value());
+    writer.set(tables.purgeMarks, id.value(), null);
+    return marked;
+  }
+
+  @Override
+  public int expireMarks(Instant before, int limit) {
+    List<String> old =
+        tables.purgeMarks.entrySet().stream()
+            .filter(each -> each.getValue().isBefore(before))
+            .sorted(Map.Entry.comparingByValue())
+            .limit(limit)
+            .map(Map.Entry::getKey)
+            .toList();
+    old.forEach(id -> writer.set(tables.purgeMarks, id, null));
+    return old.size();
+  }
+
+  @Override
+  public void removeExecution(long job, Instant due) {
+    List.copyOf(tables.attempts(job, due, due).keySet())
+        .forEach(attempt -> writer.set(tables.attempts, attempt, null));
+    writer.set(tables.ledger, new Occurrence(job, due), null);
+  }
+
+  @Override
+  public void removeIfWithoutHistory(Job job) {
+    boolean empty =
+        Tables.of(job.number(), tables.ledger).isEmpty()
+            && tables.attempts(job.number(), Instant.MIN, Instant.MAX).isEmpty();
+    if (empty) {
+      writer.forget(job);
+    }
+  }
+}
