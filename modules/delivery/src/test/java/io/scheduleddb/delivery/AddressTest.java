@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
-/// Calls to hosts with several addresses, and to those that move.
+/// Tests calls to hosts that have several addresses, or whose address changes.
 class AddressTest {
   private static final String OK = "HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n";
   private static final long NOW = 5;
@@ -30,7 +30,7 @@ class AddressTest {
     return Calls.call(courier, Calls.post("http://receiver:" + port + "/", "1", Calls.LONG));
   }
 
-  /// Keeps whoever connects to `address` waiting: nobody accepts there, and nobody else fits in.
+  /// Makes connections to `address` hang, by filling the backlog of a listener that never accepts.
   private static List<AutoCloseable> silent(String address, int port) throws Exception {
     List<AutoCloseable> open = new ArrayList<>();
     open.add(new ServerSocket(port, 1, InetAddress.ofLiteral(address)));
@@ -43,9 +43,9 @@ class AddressTest {
     return open;
   }
 
-  /// One after the other, the dead ones would cost more than the call may take.
+  /// Tried sequentially, the dead addresses would exceed the call's timeout.
   @Test
-  void passesByAddressesThatAreDead() throws Exception {
+  void skipsDeadAddresses() throws Exception {
     List<AutoCloseable> open = new ArrayList<>();
     String[] all = {"127.0.0.2", "127.0.0.3", "127.0.0.4", "127.0.0.5", "127.0.0.6", "127.0.0.1"};
     try (RawReceiver receiver = RawReceiver.answering(OK);

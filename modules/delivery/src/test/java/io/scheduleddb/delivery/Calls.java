@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Deliveries for tests, and a way to wait for their results.
+/// Creates deliveries for tests and waits for their results.
 final class Calls {
   static final Instant DUE = Instant.parse("2026-03-04T05:06:07.089Z");
   static final Duration LONG = Duration.ofSeconds(10);
@@ -25,7 +25,7 @@ final class Calls {
     return CourierOptions.defaults("1.2.3", InstantSource.system());
   }
 
-  /// Options under which `names` are looked up.
+  /// Returns options that resolve hosts with `names`.
   static CourierOptions finding(CourierOptions.Names names) {
     CourierOptions options = options();
     return options.over(new CourierOptions.Network(names, 2, options.network().tls()));

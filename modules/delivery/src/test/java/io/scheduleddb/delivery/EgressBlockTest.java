@@ -23,8 +23,8 @@ import java.util.List;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
 
-/// What becomes of receivers that may not be called. None of them is connected to: the one dialler
-/// is a list, and the one receiver is on this machine.
+/// Tests blocked receivers. No blocked address is contacted: the connector only records addresses,
+/// and the only real receiver is local.
 class EgressBlockTest {
   private static final InetAddress METADATA = InetAddress.ofLiteral("169.254.169.254");
 

@@ -15,11 +15,11 @@ import java.net.UnknownHostException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/// Calls by way of a proxy; those by HTTPS are in [TlsTest].
+/// Tests HTTP calls through a proxy. [TlsTest] covers HTTPS.
 class EgressProxiesTest {
   private static final String OK = "HTTP/1.1 204 No Content\r\n\r\n";
 
-  /// Names that this machine doesn't know.
+  /// Returns options with a proxy, under which no name resolves locally.
   private static CourierOptions behind(String proxy, EgressRules rules) {
     CourierOptions options =
         Calls.finding(host -> {

@@ -22,7 +22,7 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// What becomes of calls to receivers that are broken, slow or hostile.
+/// Tests calls to broken, slow or hostile receivers.
 class FaultTest {
   private static final Duration SHORT = Duration.ofMillis(400);
 
@@ -134,7 +134,7 @@ class FaultTest {
     try {
       socket.connect(server.getLocalSocketAddress());
     } catch (java.io.IOException e) {
-      // Closed at the end of the test.
+      // The socket is closed at the end of the test.
     }
   }
 
@@ -154,7 +154,7 @@ class FaultTest {
     }
   }
 
-  /// The port is bound, so that nobody else gets it, and nobody listens there.
+  /// The port is bound but not listening, so no other process can take it.
   @Test
   void namesARefusedConnection() throws Exception {
     try (SocketChannel deaf = SocketChannel.open()) {
@@ -213,7 +213,7 @@ class FaultTest {
     }
   }
 
-  /// Sends `text` again and again, a byte every 100 ms, until the other side is gone.
+  /// Repeats `text` at one byte per 100 ms until the peer disconnects.
   private void drip(Socket socket, String text) throws Exception {
     for (int i = 0; ; i++) {
       RawReceiver.send(socket, text.substring(i % text.length(), i % text.length() + 1));

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Responses that no specification has as they are, and that receivers send all the same: the
-/// status counts, and a connection is used again only where the next response can be found on it.
+/// Tests nonconforming responses that real receivers send. The status always counts, and a
+/// connection is reused only if the start of the next response is certain.
 class OddResponseTest {
   private static final String OK = "HTTP/1.1 200 OK\r\n";
   private static final String NEXT = OK + "Content-Length: 4\r\n\r\nnext";
@@ -29,7 +29,7 @@ class OddResponseTest {
     courier.close();
   }
 
-  /// @param excerpt of the response, null when nothing is kept
+  /// @param excerpt the recorded part of the body, or null
   /// @param reused whether the next call uses the same connection
   record Odd(String response, int status, @Nullable String excerpt, boolean reused) {
     Odd with(int other) {
@@ -92,7 +92,7 @@ class OddResponseTest {
     }
   }
 
-  /// Answers the first request in an odd way, and all others as is usual.
+  /// Sends `response` to the first request, and a normal response to all others.
   private static RawReceiver odd(String response) throws IOException {
     return RawReceiver.of((self, socket) -> {
       while (self.readRequest(socket)) {

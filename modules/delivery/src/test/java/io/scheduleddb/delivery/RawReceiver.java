@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// A receiver whose every byte the test decides. Each connection is served on a virtual thread.
+/// A receiver whose raw bytes the test controls. Each connection is served on a virtual thread.
 final class RawReceiver implements AutoCloseable {
   private final ServerSocket server;
   private final Behaviour behaviour;
@@ -20,7 +20,7 @@ final class RawReceiver implements AutoCloseable {
   final AtomicInteger connections = new AtomicInteger();
   final List<String> requests = new CopyOnWriteArrayList<>();
 
-  /// What is done with a connection; it is closed after it returns.
+  /// Serves one connection, which is closed afterward.
   interface Behaviour {
     void serve(RawReceiver receiver, Socket socket) throws Exception;
   }
@@ -69,7 +69,7 @@ final class RawReceiver implements AutoCloseable {
     socket.getOutputStream().flush();
   }
 
-  /// Reads one request with its body and keeps it; false at the end of the connection.
+  /// Reads and records one request. Returns false at the end of the connection.
   boolean readRequest(Socket socket) throws IOException {
     InputStream in = socket.getInputStream();
     StringBuilder head = new StringBuilder();
@@ -110,7 +110,7 @@ final class RawReceiver implements AutoCloseable {
     try (socket) {
       behaviour.serve(this, socket);
     } catch (Exception e) {
-      // The caller went away, or the test is over.
+      // The caller disconnected, or the test has ended.
     } finally {
       sockets.remove(socket);
     }

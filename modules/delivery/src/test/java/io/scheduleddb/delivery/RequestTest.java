@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// What goes over the wire.
+/// Tests the bytes of outgoing requests.
 class RequestTest {
   private static final String OK = "HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n";
 
@@ -78,7 +78,7 @@ class RequestTest {
     assertEquals("[1, 2]", body(sent(raw)));
   }
 
-  /// @param type null when the job names none
+  /// @param type null if the job sets no content type
   private String sentRaw(@Nullable String type, String payload) throws Exception {
     List<Header> headers = type == null ? List.of() : List.of(new Header("content-type", type));
     return body(

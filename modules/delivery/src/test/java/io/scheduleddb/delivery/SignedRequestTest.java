@@ -25,13 +25,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/// Verifies calls as receivers do: with the libraries of Standard Webhooks and of JSON Web Tokens.
+/// Verifies calls as receivers do, with the Standard Webhooks and JWT libraries.
 class SignedRequestTest {
   private static final String OLD = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw";
   private static final String NEW = "whsec_C2FVsBQIhrscChlQIMV+b5sSYspob7oD";
   private static final String ISSUER = "https://jobs.example.com";
 
-  /// The signature is held against the time.
+  /// The real time, because the verifiers check the timestamp.
   private final Instant now = Instant.now();
 
   private record Sent(Map<String, List<String>> headers, String body) {

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Calls by `https`, to receivers with a certificate that this test makes for `localhost`.
+/// Tests HTTPS calls to receivers with a generated certificate for `localhost`.
 class TlsTest {
   private static final String OK = "HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n";
   private static final char[] PASSWORD = "changeit".toCharArray();
@@ -87,8 +87,8 @@ class TlsTest {
                     host -> new InetAddress[] {InetAddress.getLoopbackAddress()}, 1, tls));
   }
 
-  /// `keytool` takes no name with an underscore. Nobody looks at the signature of a certificate
-  /// that is trusted itself.
+  /// Patches in an underscore, which `keytool` rejects. The signature of a directly trusted
+  /// certificate is never checked.
   private static Certificate withUnderscore(Certificate certificate) throws Exception {
     String bytes = new String(certificate.getEncoded(), StandardCharsets.ISO_8859_1);
     byte[] changed =
@@ -126,7 +126,7 @@ class TlsTest {
     }
   }
 
-  /// One that leads to a port of this machine, whatever it is asked for.
+  /// Starts a proxy that tunnels every request to a local port.
   private static RawReceiver tunnel(int port) throws Exception {
     return RawReceiver.of((proxy, socket) -> {
       proxy.readRequest(socket);
@@ -138,7 +138,7 @@ class TlsTest {
                   try {
                     target.getInputStream().transferTo(socket.getOutputStream());
                   } catch (IOException e) {
-                    // The call is over.
+                    // The call has ended.
                   }
                 });
         socket.getInputStream().transferTo(target.getOutputStream());
@@ -167,9 +167,9 @@ class TlsTest {
     }
   }
 
-  /// The names that a receiver is told, when each of `hosts` is called.
-  private static List<String> told(String... hosts) throws Exception {
-    List<String> told = new CopyOnWriteArrayList<>();
+  /// Returns the server names (SNI) that the receiver sees when each of `hosts` is called.
+  private static List<String> serverNames(String... hosts) throws Exception {
+    List<String> serverNames = new CopyOnWriteArrayList<>();
     try (RawReceiver receiver =
         RawReceiver.on(
             tls.getServerSocketFactory().createServerSocket(0, 9, InetAddress.getLoopbackAddress()),
@@ -178,7 +178,7 @@ class TlsTest {
               var session = (ExtendedSSLSession) ((SSLSocket) socket).getSession();
               session
                   .getRequestedServerNames()
-                  .forEach(name -> told.add(new String(name.getEncoded(), StandardCharsets.UTF_8)));
+                  .forEach(name -> serverNames.add(new String(name.getEncoded(), StandardCharsets.UTF_8)));
               RawReceiver.send(socket, OK);
             })) {
       for (String host : hosts) {
@@ -186,20 +186,20 @@ class TlsTest {
         assertEquals(200, result.httpStatus(), result.toString());
       }
     }
-    return told;
+    return serverNames;
   }
 
   @Test
   void tellsTheReceiverWhichNameWasCalled() throws Exception {
     assertEquals(
         List.of("service", "service", "a.svc.example"),
-        told("service", "SERVICE.", "a.svc.example"));
+        serverNames("service", "SERVICE.", "a.svc.example"));
   }
 
-  /// The receiver of this test is written in Java, and takes no such name.
+  /// The test's receiver is a Java server, which rejects such a server name.
   @Test
   void callsNamesWithAnUnderscore() throws Exception {
-    assertEquals(List.of(), told("my_service", "a_b.svc.example"));
+    assertEquals(List.of(), serverNames("my_service", "a_b.svc.example"));
   }
 
   @Test

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// Calls that may no longer be made when the connection stands.
+/// Tests calls that lose their permission to start while they connect.
 class WithheldTest {
   private static final String OK = "HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n";
 
@@ -26,13 +26,13 @@ class WithheldTest {
     courier.close();
   }
 
-  /// Lets a call start or not; what came of it, null when it was withheld.
-  private static final class Doorkeeper implements Courier.Caller {
+  /// Allows or forbids a call, and records its result, which is null if the call was withheld.
+  private static final class GatedCaller implements Courier.Caller {
     final CompletableFuture<Attempt.@Nullable Result> done = new CompletableFuture<>();
     final AtomicInteger asked = new AtomicInteger();
     private final boolean open;
 
-    Doorkeeper(boolean open) {
+    GatedCaller(boolean open) {
       this.open = open;
     }
 
@@ -53,8 +53,8 @@ class WithheldTest {
     }
   }
 
-  private Doorkeeper call(String url, boolean open) throws Exception {
-    Doorkeeper doorkeeper = new Doorkeeper(open);
+  private GatedCaller call(String url, boolean open) throws Exception {
+    GatedCaller doorkeeper = new GatedCaller(open);
     courier.deliver(Calls.delivery(Calls.post(url, "1", Calls.LONG)), doorkeeper);
     doorkeeper.done.get(20, TimeUnit.SECONDS);
     return doorkeeper;
@@ -75,7 +75,7 @@ class WithheldTest {
   void usesTheConnectionOfAWithheldCallForTheNext() throws Exception {
     try (RawReceiver receiver = RawReceiver.answering(OK)) {
       assertNull(call(receiver.url("/"), false).done.get());
-      Doorkeeper made = call(receiver.url("/"), true);
+      GatedCaller made = call(receiver.url("/"), true);
       assertEquals(200, made.done.get().httpStatus());
       assertEquals(1, made.asked.get());
       assertEquals(1, receiver.connections.get());
@@ -89,7 +89,7 @@ class WithheldTest {
     try (ServerSocket closed = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       port = closed.getLocalPort();
     }
-    Doorkeeper doorkeeper = call("http://127.0.0.1:" + port + "/", true);
+    GatedCaller doorkeeper = call("http://127.0.0.1:" + port + "/", true);
     assertEquals(ErrorType.CONNECTION_ERROR, doorkeeper.done.get().errorType());
     assertEquals(0, doorkeeper.asked.get());
   }

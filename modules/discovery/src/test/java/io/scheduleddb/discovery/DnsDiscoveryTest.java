@@ -94,9 +94,9 @@ class DnsDiscoveryTest {
     }
   }
 
-  /// The system's resolver may hang for longer than anybody wants to wait.
+  /// The system resolver can hang indefinitely.
   @Test
-  void leavesALookupBehindThatHangsAndStartsNoSecond() {
+  void abandonsAHungLookupWithoutStartingAnother() {
     CountDownLatch hanging = new CountDownLatch(1);
     AtomicInteger lookups = new AtomicInteger();
     try (Discovery discovery =

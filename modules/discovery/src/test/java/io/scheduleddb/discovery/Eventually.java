@@ -7,14 +7,14 @@ import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
-/// Waits for what other threads do.
+/// Waits for a result that another thread produces.
 final class Eventually {
   private static final Duration LIMIT = Duration.ofSeconds(20);
   private static final Duration PAUSE = Duration.ofMillis(10);
 
   private Eventually() {}
 
-  /// Returns as soon as `actual` is `expected`, and fails when it isn't for long.
+  /// Waits until `actual` equals `expected`, and fails after a timeout.
   static <T> void until(T expected, Supplier<T> actual) {
     long begun = System.nanoTime();
     T last = actual.get();

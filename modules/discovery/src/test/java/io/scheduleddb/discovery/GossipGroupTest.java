@@ -24,7 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// Three members on loopback: who finds whom.
+/// Tests membership in a group of three on loopback.
 class GossipGroupTest {
   private static final String A = "127.0.0.1:18080";
   private static final String B = "127.0.0.1:18081";
@@ -46,8 +46,7 @@ class GossipGroupTest {
     groups.forEach(GossipGroup::close);
   }
 
-  /// Below the ports that the kernel gives to connections: one of those could take the port of a
-  /// member that is away for a moment.
+  /// Picks ports below the ephemeral range, so that no connection takes a stopped member's port.
   static int[] freePorts(int count) {
     return IntStream.generate(NEXT_PORT::getAndIncrement)
         .map(next -> 10_000 + Math.floorMod(next, 10_000))
@@ -64,7 +63,7 @@ class GossipGroupTest {
     }
   }
 
-  /// Starts a member that knows the gossip ports of those with the numbers `seeds`.
+  /// Starts a member whose seeds are the members with the indexes in `seeds`.
   private GossipGroup join(String http, @Nullable String token, int own, int... seeds)
       throws Exception {
     return join("test", http, token, own, seeds);
@@ -111,7 +110,7 @@ class GossipGroupTest {
     }
   }
 
-  /// The first of a group decides who is in it; another takes that over.
+  /// The first member is the coordinator, so another must take over.
   @Test
   void theFirstMayDieToo() throws Exception {
     GossipGroup a = join(A, null, 0, 0, 1, 2);
@@ -143,7 +142,7 @@ class GossipGroupTest {
     channel.getProtocolStack().insertProtocol(all, ProtocolStack.Position.ABOVE, TP.class);
   }
 
-  /// Started at the same time none may find another; they still come together.
+  /// Members that start simultaneously may miss each other, but their groups merge.
   @Test
   void membersThatFoundedGroupsOfTheirOwnComeTogether() throws Exception {
     GossipGroup a = join(A, null, 0, 0);
@@ -159,7 +158,7 @@ class GossipGroupTest {
     GossipGroup b = join(B, null, 1, 0);
     Eventually.until(Set.of(A, B), members(a));
     b.close();
-    // One that dies is missed later: after the silence that the group allows.
+    // A graceful departure is noticed before the failure detection timeout.
     assertTimeout(Duration.ofSeconds(4), () -> Eventually.until(Set.of(A), members(a)));
   }
 

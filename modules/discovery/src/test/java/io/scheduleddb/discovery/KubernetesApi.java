@@ -19,8 +19,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// An API server on loopback, over TLS, that keeps EndpointSlices and a StatefulSet: list and watch
-/// with resource versions, bearer tokens, `Status` objects, as the real one answers them.
+/// A fake Kubernetes API server over TLS, with EndpointSlices and a StatefulSet. It implements list
+/// and watch with resource versions, bearer tokens and `Status` objects.
 final class KubernetesApi implements AutoCloseable {
   static final String SLICES = "/apis/discovery.k8s.io/v1/namespaces/prod/endpointslices";
   static final String SET = "/apis/apps/v1/namespaces/prod/statefulsets/db";
@@ -36,18 +36,18 @@ final class KubernetesApi implements AutoCloseable {
   /// Every request with its query, in order.
   final List<String> requests = new CopyOnWriteArrayList<>();
 
-  /// What the header `Authorization` must carry.
+  /// The required bearer token.
   volatile String token = "one";
 
-  /// The status of all requests for this path, with another than 200.
+  /// Requests for this path fail with the status `refusal`.
   volatile String refusedPath = "";
 
   volatile int refusal;
 
-  /// Watches that begin before are too old.
+  /// Watches from an older version are rejected as expired.
   volatile long oldest;
 
-  /// Too old watches begin, and then say so, instead of being refused.
+  /// Reports an expired version in the event stream instead of by the response status.
   volatile boolean saysGoneInTheStream;
 
   volatile String statefulSet = "";
@@ -83,20 +83,20 @@ final class KubernetesApi implements AutoCloseable {
     tell(event("DELETED", slice(name, "[]")));
   }
 
-  /// Changes what isn't asked for: the version goes on, as a bookmark tells.
+  /// Advances the version through unrelated changes, and sends a bookmark.
   synchronized long bookmark() {
     skipVersions();
     tell(event("BOOKMARK", "{\"metadata\":{\"resourceVersion\":\"" + version + "\"}}"));
     return version;
   }
 
-  /// Changes what isn't asked for, and tells nobody.
+  /// Advances the version through unrelated changes, without an event.
   synchronized long skipVersions() {
     version += 1_000;
     return version;
   }
 
-  /// Changes a slice without telling the watches that run: what is missed while cut off.
+  /// Changes a slice without notifying open watches, as if they were disconnected.
   synchronized void putUnseen(String name, String endpoints) {
     version++;
     slices.put(name, slice(name, endpoints));
@@ -106,13 +106,13 @@ final class KubernetesApi implements AutoCloseable {
     tell(line);
   }
 
-  /// Ends all watches, as the server does when their time is up.
+  /// Ends all watches, as the server does when they time out.
   synchronized void endWatches() {
     tell(END);
     watches.clear();
   }
 
-  /// How many watches have begun since; one that its client gave up counts on.
+  /// Returns the number of watches opened since [#endWatches], including abandoned ones.
   synchronized int watching() {
     return watches.size();
   }
@@ -208,7 +208,7 @@ final class KubernetesApi implements AutoCloseable {
     }
   }
 
-  /// Cuts all connections.
+  /// Closes all connections.
   @Override
   public void close() {
     server.stop(0);

@@ -24,8 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Finds endpoints through an API server that speaks as the real one does. (The mock server of
-/// fabric8 speaks WebSocket for watches, and knows neither tokens nor versions that are too old.)
+/// Tests discovery against [KubernetesApi]. The fabric8 mock server is unsuitable: it uses
+/// WebSocket for watches, and supports neither tokens nor expired versions.
 class KubernetesDiscoveryTest {
   private static final Duration SECONDS = Duration.ofSeconds(5);
   private static final String READY = endpoint("db-0", "10.0.0.1", true);
@@ -124,7 +124,7 @@ class KubernetesDiscoveryTest {
     Eventually.until(true, () -> api.count("service-name%3Dother") > 0);
   }
 
-  /// A pod without a subdomain, or one on the host's network.
+  /// A pod has no such name if it lacks a subdomain or uses the host network.
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -137,7 +137,7 @@ class KubernetesDiscoveryTest {
     assertRefused("KUBERNETES_SERVICE_NAME: \"\"", new KubernetesDiscovery(pod(1)), null);
   }
 
-  /// The hosts file as the kubelet writes it.
+  /// Writes the hosts file in the kubelet's format.
   private void hosts(String line) throws IOException {
     Files.writeString(
         account.resolve("hosts"),

@@ -10,13 +10,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// A name server on loopback that answers every question with the same (RFC 1035).
+/// A local name server that gives the same response to every query (RFC 1035).
 final class NameServer implements AutoCloseable {
   static final int NO_ERROR = 0;
   static final int SERVER_FAILURE = 2;
   static final int NAME_ERROR = 3;
 
-  /// Doesn't answer at all.
+  /// Sends no response.
   static final int SILENT = -1;
 
   private static final int HEADER_BYTES = 12;
@@ -56,7 +56,7 @@ final class NameServer implements AutoCloseable {
         }
       }
     } catch (IOException e) {
-      // Closed.
+      // The socket was closed.
     }
   }
 

@@ -3,7 +3,7 @@ package io.scheduleddb.discovery;
 import io.scheduleddb.api.cluster.Discovery;
 import java.util.List;
 
-/// Setups in which only what a test is about is said.
+/// Creates discovery settings with defaults for everything that a test does not specify.
 final class Setups {
   private static final String HTTP = "n1:8080";
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Who is gone, by what the StatefulSet of the pod `db-0` says.
+/// Tests which nodes count as removed, based on the StatefulSet of the pod `db-0`.
 class StatefulSetTest {
   private static final Set<String> FIVE = Set.of("db-0", "db-1", "db-2", "db-3", "db-4");
 
@@ -96,9 +96,9 @@ class StatefulSetTest {
     assertEquals(Set.of(), discovery.gone(others));
   }
 
-  /// Whoever puts the whole cluster away wants it back as it was.
+  /// A cluster that is scaled to zero must come back with the same members.
   @Test
-  void nobodyIsGoneWhenAllAreToGo() {
+  void noNodeIsGoneWhenTheSetIsScaledToZero() {
     set("", "\"replicas\":0");
     assertEquals(Set.of(), discovery.gone(FIVE));
     set(",\"deletionTimestamp\":\"2026-01-01T00:00:00Z\"", "\"replicas\":1");

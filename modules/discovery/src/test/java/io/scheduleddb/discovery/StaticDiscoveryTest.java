@@ -16,7 +16,7 @@ class StaticDiscoveryTest {
     return new StaticDiscovery().open(Setups.peers(peers));
   }
 
-  /// So that whoever connects sees a change of the name's address.
+  /// Each connection then follows the name's current address.
   @Test
   void handsNamesOnAsNames() {
     try (Discovery discovery = open("localhost:8080", "[::1]:8081", "10.0.0.7:8082")) {

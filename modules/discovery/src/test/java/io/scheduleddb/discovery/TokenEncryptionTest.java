@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class TokenEncryptionTest {
   private static final short ANY_PROTOCOL = 9;
 
-  /// Keeps what comes from the one side or the other.
+  /// Records the messages that pass in either direction.
   private static final class Recorder extends Protocol {
     private final List<Message> messages = new ArrayList<>();
 

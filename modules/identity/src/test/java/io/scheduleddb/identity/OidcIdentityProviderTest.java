@@ -25,7 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// With a provider on the loopback address that signs whatever is asked for.
+/// Uses a local provider that signs any requested token.
 class OidcIdentityProviderTest {
   private static final String CLIENT = "scheduled-db";
   private static final URI DASHBOARD = URI.create("http://127.0.0.1:1/ui/");
@@ -64,7 +64,7 @@ class OidcIdentityProviderTest {
   }
 
   @Test
-  void knowsSomebodyByTheirTokenAndTheirRole() {
+  void identifiesAUserAndTheirRoleFromAToken() {
     Identity anna = provider().identify(token("staff", "operator"));
     assertNotNull(anna);
     assertEquals("anna@example.com", anna.name());
@@ -89,7 +89,7 @@ class OidcIdentityProviderTest {
     String old = token(CLIENT, -90, Map.of());
     assertNull(provider.identify(old));
     assertTrue(provider.objection(old).contains("xpired"), provider.objection(old));
-    // A minute of difference between the clocks does no harm.
+    // One minute of clock skew is tolerated.
     assertNotNull(provider.identify(token(CLIENT, -20, Map.of())));
     assertNull(provider.identify(token("another", 60, Map.of())));
     assertNull(
@@ -127,7 +127,7 @@ class OidcIdentityProviderTest {
     assertEquals(Problem.Kind.UNAUTHORIZED, twice.problem().kind());
   }
 
-  /// What the provider sends the browser back with.
+  /// Returns the query parameters with which the provider redirects the browser back.
   private static Map<String, String> visit(URI page) throws IOException, InterruptedException {
     HttpRequest request = HttpRequest.newBuilder(page).build();
     try (HttpClient browser = HttpClient.newHttpClient()) {

@@ -46,8 +46,8 @@ class RolesFileParserTest {
         "[]                                       | must be a JSON object",
         "{'a': 1}                                 | must be an object",
         "{'a': {}}                                | needs scopes: read, write, trigger, admin",
-        "{'a': {'scopes': ['reed']}}              | the scope \"reed\"",
-        "{'a': {'scopes': ['read'], 'role': 1}}   | no field \"role\"",
+        "{'a': {'scopes': ['reed']}}              | unknown scope \"reed\"",
+        "{'a': {'scopes': ['read'], 'role': 1}}   | unknown field \"role\"",
         "{'a': {'scopes': [1]}}                   | a list of strings",
         "{'a': {'scopes': 'read', 'labels': []}}  | must have \"labels\" as"
       })

@@ -20,8 +20,8 @@ import io.scheduleddb.api.log.PinnedCommands;
 import io.scheduleddb.api.telemetry.Tracing;
 import org.jspecify.annotations.Nullable;
 
-/// Tells a collector by OTLP over HTTP. Spans wait in a bounded queue ([SpanQueue]): a collector
-/// that is away costs spans, and nothing else.
+/// Exports traces with OTLP over HTTP. Spans wait in a bounded [SpanQueue], so an unavailable
+/// collector loses spans but never slows the node.
 public final class OtlpTracing implements Tracing {
   private static final String SCOPE = "io.scheduleddb";
 
@@ -42,7 +42,7 @@ public final class OtlpTracing implements Tracing {
     tracer = provider.get(SCOPE);
   }
 
-  /// Begins to tell; whether anybody listens shows later.
+  /// Starts the exporter without checking that the collector is reachable.
   public static OtlpTracing start(TracingOptions options) {
     return new OtlpTracing(options);
   }

@@ -12,9 +12,9 @@ import io.scheduleddb.api.telemetry.Tracing;
 import java.time.Duration;
 import java.time.Instant;
 
-/// An attempt to deliver. By the conventions for clients, every answer from 400 on is an error.
+/// The span of an attempt. The conventions for clients count any status from 400 as an error.
 ///
-/// @param at the instant it was to start
+/// @param at when the attempt was due to start
 record SendingSpan(Span span, Instant at) implements Tracing.Sending {
 
   static void describe(SpanBuilder span, Job job, SlotEntry entry, long fence) {
@@ -56,7 +56,7 @@ record SendingSpan(Span span, Instant at) implements Tracing.Sending {
   @Override
   public void lost(String node) {
     span.setAttribute(SpanAttributes.ERROR, "lost");
-    span.setStatus(StatusCode.ERROR, node + " was to make the call, and is gone");
+    span.setStatus(StatusCode.ERROR, node + " was lost while it made the call");
     span.end();
   }
 }

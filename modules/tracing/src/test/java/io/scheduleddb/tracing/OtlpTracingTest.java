@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// What a collector hears.
+/// Tests the spans that a collector receives.
 @Timeout(30)
 class OtlpTracingTest {
   private static final Command COMMAND = new Command.DeleteJob(new JobId("job-1"));
@@ -38,7 +38,7 @@ class OtlpTracingTest {
     collector.close();
   }
 
-  /// Closes what is tested, so that all has been told.
+  /// Closes the tracer to flush it, and returns the only span with this name.
   private CollectedSpan only(String name) {
     tracing.close();
     List<CollectedSpan> found = collector.spans(name);
@@ -205,7 +205,7 @@ class OtlpTracingTest {
         TracingSamples.options(collector.url(), Kind.ALWAYS_ON, 1).toString().contains("secret"));
   }
 
-  /// The caller's wish counts where the sampler is parent-based.
+  /// A parent-based sampler follows the caller's decision.
   @ParameterizedTest
   @CsvSource({
     "ALWAYS_ON,1,true,true",

@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Values for tests.
+/// Sample values for tests.
 final class TracingSamples {
   static final Instant DUE = Instant.parse("2026-01-01T00:00:00Z");
   static final SlotEntry ENTRY = new SlotEntry(17, DUE, 4, DUE, 2);

@@ -114,7 +114,7 @@ class EgressRulesTest {
     assertThrows(IllegalArgumentException.class, () -> EgressRules.of(Preset.OPEN, "", pattern));
   }
 
-  /// Compares a range with the arithmetic that it stands for.
+  /// Compares range matching with the equivalent bit arithmetic.
   @Test
   void aRangeHoldsTheAddressesThatShareItsFirstBits() throws UnknownHostException {
     long seed = System.nanoTime();

@@ -26,10 +26,10 @@ import java.util.logging.SimpleFormatter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// A collector that doesn't take what it is told.
+/// Tests a collector that is unavailable or rejects spans.
 @Timeout(30)
-class AwayTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+class UnavailableCollectorTest {
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
   private static final Logger LOG = Logger.getLogger("scheduled-db.tracing");
 
   @Test
@@ -41,7 +41,7 @@ class AwayTest {
       OtlpTracing tracing = TracingSamples.tracing(collector.url());
       tracing.granting(1, 1).granted(TracingSamples.GRANT);
       tracing.close();
-      Await.until(PATIENCE, () -> !told.isEmpty(), () -> "nothing is told");
+      Await.until(TIMEOUT, () -> !told.isEmpty(), () -> "nothing is told");
       assertEquals(List.of("1 spans were lost in total: the collector returned status 401"), told);
       LOG.removeHandler(listening);
     }
@@ -73,7 +73,7 @@ class AwayTest {
     }
   }
 
-  /// An exporter that is let through one batch at a time.
+  /// An exporter that the test releases one batch at a time.
   private static final class Slow implements SpanExporter {
     private final Semaphore let = new Semaphore(0);
     private final AtomicInteger begun = new AtomicInteger();
@@ -104,10 +104,10 @@ class AwayTest {
   @Test
   void whatTheQueueHasNoRoomForIsLostAndCounted() throws Exception {
     Slow exporter = new Slow();
-    SpanQueue queue = new SpanQueue(exporter, PATIENCE);
+    SpanQueue queue = new SpanQueue(exporter, TIMEOUT);
     Tracer tracer = SdkTracerProvider.builder().addSpanProcessor(queue).build().get("test");
     spans(tracer, SpanQueue.BATCH);
-    Await.until(PATIENCE, () -> exporter.begun.get() == 1, () -> "nothing is sent");
+    Await.until(TIMEOUT, () -> exporter.begun.get() == 1, () -> "nothing is sent");
     spans(tracer, SpanQueue.CAPACITY + 7);
     assertEquals(7, queue.lost());
     exporter.let.release(100);
@@ -128,13 +128,13 @@ class AwayTest {
     LOG.addHandler(listening);
     Slow exporter = new Slow();
     exporter.fails = true;
-    SpanQueue queue = new SpanQueue(exporter, PATIENCE);
+    SpanQueue queue = new SpanQueue(exporter, TIMEOUT);
     Tracer tracer = SdkTracerProvider.builder().addSpanProcessor(queue).build().get("test");
     for (int batch = 1; batch <= 3; batch++) {
       int lost = batch * SpanQueue.BATCH;
       spans(tracer, SpanQueue.BATCH);
       exporter.let.release();
-      Await.until(PATIENCE, () -> queue.lost() == lost, () -> queue.lost() + " are lost");
+      Await.until(TIMEOUT, () -> queue.lost() == lost, () -> queue.lost() + " are lost");
     }
     spans(tracer, 1);
     long start = System.nanoTime();
