@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,15 +60,8 @@ class GuideIT {
   @Timeout(180)
   void printsWhatThePageShows(String page) throws Exception {
     Prerequisites.require(ExternalProgram.CURL);
-    if (page.equals("README.md")) {
-      Prerequisites.require(ExternalProgram.PYTHON3);
-    }
     List<Block> blocks = MarkdownPage.blocks(page);
-    // The README starts a receiver of its own.
-    int port =
-        page.equals("README.md")
-            ? NodePlace.freePort()
-            : URI.create(node.receiver.url("")).getPort();
+    int port = URI.create(node.receiver.url("")).getPort();
     for (int i = 0; i < blocks.size(); i++) {
       Block block = blocks.get(i);
       if (block.language().equals("yaml")) {
@@ -77,7 +71,7 @@ class GuideIT {
       }
       if (block.language().equals("sh") && ASKING.matcher(block.text()).find()) {
         String place = page + ":" + block.line();
-        String printed = printed(place, here(block.text(), port));
+        String printed = printed(node, place, here(node, block.text(), port));
         if (i + 1 < blocks.size() && REPLIES.contains(blocks.get(i + 1).language())) {
           MarkdownPage.assertShown(place, blocks.get(i + 1).text(), printed);
         } else {
@@ -87,9 +81,26 @@ class GuideIT {
     }
   }
 
+  /// Runs the tutorial in one shell, because its receiver must outlive the block that starts it.
+  @Test
+  @Timeout(180)
+  void theTutorialPrintsWhatItShows() throws Exception {
+    Prerequisites.require(ExternalProgram.CURL, ExternalProgram.PYTHON3);
+    StringBuilder commands = new StringBuilder();
+    StringBuilder shown = new StringBuilder();
+    for (Block block : MarkdownPage.blocks("docs/tutorial.md")) {
+      (block.language().equals("sh") ? commands : shown).append(block.text());
+    }
+    // A node of its own, because the tutorial lists jobs that other pages also create.
+    try (NodeUnderTest own = new NodeUnderTest(folder.resolve("tutorial"))) {
+      String script = here(own, commands.toString(), NodePlace.freePort());
+      MarkdownPage.assertShown("tutorial", shown.toString(), printed(own, "tutorial", script));
+    }
+  }
+
   /// The same commands for this test's node, for a receiver on `port`, and with longer pauses for a
   /// busy machine.
-  private static String here(String commands, int port) {
+  private static String here(NodeUnderTest node, String commands, int port) {
     return commands
         .replace(NODE, URI.create(node.node.url()).getAuthority())
         .replaceAll("\\b9000\\b", Integer.toString(port))
@@ -99,7 +110,8 @@ class GuideIT {
 
   /// What the commands print, on both streams as in a terminal. Ends what they leave in the
   /// background.
-  private static String printed(String place, String commands) throws Exception {
+  private static String printed(NodeUnderTest node, String place, String commands)
+      throws Exception {
     Path output = folder.resolve("output");
     ProcessBuilder shell =
         UserShell.of("trap '[ -z \"$!\" ] || kill $!' EXIT\n" + commands, folder, node.node.url())

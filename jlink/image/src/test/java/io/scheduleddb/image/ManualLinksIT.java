@@ -26,7 +26,18 @@ class ManualLinksIT {
         Stream<Path> examples = Files.walk(TOP.resolve("examples"), 2)) {
       Stream<Path> pages =
           Stream.concat(docs, examples).filter(each -> each.toString().endsWith(".md"));
-      return Stream.concat(Stream.of(TOP.resolve("README.md")), pages).sorted().toList();
+      return Stream.concat(
+              Stream.of(
+                      "README.md",
+                      "CONTRIBUTING.md",
+                      "SECURITY.md",
+                      "CHANGELOG.md",
+                      "k8s/README.md",
+                      "modules/README.md")
+                  .map(TOP::resolve),
+              pages)
+          .sorted()
+          .toList();
     }
   }
 
@@ -51,11 +62,13 @@ class ManualLinksIT {
   }
 
   @Test
-  void theReadmeNamesEveryPage() throws IOException {
-    String readme = Files.readString(TOP.resolve("README.md"));
+  void theIndexListsEveryPage() throws IOException {
+    Path docs = TOP.resolve("docs");
+    String index = Files.readString(docs.resolve("README.md"));
     for (Path page : pages()) {
-      String link = "(" + TOP.relativize(page) + ")";
-      assertTrue(page.endsWith("README.md") || readme.contains(link), link);
+      String link = "(" + docs.relativize(page) + ")";
+      assertTrue(
+          !page.startsWith(docs) || page.endsWith("README.md") || index.contains(link), link);
     }
   }
 

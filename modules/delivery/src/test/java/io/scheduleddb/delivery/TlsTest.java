@@ -178,7 +178,8 @@ class TlsTest {
               var session = (ExtendedSSLSession) ((SSLSocket) socket).getSession();
               session
                   .getRequestedServerNames()
-                  .forEach(name -> serverNames.add(new String(name.getEncoded(), StandardCharsets.UTF_8)));
+                  .forEach(name ->
+                      serverNames.add(new String(name.getEncoded(), StandardCharsets.UTF_8)));
               RawReceiver.send(socket, OK);
             })) {
       for (String host : hosts) {
