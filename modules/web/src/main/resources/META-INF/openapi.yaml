@@ -2365,7 +2365,7 @@ components:
         namespace: {type: string, description: Left out in the default namespace}
         next_due: {type: string, format: date-time}
         last_outcome: {type: string, x-extensible-enum: [completed, failed, timeout, missed, unknown], description: '`completed`, `failed`, `timeout`, `missed` or `unknown`: how its last occurrence ended, of those that were neither skipped nor cancelled'}
-        retrying: {type: boolean, description: An execution of the job has a failed attempt and will be retried}
+        retrying: {type: boolean, description: 'Present and true if an execution of the job has a failed attempt and will be retried'}
         next_attempt_at: {type: string, format: date-time, description: 'While `retrying`: when the backoff ends. In the past while the attempt is in flight or held back'}
         attempts_made: {type: integer, format: int32, description: 'While `retrying`: the failed attempts of that execution'}
         attempts_limit: {type: integer, format: int32, description: 'While `retrying`: `max_attempts`, or more if 429 responses have added attempts'}
@@ -2464,7 +2464,7 @@ components:
         paused_until: {type: string, format: date-time, description: When it goes on by itself}
         resume_policy: {type: string, x-extensible-enum: [fire_all, fire_last, skip], description: '`fire_all`, `fire_last` or `skip`. What becomes of what is due meanwhile, if the pause named it'}
         reason: {type: string}
-        retrying: {type: boolean, description: An execution of the job has a failed attempt and will be retried}
+        retrying: {type: boolean, description: 'Present and true if an execution of the job has a failed attempt and will be retried'}
         next_attempt_at: {type: string, format: date-time, description: 'While `retrying`: when the backoff ends. In the past while the attempt is in flight or held back'}
         attempts_made: {type: integer, format: int32, description: 'While `retrying`: the failed attempts of that execution'}
         attempts_limit: {type: integer, format: int32, description: 'While `retrying`: `max_attempts`, or more if 429 responses have added attempts'}
@@ -2594,6 +2594,7 @@ components:
       additionalProperties: true
       required: [job_id, scheduled_at, webhook_id, origin]
       properties:
+        retry_pending: {type: boolean, description: 'Present and true if a one-time job was triggered while it waits for a retry, which will be delivered as well'}
         job_id: {type: string}
         namespace: {type: string, description: Left out in the default namespace}
         scheduled_at: {type: string, format: date-time}

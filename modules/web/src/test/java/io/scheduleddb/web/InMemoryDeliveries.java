@@ -39,6 +39,11 @@ public final class InMemoryDeliveries implements DeliveryService {
   }
 
   @Override
+  public DeliveryState storedState() {
+    return state;
+  }
+
+  @Override
   public DeliveryState pause(@Nullable String reason) {
     state = new DeliveryState.Paused(InMemoryScheduling.NOW, reason, 1, null);
     return state;

@@ -23,6 +23,9 @@ public record Telemetry(Deliveries deliveries, Log log, Store store, Link link) 
     /// An attempt ended; `lateness` is from its instant to its start.
     default void attempted(Attempt attempt) {}
 
+    /// An attempt ended that a delivery pause had held back, so its lateness is intended.
+    default void attemptedAfterPause(Attempt attempt) {}
+
     /// Occurrences of a job got an outcome.
     default void recorded(Outcome outcome, int count) {}
 

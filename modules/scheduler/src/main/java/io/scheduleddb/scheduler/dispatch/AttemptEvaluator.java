@@ -1,6 +1,7 @@
 package io.scheduleddb.scheduler.dispatch;
 
 import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.log.Command.Verdict;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.scheduler.coordination.InFlightAttempt;
@@ -13,7 +14,7 @@ import java.time.Duration;
 /// @param node the name of this one
 public record AttemptEvaluator(String node, RetryRules retries, Telemetry.Deliveries telemetry) {
   /// The attempt that a call has been, also when nobody waits for it any more.
-  Attempt attempt(Inbox.Message.Ended call) {
+  Attempt attempt(Inbox.Message.Ended call, DeliveryState state) {
     InFlightAttempt flight = call.flight();
     Attempt.Result result = call.result();
     Attempt attempt =
@@ -24,7 +25,11 @@ public record AttemptEvaluator(String node, RetryRules retries, Telemetry.Delive
             Duration.between(flight.entry().at(), result.startedAt()),
             result,
             flight.waited());
-    telemetry.attempted(attempt);
+    if (state.heldBack(flight.entry().at())) {
+      telemetry.attemptedAfterPause(attempt);
+    } else {
+      telemetry.attempted(attempt);
+    }
     return attempt;
   }
 

@@ -295,7 +295,7 @@ public final class Dispatcher {
     InFlightAttempt flight = call.flight();
     Attempt.Result result = call.result();
     departures.ended(flight);
-    Attempt attempt = evaluator.attempt(call);
+    Attempt attempt = evaluator.attempt(call, deliveryPause.state());
     if (leading && flight.epoch() == granter.epoch()) {
       Command.Verdict verdict = departures.calls().verdict(flight, result, evaluator.verdict(call));
       failures.ended(flight, attempt, verdict, now);

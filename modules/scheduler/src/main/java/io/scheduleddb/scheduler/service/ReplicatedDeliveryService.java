@@ -29,6 +29,11 @@ public record ReplicatedDeliveryService(LogClient requests) implements DeliveryS
   }
 
   @Override
+  public DeliveryState storedState() {
+    return requests.reader().deliveryState();
+  }
+
+  @Override
   public DeliveryState pause(@Nullable String reason) {
     requests.submit(new Command.PauseDeliveries(reason, null));
     return requests.reader().deliveryState();

@@ -22,6 +22,11 @@ record BoundDeliveryService(BoundJobs jobs, DeliveryService all) implements Deli
   }
 
   @Override
+  public DeliveryState storedState() {
+    return all.storedState();
+  }
+
+  @Override
   public DeliveryState pause(@Nullable String reason) {
     jobs.requireAll();
     return all.pause(reason);

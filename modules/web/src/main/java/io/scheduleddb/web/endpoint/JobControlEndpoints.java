@@ -25,7 +25,10 @@ public final class JobControlEndpoints {
     Reply.Placed placed =
         scheduling.trigger(
             exchange.id(), form.overlap, form.reason, exchange.key(body), exchange.ifMatch());
-    return placed(placed, scheduling);
+    Job job = placed.job();
+    boolean retryPending =
+        !job.spec().schedule().recurring() && scheduling.pendingRetry(job) != null;
+    return placed(placed, scheduling, retryPending);
   }
 
   public static ApiResponse pause(ApiRequest exchange) {
@@ -49,11 +52,19 @@ public final class JobControlEndpoints {
   }
 
   static ApiResponse placed(Reply.Placed placed, JobService scheduling) {
+    return placed(placed, scheduling, false);
+  }
+
+  private static ApiResponse placed(
+      Reply.Placed placed, JobService scheduling, boolean retryPending) {
     JsonBuffer out = new JsonBuffer().open('{');
     LocalNames.write("job_id", placed.job().id().value(), out);
     out.name("scheduled_at").instant(placed.due());
     out.name("webhook_id").text(scheduling.webhookId(placed.job().id(), placed.due()));
     out.name("origin").text(placed.origin().text());
+    if (retryPending) {
+      out.name("retry_pending").truth(true);
+    }
     return ApiResponse.json(Status.ACCEPTED_202, out.close('}'))
         .with(JobWriteEndpoints.etag(placed.job()));
   }

@@ -74,9 +74,18 @@ final class DeliveryMeters implements Telemetry.Deliveries {
 
   @Override
   public void attempted(Attempt attempt) {
+    lateness.record(attempt.lateness());
+    count(attempt);
+  }
+
+  @Override
+  public void attemptedAfterPause(Attempt attempt) {
+    count(attempt);
+  }
+
+  private void count(Attempt attempt) {
     ErrorType error = attempt.result().errorType();
     Objects.requireNonNull(error == null ? delivered : failed.get(error)).increment();
-    lateness.record(attempt.lateness());
     calls.record(attempt.result().responseTime());
   }
 

@@ -1,5 +1,6 @@
 package io.scheduleddb.web.observe;
 
+import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.log.ClusterView;
 import io.scheduleddb.api.service.JobService.Backlog;
@@ -55,6 +56,11 @@ public final class Gauges {
     entries("current", Backlog::current);
     entries("next", Backlog::next);
     entries("overdue", Backlog::overdue);
+    entries("held", Backlog::held);
+    add(
+        "scheduled_db_deliveries_paused",
+        "1: all deliveries are paused",
+        n -> n.deliveries() instanceof DeliveryState.Paused ? 1 : 0);
     add("scheduled_db_calls_in_flight", "Calls under way", n -> n.vitals().inFlight());
     add(
         "scheduled_db_calls_in_flight_limit",

@@ -1,5 +1,6 @@
 package io.scheduleddb.web.observe;
 
+import io.scheduleddb.api.delivery.DeliveryState;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.log.ClusterView;
 import io.scheduleddb.api.service.JobService;
@@ -17,6 +18,7 @@ record NodeReading(
     Map<JobStatus, Long> jobs,
     JobService.Backlog backlog,
     Telemetry.Vitals vitals,
+    DeliveryState deliveries,
     ClusterView view,
     NodeServices.Storage storage,
     Page<QueueService.Shown> queues,
@@ -27,6 +29,7 @@ record NodeReading(
         node.scheduling().counts(),
         node.scheduling().backlog(),
         node.scheduling().vitals(),
+        node.services().deliveries().storedState(),
         node.replicator().view(),
         node.storage().get(),
         node.services().queues().watched(),

@@ -1,0 +1,94 @@
+package io.scheduleddb.web.endpoint;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.scheduleddb.api.delivery.PendingRetry;
+import io.scheduleddb.web.InMemoryScheduling;
+import io.scheduleddb.web.RunningServer;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// "Retry now", the retry fields of a job, and the delivery pause over HTTP.
+final class DeliveryEndpointsTest {
+  private static final String RETRY_FIELDS =
+      "\"retrying\":true,\"next_attempt_at\":\"2026-01-02T03:04:05.006Z\","
+          + "\"attempts_made\":7,\"attempts_limit\":14";
+
+  private final RunningServer server = RunningServer.serving();
+
+  @BeforeEach
+  void create() {
+    server.create("{\"id\":\"a\",\"interval\":\"1h\",\"webhook_url\":\"http://h/x\"}");
+    server.create("{\"id\":\"b\",\"interval\":\"1h\",\"webhook_url\":\"http://h/x\"}");
+    server.scheduling.retries.put("a", new PendingRetry(InMemoryScheduling.NOW, 7, 14));
+  }
+
+  @AfterEach
+  void stop() {
+    server.close();
+  }
+
+  @Test
+  void everyViewOfARetryingJobHasItsNextAttempt() {
+    for (String path : List.of("/jobs/a", "/jobs/a/status", "/jobs")) {
+      assertTrue(server.get(path).body().contains(RETRY_FIELDS), path);
+    }
+    assertFalse(server.get("/jobs/b").body().contains("retrying"));
+    assertEquals(400, server.get("/jobs?retrying=maybe").statusCode());
+  }
+
+  @Test
+  void aRetryingJobCanBePutBackAsItWasRead() {
+    var put =
+        server.send(
+            server
+                .request("/jobs/a")
+                .header("Content-Type", "application/json")
+                .PUT(BodyPublishers.ofString(server.get("/jobs/a").body())));
+    assertEquals(200, put.statusCode(), put.body());
+  }
+
+  @Test
+  void retriesAJob() {
+    assertEquals(200, server.post("/jobs/a/retry", "").statusCode());
+    assertEquals("retry a", server.scheduling.wishes.getLast());
+    assertEquals(409, server.post("/jobs/b/retry", "").statusCode());
+    assertEquals(404, server.post("/jobs/none/retry", "").statusCode());
+    assertEquals(400, server.post("/jobs/a/retry", "{\"at\":1}").statusCode());
+  }
+
+  @Test
+  void triggeringAOneTimeJobReportsItsPendingRetry() {
+    server.create("{\"id\":\"once\",\"delay\":\"1h\",\"webhook_url\":\"http://h/x\"}");
+    assertFalse(server.post("/jobs/once/trigger", "").body().contains("retry_pending"));
+    server.scheduling.retries.put("once", new PendingRetry(InMemoryScheduling.NOW, 1, 14));
+    assertTrue(server.post("/jobs/once/trigger", "").body().contains("\"retry_pending\":true"));
+  }
+
+  @Test
+  void aBulkRetryAndItsDryRunRefuseTheSameJobs() {
+    for (String path : List.of("/jobs/bulk?dry_run=true", "/jobs/bulk")) {
+      String result = server.post(path, "{\"action\":\"retry\",\"ids\":[\"a\",\"b\"]}").body();
+      assertTrue(
+          result.startsWith("{\"done\":1,\"refused\":1,\"refusals\":[{\"job_id\":\"b\""), result);
+    }
+    assertEquals(List.of("retry a"), server.scheduling.wishes);
+  }
+
+  @Test
+  void pausesAndResumesDeliveries() {
+    String paused =
+        "{\"paused\":true,\"paused_at\":\"2026-01-02T03:04:05.006Z\",\"reason\":\"why\"}";
+    assertEquals("{\"paused\":false}", server.get("/deliveries").body());
+    assertEquals(paused, server.post("/deliveries/pause", "{\"reason\":\"why\"}").body());
+    assertEquals(paused, server.get("/deliveries").body());
+    assertTrue(server.get("/metrics").body().contains("scheduled_db_deliveries_paused 1"));
+    assertEquals(400, server.post("/deliveries/pause", "{\"until\":\"1h\"}").statusCode());
+    assertEquals("{\"paused\":false}", server.post("/deliveries/resume", "").body());
+  }
+}
