@@ -116,6 +116,16 @@ groups:
           description: It has been busy with one step for {{ $value | humanizeDuration }} and starts no calls.
           runbook: docs/alerts.md#scheduleddbdispatcherstalled
 
+      - alert: ScheduledDbDeliveriesPaused
+        expr: max by (namespace, job) (scheduled_db_deliveries_paused) > 0
+        for: 30m
+        labels:
+          severity: warning
+        annotations:
+          summary: All deliveries of {{ $labels.job }} are paused
+          description: No call has been made for at least 30 minutes, because an operator paused deliveries.
+          runbook: docs/alerts.md#scheduleddbdeliveriespaused
+
       # A call under way stays in its slot until it ends, however long it takes: those don't count.
       - alert: ScheduledDbBacklogGrows
         expr: |
@@ -141,6 +151,8 @@ groups:
           > 0.9 * max by (namespace, job, queue) (scheduled_db_queue_waiting offset 30m)
           unless
           max by (namespace, job, queue) (max_over_time(scheduled_db_queue_paused[30m])) > 0
+          unless on (namespace, job)
+          max by (namespace, job) (max_over_time(scheduled_db_deliveries_paused[30m])) > 0
         for: 10m
         labels:
           severity: warning

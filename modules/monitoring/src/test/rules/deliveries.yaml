@@ -80,6 +80,22 @@ tests:
         eval_time: 4m
         exp_samples:
           - {labels: '{alertname="ScheduledDbDispatcherStalled"}', value: 1}
+  - name: a delivery pause is left on, and raises no other alert
+    interval: 15s
+    input_series:
+      - {series: 'scheduled_db_deliveries_paused{namespace="p",job="scheduled-db",node="n1"}', values: '1x300'}
+      - {series: 'scheduled_db_slot_entries{namespace="p",job="scheduled-db",node="n1",slot="held"}', values: '0+50x300'}
+      - {series: 'scheduled_db_calls_in_flight{namespace="p",job="scheduled-db",node="n1"}', values: '0x300'}
+      - {series: 'scheduled_db_queue_oldest_wait_seconds{namespace="p",job="scheduled-db",node="n1",queue="mail"}', values: '0+15x300'}
+      - {series: 'scheduled_db_queue_waiting{namespace="p",job="scheduled-db",node="n1",queue="mail"}', values: '50x300'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 29m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 70m
+        exp_samples:
+          - {labels: '{alertname="ScheduledDbDeliveriesPaused"}', value: 1}
   - name: the backlog grows
     interval: 15s
     input_series:

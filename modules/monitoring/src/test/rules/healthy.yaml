@@ -22,6 +22,7 @@ tests:
       - {series: 'scheduled_db_queue_waiting{namespace="prod",job="prod-scheduled-db",node="n1",queue="mail"}', values: '3x39 stale _x3 3x196'}
       - {series: 'scheduled_db_queue_oldest_wait_seconds{namespace="prod",job="prod-scheduled-db",node="n1",queue="mail"}', values: '20x39 stale _x3 20x196'}
       - {series: 'scheduled_db_queue_paused{namespace="prod",job="prod-scheduled-db",node="n1",queue="mail"}', values: '0x39 stale _x3 0x196'}
+      - {series: 'scheduled_db_deliveries_paused{namespace="prod",job="prod-scheduled-db",node="n1"}', values: '0x39 stale _x3 0x196'}
       - {series: 'scheduled_db_disk_used_ratio{namespace="prod",job="prod-scheduled-db",node="n1"}', values: '0.4x39 stale _x3 0.4x196'}
       - {series: 'scheduled_db_disk_limit_ratio{namespace="prod",job="prod-scheduled-db",node="n1"}', values: '0.8x39 stale _x3 0.8x196'}
       - {series: 'scheduled_db_storage_full{namespace="prod",job="prod-scheduled-db",node="n1"}', values: '0x39 stale _x3 0x196'}
@@ -71,6 +72,7 @@ tests:
       - {series: 'scheduled_db_queue_waiting{namespace="prod",job="prod-scheduled-db",node="n2",queue="mail"}', values: '3x47 stale _x3 3x188'}
       - {series: 'scheduled_db_queue_oldest_wait_seconds{namespace="prod",job="prod-scheduled-db",node="n2",queue="mail"}', values: '20x47 stale _x3 20x188'}
       - {series: 'scheduled_db_queue_paused{namespace="prod",job="prod-scheduled-db",node="n2",queue="mail"}', values: '0x47 stale _x3 0x188'}
+      - {series: 'scheduled_db_deliveries_paused{namespace="prod",job="prod-scheduled-db",node="n2"}', values: '0x47 stale _x3 0x188'}
       - {series: 'scheduled_db_disk_used_ratio{namespace="prod",job="prod-scheduled-db",node="n2"}', values: '0.4x47 stale _x3 0.4x188'}
       - {series: 'scheduled_db_disk_limit_ratio{namespace="prod",job="prod-scheduled-db",node="n2"}', values: '0.8x47 stale _x3 0.8x188'}
       - {series: 'scheduled_db_storage_full{namespace="prod",job="prod-scheduled-db",node="n2"}', values: '0x47 stale _x3 0x188'}
@@ -120,6 +122,7 @@ tests:
       - {series: 'scheduled_db_queue_waiting{namespace="prod",job="prod-scheduled-db",node="n3",queue="mail"}', values: '3x55 stale _x3 3x180'}
       - {series: 'scheduled_db_queue_oldest_wait_seconds{namespace="prod",job="prod-scheduled-db",node="n3",queue="mail"}', values: '20x55 stale _x3 20x180'}
       - {series: 'scheduled_db_queue_paused{namespace="prod",job="prod-scheduled-db",node="n3",queue="mail"}', values: '0x55 stale _x3 0x180'}
+      - {series: 'scheduled_db_deliveries_paused{namespace="prod",job="prod-scheduled-db",node="n3"}', values: '0x55 stale _x3 0x180'}
       - {series: 'scheduled_db_disk_used_ratio{namespace="prod",job="prod-scheduled-db",node="n3"}', values: '0.4x55 stale _x3 0.4x180'}
       - {series: 'scheduled_db_disk_limit_ratio{namespace="prod",job="prod-scheduled-db",node="n3"}', values: '0.8x55 stale _x3 0.8x180'}
       - {series: 'scheduled_db_storage_full{namespace="prod",job="prod-scheduled-db",node="n3"}', values: '0x55 stale _x3 0x180'}
