@@ -23,12 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// A backup is restored with deliveries paused, and its retrying job is retried on request.
 @Timeout(300)
 class PausedRestoreIT {
-  private static final String RETRYING_JOB =
-      """
-      {"id":"a","delay":"0s","webhook_url":"%s",
-       "retry":{"initial_backoff":"1h","max_backoff":"1h","jitter":"none"}}
-      """;
-
   @TempDir private Path folder;
 
   @Test
@@ -64,7 +58,13 @@ class PausedRestoreIT {
   private void backUpARetryingJob(Receiver receiver, String backup) throws Exception {
     try (ServerCluster cluster = Clusters.loopback(folder.resolve("old"), 1)) {
       ServerProcess node = cluster.form(PATIENCE);
-      assertTrue(node.api().post("/jobs", RETRYING_JOB.formatted(receiver.url("/a"))).isOk());
+      String job =
+          """
+          {"id":"a","delay":"0s","webhook_url":"%s",
+           "retry":{"initial_backoff":"1h","max_backoff":"1h","jitter":"none"}}
+          """
+              .formatted(receiver.url("/a"));
+      assertTrue(node.api().post("/jobs", job).isOk());
       NodeUnderTest.until(() -> node.api().get("/jobs/a").body().contains("\"retrying\":true"));
       assertEquals(0, node.run(PATIENCE, "backup", "--output", backup), node::lastOutput);
     }
