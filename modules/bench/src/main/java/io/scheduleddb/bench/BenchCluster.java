@@ -29,8 +29,12 @@ final class BenchCluster implements AutoCloseable {
 
   private static final Duration START = Duration.ofSeconds(120);
 
+  /// Requests with expensive schedules take seconds.
+  private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(120);
+
   private final ServerCluster cluster;
   private final ServerProcess leader;
+  private final ApiClient client;
   private final int percent;
 
   /// An API key; empty when nobody needs one.
@@ -41,6 +45,7 @@ final class BenchCluster implements AutoCloseable {
   private BenchCluster(ServerCluster cluster, ServerProcess leader, int percent, String key) {
     this.cluster = cluster;
     this.leader = leader;
+    this.client = new ApiClient(leader.url(), REQUEST_TIMEOUT);
     this.percent = percent;
     this.key = key;
   }
@@ -127,17 +132,37 @@ final class BenchCluster implements AutoCloseable {
 
   /// Creates jobs 0 to `count` - 1, each as `json` gives it.
   void create(int count, IntFunction<String> json) throws IOException, InterruptedException {
+    create("", count, json);
+  }
+
+  /// Creates jobs in the namespace whose routes begin with `prefix`.
+  void create(String prefix, int count, IntFunction<String> json)
+      throws IOException, InterruptedException {
     for (int from = 0; from < count; from += BATCH) {
       String jobs =
           IntStream.range(from, Math.min(count, from + BATCH))
               .mapToObj(json)
               .collect(Collectors.joining(",", "[", "]"));
-      Map<String, String> headers =
-          key.isEmpty() ? Map.of() : Map.of("Authorization", authorization());
-      ApiClient.Answer answer = leader.api().send("POST", "/jobs/batch", jobs, headers);
+      ApiClient.Answer answer = send("POST", prefix + "/jobs/batch", jobs);
       if (!answer.isOk() || !answer.body().endsWith("\"refused\":0}")) {
         throw new IllegalStateException("jobs refused: " + answer.body());
       }
+    }
+  }
+
+  /// Sends a request to the leader.
+  ApiClient.Answer send(String method, String path, String json)
+      throws IOException, InterruptedException {
+    Map<String, String> headers =
+        key.isEmpty() ? Map.of() : Map.of("Authorization", authorization());
+    return client.send(method, path, json, headers);
+  }
+
+  /// Sends a request that must succeed.
+  void change(String method, String path, String json) throws IOException, InterruptedException {
+    ApiClient.Answer answer = send(method, path, json);
+    if (!answer.isOk()) {
+      throw new IllegalStateException(method + " " + path + " was refused: " + answer.body());
     }
   }
 
@@ -155,6 +180,7 @@ final class BenchCluster implements AutoCloseable {
 
   @Override
   public void close() {
+    client.close();
     cluster.close();
     if (quota != null) {
       quota.close();

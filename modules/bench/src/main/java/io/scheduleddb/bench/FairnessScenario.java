@@ -12,7 +12,8 @@ import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 /// One team has a hundred thousand calls due at one instant, to receivers that take a second for
-/// each. How late are those of another?
+/// each. How late are those of another? With `--expensive`, the first team is an [ExpensiveTenant]
+/// instead.
 final class FairnessScenario {
   private static final Duration SLOW = Duration.ofSeconds(1);
 
@@ -24,7 +25,8 @@ final class FairnessScenario {
   }
 
   String measure() throws IOException, InterruptedException, TimeoutException {
-    int burst = options.number("jobs", 100_000);
+    boolean expensive = options.has("expensive");
+    int burst = options.number("jobs", expensive ? 1_000 : 100_000);
     int hosts = options.number("hosts", 1);
     int rate = options.number("rate", 200);
     int jobs = rate * options.number("spread", 10);
@@ -33,21 +35,31 @@ final class FairnessScenario {
         SinkServer sink = new SinkServer(jobs)) {
       new BenchScenarios(options).warmUp(nodes, options.number("warmup", 0));
       Instant start = BenchScenarios.ahead(options.number("ahead", 20));
-      nodes.create(burst, i -> BenchCluster.job("", start, slow.get(i % hosts).url("/")));
+      Duration spread = Duration.ofSeconds(options.number("spread", 10));
+      ExpensiveTenant tenant = new ExpensiveTenant(nodes, start, slow.getFirst().url("/"));
+      if (expensive) {
+        tenant.create(burst, spread);
+      } else {
+        nodes.create(burst, i -> BenchCluster.job("", start, slow.get(i % hosts).url("/")));
+      }
       IntFunction<Instant> due = i -> start.plusMillis(1 + i * 1000L / rate);
       nodes.create(jobs, i -> BenchCluster.job("b" + i, due.apply(i), sink.url()));
       BenchScenarios.checkInTime(start);
       nodes.limited();
+      if (expensive) {
+        tenant.sendRequestsUntil(start.plus(spread));
+      }
       sink.await(jobs, due.apply(jobs));
       Arrivals arrivals = new Arrivals(sink, jobs, due);
       return String.format(
           Locale.ROOT,
-          "fairness    %s (%d jobs at %d/s, beside %d due at once for %d slow hosts)%n            %s%n",
+          "fairness    %s (%d jobs at %d/s, beside %s)%n            %s%n",
           arrivals.lateness().millis(),
           jobs,
           rate,
-          burst,
-          hosts,
+          expensive
+              ? burst + " jobs with expensive schedules"
+              : burst + " due at once for " + hosts + " slow hosts",
           arrivals.faults());
     } finally {
       slow.forEach(Receiver::close);
