@@ -15,7 +15,9 @@ import io.scheduleddb.testkit.simulation.SimulatedNode;
 import io.scheduleddb.testkit.simulation.SimulationObserver;
 import io.scheduleddb.testkit.simulation.SimulationTrace;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -29,6 +31,7 @@ public final class QuotaRecorder implements SimulationObserver {
   private final QuotasHold stored;
   private final CallQuotasHold calls;
   private long newest = -1;
+  private final Set<String> received = new HashSet<>();
   private long notified;
   private boolean deleted;
 
@@ -53,12 +56,6 @@ public final class QuotaRecorder implements SimulationObserver {
       trace.note(cluster.now(), node, entry.position(), command, reply);
       stored.follow(command, reply, entry.time());
       deleted |= command instanceof Command.DeleteNamespace;
-      if (command instanceof Command.SendNotices send && reply instanceof Reply.Done) {
-        for (Command.CreateJob job : send.jobs()) {
-          Matcher digest = DIGEST.matcher(String.valueOf(job.spec().target().payload()));
-          notified += digest.find() ? Long.parseLong(digest.group(1)) : 1;
-        }
-      }
     }
   }
 
@@ -77,6 +74,12 @@ public final class QuotaRecorder implements SimulationObserver {
 
   /// A call arrives, and its receiver responds after `duration`.
   public void arrived(SimulatedNode node, Courier.Delivery delivery, Duration duration) {
+    String body = String.valueOf(delivery.target().payload());
+    if (delivery.job().name().startsWith("notice-")
+        && received.add(delivery.job() + " " + delivery.due() + body)) {
+      Matcher digest = DIGEST.matcher(body);
+      notified += digest.find() ? Long.parseLong(digest.group(1)) : 1;
+    }
     if (!deleted) {
       calls.occupy(leader(node, delivery), cluster.now(), cluster.now().plus(duration));
     }
