@@ -38,6 +38,21 @@ final class ShutdownTest {
   }
 
   @Test
+  void aPeerThatDisconnectsDuringItsRequestIsNoInternalError() throws IOException {
+    try (RunningServer server = RunningServer.serving();
+        Socket peer = Wire.connect(server.rest.port())) {
+      Wire.send(
+          peer,
+          "POST /cluster/link/places HTTP/1.1\r\nHost: h\r\nAuthorization: Bearer %s\r\n"
+                  .formatted(RunningServer.TOKEN)
+              + "Content-Type: application/octet-stream\r\nContent-Length: 9\r\n\r\n");
+      peer.shutdownOutput();
+
+      assertEquals(-1, peer.getInputStream().read());
+    }
+  }
+
+  @Test
   void keepsTheConnectionsOfOtherNodes() throws IOException {
     try (RunningServer server = RunningServer.serving();
         Socket peer = Wire.connect(server.rest.port())) {

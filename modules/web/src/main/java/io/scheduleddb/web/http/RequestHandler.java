@@ -1,5 +1,6 @@
 package io.scheduleddb.web.http;
 
+import io.helidon.common.buffers.DataReader;
 import io.helidon.http.Header;
 import io.helidon.http.HeaderNames;
 import io.helidon.http.HeaderValues;
@@ -143,6 +144,10 @@ public record RequestHandler(
           .of(rights, request, action, () -> admitted(request, match, endpoint, rights, part));
     } catch (ProblemException refusal) {
       return ProblemWriter.answer(refusal.problem(), path);
+    } catch (DataReader.InsufficientDataAvailableException e) {
+      // Not this node's fault: a peer whose request timed out disconnects, too.
+      throw new CloseConnectionException(
+          "the client disconnected before the end of its request", e);
     } catch (RequestException | CloseConnectionException e) {
       throw e;
     } catch (RuntimeException e) {
