@@ -15,6 +15,7 @@ import io.scheduleddb.testkit.receiver.Received;
 import io.scheduleddb.testkit.receiver.Receiver;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -46,7 +47,8 @@ class PausedRestoreIT {
         assertTrue(node.lastOutput().contains("during a delivery pause"), node::lastOutput);
         assertEquals(1, receiver.received().size());
 
-        assertEquals(200, api.post("/deliveries/resume", "{}").status());
+        Map<String, String> token = Map.of("Authorization", "Bearer " + ServerCluster.TOKEN);
+        assertEquals(200, api.send("POST", "/deliveries/resume", "{}", token).status());
         NodeUnderTest.until(() -> api.get("/jobs/a").body().contains("\"completed\""));
         List<String> ids = receiver.received().stream().map(Received::webhookId).toList();
         assertEquals(List.of(ids.getFirst(), ids.getFirst()), ids);

@@ -8,6 +8,7 @@ import io.scheduleddb.api.delivery.PendingRetry;
 import io.scheduleddb.web.InMemoryScheduling;
 import io.scheduleddb.web.RunningServer;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -85,10 +86,20 @@ final class DeliveryEndpointsTest {
     String paused =
         "{\"paused\":true,\"paused_at\":\"2026-01-02T03:04:05.006Z\",\"reason\":\"why\"}";
     assertEquals("{\"paused\":false}", server.get("/deliveries").body());
-    assertEquals(paused, server.post("/deliveries/pause", "{\"reason\":\"why\"}").body());
+    assertEquals(401, server.post("/deliveries/pause", "").statusCode());
+    assertEquals(paused, administer("/deliveries/pause", "{\"reason\":\"why\"}").body());
     assertEquals(paused, server.get("/deliveries").body());
     assertTrue(server.get("/metrics").body().contains("scheduled_db_deliveries_paused 1"));
-    assertEquals(400, server.post("/deliveries/pause", "{\"until\":\"1h\"}").statusCode());
-    assertEquals("{\"paused\":false}", server.post("/deliveries/resume", "").body());
+    assertEquals(400, administer("/deliveries/pause", "{\"until\":\"1h\"}").statusCode());
+    assertEquals("{\"paused\":false}", administer("/deliveries/resume", "").body());
+  }
+
+  private HttpResponse<String> administer(String path, String body) {
+    return server.send(
+        server
+            .request(path)
+            .header("Authorization", "Bearer " + RunningServer.TOKEN)
+            .header("Content-Type", "application/json")
+            .POST(BodyPublishers.ofString(body)));
   }
 }
