@@ -2057,116 +2057,181 @@ components:
     JobRequest:
       type: object
       properties:
-        id: {type: string, pattern: '^[A-Za-z0-9._~-]{1,128}$', description: 'Generated if you leave it out. To send the same job again under the same id is no error; another job is refused'}
-        name: {type: string, maxLength: 200, description: 'For people: lists show it, and searches find it. It needn''t be unique'}
+        id:
+          type: string
+          pattern: '^[A-Za-z0-9._~-]{1,128}$'
+          description: |
+            The job's ID, generated if omitted. Creating an identical job with the same ID again
+            succeeds; a different job with that ID is rejected
+        name: {type: string, maxLength: 200, description: 'A display name, which lists show and searches match. It doesn''t have to be unique'}
         type:
           type: string
           enum: [one_time, recurring, unico, recurrente]
           description: |
-            Needed only for a `timestamp` beside a `cron_expression`, else it follows from the other fields. `unico` and `recurrente` are the
-            words of an older system. With them, empty strings count as left out, times without an offset (`2030-01-01 09:00:00`) are in UTC,
-            and `cron_expression` and `last_date` of a one-time job are ignored
+            Inferred from the other fields, and required only if both `timestamp` and
+            `cron_expression` are set. `unico` and `recurrente` are accepted aliases of `one_time`
+            and `recurring`, from the original Go implementation. With an alias, empty strings count
+            as omitted, times without an offset (`2030-01-01 09:00:00`) are in UTC, and a one-time
+            job's `cron_expression` and `last_date` are ignored
         timestamp:
           type: string
           format: date-time
           description: |
-            When a one-time job is due. With `cron_expression` and the `type` `recurring`: the first run, which is at once if the time is past;
-            the expression says when the others are. The reply has it as `start_date`
+            The scheduled time of a one-time job. With `cron_expression` and `type: recurring`, it is
+            the time of the first execution, which starts immediately if that time has passed. The
+            expression then schedules the later ones, and responses return this value as `start_date`
         delay: {type: string, description: 'How long after its creation a one-time job is due. At most 10 years'}
         cron_expression:
           type: string
           minLength: 1
           maxLength: 256
           description: |
-            In the dialect that `cron_dialect` names. `unix`: five fields, names, `L W #`, `~` for a value drawn from the job's id, or a macro.
-            `quartz`: six fields from the second on, and a year if wanted; `?` in exactly one of the day fields; Sunday is 1. `spring`: six fields
-            from the second on, or a macro; Sunday is 0 or 7
-        cron_dialect: {type: string, enum: [unix, quartz, spring], description: 'The rules that `cron_expression` follows. Default: `unix`'}
-        interval: {type: string, maxLength: 64, description: '`PT15M` or `15m` is exact time. `P1D` and `P1M` keep the time of day in `time_zone`'}
+            A cron expression in the syntax of `cron_dialect`. `unix`: five fields or a macro;
+            supports names, `L W #`, and `~` for a random value derived from the job's ID. `quartz`:
+            six fields starting with seconds, and an optional year; exactly one day field must be
+            `?`; Sunday is 1. `spring`: six fields starting with seconds, or a macro; Sunday is 0 or
+            7
+        cron_dialect: {type: string, enum: [unix, quartz, spring], description: 'The syntax and semantics of `cron_expression`. Default: `unix`'}
+        interval:
+          type: string
+          maxLength: 64
+          description: |
+            The time between executions. `PT15M` or `15m` is an exact duration. `P1D` and `P1M` are
+            calendar intervals, which keep the time of day in `time_zone`
         rrule:
           type: string
           minLength: 1
           maxLength: 1024
           description: |
-            A recurrence rule of RFC 5545, with or without `RRULE:`, in `time_zone`. It starts at its own `DTSTART`, which may stand on a line
-            before it, or at `anchor`, else at `start_date`, else at the moment of creation; the start is due only when the rule says so. `COUNT` at most 10000, `INTERVAL` at most 1000000
-        anchor: {type: string, format: date-time, description: 'With `interval`: its first instant; default `start_date`, else the moment of creation. With `rrule`: its start, whole seconds'}
-        time_zone: {type: string, minLength: 1, maxLength: 64, description: 'A name of the IANA data, or an offset such as `+02:00`. It is ignored if the schedule needs no zone. Default: `UTC`'}
+            An RFC 5545 recurrence rule, with or without the `RRULE:` prefix, evaluated in
+            `time_zone`. The rule starts at `anchor` or at a `DTSTART` given on the preceding line;
+            the default is `start_date`, or the creation time if that is not set. The start is a
+            scheduled time only if it matches the rule. `COUNT` is limited to 10000 and `INTERVAL` to
+            1000000
+        anchor:
+          type: string
+          format: date-time
+          description: |
+            The first scheduled time of an `interval`, or the start of an `rrule` (in whole seconds).
+            Defaults to `start_date`, or to the creation time if that is not set
+        time_zone:
+          type: string
+          minLength: 1
+          maxLength: 64
+          description: |
+            An IANA time zone name, or an offset such as `+02:00`. Ignored if the schedule doesn't
+            depend on a time zone. Default: `UTC`
         dst_gap:
           type: string
           enum: [run_after, skip]
           description: |
-            With `cron_expression` or an interval of the calendar: local times that a change of the clock leaves out are due at the moment of the
-            change, as one occurrence, or aren't due. Default: `run_after`
+            How a cron expression or calendar interval handles local times that a daylight saving
+            time transition skips. `run_after`: one execution runs at the moment of the transition.
+            `skip`: none runs. Default: `run_after`
         dst_overlap:
           type: string
           enum: [once, twice]
           description: |
-            With `cron_expression` or an interval of the calendar: local times that come twice are due the first time, or both times. Default
-            `once`; `twice` for a `unix` expression whose hour field begins with `*`
-        start_date: {type: string, format: date-time, description: 'The job has no occurrence before it'}
-        last_date: {type: string, format: date-time, description: 'The job has no occurrence after it. A date without a time means the end of that day'}
-        max_occurrences: {type: integer, format: int64, minimum: 1, maximum: 9007199254740992, description: 'The job ends after so many occurrences. Those that were missed don''t count'}
-        exclude_calendars: {type: array, maxItems: 16, items: {type: string}, description: 'The job isn''t due when one of these calendars excludes the time. For recurring jobs only'}
+            Whether a cron expression or calendar interval runs once (the first time) or twice for a
+            local time that a daylight saving time transition repeats. The default is `once`, or
+            `twice` for a `unix` expression whose hour field begins with `*`
+        start_date: {type: string, format: date-time, description: 'The earliest time for which an execution is scheduled'}
+        last_date:
+          type: string
+          format: date-time
+          description: |
+            The latest time for which an execution is scheduled. A date without a time means the end
+            of that day
+        max_occurrences: {type: integer, format: int64, minimum: 1, maximum: 9007199254740992, description: 'The number of executions after which the job ends. Missed executions don''t count'}
+        exclude_calendars: {type: array, maxItems: 16, items: {type: string}, description: 'Calendars whose excluded times are removed from the schedule. Recurring jobs only'}
         exclude: {$ref: '#/components/schemas/Exclusions'}
         misfire_policy:
           type: string
           enum: [fire_all, fire_last, skip]
           description: |
-            Which occurrences are delivered after an outage: all that it left behind, the newest, or none. The default is `fire_last`, but
-            `fire_all` for a one-time job
-        misfire_max_age: {type: string, description: 'Occurrences that an outage left behind are missed if they are older than this, whatever `misfire_policy` says. 10 s to 10 years'}
+            Which overdue executions are delivered after an outage: all, only the newest, or none.
+            The default is `fire_last` for a recurring job and `fire_all` for a one-time job
+        misfire_max_age: {type: string, description: 'Misfires older than this are recorded as `missed`, regardless of `misfire_policy`. Range: 10 s to 10 years'}
         overlap_policy:
           type: string
           enum: [skip, allow, queue, replace]
           description: |
-            What happens to an occurrence that is due, or triggered, while an earlier one isn't over. `queue`: one waits for it, and further ones
-            are skipped. `replace`: the earlier one ends as `cancelled`; its call is broken off, but may have arrived. Default: `skip`
+            What happens when an execution is due or triggered while an earlier one is still open.
+            `skip`: it is skipped. `allow`: both run. `queue`: one execution waits, and any more are
+            skipped. `replace`: the earlier one ends as `cancelled`; its call is aborted, but may
+            already have reached the receiver. Default: `skip`
         jitter:
           type: string
           description: |
-            Spreads out jobs that are due together: each occurrence starts late by a part of this, which is always the same for a job.
-            `scheduled_at` stays the due instant. Must be shorter than the time between two occurrences. 1 ms to 24 h
-        queue: {type: string, pattern: '^[A-Za-z0-9._~-]{1,128}$', description: 'The queue whose limits apply to the job. You needn''t create it first'}
-        priority: {type: integer, format: int32, minimum: 0, maximum: 9, description: 'Of the jobs that wait for the queue, those with a higher priority go first. A step is worth ten seconds of waiting. Default: `5`'}
+            Spreads out jobs that are due at the same time. Each execution is delayed by a fraction
+            of this duration that is constant for the job; `scheduled_at` doesn't change. Must be
+            shorter than the time between executions. Range: 1 ms to 24 h
+        queue: {type: string, pattern: '^[A-Za-z0-9._~-]{1,128}$', description: 'The queue whose limits apply to the job. It doesn''t have to be created first'}
+        priority:
+          type: integer
+          format: int32
+          minimum: 0
+          maximum: 9
+          description: |
+            Among the jobs that are waiting in a queue, those with a higher priority start first. One
+            level is equivalent to ten seconds of waiting. Default: `5`
         concurrency_key:
           type: string
           minLength: 1
           maxLength: 256
           description: |
-            Jobs of one queue with the same key run one after the other, in the order in which they are due, or as many at once as the queue's
-            `key_concurrency` says. A job that fails holds up the others until its last attempt
+            Jobs with the same queue and key run in order of scheduled time, one at a time or up to
+            the queue's `key_concurrency`. A failing job blocks the others until its last attempt
         webhook_url:
           type: string
           maxLength: 2048
           description: |
-            Who is called, by http or https. User names and fragments are refused. Without it nobody is called, and each occurrence is `completed`
-            when it is due. A job in a queue needs it, and so do the other fields that begin with `webhook_`
-        webhook_method: {type: string, description: 'In upper or lower case: `GET`, `POST`, `PUT`, `PATCH`, `DELETE` or `HEAD`. Default: `POST`'}
+            The http or https URL to call. It must not contain credentials or a fragment. If it is
+            omitted, no call is made and each execution is `completed` when it is due. Required if
+            `queue` or another `webhook_` field is set
+        webhook_method: {type: string, description: 'The HTTP method (case-insensitive): `GET`, `POST`, `PUT`, `PATCH`, `DELETE` or `HEAD`. Default: `POST`'}
         webhook_headers:
           type: object
           maxProperties: 64
           additionalProperties: {type: string, maxLength: 4096}
           description: |
-            Further headers of the call. Those that every call sets itself are refused, such as `traceparent`, which the node sends if it has
-            traces
+            Additional request headers. Headers that the server sets itself are rejected, including
+            `traceparent`, which it sends when tracing is enabled
         webhook_body:
           type: string
           enum: [envelope, raw]
           description: |
-            `raw`: the payload alone. When it is a string, and `webhook_headers` have a `Content-Type` that isn't JSON, its text is sent
-            without quotes: a form, XML, plain text. Default: `envelope`
-        payload: {description: 'What the receiver gets, at most 262144 bytes of compact JSON'}
-        signing_secret: {type: string, pattern: '^[A-Za-z0-9._~-]{1,128}$', description: 'The name of the secret that signs the calls. The default is that of the queue or of the nodes, if they have one'}
-        oidc_audience: {type: string, minLength: 1, maxLength: 1024, description: 'Each call has an OpenID Connect token for this audience, as `Authorization: Bearer`. Mostly it is the address of the receiver'}
-        timeout: {type: string, description: 'How long one attempt may take, from connecting to the end of the answer. 1 ms to 1 h. Default: `30s`'}
+            The format of the request body. `envelope`: the payload is wrapped in a JSON object that
+            describes the execution. `raw`: only the payload is sent. If a raw payload is a string
+            and `webhook_headers` sets a `Content-Type` other than JSON, it is sent without quotes,
+            for example as a form, XML or plain text. Default: `envelope`
+        payload: {description: 'The data to send to the receiver, at most 262144 bytes of compact JSON'}
+        signing_secret:
+          type: string
+          pattern: '^[A-Za-z0-9._~-]{1,128}$'
+          description: |
+            The name of the secret used to sign the calls. Defaults to the signing secret of the
+            queue or the server, if there is one
+        oidc_audience:
+          type: string
+          minLength: 1
+          maxLength: 1024
+          description: |
+            If set, each call carries an OpenID Connect token for this audience in
+            `Authorization: Bearer`. Usually the receiver's URL
+        timeout: {type: string, description: 'The time limit for one attempt, from connecting to the end of the response. Range: 1 ms to 1 h. Default: `30s`'}
         retry: {$ref: '#/components/schemas/RetryRequest'}
-        delivery: {type: string, enum: [at_least_once, at_most_once], description: '`at_most_once`: another attempt only when no byte of the request was sent. Default: `at_least_once`'}
+        delivery:
+          type: string
+          enum: [at_least_once, at_most_once]
+          description: |
+            The delivery guarantee. With `at_most_once`, an attempt is retried only if no byte of its
+            request was sent. Default: `at_least_once`
         on_failure: {$ref: '#/components/schemas/NoticeRule'}
         on_success: {$ref: '#/components/schemas/NoticeRule'}
-        pause_after_failures: {type: integer, format: int32, minimum: 1, maximum: 1000, description: 'A recurring job is paused when so many of its occurrences have failed in a row'}
-        labels: {type: object, maxProperties: 32, additionalProperties: {type: string, maxLength: 256}, description: 'To find jobs by: lists, and changes of many jobs, can be limited to those with a label. Their names have 1 to 63 of `A-Z a-z 0-9 . _ / -`'}
-        description: {type: string, maxLength: 1024, description: 'For people'}
+        pause_after_failures: {type: integer, format: int32, minimum: 1, maximum: 1000, description: 'Pauses a recurring job after this many consecutive failed executions'}
+        labels: {type: object, maxProperties: 32, additionalProperties: {type: string, maxLength: 256}, description: 'Key-value pairs for selecting jobs in lists and bulk operations. Keys have 1 to 63 characters from `A-Z a-z 0-9 . _ / -`'}
+        description: {type: string, maxLength: 1024, description: 'A free-form description of the job'}
     Exclusions:
       type: object
       additionalProperties: true
@@ -2284,12 +2349,18 @@ components:
       type: object
       additionalProperties: false
       properties:
-        max_attempts: {type: integer, format: int32, minimum: 1, maximum: 100, description: 'How many attempts there are in all. Default: `5`'}
-        initial_backoff: {type: string, description: 'The pause after the first attempt. At most 24 h. Default: `1s`'}
-        multiplier: {type: number, format: double, minimum: 1, maximum: 100, description: 'How many times longer each pause is than the one before. Default: `2`'}
-        max_backoff: {type: string, description: 'The longest pause. At most 30 days. Default: `5m`'}
-        jitter: {type: string, enum: [full, none], x-also-accepts: {type: boolean}, description: '`true` or `full`: drawn from zero to the backoff; `false` or `none`: the backoff. Default: `full`'}
-        max_age: {type: string, description: 'No further attempt starts later than this after the due instant. At most 10 years'}
+        max_attempts: {type: integer, format: int32, minimum: 1, maximum: 100, description: 'The maximum number of attempts, including the first. Default: `5`'}
+        initial_backoff: {type: string, description: 'The delay before the first retry. At most 24 h. Default: `1s`'}
+        multiplier: {type: number, format: double, minimum: 1, maximum: 100, description: 'The factor by which the backoff grows after each retry. Default: `2`'}
+        max_backoff: {type: string, description: 'The maximum delay between attempts. At most 30 days. Default: `5m`'}
+        jitter:
+          type: string
+          enum: [full, none]
+          x-also-accepts: {type: boolean}
+          description: |
+            `full` or `true`: wait a random time between zero and the backoff. `none` or `false`:
+            wait exactly the backoff. Default: `full`
+        max_age: {type: string, description: 'No retry starts later than this after the scheduled time. At most 10 years'}
         'on':
           type: array
           maxItems: 50
@@ -2297,8 +2368,9 @@ components:
           x-also-accepts: {type: [string, integer, array], items: {type: [string, integer]}}
           example: [default, '404']
           description: |
-            The failures that are tried again; any other one is final. Statuses (`404`), classes (`5xx`) and ranges (`500-504`) of them, and errors. `default` stands for
-            `timeout`, `connection_error`, `dns_error`, `tls_error`, `unknown`, 408, 425, 429 and `5xx`
+            The failures to retry; any other failure is final. Accepts status codes (`404`), status
+            classes (`5xx`), status ranges (`500-504`) and error types. `default` means `timeout`,
+            `connection_error`, `dns_error`, `tls_error`, `unknown`, 408, 425, 429 and `5xx`
     RetryPolicy:
       type: object
       additionalProperties: true
@@ -2310,7 +2382,7 @@ components:
         max_backoff: {type: string, example: PT30S}
         jitter: {type: string, x-extensible-enum: [none, full], description: '`none` or `full`'}
         max_age: {type: string, example: PT30S}
-        'on': {type: array, items: {type: string}, description: 'Left out: the default'}
+        'on': {type: array, items: {type: string}, description: 'Omitted if the default applies'}
     Job:
       type: object
       additionalProperties: true
@@ -2323,11 +2395,11 @@ components:
         cron_expression: {type: string}
         cron_dialect: {type: string}
         interval: {type: string, example: PT30S}
-        rrule: {type: string, description: 'In normal form'}
+        rrule: {type: string, description: 'The rule in canonical form'}
         anchor: {type: string, format: date-time}
         time_zone: {type: string}
-        dst_gap: {type: string, description: 'In lists: only when it was asked for'}
-        dst_overlap: {type: string, description: 'In lists: only when it was asked for'}
+        dst_gap: {type: string, description: 'In lists, present only if it was set explicitly'}
+        dst_overlap: {type: string, description: 'In lists, present only if it was set explicitly'}
         start_date: {type: string, format: date-time}
         last_date: {type: string, format: date-time}
         max_occurrences: {type: integer, format: int64}
@@ -2340,7 +2412,7 @@ components:
         queue: {type: string}
         priority: {type: integer, format: int32}
         concurrency_key: {type: string}
-        webhook_url: {type: string, description: 'Left out, with the others that begin with `webhook_`, of a job that calls nobody'}
+        webhook_url: {type: string, description: 'Omitted, like the other `webhook_` fields, if the job makes no call'}
         webhook_method: {type: string}
         webhook_headers: {type: object, additionalProperties: {type: string}}
         webhook_body: {type: string}

@@ -70,7 +70,7 @@ public final class JobSchema {
 
   private static final Duration DAY = Duration.ofDays(1);
   private static final Duration HOUR = Duration.ofHours(1);
-  private static final Duration LEAST = Duration.ofMillis(1);
+  private static final Duration MILLISECOND = Duration.ofMillis(1);
 
   private JobSchema() {}
 
@@ -78,22 +78,25 @@ public final class JobSchema {
       add(
           row("id", new FieldType.Name()).from(spec -> spec.id().value()).required(SPEC, 1, 1),
           """
-          Generated if you leave it out. To send the same job again under the same id is no error; another job is refused\
+          The job's ID, generated if omitted. Creating an identical job with the same ID again
+          succeeds; a different job with that ID is rejected\
           """);
 
   public static final JobField<String> NAME =
       add(
           row("name", text(200)).from(JobSpec::name).optional(SPEC, 18, 10),
-          "For people: lists show it, and searches find it. It needn't be unique");
+          "A display name, which lists show and searches match. It doesn't have to be unique");
 
   public static final JobField<Boolean> TYPE =
       add(
           row("type", new FieldType.Flag("recurring", "one_time"))
               .from(spec -> spec.schedule().recurring()),
           """
-          Needed only for a `timestamp` beside a `cron_expression`, else it follows from the other fields. `unico` and `recurrente` are the
-          words of an older system. With them, empty strings count as left out, times without an offset (`2030-01-01 09:00:00`) are in UTC,
-          and `cron_expression` and `last_date` of a one-time job are ignored\
+          Inferred from the other fields, and required only if both `timestamp` and
+          `cron_expression` are set. `unico` and `recurrente` are accepted aliases of `one_time`
+          and `recurring`, from the original Go implementation. With an alias, empty strings count
+          as omitted, times without an offset (`2030-01-01 09:00:00`) are in UTC, and a one-time
+          job's `cron_expression` and `last_date` are ignored\
           """);
 
   public static final JobField<Instant> TIMESTAMP =
@@ -101,8 +104,9 @@ public final class JobSchema {
           row("timestamp", new FieldType.Moment())
               .from(spec -> spec.schedule() instanceof Schedule.Once once ? once.due() : null),
           """
-          When a one-time job is due. With `cron_expression` and the `type` `recurring`: the first run, which is at once if the time is past;
-          the expression says when the others are. The reply has it as `start_date`\
+          The scheduled time of a one-time job. With `cron_expression` and `type: recurring`, it is
+          the time of the first execution, which starts immediately if that time has passed. The
+          expression then schedules the later ones, and responses return this value as `start_date`\
           """);
 
   public static final JobField<Duration> DELAY =
@@ -116,9 +120,11 @@ public final class JobSchema {
               .from(
                   spec -> spec.schedule() instanceof Schedule.Cron cron ? cron.expression() : null),
           """
-          In the dialect that `cron_dialect` names. `unix`: five fields, names, `L W #`, `~` for a value drawn from the job's id, or a macro.
-          `quartz`: six fields from the second on, and a year if wanted; `?` in exactly one of the day fields; Sunday is 1. `spring`: six fields
-          from the second on, or a macro; Sunday is 0 or 7\
+          A cron expression in the syntax of `cron_dialect`. `unix`: five fields or a macro;
+          supports names, `L W #`, and `~` for a random value derived from the job's ID. `quartz`:
+          six fields starting with seconds, and an optional year; exactly one day field must be
+          `?`; Sunday is 1. `spring`: six fields starting with seconds, or a macro; Sunday is 0 or
+          7\
           """);
 
   public static final JobField<Schedule.Dialect> CRON_DIALECT =
@@ -126,35 +132,45 @@ public final class JobSchema {
           row("cron_dialect", new FieldType.Choice<>(ProtoEnums.DIALECT))
               .from(spec -> spec.schedule() instanceof Schedule.Cron cron ? cron.dialect() : null)
               .standard("unix"),
-          "The rules that `cron_expression` follows");
+          "The syntax and semantics of `cron_expression`");
 
   public static final JobField<JobInterval> INTERVAL =
       add(
           row("interval", new FieldType.Interval()).from(JobSchema::interval),
-          "`PT15M` or `15m` is exact time. `P1D` and `P1M` keep the time of day in `time_zone`");
+          """
+          The time between executions. `PT15M` or `15m` is an exact duration. `P1D` and `P1M` are
+          calendar intervals, which keep the time of day in `time_zone`\
+          """);
 
   public static final JobField<String> RRULE =
       add(
           row("rrule", word(1024))
               .from(
                   spec -> spec.schedule() instanceof Schedule.Recurrence rule ? rule.rule() : null)
-              .reply("In normal form"),
+              .reply("The rule in canonical form"),
           """
-          A recurrence rule of RFC 5545, with or without `RRULE:`, in `time_zone`. It starts at its own `DTSTART`, which may stand on a line
-          before it, or at `anchor`, else at `start_date`, else at the moment of creation; the start is due only when the rule says so. `COUNT` at most 10000, `INTERVAL` at most 1000000\
+          An RFC 5545 recurrence rule, with or without the `RRULE:` prefix, evaluated in
+          `time_zone`. The rule starts at `anchor` or at a `DTSTART` given on the preceding line;
+          the default is `start_date`, or the creation time if that is not set. The start is a
+          scheduled time only if it matches the rule. `COUNT` is limited to 10000 and `INTERVAL` to
+          1000000\
           """);
 
   public static final JobField<Instant> ANCHOR =
       add(
           row("anchor", new FieldType.Moment()).from(JobSchema::anchor),
           """
-          With `interval`: its first instant; default `start_date`, else the moment of creation. With `rrule`: its start, whole seconds\
+          The first scheduled time of an `interval`, or the start of an `rrule` (in whole seconds).
+          Defaults to `start_date`, or to the creation time if that is not set\
           """);
 
   public static final JobField<String> TIME_ZONE =
       add(
           row("time_zone", word(64)).from(spec -> spec.schedule().zone()).standard("UTC"),
-          "A name of the IANA data, or an offset such as `+02:00`. It is ignored if the schedule needs no zone");
+          """
+          An IANA time zone name, or an offset such as `+02:00`. Ignored if the schedule doesn't
+          depend on a time zone\
+          """);
 
   public static final JobField<DstRules.Gap> DST_GAP =
       add(
@@ -162,10 +178,11 @@ public final class JobSchema {
               .from(spec -> dst(spec).gap())
               .shownWhen((_, gap) -> gap != DstRules.UNSAID.gap())
               .standard("run_after")
-              .reply("In lists: only when it was asked for"),
+              .reply("In lists, present only if it was set explicitly"),
           """
-          With `cron_expression` or an interval of the calendar: local times that a change of the clock leaves out are due at the moment of the
-          change, as one occurrence, or aren't due\
+          How a cron expression or calendar interval handles local times that a daylight saving
+          time transition skips. `run_after`: one execution runs at the moment of the transition.
+          `skip`: none runs\
           """);
 
   public static final JobField<DstRules.Overlap> DST_OVERLAP =
@@ -177,10 +194,11 @@ public final class JobSchema {
                       List.of(DstRules.Overlap.ONCE, DstRules.Overlap.TWICE)))
               .from(spec -> dst(spec).overlap())
               .shownWhen((_, overlap) -> overlap != DstRules.UNSAID.overlap())
-              .reply("In lists: only when it was asked for"),
+              .reply("In lists, present only if it was set explicitly"),
           """
-          With `cron_expression` or an interval of the calendar: local times that come twice are due the first time, or both times. Default
-          `once`; `twice` for a `unix` expression whose hour field begins with `*`\
+          Whether a cron expression or calendar interval runs once (the first time) or twice for a
+          local time that a daylight saving time transition repeats. The default is `once`, or
+          `twice` for a `unix` expression whose hour field begins with `*`\
           """);
 
   public static final JobField<Instant> START_DATE =
@@ -188,14 +206,17 @@ public final class JobSchema {
           row("start_date", new FieldType.Moment())
               .from(spec -> spec.bounds().start())
               .optional(BOUNDS, 1, 1),
-          "The job has no occurrence before it");
+          "The earliest time for which an execution is scheduled");
 
   public static final JobField<Instant> LAST_DATE =
       add(
           row("last_date", new FieldType.Moment())
               .from(spec -> spec.bounds().last())
               .optional(BOUNDS, 2, 1),
-          "The job has no occurrence after it. A date without a time means the end of that day");
+          """
+          The latest time for which an execution is scheduled. A date without a time means the end
+          of that day\
+          """);
 
   public static final JobField<Long> MAX_OCCURRENCES =
       add(
@@ -203,7 +224,7 @@ public final class JobSchema {
               .from(spec ->
                   spec.bounds().maxOccurrences() == 0 ? null : spec.bounds().maxOccurrences())
               .optional(BOUNDS, 3, 1),
-          "The job ends after so many occurrences. Those that were missed don't count");
+          "The number of executions after which the job ends. Missed executions don't count");
 
   public static final JobField<List<String>> EXCLUDE_CALENDARS =
       add(
@@ -211,14 +232,17 @@ public final class JobSchema {
               .from(
                   spec -> spec.exclude().calendars().isEmpty() ? null : spec.exclude().calendars())
               .optional(SPEC, 15, 5),
-          "The job isn't due when one of these calendars excludes the time. For recurring jobs only");
+          "Calendars whose excluded times are removed from the schedule. Recurring jobs only");
 
   public static final JobField<Exclusions> EXCLUDE =
       add(
           row("exclude", new FieldType.Times())
               .from(spec -> spec.exclude().own())
               .optional(SPEC, 16, 5),
-          "The same as a calendar, for this job alone, with at most 100 times and rules. Its `time_zone` is the job's unless it names another");
+          """
+          An inline calendar for this job only, with at most 100 times and rules. Its `time_zone`
+          defaults to the job's\
+          """);
 
   public static final JobField<Misfire> MISFIRE_POLICY =
       add(
@@ -226,8 +250,8 @@ public final class JobSchema {
               .from(spec -> spec.policies().misfire())
               .required(POLICIES, 1, 1),
           """
-          Which occurrences are delivered after an outage: all that it left behind, the newest, or none. The default is `fire_last`, but
-          `fire_all` for a one-time job\
+          Which overdue executions are delivered after an outage: all, only the newest, or none.
+          The default is `fire_last` for a recurring job and `fire_all` for a one-time job\
           """);
 
   public static final JobField<Duration> MISFIRE_MAX_AGE =
@@ -235,7 +259,7 @@ public final class JobSchema {
           row("misfire_max_age", new FieldType.Span(Duration.ofSeconds(10), TEN_YEARS))
               .from(spec -> spec.policies().misfireMaxAge())
               .optional(POLICIES, 4, 3),
-          "Occurrences that an outage left behind are missed if they are older than this, whatever `misfire_policy` says");
+          "Misfires older than this are recorded as `missed`, regardless of `misfire_policy`");
 
   public static final JobField<Overlap> OVERLAP_POLICY =
       add(
@@ -245,16 +269,21 @@ public final class JobSchema {
               .required(POLICIES, 2, 1)
               .standard("skip"),
           """
-          What happens to an occurrence that is due, or triggered, while an earlier one isn't over. `queue`: one waits for it, and further ones
-          are skipped. `replace`: the earlier one ends as `cancelled`; its call is broken off, but may have arrived\
+          What happens when an execution is due or triggered while an earlier one is still open.
+          `skip`: it is skipped. `allow`: both run. `queue`: one execution waits, and any more are
+          skipped. `replace`: the earlier one ends as `cancelled`; its call is aborted, but may
+          already have reached the receiver\
           """);
 
   public static final JobField<Duration> JITTER =
       add(
-          row("jitter", new FieldType.Span(LEAST, DAY)).from(JobSpec::jitter).optional(SPEC, 14, 3),
+          row("jitter", new FieldType.Span(MILLISECOND, DAY))
+              .from(JobSpec::jitter)
+              .optional(SPEC, 14, 3),
           """
-          Spreads out jobs that are due together: each occurrence starts late by a part of this, which is always the same for a job.
-          `scheduled_at` stays the due instant. Must be shorter than the time between two occurrences\
+          Spreads out jobs that are due at the same time. Each execution is delayed by a fraction
+          of this duration that is constant for the job; `scheduled_at` doesn't change. Must be
+          shorter than the time between executions\
           """);
 
   public static final JobField<String> QUEUE =
@@ -262,7 +291,7 @@ public final class JobSchema {
           row("queue", new FieldType.Name())
               .from(spec -> spec.placement().queue())
               .optional(LINE, 1, 6),
-          "The queue whose limits apply to the job. You needn't create it first");
+          "The queue whose limits apply to the job. It doesn't have to be created first");
 
   public static final JobField<Long> PRIORITY =
       add(
@@ -272,7 +301,10 @@ public final class JobSchema {
                   spec.placement().queue() != null || priority != QueuePlacement.USUAL_PRIORITY)
               .required(LINE, 2, 6)
               .standard("5"),
-          "Of the jobs that wait for the queue, those with a higher priority go first. A step is worth ten seconds of waiting");
+          """
+          Among the jobs that are waiting in a queue, those with a higher priority start first. One
+          level is equivalent to ten seconds of waiting\
+          """);
 
   public static final JobField<String> CONCURRENCY_KEY =
       add(
@@ -280,8 +312,8 @@ public final class JobSchema {
               .from(spec -> spec.placement().key())
               .optional(LINE, 3, 6),
           """
-          Jobs of one queue with the same key run one after the other, in the order in which they are due, or as many at once as the queue's
-          `key_concurrency` says. A job that fails holds up the others until its last attempt\
+          Jobs with the same queue and key run in order of scheduled time, one at a time or up to
+          the queue's `key_concurrency`. A failing job blocks the others until its last attempt\
           """);
 
   public static final JobField<String> WEBHOOK_URL =
@@ -289,11 +321,11 @@ public final class JobSchema {
           row("webhook_url", new FieldType.Address())
               .from(spec -> spec.target().isCalled() ? spec.target().url() : null)
               .optional(TARGET, 1, 1)
-              .reply(
-                  "Left out, with the others that begin with `webhook_`, of a job that calls nobody"),
+              .reply("Omitted, like the other `webhook_` fields, if the job makes no call"),
           """
-          Who is called, by http or https. User names and fragments are refused. Without it nobody is called, and each occurrence is `completed`
-          when it is due. A job in a queue needs it, and so do the other fields that begin with `webhook_`\
+          The http or https URL to call. It must not contain credentials or a fragment. If it is
+          omitted, no call is made and each execution is `completed` when it is due. Required if
+          `queue` or another `webhook_` field is set\
           """);
 
   public static final JobField<String> WEBHOOK_METHOD =
@@ -303,7 +335,7 @@ public final class JobSchema {
               .shownWhen((spec, _) -> spec.target().isCalled())
               .required(TARGET, 2, 1)
               .standard("POST"),
-          "In upper or lower case");
+          "The HTTP method (case-insensitive)");
 
   public static final JobField<List<Target.Header>> WEBHOOK_HEADERS =
       add(
@@ -312,8 +344,8 @@ public final class JobSchema {
               .shownWhen((spec, _) -> spec.target().isCalled())
               .optional(TARGET, 3, 1),
           """
-          Further headers of the call. Those that every call sets itself are refused, such as `traceparent`, which the node sends if it has
-          traces\
+          Additional request headers. Headers that the server sets itself are rejected, including
+          `traceparent`, which it sends when tracing is enabled\
           """);
 
   public static final JobField<Target.Body> WEBHOOK_BODY =
@@ -324,8 +356,10 @@ public final class JobSchema {
               .required(TARGET, 5, 1)
               .standard("envelope"),
           """
-          `raw`: the payload alone. When it is a string, and `webhook_headers` have a `Content-Type` that isn't JSON, its text is sent
-          without quotes: a form, XML, plain text\
+          The format of the request body. `envelope`: the payload is wrapped in a JSON object that
+          describes the execution. `raw`: only the payload is sent. If a raw payload is a string
+          and `webhook_headers` sets a `Content-Type` other than JSON, it is sent without quotes,
+          for example as a form, XML or plain text\
           """);
 
   public static final JobField<String> PAYLOAD =
@@ -333,14 +367,17 @@ public final class JobSchema {
           row("payload", new FieldType.Json())
               .from(spec -> spec.target().payload())
               .optional(TARGET, 4, 1),
-          "What the receiver gets, at most 262144 bytes of compact JSON");
+          "The data to send to the receiver, at most 262144 bytes of compact JSON");
 
   public static final JobField<String> SIGNING_SECRET =
       add(
           row("signing_secret", new FieldType.Name())
               .from(spec -> spec.target().proof().secret())
               .optional(TARGET, 8, 11),
-          "The name of the secret that signs the calls. The default is that of the queue or of the nodes, if they have one");
+          """
+          The name of the secret used to sign the calls. Defaults to the signing secret of the
+          queue or the server, if there is one\
+          """);
 
   public static final JobField<String> OIDC_AUDIENCE =
       add(
@@ -348,16 +385,17 @@ public final class JobSchema {
               .from(spec -> spec.target().proof().audience())
               .optional(TARGET, 9, 11),
           """
-          Each call has an OpenID Connect token for this audience, as `Authorization: Bearer`. Mostly it is the address of the receiver\
+          If set, each call carries an OpenID Connect token for this audience in
+          `Authorization: Bearer`. Usually the receiver's URL\
           """);
 
   public static final JobField<Duration> TIMEOUT =
       add(
-          row("timeout", new FieldType.Span(LEAST, HOUR))
+          row("timeout", new FieldType.Span(MILLISECOND, HOUR))
               .from(spec -> spec.target().timeout())
               .required(TARGET, 6, 1)
               .standard("30s"),
-          "How long one attempt may take, from connecting to the end of the answer");
+          "The time limit for one attempt, from connecting to the end of the response");
 
   public static final JobField<Long> MAX_ATTEMPTS =
       add(
@@ -366,7 +404,7 @@ public final class JobSchema {
               .from(spec -> (long) spec.retry().maxAttempts())
               .required(RETRY, 1, 1)
               .standard("5"),
-          "How many attempts there are in all");
+          "The maximum number of attempts, including the first");
 
   public static final JobField<Duration> INITIAL_BACKOFF =
       add(
@@ -375,7 +413,7 @@ public final class JobSchema {
               .from(spec -> spec.retry().initialBackoff())
               .required(RETRY, 2, 1)
               .standard("1s"),
-          "The pause after the first attempt");
+          "The delay before the first retry");
 
   public static final JobField<Double> MULTIPLIER =
       add(
@@ -384,7 +422,7 @@ public final class JobSchema {
               .from(spec -> spec.retry().multiplier())
               .required(RETRY, 3, 1)
               .standard("2"),
-          "How many times longer each pause is than the one before");
+          "The factor by which the backoff grows after each retry");
 
   public static final JobField<Duration> MAX_BACKOFF =
       add(
@@ -393,7 +431,7 @@ public final class JobSchema {
               .from(spec -> spec.retry().maxBackoff())
               .required(RETRY, 4, 1)
               .standard("5m"),
-          "The longest pause");
+          "The maximum delay between attempts");
 
   public static final JobField<Boolean> RETRY_JITTER =
       add(
@@ -402,7 +440,10 @@ public final class JobSchema {
               .from(spec -> spec.retry().jitter())
               .required(RETRY, 5, 1)
               .standard("full"),
-          "`true` or `full`: drawn from zero to the backoff; `false` or `none`: the backoff");
+          """
+          `full` or `true`: wait a random time between zero and the backoff. `none` or `false`:
+          wait exactly the backoff\
+          """);
 
   public static final JobField<Duration> MAX_AGE =
       add(
@@ -410,7 +451,7 @@ public final class JobSchema {
               .in(RETRIES)
               .from(spec -> spec.retry().maxAge())
               .optional(RETRY, 6, 1),
-          "No further attempt starts later than this after the due instant");
+          "No retry starts later than this after the scheduled time");
 
   public static final JobField<RetryOn> RETRY_ON =
       add(
@@ -418,10 +459,11 @@ public final class JobSchema {
               .in(RETRIES)
               .from(spec -> spec.retry().on().equals(RetryOn.DEFAULT) ? null : spec.retry().on())
               .optional(RETRY, 7, 10)
-              .reply("Left out: the default"),
+              .reply("Omitted if the default applies"),
           """
-          The failures that are tried again; any other one is final. Statuses (`404`), classes (`5xx`) and ranges (`500-504`) of them, and errors. `default` stands for
-          `timeout`, `connection_error`, `dns_error`, `tls_error`, `unknown`, 408, 425, 429 and `5xx`\
+          The failures to retry; any other failure is final. Accepts status codes (`404`), status
+          classes (`5xx`), status ranges (`500-504`) and error types. `default` means `timeout`,
+          `connection_error`, `dns_error`, `tls_error`, `unknown`, 408, 425, 429 and `5xx`\
           """);
 
   public static final JobField<Guarantee> DELIVERY =
@@ -430,21 +472,27 @@ public final class JobSchema {
               .from(spec -> spec.policies().delivery())
               .required(POLICIES, 3, 1)
               .standard("at_least_once"),
-          "`at_most_once`: another attempt only when no byte of the request was sent");
+          """
+          The delivery guarantee. With `at_most_once`, an attempt is retried only if no byte of its
+          request was sent\
+          """);
 
   public static final JobField<NoticeRule> ON_FAILURE =
       add(
           row("on_failure", new FieldType.Notice(true))
               .from(spec -> spec.notices().onFailure())
               .optional(SPEC, 19, 12),
-          "Who is told when an occurrence fails for good or is missed, and when the job works again");
+          """
+          Where to send a notification when an execution fails permanently or is missed, and when
+          the job recovers\
+          """);
 
   public static final JobField<NoticeRule> ON_SUCCESS =
       add(
           row("on_success", new FieldType.Notice(false))
               .from(spec -> spec.notices().onSuccess())
               .optional(SPEC, 20, 12),
-          "Who is told of each occurrence that is completed");
+          "Where to send a notification for each completed execution");
 
   public static final JobField<Long> PAUSE_AFTER_FAILURES =
       add(
@@ -454,17 +502,17 @@ public final class JobSchema {
                 return most == 0 ? null : (long) most;
               })
               .optional(POLICIES, 5, 12),
-          "A recurring job is paused when so many of its occurrences have failed in a row");
+          "Pauses a recurring job after this many consecutive failed executions");
 
   public static final JobField<Map<String, String>> LABELS =
       add(
           row("labels", new FieldType.Labels()).from(JobSpec::labels).optional(SPEC, 10, 1),
-          "To find jobs by: lists, and changes of many jobs, can be limited to those with a label");
+          "Key-value pairs for selecting jobs in lists and bulk operations");
 
   public static final JobField<String> DESCRIPTION =
       add(
           row("description", text(1024)).from(JobSpec::description).optional(SPEC, 11, 1),
-          "For people");
+          "A free-form description of the job");
 
   private static final List<JobField<?>> FIELDS = List.copyOf(ROWS);
 

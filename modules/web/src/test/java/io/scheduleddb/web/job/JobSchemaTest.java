@@ -73,13 +73,13 @@ class JobSchemaTest {
       return "`one_time`, `recurring`";
     }
     return switch (field.type()) {
-      case FieldType.Text(int max, _) -> "text, at most " + max + " characters";
-      case FieldType.Name _ -> "1 to 128 of `A-Z a-z 0-9 . _ ~ -`";
+      case FieldType.Text(int max, _) -> "string, at most " + max + " characters";
+      case FieldType.Name _ -> "1 to 128 characters from `A-Z a-z 0-9 . _ ~ -`";
       case FieldType.Names(int max) -> "a list of at most " + max + " names";
       case FieldType.Choice<?> choice ->
           "`" + OpenApiFields.words(choice).replace(", ", "`, `") + "`";
       case FieldType.Flag(String yes, String no) -> "`" + yes + "`, `" + no + "`";
-      case FieldType.Whole(long min, long max) -> "whole number, " + min + " to " + max;
+      case FieldType.Whole(long min, long max) -> "integer, " + min + " to " + max;
       case FieldType.Decimal(int min, int max) -> "number, " + min + " to " + max;
       case FieldType.Span(Duration min, Duration max) ->
           "duration, "
@@ -91,11 +91,11 @@ class JobSchemaTest {
       case FieldType.Times _ -> "an object, see [schedules](schedules.md)";
       case FieldType.Address _ -> "URL";
       case FieldType.Method _ -> "`GET`, `POST`, `PUT`, `PATCH`, `DELETE`, `HEAD`";
-      case FieldType.Headers _ -> "an object, at most 64 texts";
-      case FieldType.Labels _ -> "an object, at most 32 texts";
+      case FieldType.Headers _ -> "an object, at most 64 strings";
+      case FieldType.Labels _ -> "an object, at most 32 strings";
       case FieldType.Json _ -> "any JSON";
       case FieldType.Causes _ -> "a list";
-      case FieldType.Notice _ -> "URL, see [notices](notices.md)";
+      case FieldType.Notice _ -> "URL, see [notifications](notices.md)";
     };
   }
 }

@@ -186,8 +186,8 @@ final class OpenApiFields {
   private static String rules(FieldType<?> type) {
     return switch (type) {
       case FieldType.Span(Duration min, Duration max) ->
-          ". " + (min.isZero() ? "At most " : plain(min) + " to ") + plain(max);
-      case FieldType.Labels _ -> ". Their names have 1 to 63 of `A-Z a-z 0-9 . _ / -`";
+          ". " + (min.isZero() ? "At most " : "Range: " + plain(min) + " to ") + plain(max);
+      case FieldType.Labels _ -> ". Keys have 1 to 63 characters from `A-Z a-z 0-9 . _ / -`";
       case FieldType.Method _ -> ": `GET`, `POST`, `PUT`, `PATCH`, `DELETE` or `HEAD`";
       default -> "";
     };
