@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler;
 
+import io.scheduleddb.testkit.simulation.SimulatedCipher;
 import io.scheduleddb.api.cluster.CallExchange;
 import io.scheduleddb.api.delivery.Courier;
 import io.scheduleddb.api.log.Replicator;
@@ -53,7 +54,7 @@ public final class TestSchedulers implements SchedulerFactory {
     public Running connect(
         Replicator log, Courier courier, CallExchange exchange, Tracing tracing) {
       return new Process(
-          scheduler.connect(log, courier, () -> null, tracing, SecretCipher.NONE, exchange));
+          scheduler.connect(log, courier, () -> null, tracing, new SimulatedCipher(), exchange));
     }
   }
 

@@ -1,5 +1,10 @@
 package io.scheduleddb.testkit.fuzzing;
 
+import java.util.Map;
+import io.scheduleddb.testkit.simulation.SimulatedCourier;
+import io.scheduleddb.testkit.model.SeenNotification;
+import io.scheduleddb.api.job.Target;
+import io.scheduleddb.api.job.NoticeRule;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Policies.Guarantee;
@@ -69,7 +74,7 @@ final class JobGenerator {
       limit(job, now);
     }
     job.set(JobSchema.MISFIRE_POLICY, any(Misfire.values()));
-    job.set(JobSchema.OVERLAP_POLICY, once ? null : any(Overlap.values()));
+    job.set(JobSchema.OVERLAP_POLICY, any(Overlap.values()));
     job.set(JobSchema.DELIVERY, any(Guarantee.values()));
     if (random.nextInt(4) == 0) {
       job.set(JobSchema.MISFIRE_MAX_AGE, Duration.ofSeconds(5 + random.nextInt(30)));
@@ -77,6 +82,9 @@ final class JobGenerator {
     if (random.nextInt(4) == 0) {
       job.set(JobSchema.JITTER, jitter(new JobId(id), job));
     }
+    job.set(JobSchema.LABELS, group(random));
+    secrets(job);
+    notifications(job, once);
     lineUp(job);
     call(job);
     retry(job);
@@ -111,6 +119,35 @@ final class JobGenerator {
 
   private static <T> void copy(JobField<T> field, JobValues from, JobValues to) {
     to.set(field, from.get(field));
+  }
+
+  /// Returns the labels of one of the groups that bulk actions select.
+  static Map<String, String> group(Random random) {
+    return Map.of("group", "g" + random.nextInt(3));
+  }
+
+  private void secrets(JobValues job) {
+    if (random.nextInt(5) == 0) {
+      String value = "{secret:" + SecretActions.NAME + "}";
+      job.set(
+          JobSchema.WEBHOOK_HEADERS,
+          List.of(new Target.Header(SimulatedCourier.ECHOED_HEADER, value)));
+    }
+    job.set(JobSchema.SIGNING_SECRET, random.nextInt(5) == 0 ? SecretActions.NAME : null);
+  }
+
+  /// Each notification is a job of its own, so few jobs report every success.
+  private void notifications(JobValues job, boolean once) {
+    if (random.nextInt(3) == 0) {
+      int after = once ? 1 : 1 + random.nextInt(2);
+      job.set(JobSchema.ON_FAILURE, new NoticeRule(SeenNotification.URL, after));
+    }
+    if (random.nextInt(once ? 3 : 25) == 0) {
+      job.set(JobSchema.ON_SUCCESS, new NoticeRule(SeenNotification.URL));
+    }
+    if (!once && random.nextInt(4) == 0) {
+      job.set(JobSchema.PAUSE_AFTER_FAILURES, 1L + random.nextInt(3));
+    }
   }
 
   /// Half of the jobs have nothing to do with each other.

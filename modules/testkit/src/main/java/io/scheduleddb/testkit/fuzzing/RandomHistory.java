@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// from its seed alone, to the last byte of its trace.
 public final class RandomHistory implements AutoCloseable {
   private static final int STEPS = 40;
+  private static final int MAX_NOTIFICATION_WAITS = 90;
   private static final Duration QUIET = Duration.ofSeconds(60);
 
   private final long seed;
@@ -32,6 +33,7 @@ public final class RandomHistory implements AutoCloseable {
   private final SimulationTrace trace;
   private final EventRecorder chronicle;
   private final RandomUsers users;
+  private final SecretActions secrets;
   private final UserActions deeds;
   private final NodeFaults mishaps;
   private final DeliveryActions deliveryActions;
@@ -65,7 +67,8 @@ public final class RandomHistory implements AutoCloseable {
     trace = new SimulationTrace(reader);
     chronicle = new EventRecorder(cluster, trace);
     users = new RandomUsers(cluster, chronicle, new JobGenerator(random, epoch));
-    deeds = new UserActions(users);
+    secrets = new SecretActions(users);
+    deeds = new UserActions(secrets, users);
     deliveryActions = new DeliveryActions(cluster, users);
     mishaps = new NodeFaults(cluster);
     cluster.observer = chronicle;
@@ -88,6 +91,7 @@ public final class RandomHistory implements AutoCloseable {
     cluster.advance(millis(1_500));
     JobGenerator.CALENDARS.forEach(users::close);
     users.limit(Quota.NONE);
+    secrets.putAll(cluster.nodes().getFirst());
     for (int i = 0; i < STEPS; i++) {
       deeds.step();
       deliveryActions.step();
@@ -99,6 +103,8 @@ public final class RandomHistory implements AutoCloseable {
     chronicle.end(leader);
     users.end(leader);
     cluster.advance(Duration.ofSeconds(5));
+    awaitNotifications(leader);
+    chronicle.drained();
     LeftoverCheck.check(leader, slotGap);
     LeftoverCheck.checkEqual(cluster.nodes());
   }
@@ -108,6 +114,7 @@ public final class RandomHistory implements AutoCloseable {
     cluster.nodes().forEach(SimulatedNode::heal);
     cluster.advance(Duration.ofSeconds(20));
     users.open(awaitLeader());
+    secrets.putAll(awaitLeader());
     deliveryActions.end(awaitLeader());
     cluster.advance(QUIET);
     awaitRetries();
@@ -134,6 +141,19 @@ public final class RandomHistory implements AutoCloseable {
     SimulatedNode leader = Objects.requireNonNull(cluster.leader());
     for (Instant last = users.lastRetry(leader); last != null; last = users.lastRetry(leader)) {
       cluster.advance(Duration.between(leader.clock(), last).plusSeconds(1));
+    }
+  }
+
+  /// Notifications may be waiting for a retry or a digest. One that never ends is left for
+  /// [LeftoverCheck].
+  private void awaitNotifications(SimulatedNode leader) {
+    JobStore.Reader reader = leader.reader();
+    for (int waits = 0; waits < MAX_NOTIFICATION_WAITS; waits++) {
+      if (reader.notices().recipients(1).isEmpty()
+          && reader.slots(Long.MIN_VALUE, Long.MAX_VALUE, 1).isEmpty()) {
+        return;
+      }
+      cluster.advance(Duration.ofSeconds(10));
     }
   }
 

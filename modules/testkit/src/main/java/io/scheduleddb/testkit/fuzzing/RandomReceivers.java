@@ -1,5 +1,6 @@
 package io.scheduleddb.testkit.fuzzing;
 
+import io.scheduleddb.testkit.model.SeenNotification;
 import io.scheduleddb.api.delivery.Courier.Delivery;
 import io.scheduleddb.testkit.promises.EventRecorder;
 import io.scheduleddb.testkit.simulation.SimulatedCluster;
@@ -31,8 +32,12 @@ final class RandomReceivers {
     if (answer.after().compareTo(timeout) > 0) {
       answer = new Answer(0, timeout);
     }
+    if (SeenNotification.isNotification(delivery)) {
+      chronicle.notified(SeenNotification.of(delivery));
+      return answer;
+    }
     if (answer.status() == 410) {
-      chronicle.history(delivery.job()).requests().disturb();
+      chronicle.history(delivery).requests().disturb();
     }
     chronicle.arrived(node, delivery, answer.status(), answer.after());
     return answer;

@@ -39,7 +39,7 @@ final class RandomUsers {
   private static final int MOST_JOBS = 14;
 
   /// Where some of the jobs are.
-  private static final NamespaceName TEAM = new NamespaceName("team");
+  static final NamespaceName TEAM = new NamespaceName("team");
 
   private final SimulatedCluster cluster;
   private final EventRecorder chronicle;
@@ -99,6 +99,27 @@ final class RandomUsers {
     history.requests().askCreation(node.clock());
     history.requests().askReplacement();
     request(node, history, jobs -> jobs.replace(draft, Precondition.none()));
+  }
+
+  /// Deletes a job and creates another one with its id, while `request` is made for the old job.
+  void reuseId(Consumer<JobHistory> request) {
+    SimulatedNode node = someNode();
+    if (node == null || drafts.isEmpty()) {
+      return;
+    }
+    int some = random().nextInt(drafts.size());
+    JobDraft draft = shapes.instead(drafts.get(some), now());
+    drafts.set(some, draft);
+    JobHistory history = chronicle.history(id(draft));
+    history.requests().askDelete();
+    history.requests().askCreation(node.clock());
+    var _ = node.submit(new Command.DeleteJob(history.id()));
+    request(node, history, jobs -> jobs.create(draft));
+    request.accept(history);
+  }
+
+  JobHistory history(JobId id) {
+    return chronicle.history(id);
   }
 
   /// Gives a calendar another content.

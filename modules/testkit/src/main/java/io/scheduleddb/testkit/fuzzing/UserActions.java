@@ -23,14 +23,16 @@ import org.jspecify.annotations.Nullable;
 /// What users do. A new kind of request gets a method here, and a line in [#step].
 final class UserActions {
   private final RandomUsers users;
+  private final SecretActions secrets;
 
-  UserActions(RandomUsers users) {
+  UserActions(SecretActions secrets, RandomUsers users) {
     this.users = users;
+    this.secrets = secrets;
   }
 
   /// Something, or nothing.
   void step() {
-    switch (users.random().nextInt(39)) {
+    switch (users.random().nextInt(42)) {
       case 0, 1, 2, 3, 4, 5 -> users.draw();
       case 6 -> users.askAgain();
       case 7, 8 -> someone(this::cancel);
@@ -50,6 +52,9 @@ final class UserActions {
       case 32, 33, 34 -> closeSomething();
       case 35 -> someone(users::reschedule);
       case 36 -> limitNamespace();
+      case 39 -> new BulkActions(users).run();
+      case 40 -> secrets.change();
+      case 41 -> reuseId();
       default -> {}
     }
   }
@@ -110,6 +115,12 @@ final class UserActions {
             jobs.delete(history.id(), Precondition.none());
             return history;
           });
+    }
+  }
+
+  private void reuseId() {
+    if (users.random().nextInt(3) == 0) {
+      users.reuseId(users.random().nextBoolean() ? this::backfill : this::trigger);
     }
   }
 

@@ -27,6 +27,7 @@ public final class JobHistory {
   private final CallHistory calls = new CallHistory();
   private final PauseHistory pauses = new PauseHistory();
   private final RedeliveryHistory redeliveries = new RedeliveryHistory();
+  private final FailureStreak streak = new FailureStreak();
   private @Nullable Job created;
   private final List<SpecPhase> phases = new ArrayList<>();
   private boolean waits;
@@ -152,7 +153,7 @@ public final class JobHistory {
     }
     if (logged.command() instanceof Command.RecordAttempt record
         && logged.reply() instanceof Reply.Done) {
-      if (record.pauseJob()) {
+      if (mayPause(logged)) {
         requests.disturb();
         // One of an earlier schedule says nothing of where the job stands in its new one.
         pauses.begin(requests.replaced() ? Instant.MIN : record.entry().due().plusMillis(1));
@@ -161,6 +162,7 @@ public final class JobHistory {
     }
     if (created != null) {
       deviations.log(logged, spec());
+      streak.log(logged);
     }
     if (logged.command() instanceof Command.RescheduleJob move
         && logged.reply() instanceof Reply.Done(int moved)
@@ -180,6 +182,27 @@ public final class JobHistory {
         pauses.end(next);
       }
     }
+  }
+
+  /// Returns whether `logged`, which [#log] hasn't seen yet, may pause the job because of a 410 or
+  /// `pause_after_failures`.
+  public boolean mayPause(LoggedCommand logged) {
+    if (!(logged.command() instanceof Command.RecordAttempt record)) {
+      return false;
+    }
+    int limit = created == null ? 0 : spec().policies().pauseAfterFailures();
+    return record.pauseJob()
+        || (limit > 0 && FailureStreak.isFailedAttempt(logged) && mayHaveFailed(limit - 1));
+  }
+
+  /// Returns whether the job's last `count` executions may all have failed.
+  public boolean mayHaveFailed(int count) {
+    boolean expires = waits && spec().policies().misfireMaxAge() != null;
+    return streak.atLeast() >= count || !streak.isExact() || expires;
+  }
+
+  public FailureStreak streak() {
+    return streak;
   }
 
   /// What users asked of it.

@@ -1,5 +1,7 @@
 package io.scheduleddb.testkit.model;
 
+import java.util.Set;
+import java.util.HashSet;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.log.Reply;
 import java.time.Instant;
@@ -16,6 +18,8 @@ public final class RequestHistory {
   private boolean acknowledged;
   private boolean over;
   private boolean doomed;
+  private boolean deletedById;
+  private final Set<Long> deletedInBulk = new HashSet<>();
   private boolean disturbed;
   private long revision;
 
@@ -26,6 +30,7 @@ public final class RequestHistory {
     anew.createdBy.addAll(createdBy);
     anew.cancelAsked = cancelAsked;
     anew.doomed = doomed;
+    anew.deletedById = deletedById;
     anew.replaced = replaced;
     anew.triggered = triggered;
     anew.disturbed = true;
@@ -46,6 +51,18 @@ public final class RequestHistory {
   /// A delete is asked for, and may take effect at any time.
   public void askDelete() {
     doomed = true;
+    deletedById = true;
+  }
+
+  /// A bulk action has selected the job with this number for deletion.
+  public void askBulkDelete(long number) {
+    doomed = true;
+    deletedInBulk.add(number);
+  }
+
+  /// Returns whether a request may delete the job with this number.
+  public boolean mayDelete(long number) {
+    return deletedById || deletedInBulk.contains(number);
   }
 
   /// A user, or a receiver that is gone, may change the course of the job from now on.

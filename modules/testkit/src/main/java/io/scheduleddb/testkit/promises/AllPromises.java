@@ -15,6 +15,7 @@ final class AllPromises {
         new AtLeastOnce(),
         new AtMostOnce(),
         new StableIdAndFence(),
+        new FenceIncreases(),
         new NothingStartsAfterCancelled(),
         new ReadsSeeWhatWasAcknowledged(),
         new ReplicasAgree(),
@@ -23,10 +24,15 @@ final class AllPromises {
         new RatesHold(),
         new EveryoneInTurn(),
         new OverlapsByPolicyOnly(),
+        new OneTimeJobsTakeTurns(),
         new NothingExcludedStarts(),
         new RetriesStartOnRequest(),
         new DeliveryPauseHolds(),
         new RedeliveriesAreMade(),
+        new FailingJobsArePaused(),
+        new NotificationsArrive(),
+        new SecretsStayCurrent(),
+        new BulkActionsHitTheirJobs(),
         new PausesAsWanted());
   }
 }

@@ -1,5 +1,8 @@
 package io.scheduleddb.testkit.promises;
 
+import java.util.NavigableMap;
+import java.util.Collections;
+import io.scheduleddb.testkit.model.SeenNotification;
 import io.scheduleddb.api.delivery.Courier.Delivery;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.job.Job;
@@ -48,6 +51,10 @@ public final class EventRecorder implements SimulationObserver {
   private final Instant horizon;
   private final TreeMap<String, JobHistory> histories = new TreeMap<>();
   private final TreeMap<Long, JobHistory> numbers = new TreeMap<>();
+
+  /// The jobs that have had an id, by the log index of their creation.
+  private final Map<JobId, NavigableMap<Long, JobHistory>> incarnations = new HashMap<>();
+
   private final NaiveCalendars calendars = new NaiveCalendars();
   private final List<LoggedCommand> fresh = new ArrayList<>();
   private final TreeSet<String> recovering = new TreeSet<>();
@@ -70,6 +77,24 @@ public final class EventRecorder implements SimulationObserver {
     return histories.computeIfAbsent(id.value(), _ -> new JobHistory(id, calendars));
   }
 
+  /// Returns the history of the job that a call is for, which may have been deleted since. A call's
+  /// fence is the log index at its start.
+  public JobHistory history(Delivery delivery) {
+    var created = incarnations.getOrDefault(delivery.job(), Collections.emptyNavigableMap());
+    var current = created.floorEntry(delivery.fence());
+    return current == null ? history(delivery.job()) : current.getValue();
+  }
+
+  public void notified(SeenNotification notification) {
+    trace.note(cluster.now(), "arrives", notification);
+    all(promise -> promise.notified(notification));
+  }
+
+  /// To be called after [#end], when all jobs are cancelled and no notification is pending.
+  public void drained() {
+    all(promise -> promise.drained(histories()));
+  }
+
   private void all(Consumer<Promise> tell) {
     promises.forEach(tell);
   }
@@ -82,7 +107,10 @@ public final class EventRecorder implements SimulationObserver {
 
   @Override
   public void started(SimulatedNode node, Delivery delivery) {
-    JobHistory history = history(delivery.job());
+    if (SeenNotification.isNotification(delivery)) {
+      return;
+    }
+    JobHistory history = history(delivery);
     SeenCall call = call(node, delivery);
     trace.note(cluster.now(), "starts", call);
     all(promise -> promise.started(call, history));
@@ -92,14 +120,17 @@ public final class EventRecorder implements SimulationObserver {
 
   @Override
   public void lost(SimulatedNode node, Delivery delivery) {
+    if (SeenNotification.isNotification(delivery)) {
+      return;
+    }
     SeenCall call = call(node, delivery);
     trace.note(cluster.now(), "loses", call);
-    history(delivery.job()).calls().lose(call);
+    history(delivery).calls().lose(call);
   }
 
   /// A call arrives, and will be answered with `status` after a while.
   public void arrived(SimulatedNode node, Delivery delivery, int status, Duration after) {
-    JobHistory history = history(delivery.job());
+    JobHistory history = history(delivery);
     SeenCall call = call(node, delivery);
     trace.note(cluster.now(), "arrives", status, call);
     all(promise -> promise.arrived(call, history));
@@ -149,7 +180,7 @@ public final class EventRecorder implements SimulationObserver {
     if (logged.command() instanceof Command.PutCalendar put) {
       calendars.put(put);
     }
-    LoggedCommand.stored(logged.reply()).forEach(this::store);
+    LoggedCommand.stored(logged.reply()).forEach(job -> store(job, logged.position().index()));
     if (logged.command() instanceof Command.ReplaceJob replace
         && logged.reply() instanceof Reply.Stored(Job job, boolean created)
         && !created) {
@@ -179,7 +210,7 @@ public final class EventRecorder implements SimulationObserver {
     }
   }
 
-  private void store(Job job) {
+  private void store(Job job, long index) {
     JobHistory history = history(job.id());
     if (history.isStored()) {
       history = history.anew();
@@ -187,6 +218,7 @@ public final class EventRecorder implements SimulationObserver {
     }
     history.store(job, horizon);
     numbers.put(job.number(), history);
+    incarnations.computeIfAbsent(job.id(), _ -> new TreeMap<>()).put(index, history);
   }
 
   /// Whose command it is; those of jobs that were never stored are nobody's. A new command that is

@@ -1,5 +1,6 @@
 package io.scheduleddb.testkit.promises;
 
+import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.QueuePlacement;
@@ -35,7 +36,8 @@ final class FenceIncreases extends Promise {
       check(fence(call) > fence(earlier), "a repeated call has no higher fence", earlier, call);
     }
     // Triggers, backfills and replacements can start several executions at the same time.
-    if (!history.requests().disturbed() && !history.requests().doomed()) {
+    boolean concurrent = history.spec().policies().overlap() == Overlap.ALLOW;
+    if (!concurrent && !history.requests().disturbed() && !history.requests().doomed()) {
       checkHigher(history.id(), call);
     }
     Job job = node.reader().job(history.id());

@@ -38,8 +38,8 @@ final class PausesAsWanted extends Promise {
 
   @Override
   void logged(LoggedCommand logged, JobHistory history) {
-    if (logged.command() instanceof Command.RecordAttempt record && record.pauseJob()) {
-      // A receiver that is gone pauses it anew, amid what is made up for.
+    if (logged.command() instanceof Command.RecordAttempt record && history.mayPause(logged)) {
+      // The job may be paused again while it catches up.
       ended.remove(record.entry().job());
     }
     if (!(logged.reply() instanceof Reply.Changed(Job job))) {

@@ -1,5 +1,6 @@
 package io.scheduleddb.testkit.promises;
 
+import io.scheduleddb.testkit.model.SeenNotification;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.log.LogEntry;
@@ -25,6 +26,12 @@ abstract class Promise {
 
   /// A call arrives at its receiver.
   void arrived(SeenCall call, JobHistory history) {}
+
+  /// A notification arrives. Its calls aren't passed to the other methods.
+  void notified(SeenNotification notification) {}
+
+  /// All jobs have been cancelled, and no notification is pending.
+  void drained(List<JobHistory> histories) {}
 
   /// A node has applied an entry, for the first time or once more.
   void applied(SimulatedNode node, LogEntry entry, List<Reply> replies) {}

@@ -1,5 +1,6 @@
 package io.scheduleddb.testkit.simulation;
 
+import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.Courier;
 import io.scheduleddb.api.job.ErrorType;
@@ -15,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 /// Makes calls to receivers that the test plays. A call connects, asks whether it may start,
 /// arrives and is answered, each at its instant; nothing happens but in [#work].
 public final class SimulatedCourier implements Courier {
+  /// Receivers repeat the value of this request header in their response body.
+  public static final String ECHOED_HEADER = "X-Echo";
+
   private static final int CUT = -1;
 
   private final World world;
@@ -153,7 +157,17 @@ public final class SimulatedCourier implements Courier {
     int status = Math.max(0, answer.status);
     Instant endedAt = world.clock.instant();
     return new Attempt.Result(
-        call.startedAt, endedAt, status, null, error, null, answer.retryAfter);
+        call.startedAt, endedAt, status, status == 0 ? null : echoed(call.delivery), error, null, answer.retryAfter);
+  }
+
+  /// Returns the value of [#ECHOED_HEADER], or null if the call doesn't have that header.
+  public static @Nullable String echoed(Delivery delivery) {
+    for (Target.Header header : delivery.target().headers()) {
+      if (header.name().equals(ECHOED_HEADER)) {
+        return header.value();
+      }
+    }
+    return null;
   }
 
   @Override

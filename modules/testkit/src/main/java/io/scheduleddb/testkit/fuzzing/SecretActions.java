@@ -1,0 +1,41 @@
+package io.scheduleddb.testkit.fuzzing;
+
+import io.scheduleddb.api.log.Command;
+import io.scheduleddb.testkit.simulation.SimulatedNode;
+import java.time.Duration;
+import java.util.List;
+
+/// Rotates and deletes the secret that jobs use. Both namespaces have one, under the same name.
+final class SecretActions {
+  static final String NAME = "token";
+
+  private static final List<String> NAMES = List.of(NAME, RandomUsers.TEAM.qualify(NAME));
+
+  private final RandomUsers users;
+  private int values;
+
+  SecretActions(RandomUsers users) {
+    this.users = users;
+  }
+
+  void change() {
+    String name = NAMES.get(users.random().nextInt(NAMES.size()));
+    if (users.random().nextInt(6) == 0) {
+      users.log(new Command.DeleteSecret(name));
+    } else {
+      Duration overlap = Duration.ofSeconds(users.random().nextInt(3) * 15L);
+      users.request(services -> services.secrets().put(name, nextValue(), overlap));
+    }
+  }
+
+  /// Gives every secret a value, so that no call fails for lack of one.
+  void putAll(SimulatedNode node) {
+    for (String name : NAMES) {
+      var _ = node.ask(services -> services.secrets().put(name, nextValue(), Duration.ZERO));
+    }
+  }
+
+  private String nextValue() {
+    return "secret-" + ++values;
+  }
+}

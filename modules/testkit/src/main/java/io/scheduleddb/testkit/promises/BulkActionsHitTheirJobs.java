@@ -1,0 +1,44 @@
+package io.scheduleddb.testkit.promises;
+
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.testkit.model.BulkSelection;
+import io.scheduleddb.testkit.model.JobHistory;
+import io.scheduleddb.testkit.model.LoggedCommand;
+import org.jspecify.annotations.Nullable;
+
+/// A bulk action changes only a job that it selected, in the state in which it matched the filter:
+/// not a later job with the same id, and not a job that has changed since.
+final class BulkActionsHitTheirJobs extends Promise {
+  @Override
+  void logged(LoggedCommand logged, JobHistory history) {
+    if (logged.reply() instanceof Reply.Refused) {
+      return;
+    }
+    switch (logged.command()) {
+      case Command.DeleteJob _ ->
+          check(history.requests().mayDelete(history.created().number()), "deleted", history);
+      case Command.PauseJob pause -> checkSelected(pause.reason(), logged.reply());
+      case Command.EndPause resume -> checkSelected(resume.reason(), logged.reply());
+      case Command.CancelJob cancel -> checkSelected(cancel.reason(), logged.reply());
+      case Command.TriggerJob trigger -> checkSelected(trigger.reason(), logged.reply());
+      default -> {}
+    }
+  }
+
+  private void checkSelected(@Nullable String reason, Reply reply) {
+    BulkSelection selected = BulkSelection.parse(reason);
+    Job job =
+        switch (reply) {
+          case Reply.Changed changed -> changed.job();
+          case Reply.Cancelled cancelled -> cancelled.job();
+          case Reply.Placed placed -> placed.job();
+          default -> null;
+        };
+    if (selected != null && job != null) {
+      check(job.number() == selected.number(), "another job with its id", selected, job);
+      check(job.revision() <= selected.revision() + 1, "changed since its selection", selected, job);
+    }
+  }
+}

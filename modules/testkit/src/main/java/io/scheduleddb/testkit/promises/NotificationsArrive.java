@@ -1,0 +1,125 @@
+package io.scheduleddb.testkit.promises;
+
+import io.scheduleddb.api.job.NoticeRule;
+import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.log.Command;
+import io.scheduleddb.testkit.model.FailureStreak;
+import io.scheduleddb.testkit.model.JobHistory;
+import io.scheduleddb.testkit.model.LoggedCommand;
+import io.scheduleddb.testkit.model.SeenNotification;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Receivers are notified of every success, of every failure of a one-time job, and once per failure
+/// streak of a recurring job, with its recovery. They are notified of nothing else, and a
+/// notification that is sent again keeps its id.
+final class NotificationsArrive extends Promise {
+  private final Map<String, SeenNotification> received = new HashMap<>();
+  private final Map<JobHistory, Expected> expected = new HashMap<>();
+
+  /// What the log implies for one job. A one-time job's failure counts as a streak.
+  private static final class Expected {
+    private final List<Instant> successes = new ArrayList<>();
+    private int leastAlarms;
+    private int mostAlarms;
+    private int leastRecoveries;
+    private int mostRecoveries;
+    private boolean alarmDue;
+  }
+
+  @Override
+  void logged(LoggedCommand logged, JobHistory history) {
+    Outcome outcome = FailureStreak.outcome(logged);
+    if (outcome == null) {
+      return;
+    }
+    Expected job = expected.computeIfAbsent(history, _ -> new Expected());
+    NoticeRule onFailure = history.spec().notices().onFailure();
+    if (outcome == Outcome.COMPLETED && history.spec().notices().onSuccess() != null) {
+      job.successes.add(logged.time());
+    }
+    if (onFailure == null) {
+      return;
+    }
+    if (!history.recurring()) {
+      job.leastAlarms += FailureStreak.isFailedAttempt(logged) ? 1 : 0;
+    } else if (outcome == Outcome.COMPLETED) {
+      job.mostAlarms += history.mayHaveFailed(onFailure.after()) ? 1 : 0;
+      job.mostRecoveries += history.mayHaveFailed(1) ? 1 : 0;
+      job.leastRecoveries += job.alarmDue ? 1 : 0;
+      job.alarmDue = false;
+    } else if (!job.alarmDue && reaches(onFailure.after(), logged, history)) {
+      job.leastAlarms++;
+      job.alarmDue = true;
+    }
+  }
+
+  private static boolean reaches(int failures, LoggedCommand logged, JobHistory history) {
+    return FailureStreak.isFailedAttempt(logged)
+        && logged.command() instanceof Command.RecordAttempt record
+        && !record.entry().cause().origin().isRepair()
+        && history.streak().atLeast() + 1 >= failures;
+  }
+
+  @Override
+  void notified(SeenNotification notification) {
+    SeenNotification known = received.putIfAbsent(notification.id(), notification);
+    check(known == null || known.equals(notification), "the id of another", known, notification);
+  }
+
+  @Override
+  void drained(List<JobHistory> histories) {
+    for (JobHistory history : histories) {
+      // Deleting a job drops its pending notifications, and its successor has the same id.
+      if (history.isStored() && !history.requests().doomed()) {
+        Expected job = expected.getOrDefault(history, new Expected());
+        checkNoneInvented(job, history);
+        // A namespace's quota can reject notifications.
+        if (history.id().namespace().isDefault()) {
+          checkNoneLost(job, history);
+        }
+      }
+    }
+  }
+
+  private void checkNoneInvented(Expected job, JobHistory history) {
+    List<Instant> successes = new ArrayList<>(job.successes);
+    for (Instant time : times(history, "completed")) {
+      check(successes.remove(time), "a success that didn't happen", time, history);
+    }
+    NoticeRule onFailure = history.spec().notices().onFailure();
+    int alarms = times(history, "failed", "missed").size();
+    int recoveries = times(history, "recovered").size();
+    if (onFailure == null) {
+      check(alarms + recoveries == 0, "notified without on_failure", history);
+    } else if (history.recurring()) {
+      int most = job.mostAlarms + (history.mayHaveFailed(onFailure.after()) ? 1 : 0);
+      check(alarms <= most, "too many failure notifications", alarms, most, history);
+      check(recoveries <= job.mostRecoveries, "a recovery without a failure", history);
+    }
+  }
+
+  private void checkNoneLost(Expected job, JobHistory history) {
+    List<Instant> successes = times(history, "completed");
+    check(successes.size() == job.successes.size(), "a success is lost", successes, history);
+    // A digest stands for many failures and recoveries, and doesn't name them all.
+    if (received.values().stream().noneMatch(each -> each.event().equals("digest"))) {
+      int alarms = times(history, "failed", "missed", "paused").size();
+      check(alarms >= job.leastAlarms, "a failure is lost", alarms, job.leastAlarms, history);
+      int recoveries = times(history, "recovered").size();
+      check(recoveries >= job.leastRecoveries, "a recovery is lost", recoveries, history);
+    }
+  }
+
+  private List<Instant> times(JobHistory history, String... events) {
+    return received.values().stream()
+        .filter(each -> history.id().value().equals(each.job()))
+        .filter(each -> List.of(events).contains(each.event()))
+        .map(SeenNotification::time)
+        .sorted()
+        .toList();
+  }
+}
