@@ -1,17 +1,16 @@
 package io.scheduleddb.scheduler;
 
-import io.scheduleddb.testkit.simulation.SimulatedCipher;
 import io.scheduleddb.api.cluster.CallExchange;
 import io.scheduleddb.api.delivery.Courier;
 import io.scheduleddb.api.log.Replicator;
 import io.scheduleddb.api.log.StateMachine;
-import io.scheduleddb.api.secret.SecretCipher;
 import io.scheduleddb.api.service.Services;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.api.telemetry.Tracing;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.testkit.simulation.SchedulerFactory;
+import io.scheduleddb.testkit.simulation.SimulatedCipher;
 import io.scheduleddb.testkit.simulation.SimulationSettings;
 import java.time.Duration;
 import java.time.Instant;

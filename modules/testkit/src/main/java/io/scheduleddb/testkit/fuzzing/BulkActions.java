@@ -11,9 +11,9 @@ import io.scheduleddb.testkit.model.JobHistory;
 import java.util.Random;
 import java.util.Set;
 
-/// Applies an action to the jobs that match a filter, as `POST /jobs/bulk` does. Time passes between
-/// the selection and each job's turn. A simulated request ends with its first command, so a job that
-/// has changed meanwhile is refused and not retried.
+/// Applies an action to the jobs that match a filter, as `POST /jobs/bulk` does. Time passes
+/// between the selection and each job's turn. A simulated request ends with its first command, so a
+/// job that has changed meanwhile is refused and not retried.
 record BulkActions(RandomUsers users) {
   private static final int MAX_JOBS = 3;
 
@@ -32,7 +32,8 @@ record BulkActions(RandomUsers users) {
     JobFilter filter = new JobFilter(statuses, null, JobGenerator.group(random));
     users.request(services -> {
       var page = services.jobs().jobs(filter, 0, MAX_JOBS, Consistency.LINEARIZABLE);
-      page.items().forEachRemaining(job -> users.later(() -> apply(action, SelectedJob.of(job, filter))));
+      page.items()
+          .forEachRemaining(job -> users.later(() -> apply(action, SelectedJob.of(job, filter))));
       return page;
     });
   }

@@ -1,7 +1,7 @@
 package io.scheduleddb.testkit.fuzzing;
 
-import io.scheduleddb.testkit.model.SeenNotification;
 import io.scheduleddb.api.delivery.Courier.Delivery;
+import io.scheduleddb.testkit.model.SeenNotification;
 import io.scheduleddb.testkit.promises.EventRecorder;
 import io.scheduleddb.testkit.simulation.SimulatedCluster;
 import io.scheduleddb.testkit.simulation.SimulatedCourier.Answer;

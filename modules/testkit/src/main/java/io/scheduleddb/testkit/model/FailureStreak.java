@@ -1,8 +1,8 @@
 package io.scheduleddb.testkit.model;
 
 import io.scheduleddb.api.job.Outcome;
-import io.scheduleddb.api.log.Command.Verdict;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.Command.Verdict;
 import io.scheduleddb.api.log.Reply;
 import org.jspecify.annotations.Nullable;
 

@@ -1,12 +1,12 @@
 package io.scheduleddb.testkit.model;
 
-import java.util.Set;
-import java.util.HashSet;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.log.Reply;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// What users asked of one job, and were told of it.

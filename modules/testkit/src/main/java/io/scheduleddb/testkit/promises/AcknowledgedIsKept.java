@@ -35,7 +35,10 @@ final class AcknowledgedIsKept extends Promise {
   private void has(SimulatedNode node, Job acknowledged, JobHistory history) {
     Job job = node.reader().job(acknowledged.id());
     check(job != null || history.requests().doomed(), "acknowledged, but not stored", acknowledged);
-    boolean stored = job == null || job.number() != acknowledged.number() || job.revision() >= acknowledged.revision();
+    boolean stored =
+        job == null
+            || job.number() != acknowledged.number()
+            || job.revision() >= acknowledged.revision();
     check(stored, "acknowledged, but not done", acknowledged, history);
   }
 

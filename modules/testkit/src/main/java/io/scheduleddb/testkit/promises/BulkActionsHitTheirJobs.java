@@ -38,7 +38,8 @@ final class BulkActionsHitTheirJobs extends Promise {
         };
     if (selected != null && job != null) {
       check(job.number() == selected.number(), "another job with its id", selected, job);
-      check(job.revision() <= selected.revision() + 1, "changed since its selection", selected, job);
+      check(
+          job.revision() <= selected.revision() + 1, "changed since its selection", selected, job);
     }
   }
 }

@@ -1,8 +1,8 @@
 package io.scheduleddb.testkit.promises;
 
-import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.testkit.model.JobHistory;

@@ -13,8 +13,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Receivers are notified of every success, of every failure of a one-time job, and once per failure
-/// streak of a recurring job, with its recovery. They are notified of nothing else, and a
+/// Receivers are notified of every success, of every failure of a one-time job, and once per
+/// failure streak of a recurring job, with its recovery. They are notified of nothing else, and a
 /// notification that is sent again keeps its id.
 final class NotificationsArrive extends Promise {
   private final Map<String, SeenNotification> received = new HashMap<>();

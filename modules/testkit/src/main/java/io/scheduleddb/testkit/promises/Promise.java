@@ -1,6 +1,5 @@
 package io.scheduleddb.testkit.promises;
 
-import io.scheduleddb.testkit.model.SeenNotification;
 import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.log.LogEntry;
@@ -10,6 +9,7 @@ import io.scheduleddb.testkit.model.FinalJobState;
 import io.scheduleddb.testkit.model.JobHistory;
 import io.scheduleddb.testkit.model.LoggedCommand;
 import io.scheduleddb.testkit.model.SeenCall;
+import io.scheduleddb.testkit.model.SeenNotification;
 import io.scheduleddb.testkit.simulation.SimulatedNode;
 import java.util.Arrays;
 import java.util.List;

@@ -23,7 +23,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// A call carries the value that its namespace's secret had when the call started, and is signed by
-/// that value and by the earlier ones whose overlap hasn't ended. The history never contains a value.
+/// that value and by the earlier ones whose overlap hasn't ended. The history never contains a
+/// value.
 final class SecretsStayCurrent extends Promise {
   private static final SimulatedCipher CIPHER = new SimulatedCipher();
 
@@ -93,7 +94,8 @@ final class SecretsStayCurrent extends Promise {
     if (header != null) {
       // An empty text matches no value: without its secret, the call must not be made.
       header =
-          SecretText.filled(header, name -> valid(name, node, call).stream().findFirst().orElse(""));
+          SecretText.filled(
+              header, name -> valid(name, node, call).stream().findFirst().orElse(""));
     }
     List<String> signing = signedBy == null ? List.of() : valid(signedBy, node, call);
     wanted.put(new Start(call), new Wanted(header, signing));

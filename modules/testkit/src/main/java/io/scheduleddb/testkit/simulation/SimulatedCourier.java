@@ -1,9 +1,9 @@
 package io.scheduleddb.testkit.simulation;
 
-import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.Courier;
 import io.scheduleddb.api.job.ErrorType;
+import io.scheduleddb.api.job.Target;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -157,7 +157,13 @@ public final class SimulatedCourier implements Courier {
     int status = Math.max(0, answer.status);
     Instant endedAt = world.clock.instant();
     return new Attempt.Result(
-        call.startedAt, endedAt, status, status == 0 ? null : echoed(call.delivery), error, null, answer.retryAfter);
+        call.startedAt,
+        endedAt,
+        status,
+        status == 0 ? null : echoed(call.delivery),
+        error,
+        null,
+        answer.retryAfter);
   }
 
   /// Returns the value of [#ECHOED_HEADER], or null if the call doesn't have that header.
