@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
@@ -29,7 +30,7 @@ final class SecretsStayCurrent extends Promise {
   private static final SimulatedCipher CIPHER = new SimulatedCipher();
 
   /// The values of each secret after each log index, newest first; empty after a deletion.
-  private final Map<String, TreeMap<Long, List<Value>>> secrets = new HashMap<>();
+  private final Map<String, NavigableMap<Long, List<Value>>> secrets = new HashMap<>();
 
   private final Map<Start, Wanted> wanted = new HashMap<>();
   private final Set<String> plaintexts = new HashSet<>();
@@ -79,7 +80,7 @@ final class SecretsStayCurrent extends Promise {
     versions(put.name()).put(newest, values);
   }
 
-  private TreeMap<Long, List<Value>> versions(String name) {
+  private NavigableMap<Long, List<Value>> versions(String name) {
     return secrets.computeIfAbsent(name, _ -> new TreeMap<>(Map.of(-1L, List.of())));
   }
 
