@@ -69,7 +69,7 @@ public final class Commands {
   }
 
   private Command command() {
-    return switch (random.nextInt(52)) {
+    return switch (random.nextInt(54)) {
       case 0 -> create();
       case 1 ->
           new Command.CancelJob(id(), maybe(this::text), list(this::time, 5), list(this::time, 5));
@@ -169,6 +169,8 @@ public final class Commands {
               list(this::time, 3));
       case 50 -> new Command.PauseDeliveries(maybe(this::text), maybe(this::time));
       case 51 -> new Command.ResumeDeliveries();
+      case 52 ->
+          new Command.PurgeSuccesses(list(() -> new Command.Recorded(number(), time(), time()), 9));
       default -> new Command.PurgeHistory(time(), time(), random.nextInt(), maybe(this::time));
     };
   }

@@ -405,6 +405,7 @@ public final class LogSamples {
     all.put(
         "redeliver-occurrences",
         new Command.RedeliverOccurrences(List.of(recorded, recorded), "mended"));
+    all.put("purge-successes", new Command.PurgeSuccesses(List.of(recorded, recorded)));
     all.put("redeliver-occurrences-least", new Command.RedeliverOccurrences(List.of(), null));
     all.put(
         "backfill-job",

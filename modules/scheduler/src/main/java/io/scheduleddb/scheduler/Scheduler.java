@@ -26,6 +26,7 @@ import io.scheduleddb.scheduler.dispatch.Dispatcher;
 import io.scheduleddb.scheduler.dispatch.DueEntryProcessor;
 import io.scheduleddb.scheduler.dispatch.SecretCourier;
 import io.scheduleddb.scheduler.leader.CommandSender;
+import io.scheduleddb.scheduler.leader.EarlyPurger;
 import io.scheduleddb.scheduler.leader.LeaderTasks;
 import io.scheduleddb.scheduler.leader.SlotGranter;
 import io.scheduleddb.scheduler.leader.SlotReader;
@@ -170,7 +171,8 @@ public final class Scheduler {
             new ReplicatedOverviewService(requests, options.slots(), dues, deliveries, clock),
             new ReplicatedNamespaceService(requests),
             new ReplicatedDeliveryService(requests));
-    return new Running(dispatcher, services, fence, inbox, sharing, searches);
+    EarlyPurger purger = new EarlyPurger(options.earlyPurge(), store.reader(), replicator);
+    return new Running(dispatcher, purger, services, fence, inbox, sharing, searches);
   }
 
   private Dispatcher dispatcher(
@@ -216,6 +218,7 @@ public final class Scheduler {
   /// A connected scheduler.
   public static final class Running {
     private final Dispatcher dispatcher;
+    private final EarlyPurger purger;
     private final Services services;
     private final DeliveryFence fence;
     private final Inbox inbox;
@@ -224,6 +227,7 @@ public final class Scheduler {
 
     Running(
         Dispatcher dispatcher,
+        EarlyPurger purger,
         Services services,
         DeliveryFence fence,
         Inbox inbox,
@@ -232,6 +236,7 @@ public final class Scheduler {
       this.sharing = sharing;
       this.searches = searches;
       this.dispatcher = dispatcher;
+      this.purger = purger;
       this.services = services;
       this.fence = fence;
       this.inbox = inbox;
@@ -257,7 +262,9 @@ public final class Scheduler {
     /// Does what can be done at `now`, without waiting; returns when to call again if `onWork`
     /// isn't called before. One thread.
     public Instant step(Instant now) {
-      return dispatcher.step(now);
+      Instant dispatch = dispatcher.step(now);
+      Instant purge = purger.step(now);
+      return purge.isBefore(dispatch) ? purge : dispatch;
     }
 
     /// As [Dispatcher#next].

@@ -477,6 +477,14 @@ public sealed interface Command {
   record PurgeHistory(Instant before, Instant keysBefore, int limit, @Nullable Instant auditBefore)
       implements Command {}
 
+  /// Purges these executions before their retention ends, if they are still recorded as completed.
+  /// A completed one-time job is purged with its last execution.
+  record PurgeSuccesses(List<Recorded> executions) implements Command {
+    public PurgeSuccesses {
+      executions = List.copyOf(executions);
+    }
+  }
+
   /// From here on, the node that delivers reckons by this version of the time-zone data. It is
   /// noted with each job's next occurrence, and has no other consequence.
   record NoteZoneData(String version) implements Command {}

@@ -95,6 +95,7 @@ public final class LogFormat {
       case Command.Audited audited -> of(audited.command());
       case Command.RetryJob _, Command.PauseDeliveries _, Command.ResumeDeliveries _ -> 18;
       case Command.NoteZoneData _ -> 7;
+      case Command.PurgeSuccesses _ -> 18;
       case Command.HoldQueue _ -> 10;
       case Command.PutNamespace put -> put.quota().maxBytes() == 0 ? 13 : 18;
       case Command.DeleteNamespace _ -> 13;

@@ -27,6 +27,7 @@ public final class CommandCodec {
       case Command.AdvanceJob advance -> out.message(9, advance, SlotCommandCodec::writeAdvance);
       case Command.RecordAttempt record -> out.message(10, record, LedgerCommandCodec::writeRecord);
       case Command.SkipOccurrences skip -> out.message(11, skip, LedgerCommandCodec::writeSkip);
+      case Command.PurgeSuccesses purge -> out.message(110, purge, EarlyPurgeCommandCodec::write);
       case Command.PurgeHistory purge -> out.message(12, purge, LedgerCommandCodec::writePurge);
       case Command.RescheduleJob reschedule ->
           out.message(20, reschedule, CalendarCommandCodec::writeReschedule);
@@ -182,6 +183,7 @@ public final class CommandCodec {
       case 88 -> in.message(NoticeCommandCodec::readDefaults);
       case 89 -> in.message(NamespaceCommandCodec::readPut);
       case 91 -> in.message(NamespaceCommandCodec::readDelete);
+      case 110 -> in.message(EarlyPurgeCommandCodec::read);
       default -> null;
     };
   }

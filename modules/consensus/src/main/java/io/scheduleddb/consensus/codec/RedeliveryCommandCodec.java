@@ -50,7 +50,7 @@ final class RedeliveryCommandCodec {
     out.maybeText(2, redeliver.reason());
   }
 
-  private static void writeRecorded(ProtoWriter out, Command.Recorded recorded) {
+  static void writeRecorded(ProtoWriter out, Command.Recorded recorded) {
     out.number(1, recorded.job());
     out.time(2, recorded.due());
     out.time(3, recorded.at());
@@ -69,7 +69,7 @@ final class RedeliveryCommandCodec {
     return new Command.RedeliverOccurrences(occurrences, reason);
   }
 
-  private static Command.Recorded readRecorded(ProtoReader in) {
+  static Command.Recorded readRecorded(ProtoReader in) {
     long job = 0;
     Instant due = Instant.EPOCH;
     Instant at = Instant.EPOCH;

@@ -18,6 +18,7 @@ import io.scheduleddb.api.service.RedeliveryService;
 import io.scheduleddb.scheduler.policy.DueTimes;
 import io.scheduleddb.scheduler.policy.UnknownZones;
 import io.scheduleddb.scheduler.search.DueSource;
+import io.scheduleddb.scheduler.statemachine.EarlyPurgeTransitions;
 import io.scheduleddb.scheduler.statemachine.RedeliveryTransitions;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -142,12 +143,17 @@ public record ReplicatedRedeliveryService(LogClient requests, DueTimes dues, Ins
         requests.reader().entries(job.number()).stream()
             .map(SlotEntry::due)
             .collect(Collectors.toSet());
+    Instant purgedThrough = requests.reader().earlyPurge().purgedThrough(id);
     List<Instant> taken =
         span.dues.stream()
             .filter(due -> !open.contains(due))
             .filter(due ->
                 RedeliveryTransitions.isMissing(
-                    job, due, requests.reader().outcome(job.number(), due), backfill.again()))
+                    job,
+                    due,
+                    EarlyPurgeTransitions.presumedOutcome(
+                        requests.reader().outcome(job.number(), due), due, purgedThrough),
+                    backfill.again()))
             .toList();
     int most = Math.max(0, Backfill.MOST - open.size());
     List<Instant> fitting = taken.size() > most ? taken.subList(0, most) : taken;

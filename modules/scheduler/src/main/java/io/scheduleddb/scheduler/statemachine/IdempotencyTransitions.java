@@ -39,7 +39,8 @@ final class IdempotencyTransitions {
     Job job = context.writer().job(use.job());
     return job == null
         ? refused(
-            Problem.Kind.CONFLICT, "the job of the request with this Idempotency-Key was deleted")
+            Problem.Kind.CONFLICT,
+            "the job of the request with this Idempotency-Key was deleted, or has completed and was purged")
         : again.apply(job, use);
   }
 

@@ -65,7 +65,7 @@ final class JobTransitions {
     }
     Job job = context.writer().job(create.spec().id());
     if (job == null) {
-      return null;
+      return EarlyPurgeTransitions.objection(create.spec().id(), context);
     }
     String stored = context.writer().fingerprint(job.number());
     return stored != null && stored.equals(create.fingerprint())
@@ -135,8 +135,9 @@ final class JobTransitions {
 
   static Reply delete(Command.DeleteJob delete, ApplyContext context) {
     Job job = context.writer().job(delete.id());
+    boolean purged = context.writer().earlyPurge().unmark(delete.id());
     if (job == null) {
-      return notFound(delete.id());
+      return purged ? new Reply.Deleted() : notFound(delete.id());
     }
     for (SlotEntry entry : context.writer().entries(job.number())) {
       context.effects().add(new Inbox.Message.Removed(entry));

@@ -102,12 +102,14 @@ public final class RedeliveryTransitions {
       return job == null ? JobTransitions.notFound(wanted.id()) : new Reply.Refused(cancelled(job));
     }
     int room = MOST - context.writer().redeliveries().count(job.number(), MOST);
+    Instant purgedThrough = context.writer().earlyPurge().purgedThrough(job.id());
     int taken = 0;
     for (Instant due : wanted.dues()) {
       SlotEntry open = context.writer().entry(job.number(), due);
       Outcome outcome = context.writer().outcome(job.number(), due);
+      Outcome presumed = EarlyPurgeTransitions.presumedOutcome(outcome, due, purgedThrough);
       boolean past = !due.isAfter(context.now());
-      if (past && taken < room && open == null && isMissing(job, due, outcome, wanted.again())) {
+      if (past && taken < room && open == null && isMissing(job, due, presumed, wanted.again())) {
         int before =
             outcome == null ? 0 : context.writer().redeliveries().reopen(job.number(), due);
         Cause cause = new Cause(Origin.BACKFILLED, wanted.overlap(), before, wanted.reason());

@@ -13,6 +13,7 @@ import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.scheduler.policy.MisfireRules;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// What replacing a job does.
@@ -47,6 +48,9 @@ final class ReplacementTransitions {
     if (job != null) {
       return reschedule(job, replace, context);
     }
+    if (EarlyPurgeTransitions.mayHaveRun(spec.id(), replace.job().firstDue(), context)) {
+      return Objects.requireNonNull(EarlyPurgeTransitions.objection(spec.id(), context));
+    }
     Reply objection = NamespaceTransitions.objection(spec.id().namespace(), 1, context);
     return objection != null ? objection : JobTransitions.store(replace.job(), context);
   }
@@ -63,7 +67,9 @@ final class ReplacementTransitions {
 
   private static Reply reschedule(Job job, Command.ReplaceJob replace, ApplyContext context) {
     Instant first = replace.job().firstDue();
-    boolean over = context.writer().outcome(job.number(), first) != null;
+    boolean over =
+        context.writer().outcome(job.number(), first) != null
+            || EarlyPurgeTransitions.mayHaveRun(job.id(), first, context);
     SlotEntry same = context.writer().entry(job.number(), first);
     boolean open = same != null && stays(same, replace, context);
     if (replace.job().spec().schedule().recurring()

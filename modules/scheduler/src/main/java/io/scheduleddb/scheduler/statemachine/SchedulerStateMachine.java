@@ -125,6 +125,9 @@ public final class SchedulerStateMachine implements StateMachine {
     for (LogEntry entry : entries) {
       ApplyContext context =
           new ApplyContext(writer, slots, entry, effects, telemetry, new FreedPlaces(), deliveries);
+      if (context.isSince(18) && !entry.commands().isEmpty()) {
+        writer.earlyPurge().markNewIfUnused();
+      }
       List<Reply> answers = new ArrayList<>(entry.commands().size());
       for (Command command : entry.commands()) {
         answers.add(kept(apply(command, context)));
@@ -215,6 +218,7 @@ public final class SchedulerStateMachine implements StateMachine {
         context.writer().reckonedBy(version);
         yield new Reply.Done(0);
       }
+      case Command.PurgeSuccesses purge -> EarlyPurgeTransitions.purge(purge, context);
       case Command.PurgeHistory purge -> purge(purge, context);
     };
   }
@@ -257,6 +261,7 @@ public final class SchedulerStateMachine implements StateMachine {
     if (command.auditBefore() != null && context.isSince(11)) {
       rows += context.writer().audit().purge(command.auditBefore(), command.limit() - rows);
     }
+    rows += context.writer().earlyPurge().expireMarks(command.before(), command.limit() - rows);
     rows += NamespaceTransitions.purge(command.limit() - rows, context);
     rows += QuotaPurge.run(command.limit() - rows, context);
     return new Reply.Done(rows);

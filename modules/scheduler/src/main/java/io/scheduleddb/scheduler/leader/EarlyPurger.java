@@ -1,0 +1,190 @@
+package io.scheduleddb.scheduler.leader;
+
+import io.scheduleddb.api.Event;
+import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.Replicator;
+import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.namespace.Namespace;
+import io.scheduleddb.api.store.EarlyPurgeStore;
+import io.scheduleddb.api.store.JobStore;
+import io.scheduleddb.scheduler.config.EarlyPurge;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/// Purges the oldest successful history while a voter's disk is under pressure, starting with the
+/// largest namespace, and in any namespace that is close to its byte quota. Runs on the
+/// dispatcher's thread while this node leads.
+///
+/// No index orders history by namespace and age, so a cursor per namespace moves through the
+/// history of all, a bounded window per step. The command names the executions, which bounds the
+/// work of applying it, too.
+public final class EarlyPurger {
+  /// Younger history stays, so that a client can still read the result of its job.
+  public static final Duration MIN_AGE = Duration.ofMinutes(1);
+
+  private static final int WINDOW_EXECUTIONS = 500;
+  private static final int MAX_NAMESPACES = 10_000;
+
+  /// The pace is at most 5,000 executions per second, because disk usage is measured with a delay.
+  private static final Duration AFTER_COMMAND = Duration.ofMillis(100);
+
+  private static final Duration AFTER_EMPTY_WINDOW = Duration.ofMillis(10);
+  private static final Duration IDLE = Duration.ofSeconds(5);
+  private static final Duration REPORT_EVERY = Duration.ofMinutes(1);
+
+  /// How often cursors restart, to find executions that could not be purged when they passed.
+  private static final Duration RESCAN_EVERY = Duration.ofHours(1);
+
+  /// The fraction of `max_bytes` from which a namespace is purged.
+  private static final double NEAR_QUOTA = 0.9;
+
+  private final EarlyPurge setting;
+  private final JobStore.Reader reader;
+  private final Replicator replicator;
+  private final Map<NamespaceName, Command.Recorded> cursors = new HashMap<>();
+  private final Set<NamespaceName> exhausted = new HashSet<>();
+  private final Map<NamespaceName, Long> unreported = new LinkedHashMap<>();
+  private List<NamespaceName> nearQuota = List.of();
+  private @Nullable Batch inFlight;
+  private Instant stepAt = Instant.MIN;
+  private Instant rescanAt = Instant.MIN;
+  private Instant reportAt = Instant.MIN;
+  private boolean warned;
+
+  private record Batch(
+      NamespaceName namespace, Command.Recorded last, CompletableFuture<Reply> reply) {}
+
+  public EarlyPurger(EarlyPurge setting, JobStore.Reader reader, Replicator replicator) {
+    this.setting = setting;
+    this.reader = reader;
+    this.replicator = replicator;
+  }
+
+  /// Does a bounded amount of work; returns when to call again.
+  public Instant step(Instant now) {
+    if (!replicator.mayDeliver()) {
+      inFlight = null;
+      return Instant.MAX;
+    }
+    boolean clockWentBack = now.plus(IDLE).isBefore(stepAt);
+    if (!now.isBefore(stepAt) || clockWentBack) {
+      stepAt = now.plus(inFlight == null ? purge(now) : settle(inFlight));
+      report(now);
+    }
+    return stepAt;
+  }
+
+  private Duration settle(Batch batch) {
+    if (!batch.reply.isDone()) {
+      return AFTER_COMMAND;
+    }
+    inFlight = null;
+    if (batch.reply.isCompletedExceptionally()
+        || !(batch.reply.join() instanceof Reply.Done done)) {
+      // For example during a rolling upgrade. The cursor stays, so the same window is retried.
+      return IDLE;
+    }
+    cursors.put(batch.namespace, batch.last);
+    if (done.count() > 0) {
+      unreported.merge(batch.namespace, (long) done.count(), Long::sum);
+    }
+    return Duration.ZERO;
+  }
+
+  private Duration purge(Instant now) {
+    if (!now.isBefore(rescanAt)) {
+      rescanAt = now.plus(RESCAN_EVERY);
+      cursors.clear();
+    }
+    boolean pressure = replicator.isUnderDiskPressure();
+    if (!isEnabled()) {
+      warnOnce(pressure);
+      return IDLE;
+    }
+    NamespaceName namespace = next(pressure);
+    if (namespace == null) {
+      exhausted.clear();
+      nearQuota = limitedNamespaces();
+      return IDLE;
+    }
+    EarlyPurgeStore.Scan scan =
+        reader
+            .earlyPurge()
+            .scan(namespace, cursors.get(namespace), now.minus(MIN_AGE), WINDOW_EXECUTIONS);
+    Command.Recorded last = scan.last();
+    if (last == null) {
+      exhausted.add(namespace);
+    } else if (scan.completed().isEmpty()) {
+      cursors.put(namespace, last);
+    } else {
+      Command command = new Command.PurgeSuccesses(scan.completed());
+      inFlight = new Batch(namespace, last, replicator.submit(command));
+      return AFTER_COMMAND;
+    }
+    return AFTER_EMPTY_WINDOW;
+  }
+
+  private boolean isEnabled() {
+    return switch (setting) {
+      case ON -> true;
+      case OFF -> false;
+      case AUTO -> reader.earlyPurge().isNewCluster();
+    };
+  }
+
+  /// Returns the namespace to purge next; null if there is none.
+  private @Nullable NamespaceName next(boolean pressure) {
+    List<NamespaceName> candidates =
+        pressure ? reader.namespaces().largest(null, exhausted.size() + 1) : nearQuota;
+    return candidates.stream()
+        .filter(each -> !exhausted.contains(each))
+        .filter(each -> pressure || isNearQuota(reader.namespaces().namespace(each)))
+        .findFirst()
+        .orElse(null);
+  }
+
+  private List<NamespaceName> limitedNamespaces() {
+    return reader.namespaces().namespaces("", MAX_NAMESPACES).stream()
+        .filter(this::isNearQuota)
+        .map(Namespace::name)
+        .toList();
+  }
+
+  private boolean isNearQuota(@Nullable Namespace namespace) {
+    if (namespace == null || namespace.quota().maxBytes() == 0) {
+      return false;
+    }
+    long bytes = reader.namespaces().usage(namespace.name()).total();
+    return bytes >= namespace.quota().maxBytes() * NEAR_QUOTA;
+  }
+
+  private void warnOnce(boolean pressure) {
+    if (pressure && !warned) {
+      Event.of("disk-pressure")
+          .warn("a disk is close to its limit; EARLY_HISTORY_PURGE=on would purge old successes");
+    }
+    warned = pressure;
+  }
+
+  private void report(Instant now) {
+    if (unreported.isEmpty() || now.isBefore(reportAt)) {
+      return;
+    }
+    reportAt = now.plus(REPORT_EVERY);
+    unreported.forEach((namespace, executions) ->
+        Event.of("history-purged-early")
+            .with("namespace", namespace.value())
+            .with("executions", executions)
+            .warn("successful history was purged before its retention ended, to free space"));
+    unreported.clear();
+  }
+}

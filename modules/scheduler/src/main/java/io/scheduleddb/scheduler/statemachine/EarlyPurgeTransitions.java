@@ -1,0 +1,86 @@
+package io.scheduleddb.scheduler.statemachine;
+
+import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.store.EarlyPurgeStore;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/// Purges successful executions early, and keeps that from causing a repeated call.
+///
+/// Three requests rely on history to avoid a second call: creating a job whose id exists, replacing
+/// a job with a time that it has already run at, and a backfill. Each of them consults the job's
+/// purge mark, which lasts until the purged history would have expired.
+public final class EarlyPurgeTransitions {
+  private EarlyPurgeTransitions() {}
+
+  static Reply purge(Command.PurgeSuccesses command, ApplyContext context) {
+    int executions = 0;
+    for (Command.Recorded execution : command.executions()) {
+      Job job = context.writer().job(execution.job());
+      if (job != null && isPurgeable(job, execution, context)) {
+        executions++;
+        remove(job, execution, context);
+      }
+    }
+    return new Reply.Done(executions);
+  }
+
+  /// The execution may have been redelivered since the leader chose it. One that the schedule is
+  /// still to reach stays, because its outcome is what makes the schedule skip it.
+  private static boolean isPurgeable(Job job, Command.Recorded execution, ApplyContext context) {
+    Instant due = execution.due();
+    Instant next = job.status().isFinal() ? null : job.nextDue();
+    return context.writer().outcome(job.number(), due) == Outcome.COMPLETED
+        && execution.at().equals(context.writer().redeliveries().recordedAt(job.number(), due))
+        && (next == null || due.isBefore(next))
+        && due.isBefore(context.now())
+        && context.writer().entry(job.number(), due) == null;
+  }
+
+  private static void remove(Job job, Command.Recorded execution, ApplyContext context) {
+    EarlyPurgeStore.Writer store = context.writer().earlyPurge();
+    store.removeExecution(job.number(), execution.due());
+    Instant through = execution.at().isAfter(execution.due()) ? execution.at() : execution.due();
+    if (!isPurged(through, store.purgedThrough(job.id()))) {
+      store.mark(job.id(), through);
+    }
+    if (job.status() == JobStatus.COMPLETED
+        && !job.spec().schedule().recurring()
+        && context.writer().entries(job.number()).isEmpty()) {
+      store.removeIfWithoutHistory(job);
+    }
+  }
+
+  private static boolean isPurged(Instant due, @Nullable Instant purgedThrough) {
+    return purgedThrough != null && !due.isAfter(purgedThrough);
+  }
+
+  /// Returns the recorded outcome, or `COMPLETED` for a time whose record may have been purged.
+  public static @Nullable Outcome presumedOutcome(
+      @Nullable Outcome recorded, Instant due, @Nullable Instant purgedThrough) {
+    return recorded == null && isPurged(due, purgedThrough) ? Outcome.COMPLETED : recorded;
+  }
+
+  /// Returns whether a job may have had an execution at `due` that was purged.
+  static boolean mayHaveRun(JobId id, Instant due, ApplyContext context) {
+    return isPurged(due, context.writer().earlyPurge().purgedThrough(id));
+  }
+
+  /// Returns the refusal to create a job under the id of a purged one; null for other ids.
+  static @Nullable Reply objection(JobId id, ApplyContext context) {
+    Instant through = context.writer().earlyPurge().purgedThrough(id);
+    return through == null
+        ? null
+        : JobTransitions.refused(
+            Problem.Kind.CONFLICT,
+            ("job \"%s\" completed at %s and was purged early to free space; to run it again,"
+                    + " delete it first or use another id")
+                .formatted(id, through));
+  }
+}
