@@ -83,10 +83,10 @@ class ExplainTest {
   /// What happens before somebody asks of 12:01, by the words of `docs/insight.md`.
   private Map<String, Runnable> situations() {
     Map<String, Runnable> all = new LinkedHashMap<>();
-    all.put("It was delivered", () -> run(JobSamples.RECURRING, 200, 70));
-    all.put("The receiver answered 500 to every attempt", () -> run(JobSamples.RECURRING, 500, 80));
+    all.put("The call succeeded", () -> run(JobSamples.RECURRING, 200, 70));
+    all.put("Every attempt got a 500", () -> run(JobSamples.RECURRING, 500, 80));
     all.put(
-        "The same, and the job leaves it to the server how long it is [retried](retries.md)",
+        "Every attempt got a 500, with the default [retry policy](retries.md)",
         () -> {
           simulation.receiver = _ -> new Answer(500, Duration.ofMillis(3));
           simulation.ask(
@@ -94,11 +94,11 @@ class ExplainTest {
           simulation.advance(Duration.ofSeconds(115));
         });
     all.put(
-        "It answered 500 to the first attempt, and the next one waits",
+        "The first attempt got a 500, and a retry is pending",
         () -> run(JobSamples.RECURRING, 500, 60));
-    all.put("It is still to come", () -> run(JobSamples.RECURRING, 200, 10));
+    all.put("The time is in the future", () -> run(JobSamples.RECURRING, 200, 10));
     all.put(
-        "No node worked from 12:00:30 to 12:05:30, and the job is due each minute",
+        "The cluster was down from 12:00:30 to 12:05:30",
         () -> {
           create();
           simulation.advance(Duration.ofSeconds(29));
@@ -107,7 +107,7 @@ class ExplainTest {
           simulation.advance(MINUTE);
         });
     all.put(
-        "The node stopped amid the call, and the job asked for at most once",
+        "The node stopped during an at-most-once call",
         () -> {
           simulation.receiver = _ -> null;
           create(JobSamples.AT_MOST_ONCE, Bounds.NONE);
@@ -122,7 +122,7 @@ class ExplainTest {
           simulation.apply(new Command.PauseJob(JOB, "holidays", List.of()));
         });
     all.put(
-        "The job was cancelled before",
+        "The job was cancelled earlier",
         () -> {
           create();
           simulation.apply(new Command.CancelJob(JOB, "not needed", List.of()));
@@ -135,22 +135,23 @@ class ExplainTest {
           line(mail, 70);
         });
     all.put(
-        "Its queue allows one call at once, and that of another job is under way",
+        "Its queue allows one concurrent call, and another job's call is in flight",
         () -> {
           set(new Queue("mail", null, 1, 1, false, null));
           line(mail, 70);
         });
     all.put(
-        "Its queue starts one call in ten minutes, and did so for another job",
+        "Its queue allows one call every ten minutes, and another job has used it",
         () -> {
           set(new Queue("mail", new Queue.Rate(1, MINUTE.multipliedBy(10)), 0, 1, false, null));
           line(mail, 80);
         });
     all.put(
-        "Another job with its `concurrency_key` is under way",
+        "Another job holds its `concurrency_key`",
         () -> line(new QueuePlacement(null, 5, "eve"), 70));
     all.put(
-        "The same, and then it was delivered", () -> line(new QueuePlacement(null, 5, "eve"), 110));
+        "It waited for its `concurrency_key` and then succeeded",
+        () -> line(new QueuePlacement(null, 5, "eve"), 110));
     return all;
   }
 

@@ -32,7 +32,7 @@ class SimulationTableTest {
   void jobsDoWhatTheTableSays() throws Exception {
     List<String[]> rows =
         Files.readString(Path.of("../../docs/insight.md"))
-            .split("\\| occurrences \\|\n\\|---\\|---\\|---\\|\n", -1)[1]
+            .split("\\| Executions \\|\n\\|---\\|---\\|---\\|\n", -1)[1]
             .lines()
             .takeWhile(line -> line.startsWith("|"))
             .map(line -> line.split(" *\\| *", -1))
