@@ -39,6 +39,19 @@ groups:
             At the pace of the last six hours {{ $value | humanizePercentage }} of it will be in use tomorrow.
           runbook: docs/alerts.md#scheduleddbdiskfillsup
 
+      - alert: ScheduledDbDiskFullSoon
+        expr: |
+          (0.95 - scheduled_db_disk_used_ratio) / (deriv(scheduled_db_disk_used_ratio[1h]) > 0) < 6 * 3600
+          and scheduled_db_disk_used_ratio > 0.5
+        for: 15m
+        labels:
+          severity: critical
+        annotations:
+          summary: The disk of node {{ $labels.node }} will be full within six hours
+          description: >-
+            At the rate of the last hour it is full in {{ $value | humanizeDuration }}, and the node then stops.
+          runbook: docs/alerts.md#scheduleddbdiskfullsoon
+
       - alert: ScheduledDbCapacityRefusals
         expr: sum by (namespace, job) (increase(scheduled_db_refusals_total{reason="capacity"}[15m])) > 0
         labels:

@@ -49,6 +49,19 @@ tests:
         eval_time: 3h
         exp_samples:
           - {labels: '{alertname="ScheduledDbDiskFillsUp"}', value: 1}
+  - name: a disk will be full in five hours
+    interval: 1m
+    input_series:
+      - {series: 'scheduled_db_disk_used_ratio{namespace="p",job="scheduled-db",node="n1"}', values: '0.6+0.001x50'}
+      - {series: 'scheduled_db_disk_limit_ratio{namespace="p",job="scheduled-db",node="n1"}', values: '0.8x50'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 10m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 40m
+        exp_samples:
+          - {labels: '{alertname="ScheduledDbDiskFullSoon"}', value: 1}
   - name: a disk fills up but is far from full
     interval: 1m
     input_series:

@@ -38,7 +38,11 @@ class MonitoringIT {
 
   /// Those that a machine that does other things as well may set off, within a few seconds.
   private static final Set<String> OTHERS =
-      Set.of("ScheduledDbSlowLog", "ScheduledDbLate", "ScheduledDbDiskFillsUp");
+      Set.of(
+          "ScheduledDbSlowLog",
+          "ScheduledDbLate",
+          "ScheduledDbDiskFillsUp",
+          "ScheduledDbDiskFullSoon");
 
   @TempDir private Path folder;
 

@@ -34,6 +34,9 @@ public record Telemetry(Deliveries deliveries, Log log, Store store, Link link) 
 
     /// Retention removed jobs.
     default void purged(int jobs) {}
+
+    /// Successful executions were purged before their retention ended.
+    default void purgedEarly(int executions) {}
   }
 
   /// What the replicated log tells.

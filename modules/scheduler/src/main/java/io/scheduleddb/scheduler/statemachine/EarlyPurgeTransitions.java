@@ -28,6 +28,7 @@ public final class EarlyPurgeTransitions {
         remove(job, execution, context);
       }
     }
+    context.telemetry().purgedEarly(executions);
     return new Reply.Done(executions);
   }
 

@@ -76,6 +76,7 @@ public final class SeedRunner {
         seed = next.getAndIncrement()) {
       try (RandomHistory history = RandomHistory.inMemory(seed, schedulers, null)) {
         history.run();
+        DiskPressureHistory.run(seed, schedulers, null);
         QuotaHistory.runIfSelected(seed, schedulers, null);
       } catch (FailedHistoryException failure) {
         failed.put(seed, failure);

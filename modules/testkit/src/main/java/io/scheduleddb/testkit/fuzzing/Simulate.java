@@ -60,6 +60,7 @@ public final class Simulate {
     try (RandomHistory history =
         RandomHistory.inMemory(from, schedulers, line -> System.out.println(line))) {
       history.run();
+      DiskPressureHistory.run(from, schedulers, line -> System.out.println(line));
       QuotaHistory.runIfSelected(from, schedulers, line -> System.out.println(line));
       System.out.println("seed " + from + ": every promise was kept");
       return List.of();

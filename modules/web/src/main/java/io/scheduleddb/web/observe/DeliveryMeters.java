@@ -22,6 +22,7 @@ final class DeliveryMeters implements Telemetry.Deliveries {
   private final Timer calls;
   private final Counter grants;
   private final Counter purged;
+  private final Counter purgedEarly;
 
   DeliveryMeters(MeterFactory maker) {
     delivered = maker.counter(ATTEMPTS, ATTEMPTS_MEANING, "error_type", "none");
@@ -70,6 +71,10 @@ final class DeliveryMeters implements Telemetry.Deliveries {
             60_000);
     grants = maker.counter("scheduled_db_grants", "Slots granted to this node");
     purged = maker.counter("scheduled_db_ledger_purged", "Jobs that retention removed");
+    purgedEarly =
+        maker.counter(
+            "scheduled_db_history_purged_early",
+            "Successful executions purged before their retention ended");
   }
 
   @Override
@@ -102,5 +107,10 @@ final class DeliveryMeters implements Telemetry.Deliveries {
   @Override
   public void purged(int jobs) {
     purged.increment(jobs);
+  }
+
+  @Override
+  public void purgedEarly(int executions) {
+    purgedEarly.increment(executions);
   }
 }
