@@ -57,7 +57,12 @@ public final class TestSchedulers implements SchedulerFactory {
     }
   }
 
-  private record Process(Scheduler.Running scheduler) implements Running {
+  private record Process(Scheduler.Running scheduler, SlowSearches searches) implements Running {
+    Process(Scheduler.Running scheduler) {
+      this(scheduler, new SlowSearches());
+      scheduler.searchOn(searches);
+    }
+
     @Override
     public Services services() {
       return scheduler.services();
@@ -70,7 +75,7 @@ public final class TestSchedulers implements SchedulerFactory {
 
     @Override
     public Instant step(Instant now) {
-      return scheduler.step(now);
+      return searches.step(scheduler, now);
     }
 
     @Override
