@@ -23,7 +23,7 @@
     <module>modules/api</module>
     <module>modules/client</module>
     <module>modules/junit</module>
-    <module>modules/calculus</module>
+    <module>modules/schedule</module>
     <module>modules/scheduler</module>
     <module>modules/storage</module>
     <module>modules/consensus</module>
@@ -152,7 +152,7 @@
       </dependency>
       <dependency>
         <groupId>io.scheduleddb</groupId>
-        <artifactId>scheduled-db-calculus</artifactId>
+        <artifactId>scheduled-db-schedule</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

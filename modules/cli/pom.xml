@@ -41,7 +41,7 @@
     <dependency>
       <!-- What our reading of crontabs is compared with. -->
       <groupId>io.scheduleddb</groupId>
-      <artifactId>scheduled-db-calculus</artifactId>
+      <artifactId>scheduled-db-schedule</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

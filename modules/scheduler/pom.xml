@@ -23,7 +23,7 @@
     </dependency>
     <dependency>
       <groupId>io.scheduleddb</groupId>
-      <artifactId>scheduled-db-calculus</artifactId>
+      <artifactId>scheduled-db-schedule</artifactId>
     </dependency>
     <dependency>
       <groupId>io.scheduleddb</groupId>

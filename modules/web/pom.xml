@@ -110,7 +110,7 @@
     </dependency>
     <dependency>
       <groupId>io.scheduleddb</groupId>
-      <artifactId>scheduled-db-calculus</artifactId>
+      <artifactId>scheduled-db-schedule</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

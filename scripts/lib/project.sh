@@ -33,7 +33,7 @@ find_jdk25() {
 # Where the modules are that a simulation runs with.
 simulation_path() {
   path=
-  for module in api calculus scheduler testkit; do path=$path:modules/$module/target/classes; done
+  for module in api schedule scheduler testkit; do path=$path:modules/$module/target/classes; done
   echo "${path#:}"
 }
 

@@ -1,7 +1,7 @@
 /// Decides what is due and what follows. It makes no thread, opens no socket and no file.
 @org.jspecify.annotations.NullMarked
 module io.scheduleddb.scheduler {
-  requires io.scheduleddb.calculus;
+  requires io.scheduleddb.schedule;
   requires transitive io.scheduleddb.api;
   requires static org.jspecify;
 

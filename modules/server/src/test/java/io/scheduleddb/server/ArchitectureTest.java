@@ -42,7 +42,7 @@ class ArchitectureTest {
     assertEquals(
         Set.of(
             "api",
-            "calculus",
+            "schedule",
             "scheduler",
             "storage",
             "consensus",
@@ -99,7 +99,7 @@ class ArchitectureTest {
     assertEquals(Set.of("java.base"), requiredBy(ALL.get(OURS + "api")));
   }
 
-  /// One arrow more: the scheduler asks the calculus, which is a pure function and no adapter.
+  /// One arrow more: the scheduler asks the schedule module, which is a pure function and no adapter.
   @Test
   void everyArrowEndsAtTheApiExceptTheServers() {
     assertAll(
@@ -107,7 +107,7 @@ class ArchitectureTest {
             .filter(d -> !d.name().equals(OURS + "server"))
             .flatMap(d -> requiredBy(d).stream().map(r -> Map.entry(d.name(), r)))
             .filter(arrow -> arrow.getValue().startsWith(OURS))
-            .filter(arrow -> !arrow.equals(Map.entry(OURS + "scheduler", OURS + "calculus")))
+            .filter(arrow -> !arrow.equals(Map.entry(OURS + "scheduler", OURS + "schedule")))
             .map(arrow -> () -> assertEquals(OURS + "api", arrow.getValue(), arrow.getKey())));
   }
 
@@ -139,14 +139,14 @@ class ArchitectureTest {
   }
 
   @Test
-  void theCalculusReachesNothingButTheApi() {
-    assertEquals(Set.of("java.base", OURS + "api"), requiredBy(ALL.get(OURS + "calculus")));
+  void theScheduleModuleReachesNothingButTheApi() {
+    assertEquals(Set.of("java.base", OURS + "api"), requiredBy(ALL.get(OURS + "schedule")));
   }
 
   @Test
-  void theSchedulerReachesNothingButTheApiAndTheCalculus() {
+  void theSchedulerReachesNothingButTheApiAndTheScheduleModule() {
     assertEquals(
-        Set.of("java.base", OURS + "api", OURS + "calculus"),
+        Set.of("java.base", OURS + "api", OURS + "schedule"),
         requiredBy(ALL.get(OURS + "scheduler")));
   }
 

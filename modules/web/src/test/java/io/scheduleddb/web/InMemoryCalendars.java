@@ -8,7 +8,7 @@ import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Calendar;
 import io.scheduleddb.api.schedule.Exclusions;
 import io.scheduleddb.api.service.CalendarService;
-import io.scheduleddb.calculus.ScheduleCalculator;
+import io.scheduleddb.schedule.ScheduleCalculator;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.util.List;

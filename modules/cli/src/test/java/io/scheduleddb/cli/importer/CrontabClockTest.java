@@ -12,7 +12,7 @@ import io.scheduleddb.api.job.RetryPolicy;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schedule.Schedule;
-import io.scheduleddb.calculus.ScheduleCalculator;
+import io.scheduleddb.schedule.ScheduleCalculator;
 import io.scheduleddb.cli.terminal.CliException;
 import java.time.Duration;
 import java.time.Instant;

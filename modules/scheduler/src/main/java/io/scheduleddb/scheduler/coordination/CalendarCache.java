@@ -7,7 +7,7 @@ import io.scheduleddb.api.schedule.JobExclusions;
 import io.scheduleddb.api.schedule.NamespacePermits;
 import io.scheduleddb.api.schedule.WorkMeter;
 import io.scheduleddb.api.store.JobStore;
-import io.scheduleddb.calculus.ExcludedTimes;
+import io.scheduleddb.schedule.ExcludedTimes;
 import java.time.Instant;
 import java.time.zone.ZoneRulesException;
 import java.util.ArrayList;

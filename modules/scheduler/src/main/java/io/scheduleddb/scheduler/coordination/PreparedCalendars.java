@@ -1,7 +1,7 @@
 package io.scheduleddb.scheduler.coordination;
 
 import io.scheduleddb.api.NamespaceName;
-import io.scheduleddb.calculus.ExcludedTimes;
+import io.scheduleddb.schedule.ExcludedTimes;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -9,7 +9,7 @@ import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.service.Explanation.Code;
 import io.scheduleddb.api.service.Explanation.Reason;
 import io.scheduleddb.api.store.JobStore;
-import io.scheduleddb.calculus.ScheduleCalculator;
+import io.scheduleddb.schedule.ScheduleCalculator;
 import io.scheduleddb.scheduler.coordination.CalendarCache;
 import io.scheduleddb.scheduler.search.DirectSearches;
 import io.scheduleddb.scheduler.search.DueSource;

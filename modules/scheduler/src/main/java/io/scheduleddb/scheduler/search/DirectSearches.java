@@ -2,8 +2,8 @@ package io.scheduleddb.scheduler.search;
 
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.schedule.Exclusions;
-import io.scheduleddb.calculus.DueSearch;
-import io.scheduleddb.calculus.ExcludedTimes;
+import io.scheduleddb.schedule.DueSearch;
+import io.scheduleddb.schedule.ExcludedTimes;
 import io.scheduleddb.scheduler.coordination.CalendarCache;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;

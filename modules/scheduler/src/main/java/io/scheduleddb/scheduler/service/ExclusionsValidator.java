@@ -2,7 +2,7 @@ package io.scheduleddb.scheduler.service;
 
 import io.scheduleddb.api.ZoneParser;
 import io.scheduleddb.api.schedule.Exclusions;
-import io.scheduleddb.calculus.ScheduleCalculator;
+import io.scheduleddb.schedule.ScheduleCalculator;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -9,7 +9,7 @@ import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.schedule.DstRules;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.schema.JobDraft;
-import io.scheduleddb.calculus.ScheduleCalculator;
+import io.scheduleddb.schedule.ScheduleCalculator;
 import io.scheduleddb.scheduler.policy.DueTimes;
 import io.scheduleddb.scheduler.policy.MisfireRules;
 import java.time.Instant;

@@ -10,7 +10,7 @@ import io.scheduleddb.api.schedule.Calendar;
 import io.scheduleddb.api.schedule.Exclusions;
 import io.scheduleddb.api.service.CalendarService;
 import io.scheduleddb.api.store.CalendarStore;
-import io.scheduleddb.calculus.ScheduleCalculator;
+import io.scheduleddb.schedule.ScheduleCalculator;
 import io.scheduleddb.scheduler.statemachine.CalendarTransitions;
 import java.time.Instant;
 import java.time.LocalDateTime;

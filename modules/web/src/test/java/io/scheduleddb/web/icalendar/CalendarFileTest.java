@@ -8,7 +8,7 @@ import static io.scheduleddb.web.icalendar.Excluded.refusal;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.scheduleddb.api.schedule.Exclusions;
-import io.scheduleddb.calculus.ScheduleCalculator;
+import io.scheduleddb.schedule.ScheduleCalculator;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.schedule.Exclusions;
-import io.scheduleddb.calculus.ExcludedTimes;
-import io.scheduleddb.calculus.ScheduleCalculator;
+import io.scheduleddb.schedule.ExcludedTimes;
+import io.scheduleddb.schedule.ScheduleCalculator;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;

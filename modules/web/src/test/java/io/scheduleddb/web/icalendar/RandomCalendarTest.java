@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.ProblemException;
-import io.scheduleddb.calculus.ExcludedTimes;
+import io.scheduleddb.schedule.ExcludedTimes;
 import java.time.Instant;
 import java.util.Random;
 import org.junit.jupiter.api.Test;

@@ -1,2 +1,0 @@
-/// Cron expressions in the dialects of Unix, Quartz and Spring.
-package io.scheduleddb.calculus.cron;

@@ -1,2 +1,0 @@
-/// Compact indexes of excluded times, and lookups in them.
-package io.scheduleddb.calculus.exclusion;

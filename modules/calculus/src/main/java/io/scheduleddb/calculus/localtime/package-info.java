@@ -1,2 +1,0 @@
-/// Local times, and what becomes of them where the clock is changed.
-package io.scheduleddb.calculus.localtime;

@@ -1,2 +1,0 @@
-/// Computes when a schedule is due, and says why.
-package io.scheduleddb.calculus;

@@ -1,2 +1,0 @@
-/// Recurrence rules (RFC 5545).
-package io.scheduleddb.calculus.recurrence;

@@ -1,0 +1,65 @@
+package io.scheduleddb.schedule;
+
+import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.schedule.WorkMeter;
+import io.scheduleddb.schedule.exclusion.ExclusionCursor;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Finds the due instants of one job. Use one search for consecutive instants: it parses the
+/// schedule once and remembers which exclusion rules can't match yet. Not thread-safe.
+public final class DueSearch {
+  /// After this many excluded spans in a row, the rest of the schedule counts as excluded. With one
+  /// span per day that is almost three years.
+  private static final int MAX_SPANS = 1_000;
+
+  /// A search for an instant that isn't excluded ends here.
+  private static final Instant END = Instant.parse("9999-12-31T00:00:00Z");
+
+  /// The fixed cost of finding one instant of a schedule, in steps of [WorkMeter].
+  private static final int INSTANT_COST = 8;
+
+  private final WorkMeter meter = WorkMeter.current();
+  private final ScheduleTimes times;
+  private final ExclusionCursor[] cursors;
+
+  /// @param excluded in the order in which they are consulted
+  public DueSearch(JobSpec job, List<ExcludedTimes> excluded) {
+    times = new ScheduleTimes(job);
+    cursors = new ExclusionCursor[excluded.size()];
+    for (int i = 0; i < cursors.length; i++) {
+      cursors[i] = excluded.get(i).cursor();
+    }
+  }
+
+  /// Returns the first due instant after `after` that isn't excluded, or null if there is none
+  /// within 1,000 excluded spans.
+  public @Nullable Instant next(Instant after) {
+    Instant due = scheduled(after);
+    if (cursors.length == 0) {
+      return due;
+    }
+    for (int passed = 0; due != null && due.isBefore(END) && passed < MAX_SPANS; passed++) {
+      Instant free = endOfExclusion(due);
+      if (free == null) {
+        return due;
+      }
+      due = free.isBefore(END) ? scheduled(free.minusNanos(1)) : null;
+    }
+    return null;
+  }
+
+  private @Nullable Instant scheduled(Instant after) {
+    meter.charge(INSTANT_COST);
+    return times.next(after);
+  }
+
+  private @Nullable Instant endOfExclusion(Instant at) {
+    Instant end = null;
+    for (int i = 0; end == null && i < cursors.length; i++) {
+      end = cursors[i].end(at);
+    }
+    return end;
+  }
+}

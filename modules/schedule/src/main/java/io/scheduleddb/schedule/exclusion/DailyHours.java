@@ -1,0 +1,61 @@
+package io.scheduleddb.schedule.exclusion;
+
+import io.scheduleddb.api.schedule.Exclusions.Hours;
+import java.time.Duration;
+import java.time.LocalDateTime;
+import java.util.Arrays;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// Hours that are excluded every day, indexed by the time of day. Immutable.
+///
+/// Overlapping entries aren't merged: the first entry that contains a time determines the end. A
+/// search gives up after a fixed number of spans, so merging would change some schedules.
+final class DailyHours {
+  private static final long DAY = Duration.ofDays(1).toNanos();
+  private static final long FREE = -1;
+
+  /// The nanoseconds of the day at which the result changes, ascending from 0.
+  private final long[] starts;
+
+  /// The end for each of them in nanoseconds since midnight, possibly on the next day, or `FREE`.
+  private final long[] ends;
+
+  DailyHours(List<Hours> all) {
+    NavigableMap<Long, Long> segments = new TreeMap<>();
+    segments.put(0L, FREE);
+    for (Hours hours : all.reversed()) {
+      long from = hours.from().toNanoOfDay();
+      long to = hours.to().toNanoOfDay();
+      if (from < to) {
+        overwrite(segments, from, to, to);
+      } else {
+        overwrite(segments, 0, to, to);
+        overwrite(segments, from, DAY, DAY + to);
+      }
+    }
+    starts = segments.keySet().stream().mapToLong(Long::longValue).toArray();
+    ends = segments.values().stream().mapToLong(Long::longValue).toArray();
+  }
+
+  private static void overwrite(NavigableMap<Long, Long> segments, long from, long to, long end) {
+    if (from < to) {
+      segments.put(to, segments.floorEntry(to).getValue());
+      segments.subMap(from, to).clear();
+      segments.put(from, end);
+    }
+  }
+
+  /// Returns the end of the first entry that contains `at`, or null if none does.
+  @Nullable LocalDateTime end(LocalDateTime at) {
+    int found = Arrays.binarySearch(starts, at.toLocalTime().toNanoOfDay());
+    long end = ends[found >= 0 ? found : -found - 2];
+    return end == FREE ? null : at.toLocalDate().atStartOfDay().plusNanos(end);
+  }
+
+  long bytes() {
+    return 2L * Long.BYTES * starts.length;
+  }
+}

@@ -1,0 +1,2 @@
+/// Local times, and what becomes of them where the clock is changed.
+package io.scheduleddb.schedule.localtime;

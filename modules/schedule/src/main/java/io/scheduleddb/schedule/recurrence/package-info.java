@@ -1,0 +1,2 @@
+/// Recurrence rules (RFC 5545).
+package io.scheduleddb.schedule.recurrence;
