@@ -36,10 +36,10 @@ import io.scheduleddb.scheduler.policy.FollowingOccurrences;
 import io.scheduleddb.scheduler.policy.RetryRules;
 import io.scheduleddb.scheduler.policy.ThrottledReceivers;
 import io.scheduleddb.scheduler.search.DeferredSearches;
+import io.scheduleddb.scheduler.service.CommandClient;
 import io.scheduleddb.scheduler.service.Explainer;
 import io.scheduleddb.scheduler.service.JobAdmission;
 import io.scheduleddb.scheduler.service.JobIdGenerator;
-import io.scheduleddb.scheduler.service.LogClient;
 import io.scheduleddb.scheduler.service.OccurrenceExplainer;
 import io.scheduleddb.scheduler.service.ReplicatedApiKeyService;
 import io.scheduleddb.scheduler.service.ReplicatedAuditService;
@@ -142,7 +142,7 @@ public final class Scheduler {
     DueTimes dues = new DueTimes(calendars);
     DeferredSearches searches = new DeferredSearches(store.reader(), calendars);
     Dispatcher dispatcher = dispatcher(capacity, outbox, searches, courier, tracing, sharing);
-    LogClient requests = new LogClient(replicator, store.reader());
+    CommandClient requests = new CommandClient(replicator, store.reader());
     JobIdGenerator ids = new JobIdGenerator(clock, random);
     JobAdmission admission = new JobAdmission(options.defaults(), ids, dues, requests, courier);
     ReplicatedJobService jobs =
@@ -205,7 +205,7 @@ public final class Scheduler {
         sharing);
   }
 
-  private InsightService insight(LogClient requests, Capacity capacity, DueTimes dues) {
+  private InsightService insight(CommandClient requests, Capacity capacity, DueTimes dues) {
     OccurrenceExplainer occurrences = new OccurrenceExplainer(options, store.reader(), dues, holds);
     return new ReplicatedInsightService(
         requests,

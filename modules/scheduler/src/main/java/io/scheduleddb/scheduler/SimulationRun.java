@@ -18,7 +18,7 @@ import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.scheduler.config.Slots;
 import io.scheduleddb.scheduler.dispatch.Dispatcher;
 import io.scheduleddb.scheduler.policy.DueTimes;
-import io.scheduleddb.scheduler.service.LogClient;
+import io.scheduleddb.scheduler.service.CommandClient;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -99,7 +99,7 @@ final class SimulationRun {
     settle();
     CompletableFuture<Reply.Stored> stored = scheduler.services().jobs().propose(draft);
     log.work(node);
-    Job job = LogClient.await(stored::join).job();
+    Job job = CommandClient.await(stored::join).job();
     End end;
     try {
       end = play(job.number());

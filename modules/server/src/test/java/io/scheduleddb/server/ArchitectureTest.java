@@ -99,7 +99,8 @@ class ArchitectureTest {
     assertEquals(Set.of("java.base"), requiredBy(ALL.get(OURS + "api")));
   }
 
-  /// One arrow more: the scheduler asks the schedule module, which is a pure function and no adapter.
+  /// One arrow more: the scheduler asks the schedule module, which is a pure function and no
+  /// adapter.
   @Test
   void everyArrowEndsAtTheApiExceptTheServers() {
     assertAll(

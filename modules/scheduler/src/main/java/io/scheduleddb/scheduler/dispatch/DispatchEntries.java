@@ -42,7 +42,7 @@ final class DispatchEntries {
   private final SlotReader streams;
   private final CallLimiter places;
   private final DeferredSearches searches;
-  private final PunctualQueue scheduled;
+  private final OnTimeQueue scheduled;
   private final DueQueue backlog;
   private final CatchUpQueue catchUp;
   private final DelayedEntries delayed = new DelayedEntries();
@@ -58,7 +58,7 @@ final class DispatchEntries {
     this.options = options;
     this.streams = streams;
     this.places = places;
-    this.scheduled = new PunctualQueue(options.maxInFlightBytes());
+    this.scheduled = new OnTimeQueue(options.maxInFlightBytes());
     this.backlog = new DueQueue(options.maxInFlightBytes());
     this.catchUp = new CatchUpQueue(options);
   }

@@ -32,7 +32,7 @@ public final class JobAdmission {
   private final JobDefaults defaults;
   private final JobIdGenerator ids;
   private final DueTimes dues;
-  private final LogClient requests;
+  private final CommandClient requests;
   private final Courier courier;
 
   /// @param courier knows which receivers may be called
@@ -40,7 +40,7 @@ public final class JobAdmission {
       SchedulerOptions.Defaults defaults,
       JobIdGenerator ids,
       DueTimes dues,
-      LogClient requests,
+      CommandClient requests,
       Courier courier) {
     this.requests = requests;
     this.courier = courier;

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Records what a paused job has missed so far, when it isn't to go on from where it stands: it is
 /// about to be cancelled, or to get another schedule.
-record PauseSettler(LogClient requests, DueTimes dues) {
+record PauseSettler(CommandClient requests, DueTimes dues) {
   /// Entries of the log for one request, each with a thousand instants.
   private static final int MOST = 200;
 

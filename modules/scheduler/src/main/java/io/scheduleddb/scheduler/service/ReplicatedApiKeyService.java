@@ -27,12 +27,12 @@ public final class ReplicatedApiKeyService implements ApiKeyService {
   /// How often the log is told that a key is used.
   private static final Duration USE_NOTED = Duration.ofHours(1);
 
-  private final LogClient requests;
+  private final CommandClient requests;
   private final InstantSource clock;
   private final SecureRandom random = new SecureRandom();
   private final Map<String, Instant> noted = new ConcurrentHashMap<>();
 
-  public ReplicatedApiKeyService(LogClient requests, InstantSource clock) {
+  public ReplicatedApiKeyService(CommandClient requests, InstantSource clock) {
     this.requests = requests;
     this.clock = clock;
   }
@@ -87,13 +87,13 @@ public final class ReplicatedApiKeyService implements ApiKeyService {
   @Override
   public Page<ApiKey> keys(String after, int limit, Consistency consistency) {
     requests.catchUp(consistency);
-    return LogClient.page(requests.reader().apiKeys().keys(after, limit + 1), limit);
+    return CommandClient.page(requests.reader().apiKeys().keys(after, limit + 1), limit);
   }
 
   @Override
   public Page<ApiKey> keys(NamespaceName owner, String after, int limit, Consistency consistency) {
     requests.catchUp(consistency);
-    return LogClient.page(requests.reader().apiKeys().keys(owner, after, limit + 1), limit);
+    return CommandClient.page(requests.reader().apiKeys().keys(owner, after, limit + 1), limit);
   }
 
   /// A key that this node doesn't take may have been made, or got another token, a moment ago at

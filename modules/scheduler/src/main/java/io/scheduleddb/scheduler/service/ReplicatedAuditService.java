@@ -9,7 +9,7 @@ import io.scheduleddb.api.store.AuditStore;
 import java.util.List;
 
 /// Takes users' requests about the audit log.
-public record ReplicatedAuditService(LogClient requests) implements AuditService {
+public record ReplicatedAuditService(CommandClient requests) implements AuditService {
 
   @Override
   public AuditStore.Found records(

@@ -18,7 +18,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Where users' requests about calendars are taken.
-public record ReplicatedCalendarService(LogClient requests) implements CalendarService {
+public record ReplicatedCalendarService(CommandClient requests) implements CalendarService {
 
   @Override
   public Reply.CalendarStored put(

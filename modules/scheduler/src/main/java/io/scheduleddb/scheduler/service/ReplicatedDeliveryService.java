@@ -13,7 +13,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Handles "retry now" and the cluster-wide delivery pause.
-public record ReplicatedDeliveryService(LogClient requests) implements DeliveryService {
+public record ReplicatedDeliveryService(CommandClient requests) implements DeliveryService {
   @Override
   public Job retryNow(JobId id, @Nullable IdempotencyKey key, Precondition expected) {
     Reply reply = requests.submit(id, expected, new Command.RetryJob(id, key, List.of()));

@@ -14,7 +14,7 @@ import java.util.function.BiFunction;
 
 /// Where users ask what jobs do, and why.
 public record ReplicatedInsightService(
-    LogClient requests,
+    CommandClient requests,
     Explainer explainer,
     BiFunction<JobDraft, JobSimulation.Script, JobSimulation> simulator,
     ZoneRescheduler zones,

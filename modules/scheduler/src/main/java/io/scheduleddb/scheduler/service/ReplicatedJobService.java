@@ -53,7 +53,7 @@ public final class ReplicatedJobService implements JobService {
   private static final int MAX_TRIES = 10;
 
   private final SchedulerOptions options;
-  private final LogClient requests;
+  private final CommandClient requests;
   private final JobStore.Reader reader;
   private final Capacity capacity;
   private final DueTimes dues;
@@ -68,7 +68,7 @@ public final class ReplicatedJobService implements JobService {
 
   public ReplicatedJobService(
       SchedulerOptions options,
-      LogClient requests,
+      CommandClient requests,
       Capacity capacity,
       DueTimes dues,
       JobLocks holds,
@@ -92,7 +92,7 @@ public final class ReplicatedJobService implements JobService {
 
   @Override
   public Reply.Stored create(JobDraft draft) {
-    return LogClient.await(() -> propose(draft).join());
+    return CommandClient.await(() -> propose(draft).join());
   }
 
   @Override
@@ -114,7 +114,7 @@ public final class ReplicatedJobService implements JobService {
         admitted.firstDue(),
         draft.fingerprint(),
         draft.idempotencyKey(),
-        LogClient.trace());
+        CommandClient.trace());
   }
 
   @Override
@@ -218,12 +218,12 @@ public final class ReplicatedJobService implements JobService {
 
   private Reply replace(JobDraft draft, @Nullable Job stored, Instant from, Precondition expected) {
     long index = dues.index();
-    Command.ReplaceJob replace = amendments.replacement(draft, stored, from, LogClient.trace());
+    Command.ReplaceJob replace = amendments.replacement(draft, stored, from, CommandClient.trace());
     Precondition pinned = stored == null ? expected : expected.pinnedTo(stored);
     if (stored != null && !replace.job().spec().isDueAs(stored.spec())) {
       pauses.settle(replace.id(), pinned, from);
     }
-    Command command = LogClient.given(replace.id(), pinned, replace);
+    Command command = CommandClient.given(replace.id(), pinned, replace);
     return requests.submit(dues.reckoned(index, replace.job().spec(), command));
   }
 

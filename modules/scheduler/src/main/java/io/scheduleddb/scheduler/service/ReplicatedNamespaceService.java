@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Takes users' requests about namespaces.
-public record ReplicatedNamespaceService(LogClient requests) implements NamespaceService {
+public record ReplicatedNamespaceService(CommandClient requests) implements NamespaceService {
 
   @Override
   public Reply.NamespaceStored put(NamespaceName name, Quota quota) {
@@ -68,7 +68,7 @@ public record ReplicatedNamespaceService(LogClient requests) implements Namespac
     if (standard != null && after.compareTo(standard.name().value()) < 0) {
       found.put(standard.name().value(), standard);
     }
-    return LogClient.page(
+    return CommandClient.page(
         found.values().stream().limit(limit + 1L).map(this::shown).toList(), limit);
   }
 

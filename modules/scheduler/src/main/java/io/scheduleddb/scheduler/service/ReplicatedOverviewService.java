@@ -32,7 +32,7 @@ public final class ReplicatedOverviewService implements OverviewService {
 
   private static final int BATCH = 256;
 
-  private final LogClient requests;
+  private final CommandClient requests;
   private final Slots slots;
   private final DueTimes dues;
   private final RecentDeliveries deliveries;
@@ -40,7 +40,7 @@ public final class ReplicatedOverviewService implements OverviewService {
   private final Instant started;
 
   public ReplicatedOverviewService(
-      LogClient requests,
+      CommandClient requests,
       Slots slots,
       DueTimes dues,
       RecentDeliveries deliveries,

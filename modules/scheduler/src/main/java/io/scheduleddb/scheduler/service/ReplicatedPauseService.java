@@ -21,7 +21,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Takes the requests of users who stop jobs for a while.
-public record ReplicatedPauseService(LogClient requests, DueTimes dues, InstantSource clock)
+public record ReplicatedPauseService(CommandClient requests, DueTimes dues, InstantSource clock)
     implements PauseService {
 
   @Override
@@ -70,7 +70,7 @@ public record ReplicatedPauseService(LogClient requests, DueTimes dues, InstantS
     } catch (ProblemException refusal) {
       boolean upgrading = refusal.problem().kind() == Problem.Kind.NOT_UPGRADED;
       if (upgrading && misfire == null && next != null) {
-        Command before = LogClient.given(id, expected, new Command.ResumeJob(id, next));
+        Command before = CommandClient.given(id, expected, new Command.ResumeJob(id, next));
         return changed(requests.submit(dues.reckoned(index, job.spec(), before)));
       }
       throw refusal;

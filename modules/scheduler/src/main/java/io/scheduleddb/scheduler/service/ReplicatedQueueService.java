@@ -22,11 +22,11 @@ public final class ReplicatedQueueService implements QueueService {
   /// Those that wait are counted one by one: with 60 000 of them a scrape took up to 35 ms.
   static final Duration WATCHED_EVERY = Duration.ofSeconds(5);
 
-  private final LogClient requests;
+  private final CommandClient requests;
   private final InstantSource clock;
   private final CachedValue<Page<Shown>> watched;
 
-  public ReplicatedQueueService(LogClient requests, InstantSource clock) {
+  public ReplicatedQueueService(CommandClient requests, InstantSource clock) {
     this.requests = requests;
     this.clock = clock;
     this.watched = new CachedValue<>(WATCHED_EVERY, clock, this::watch);
@@ -69,7 +69,7 @@ public final class ReplicatedQueueService implements QueueService {
   public Page<Shown> queues(String after, int limit, Consistency consistency) {
     requests.catchUp(consistency);
     var found = requests.reader().queues().queues(after, limit + 1);
-    return LogClient.page(found.stream().map(this::shown).toList(), limit);
+    return CommandClient.page(found.stream().map(this::shown).toList(), limit);
   }
 
   @Override
@@ -79,7 +79,7 @@ public final class ReplicatedQueueService implements QueueService {
 
   private Page<Shown> watch() {
     Page<Queue> found =
-        LogClient.page(requests.reader().queues().watched(MOST_WATCHED + 1), MOST_WATCHED);
+        CommandClient.page(requests.reader().queues().watched(MOST_WATCHED + 1), MOST_WATCHED);
     return new Page<>(found.items().stream().map(this::shown).toList(), found.more());
   }
 

@@ -30,8 +30,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Takes the requests of users who make up for the past.
-public record ReplicatedRedeliveryService(LogClient requests, DueTimes dues, InstantSource clock)
-    implements RedeliveryService {
+public record ReplicatedRedeliveryService(
+    CommandClient requests, DueTimes dues, InstantSource clock) implements RedeliveryService {
   /// How many instants of a plan are shown.
   private static final int SHOWN = 100;
 
@@ -81,7 +81,7 @@ public record ReplicatedRedeliveryService(LogClient requests, DueTimes dues, Ins
     requests.catchUp(consistency);
     if (!filter.jobs().isEmpty()
         && filter.jobs().stream().allMatch(job -> requests.reader().job(job) == null)) {
-      throw LogClient.noJob(filter.jobs().iterator().next().name());
+      throw CommandClient.noJob(filter.jobs().iterator().next().name());
     }
     return requests.reader().settled(filter, after, limit, maxBytes);
   }

@@ -19,8 +19,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Serves requests for secrets, and encrypts each value before it leaves this node.
-public record ReplicatedSecretService(LogClient requests, SecretCipher cipher, InstantSource clock)
-    implements SecretService {
+public record ReplicatedSecretService(
+    CommandClient requests, SecretCipher cipher, InstantSource clock) implements SecretService {
 
   /// How often a request is evaluated when other requests keep changing the same secret.
   private static final int MAX_ATTEMPTS = 5;
@@ -106,6 +106,6 @@ public record ReplicatedSecretService(LogClient requests, SecretCipher cipher, I
   @Override
   public Page<Secret> secrets(String after, int limit, Consistency consistency) {
     requests.catchUp(consistency);
-    return LogClient.page(requests.reader().secrets().secrets(after, limit + 1), limit);
+    return CommandClient.page(requests.reader().secrets().secrets(after, limit + 1), limit);
   }
 }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// Holds the coming occurrences of jobs against this node's time-zone data, and reschedules them
 /// when somebody wants that. No node does so by itself: while nodes of two versions take turns in
 /// leading, jobs would go to and fro between them.
-public record ZoneRescheduler(LogClient requests, DueTimes dues, InstantSource clock) {
+public record ZoneRescheduler(CommandClient requests, DueTimes dues, InstantSource clock) {
   /// How many numbers of jobs one query looks through.
   private static final int WINDOW = 20_000;
 
@@ -89,7 +89,7 @@ public record ZoneRescheduler(LogClient requests, DueTimes dues, InstantSource c
     // All at once, so that they share entries of the log.
     List<CompletableFuture<Affected>> moves =
         found.jobs().stream().map(each -> move(each, index)).toList();
-    List<Affected> moved = moves.stream().map(each -> LogClient.await(each::join)).toList();
+    List<Affected> moved = moves.stream().map(each -> CommandClient.await(each::join)).toList();
     return new ZoneImpact(moved, found.reached(), found.more());
   }
 

@@ -48,7 +48,11 @@ final class CallMessages {
   /// @param orders calls to be made
   /// @param aborted the numbers of calls to be broken off
   record Answer(
-      HelpSession session, long lease, Instant time, List<Order> orders, List<Long> aborted) {}
+      DelegationSession session,
+      long lease,
+      Instant time,
+      List<Order> orders,
+      List<Long> aborted) {}
 
   record Order(long number, Delivery delivery) {}
 
@@ -155,7 +159,7 @@ final class CallMessages {
         default -> in.skip();
       }
     }
-    return new Answer(new HelpSession(epoch, number), lease, time, orders, aborted);
+    return new Answer(new DelegationSession(epoch, number), lease, time, orders, aborted);
   }
 
   private static Order order(ProtoReader in, SecretCipher cipher) {

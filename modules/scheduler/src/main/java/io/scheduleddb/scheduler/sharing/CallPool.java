@@ -38,7 +38,7 @@ final class CallPool {
   private final CallExchange exchange;
   private final SecretCipher cipher;
   private final InstantSource clock;
-  private final Helpers helpers = new Helpers();
+  private final DelegateNodes helpers = new DelegateNodes();
   private final Deque<SharedCall> waiting = new ArrayDeque<>();
   private long epoch = CallExchange.NOBODY;
   private boolean stopping;
@@ -102,7 +102,7 @@ final class CallPool {
     long now = exchange.nanos();
     int room = -waiting.size();
     int shared = waiting.size();
-    for (Helper helper : helpers.asking()) {
+    for (DelegateNode helper : helpers.asking()) {
       shared += helper.calls.size();
       room += delivery.others().contains(helper.node) ? helper.free(now) : 0;
     }
@@ -146,7 +146,7 @@ final class CallPool {
         return CompletableFuture.failedFuture(notLeading());
       }
       long now = exchange.nanos();
-      Helper helper = helpers.of(ask, epoch, now, before -> dismiss(before, next));
+      DelegateNode helper = helpers.of(ask, epoch, now, before -> dismiss(before, next));
       if (!helper.heard(ask, now)) {
         return CompletableFuture.failedFuture(
             new ProblemException(Problem.Kind.CONFLICT, "asked before an answer was lost"));
@@ -172,7 +172,7 @@ final class CallPool {
 
   /// Whether some call that waits can go to a helper now. It would ask again at once after an
   /// answer that has none for it.
-  private boolean isWorthAnswering(Helper helper, long now) {
+  private boolean isWorthAnswering(DelegateNode helper, long now) {
     return !waiting.isEmpty()
         && !stopping
         && helper.free(now) > 0
@@ -180,7 +180,7 @@ final class CallPool {
         && exchange.confirmedFor() > 0;
   }
 
-  private static void take(Report report, Helper helper, FollowUps next) {
+  private static void take(Report report, DelegateNode helper, FollowUps next) {
     SharedCall call = helper.calls.remove(report.number());
     if (call != null) {
       Attempt.Result result = report.result();
@@ -192,7 +192,7 @@ final class CallPool {
   }
 
   /// What a helper doesn't have was in an answer that got lost.
-  private static void recount(Helper helper, Set<Long> kept, FollowUps next) {
+  private static void recount(DelegateNode helper, Set<Long> kept, FollowUps next) {
     dismiss(helper, next);
     List<SharedCall> missing =
         helper.calls.values().stream().filter(call -> !kept.contains(call.number())).toList();
@@ -204,7 +204,7 @@ final class CallPool {
 
   /// Ends the question that waits, if there is one, without giving it any calls: nobody hears the
   /// answer any more.
-  private static void dismiss(Helper helper, FollowUps next) {
+  private static void dismiss(DelegateNode helper, FollowUps next) {
     CompletableFuture<byte[]> held = helper.release();
     if (held != null) {
       next.add(() ->
@@ -214,7 +214,7 @@ final class CallPool {
   }
 
   /// Gives the answer that waits, if there is one.
-  private void release(Helper helper, FollowUps next) {
+  private void release(DelegateNode helper, FollowUps next) {
     CompletableFuture<byte[]> held = helper.release();
     if (held != null) {
       byte[] message = message(helper, next);
@@ -222,7 +222,7 @@ final class CallPool {
     }
   }
 
-  private byte[] message(Helper helper, FollowUps next) {
+  private byte[] message(DelegateNode helper, FollowUps next) {
     // Before the calls are asked whether they may start: then it is none of a later epoch.
     long lease = stopping ? 0 : exchange.confirmedFor();
     long now = exchange.nanos();
@@ -238,7 +238,7 @@ final class CallPool {
         cipher);
   }
 
-  private List<Order> orders(Helper helper, long now, FollowUps next) {
+  private List<Order> orders(DelegateNode helper, long now, FollowUps next) {
     int share = Math.max(FEW, waiting.size() / helpers.asking().size() + 1);
     int most = Math.min(helper.free(now), share);
     int length = 0;
@@ -269,7 +269,7 @@ final class CallPool {
     synchronized (this) {
       long now = exchange.nanos();
       helpers.removeGone(now).forEach(helper -> lose(helper, next));
-      for (Helper helper : helpers.asking()) {
+      for (DelegateNode helper : helpers.asking()) {
         if (helper.isHeld() && (isWorthAnswering(helper, now) || now - helper.heldUntil() >= 0)) {
           release(helper, next);
         }
@@ -282,7 +282,7 @@ final class CallPool {
     return left;
   }
 
-  private static void lose(Helper helper, FollowUps next) {
+  private static void lose(DelegateNode helper, FollowUps next) {
     dismiss(helper, next);
     helper.calls.values().forEach(call -> next.add(() -> call.caller().lost(helper.node)));
     helper.calls.clear();
@@ -293,7 +293,7 @@ final class CallPool {
     if (!waiting.isEmpty()) {
       return PATIENCE;
     }
-    return helpers.haveCalls() ? Helper.RENEWAL / 2 : Long.MAX_VALUE;
+    return helpers.haveCalls() ? DelegateNode.RENEWAL / 2 : Long.MAX_VALUE;
   }
 
   private static ProblemException notLeading() {

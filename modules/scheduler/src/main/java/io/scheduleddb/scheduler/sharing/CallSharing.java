@@ -25,7 +25,7 @@ public final class CallSharing {
   private final String node;
   private final CallPool pool;
   private final SharedCourier courier;
-  private final HelpingCourier helping;
+  private final DelegatedCallRunner helping;
   private boolean leads;
 
   /// @param own makes the calls of this node
@@ -43,12 +43,12 @@ public final class CallSharing {
     courier = new SharedCourier(own, pool, options.maxInFlight() / FEW);
     long process = random.nextLong(1, Long.MAX_VALUE);
     helping =
-        new HelpingCourier(
+        new DelegatedCallRunner(
             exchange,
             own,
             cipher,
             clock,
-            new HelpingCourier.Self(node, process, options.maxInFlight()));
+            new DelegatedCallRunner.Self(node, process, options.maxInFlight()));
   }
 
   /// Has each call made by this node or by another one. Any thread.

@@ -28,7 +28,7 @@ record ApplyContext(
     LogEntry entry,
     List<Inbox.Message> effects,
     Telemetry.Deliveries telemetry,
-    FreedPlaces freed,
+    ReleasedCapacity freed,
     RecentDeliveries deliveries) {
 
   /// Entries of slots that begin later than this are of no interest to a dispatcher yet: it opens a

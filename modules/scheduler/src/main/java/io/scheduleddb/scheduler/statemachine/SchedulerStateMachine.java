@@ -124,7 +124,8 @@ public final class SchedulerStateMachine implements StateMachine {
     List<List<Reply>> replies = new ArrayList<>(entries.size());
     for (LogEntry entry : entries) {
       ApplyContext context =
-          new ApplyContext(writer, slots, entry, effects, telemetry, new FreedPlaces(), deliveries);
+          new ApplyContext(
+              writer, slots, entry, effects, telemetry, new ReleasedCapacity(), deliveries);
       if (context.isSince(18) && !entry.commands().isEmpty()) {
         writer.earlyPurge().markNewIfUnused();
       }

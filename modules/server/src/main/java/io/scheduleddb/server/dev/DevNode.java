@@ -24,7 +24,7 @@ final class DevNode implements TestClock, AutoCloseable {
   private final RestServer web;
   private final Peer self;
   private int worlds;
-  private volatile DevWorld world;
+  private volatile DevInstance world;
 
   /// Starts one; on return it takes requests.
   ///
@@ -41,9 +41,9 @@ final class DevNode implements TestClock, AutoCloseable {
     web.serve(world.services());
   }
 
-  private DevWorld world(Instant now) {
+  private DevInstance world(Instant now) {
     Path own = folder.resolve("world-" + ++worlds);
-    DevWorld made = new DevWorld(options, own, self, now, web.telemetry(), failStop);
+    DevInstance made = new DevInstance(options, own, self, now, web.telemetry(), failStop);
     made.start();
     return made;
   }

@@ -7,9 +7,9 @@ import io.scheduleddb.scheduler.sharing.CallMessages.Report;
 import java.time.Duration;
 
 /// A call that this node makes for the leader. Any thread.
-final class BorrowedCall implements Courier.Caller {
-  private final HelpingCourier helping;
-  private final HelpSession session;
+final class DelegatedCall implements Courier.Caller {
+  private final DelegatedCallRunner helping;
+  private final DelegationSession session;
   private final Order order;
 
   /// By how much the clock of the leader is ahead. As little as it can be: the answer with the
@@ -19,14 +19,15 @@ final class BorrowedCall implements Courier.Caller {
   private final EarlyAbort early = new EarlyAbort();
   private volatile boolean sent;
 
-  BorrowedCall(HelpingCourier helping, HelpSession session, Order order, Duration ahead) {
+  DelegatedCall(
+      DelegatedCallRunner helping, DelegationSession session, Order order, Duration ahead) {
     this.helping = helping;
     this.session = session;
     this.order = order;
     this.ahead = ahead;
   }
 
-  HelpSession session() {
+  DelegationSession session() {
     return session;
   }
 

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /// One question waits at the leader until there is something to do; another, which is answered at
 /// once, brings what has ended meanwhile. So results go in batches, the larger the busier both are.
 /// Any thread.
-final class HelpingCourier {
+final class DelegatedCallRunner {
   /// Longer than a leader lets a helper wait.
   private static final Duration IDLE_PATIENCE = Duration.ofSeconds(15);
 
@@ -52,15 +52,15 @@ final class HelpingCourier {
   private final SecretCipher cipher;
   private final InstantSource clock;
   private final Self self;
-  private final Map<Long, BorrowedCall> calls = new HashMap<>();
-  private List<BorrowedCall> unstarted = new ArrayList<>();
+  private final Map<Long, DelegatedCall> calls = new HashMap<>();
+  private List<DelegatedCall> unstarted = new ArrayList<>();
 
   /// What came of calls: what the leader is told by the question under way, and the rest.
   private final List<Report> told = new ArrayList<>();
 
   private final List<Report> untold = new ArrayList<>();
   private long leader = CallExchange.NOBODY;
-  private HelpSession session = new HelpSession(CallExchange.NOBODY, 0);
+  private DelegationSession session = new DelegationSession(CallExchange.NOBODY, 0);
   private long mayStartUntil;
   private boolean idleAsked;
   private boolean soonAsked;
@@ -87,7 +87,7 @@ final class HelpingCourier {
     }
   }
 
-  HelpingCourier(
+  DelegatedCallRunner(
       CallExchange exchange, Courier courier, SecretCipher cipher, InstantSource clock, Self self) {
     this.exchange = exchange;
     this.courier = courier;
@@ -147,7 +147,7 @@ final class HelpingCourier {
       pausedUntil = now;
       if (term != CallExchange.NOBODY && session.epoch() != term) {
         // Not when the same leader is found again, or was the first to tell of its term.
-        begin(new HelpSession(CallExchange.NOBODY, 0), now);
+        begin(new DelegationSession(CallExchange.NOBODY, 0), now);
       }
       endRound();
     }
@@ -170,7 +170,7 @@ final class HelpingCourier {
   }
 
   /// Nobody waits any more for what was done before.
-  private void begin(HelpSession next, long now) {
+  private void begin(DelegationSession next, long now) {
     session = next;
     mayStartUntil = now;
     calls.clear();
@@ -207,8 +207,8 @@ final class HelpingCourier {
   }
 
   private void answered(Question question, byte @Nullable [] bytes, @Nullable Throwable failure) {
-    List<BorrowedCall> start = List.of();
-    List<BorrowedCall> abort = List.of();
+    List<DelegatedCall> start = List.of();
+    List<DelegatedCall> abort = List.of();
     synchronized (this) {
       if (question.leader != leader || question.ask.round() != round) {
         return;
@@ -230,7 +230,7 @@ final class HelpingCourier {
         fail(LONG_PAUSE);
       }
     }
-    abort.forEach(BorrowedCall::abort);
+    abort.forEach(DelegatedCall::abort);
     start.forEach(call -> call.start(courier));
     work();
   }
@@ -274,7 +274,7 @@ final class HelpingCourier {
   }
 
   /// Returns the calls that are to be broken off.
-  private List<BorrowedCall> take(Question question, Answer answer) {
+  private List<DelegatedCall> take(Question question, Answer answer) {
     int order = answer.session().compareTo(session);
     if (order > 0) {
       begin(answer.session(), question.asked);
@@ -285,7 +285,7 @@ final class HelpingCourier {
     Duration ahead =
         Duration.between(clock.instant().truncatedTo(ChronoUnit.MILLIS), answer.time());
     for (Order one : answer.orders()) {
-      BorrowedCall call = new BorrowedCall(this, session, one, ahead);
+      DelegatedCall call = new DelegatedCall(this, session, one, ahead);
       calls.put(one.number(), call);
       unstarted.add(call);
     }
@@ -293,21 +293,21 @@ final class HelpingCourier {
   }
 
   /// The calls that wait for leave to start, when there is.
-  private List<BorrowedCall> startable() {
+  private List<DelegatedCall> startable() {
     long now = exchange.nanos();
     if (unstarted.isEmpty() || now < mayStartUntil) {
-      List<BorrowedCall> all = unstarted;
+      List<DelegatedCall> all = unstarted;
       unstarted = new ArrayList<>();
       return all;
     }
     return List.of();
   }
 
-  synchronized boolean mayStart(HelpSession asked) {
+  synchronized boolean mayStart(DelegationSession asked) {
     return !stopping && session.equals(asked) && exchange.nanos() < mayStartUntil;
   }
 
-  void report(BorrowedCall call, Report report) {
+  void report(DelegatedCall call, Report report) {
     synchronized (this) {
       if (!call.session().equals(session) || calls.remove(call.number()) == null) {
         return;

@@ -14,28 +14,29 @@ import java.util.stream.Stream;
 /// A node that has started anew knows nothing of the calls of the process before. Which of two
 /// processes is the newer one can't be told: a question can come late, from one that has ended. So
 /// the calls of both are kept until they can't be started any more.
-final class Helpers {
-  private final Map<String, Helper> asking = new HashMap<>();
+final class DelegateNodes {
+  private final Map<String, DelegateNode> asking = new HashMap<>();
 
   /// Those from whose nodes another process has asked since.
-  private final List<Helper> replaced = new ArrayList<>();
+  private final List<DelegateNode> replaced = new ArrayList<>();
 
   private long sessions;
 
   /// Who asks.
   ///
   /// @param dismiss ends the question of another process of the same node
-  Helper of(Ask ask, long epoch, long now, Consumer<Helper> dismiss) {
-    Helper known = asking.get(ask.node());
+  DelegateNode of(Ask ask, long epoch, long now, Consumer<DelegateNode> dismiss) {
+    DelegateNode known = asking.get(ask.node());
     if (known != null && known.is(ask)) {
       return known;
     }
-    Helper helper =
+    DelegateNode helper =
         replaced.stream()
             .filter(each -> each.is(ask))
             .findFirst()
             .orElseGet(() ->
-                new Helper(ask.node(), ask.process(), new HelpSession(epoch, ++sessions), now));
+                new DelegateNode(
+                    ask.node(), ask.process(), new DelegationSession(epoch, ++sessions), now));
     replaced.remove(helper);
     if (known != null) {
       dismiss.accept(known);
@@ -46,12 +47,12 @@ final class Helpers {
   }
 
   /// One for each node.
-  Collection<Helper> asking() {
+  Collection<DelegateNode> asking() {
     return asking.values();
   }
 
   /// All that may have calls.
-  Stream<Helper> all() {
+  Stream<DelegateNode> all() {
     return Stream.concat(asking.values().stream(), replaced.stream());
   }
 
@@ -61,8 +62,8 @@ final class Helpers {
     return haveCalls(asking.values()) || haveCalls(replaced);
   }
 
-  private static boolean haveCalls(Collection<Helper> helpers) {
-    for (Helper helper : helpers) {
+  private static boolean haveCalls(Collection<DelegateNode> helpers) {
+    for (DelegateNode helper : helpers) {
       if (!helper.calls.isEmpty()) {
         return true;
       }
@@ -71,19 +72,19 @@ final class Helpers {
   }
 
   /// Removes those that won't be heard of any more, and returns them.
-  List<Helper> removeGone(long now) {
-    List<Helper> gone = new ArrayList<>();
-    for (Helper helper : asking.values()) {
+  List<DelegateNode> removeGone(long now) {
+    List<DelegateNode> gone = new ArrayList<>();
+    for (DelegateNode helper : asking.values()) {
       if (helper.isGone(now)) {
         gone.add(helper);
       }
     }
-    for (Helper helper : replaced) {
+    for (DelegateNode helper : replaced) {
       if (!helper.mayStart(now)) {
         gone.add(helper);
       }
     }
-    for (Helper helper : gone) {
+    for (DelegateNode helper : gone) {
       asking.remove(helper.node, helper);
       replaced.remove(helper);
     }

@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /// A node that makes calls for this one, as this one knows it. Not thread-safe.
-final class Helper {
+final class DelegateNode {
   /// How long a helper that has nothing to do waits for an answer.
   private static final long IDLE = 10_000_000_000L;
 
@@ -25,7 +25,7 @@ final class Helper {
 
   final String node;
   final long process;
-  final HelpSession session;
+  final DelegationSession session;
 
   /// The calls that it has.
   final Map<Long, SharedCall> calls = new HashMap<>();
@@ -43,7 +43,7 @@ final class Helper {
 
   private long heldSince;
 
-  Helper(String node, long process, HelpSession session, long now) {
+  DelegateNode(String node, long process, DelegationSession session, long now) {
     this.node = node;
     this.process = process;
     this.session = session;

@@ -23,7 +23,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /// What a node for tests has from one reset to the next: a store that was empty, a scheduler with
 /// its clock, and the thread `dispatcher` that has that work.
-final class DevWorld implements AutoCloseable {
+final class DevInstance implements AutoCloseable {
   private final Path folder;
   private final FailStop failStop;
   private final SqliteJobStore store;
@@ -35,7 +35,7 @@ final class DevWorld implements AutoCloseable {
   private volatile boolean closed;
 
   /// @param folder of its own, which is deleted with it
-  DevWorld(
+  DevInstance(
       ModuleOptionsFactory options,
       Path folder,
       Peer self,

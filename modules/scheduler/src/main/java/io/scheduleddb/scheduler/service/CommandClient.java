@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Any thread; everything may block but [#propose]. What the log refuses is thrown as a
 /// [ProblemException].
-public record LogClient(Replicator replicator, JobStore.Reader reader) {
+public record CommandClient(Replicator replicator, JobStore.Reader reader) {
 
   /// Waits until the store holds what `consistency` asks for.
   void catchUp(Consistency consistency) {
@@ -70,7 +70,7 @@ public record LogClient(Replicator replicator, JobStore.Reader reader) {
   /// may be asked for: others don't find the way to the leader.
   CompletableFuture<Reply> propose(Command command) {
     Invariant.check(command.isClients(), "a user's request that only the leader takes", command);
-    return PinnedCommands.submit(replicator, audited(command)).thenApply(LogClient::accepted);
+    return PinnedCommands.submit(replicator, audited(command)).thenApply(CommandClient::accepted);
   }
 
   /// With the request that it is from, where an audit log is kept.

@@ -9,8 +9,8 @@ import java.util.Deque;
 ///
 /// @param gone entries that were removed; some of them have another one in their place by now
 /// @param lines where somebody may move up
-record FreedPlaces(Deque<SlotEntry> gone, Deque<QueuePlacement> lines) {
-  FreedPlaces() {
+record ReleasedCapacity(Deque<SlotEntry> gone, Deque<QueuePlacement> lines) {
+  ReleasedCapacity() {
     this(new ArrayDeque<>(), new ArrayDeque<>());
   }
 }

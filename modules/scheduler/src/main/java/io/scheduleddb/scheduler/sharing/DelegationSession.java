@@ -7,12 +7,13 @@ import java.util.Comparator;
 ///
 /// @param epoch the term of the leader
 /// @param number higher for each that this leader has begun
-record HelpSession(long epoch, long number) implements Comparable<HelpSession> {
-  private static final Comparator<HelpSession> ORDER =
-      Comparator.comparingLong(HelpSession::epoch).thenComparingLong(HelpSession::number);
+record DelegationSession(long epoch, long number) implements Comparable<DelegationSession> {
+  private static final Comparator<DelegationSession> ORDER =
+      Comparator.comparingLong(DelegationSession::epoch)
+          .thenComparingLong(DelegationSession::number);
 
   @Override
-  public int compareTo(HelpSession other) {
+  public int compareTo(DelegationSession other) {
     return ORDER.compare(this, other);
   }
 }

@@ -8,12 +8,12 @@ import org.jspecify.annotations.Nullable;
 /// What is on time, and waits for its instant or to be judged. After a burst, what is due behind it
 /// is read ahead, and goes in turns with the burst: thousands that are due at one instant hold up
 /// nobody else.
-final class PunctualQueue {
+final class OnTimeQueue {
   private final DueQueue inOrder;
   private final DueQueue ahead;
   private boolean aheadNext;
 
-  PunctualQueue(long maxBytes) {
+  OnTimeQueue(long maxBytes) {
     inOrder = new DueQueue(maxBytes);
     ahead = new DueQueue(maxBytes);
   }
