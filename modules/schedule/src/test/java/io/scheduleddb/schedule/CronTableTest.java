@@ -48,7 +48,7 @@ class CronTableTest {
   }
 
   static Stream<List<String>> expressions() throws IOException {
-    return rows("| rule | dialect | `cron_expression` | after | zone | due |", 17);
+    return rows("| Rule | Dialect | `cron_expression` | After | Zone | Due |", 17);
   }
 
   @ParameterizedTest
@@ -61,7 +61,7 @@ class CronTableTest {
 
   static Stream<List<String>> changes() throws IOException {
     String columns =
-        "| rule | `dst_gap` | `dst_overlap` | `cron_expression` | after | zone | due |";
+        "| Rule | `dst_gap` | `dst_overlap` | `cron_expression` | After | Zone | Due |";
     return rows(columns, 8);
   }
 
@@ -74,7 +74,7 @@ class CronTableTest {
   }
 
   static Stream<List<String>> intervals() throws IOException {
-    String columns = "| rule | `interval` | `anchor` | `dst_gap` | `dst_overlap` | zone | due |";
+    String columns = "| Rule | `interval` | `anchor` | `dst_gap` | `dst_overlap` | Zone | Due |";
     return rows(columns, 6);
   }
 

@@ -44,7 +44,7 @@ class ExclusionsTableTest {
         .split("\n## Calendars and exclusions\n", -1)[1]
         .split("\n## ", 2)[0]
         .lines()
-        .filter(line -> line.startsWith("| ") && !line.startsWith("| rule"))
+        .filter(line -> line.startsWith("| ") && !line.startsWith("| Rule"))
         .map(line -> line.replace("`", "").split("\\s*\\|\\s*", -1))
         .toList();
   }

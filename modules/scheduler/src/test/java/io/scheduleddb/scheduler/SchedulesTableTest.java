@@ -96,7 +96,7 @@ class SchedulesTableTest {
 
   @Test
   void whatAnOutageLeavesBehindEndsAsTheTableSays() throws IOException {
-    List<List<String>> rows = ManualTable.rows(DOCUMENT, "Left behind by an outage");
+    List<List<String>> rows = ManualTable.rows(DOCUMENT, "Misfires");
     assertEquals(5, rows.size());
     for (List<String> row : rows) {
       Misfire misfire = word(Misfire.class, row.getFirst());

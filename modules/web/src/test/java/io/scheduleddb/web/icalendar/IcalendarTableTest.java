@@ -18,7 +18,7 @@ class IcalendarTableTest {
         .split("\n## iCalendar files\n", -1)[1]
         .split("\n## ", 2)[0]
         .lines()
-        .filter(line -> line.startsWith("| ") && !line.startsWith("| rule"))
+        .filter(line -> line.startsWith("| ") && !line.startsWith("| Rule"))
         .map(line -> line.split("\\s*\\|\\s*", -1))
         .toList();
   }
