@@ -1,4 +1,4 @@
-// Plans the mails of a campaign. Each line of the file has the number of a customer, a comma and an address.
+// Schedules a campaign's emails. Each line of the input file has a customer number, a comma and an address.
 import { readFileSync } from "node:fs";
 
 const [campaign, file] = process.argv.slice(2);
@@ -7,7 +7,7 @@ const { SCHEDULED_DB_URL = "http://localhost:8080", SCHEDULED_DB_KEY = "" } = pr
 const jobs = readFileSync(file, "utf8").trim().split("\n").map((line) => {
   const [customer, to] = line.split(",");
   return {
-    id: `${campaign}-${customer}`, // So nobody gets two mails if this program runs again.
+    id: `${campaign}-${customer}`, // A fixed ID prevents duplicates if this program runs again.
     delay: "0s",
     queue: "mail",
     labels: { campaign },
@@ -21,9 +21,9 @@ const response = await fetch(`${SCHEDULED_DB_URL}/jobs/batch`, {
   headers: { "Content-Type": "application/json", Authorization: `Bearer ${SCHEDULED_DB_KEY}` },
   body: JSON.stringify(jobs),
 });
-const answer = await response.json();
-if (!response.ok) throw new Error(answer.detail);
+const result = await response.json();
+if (!response.ok) throw new Error(result.detail);
 
-for (const { problem } of answer.results) if (problem) console.error(problem.detail);
-console.log(`${answer.created} mails planned, ${answer.existing} planned before, ${answer.refused} refused`);
-process.exitCode = answer.refused ? 1 : 0;
+for (const { problem } of result.results) if (problem) console.error(problem.detail);
+console.log(`${result.created} mails planned, ${result.existing} planned before, ${result.refused} refused`);
+process.exitCode = result.refused ? 1 : 0;

@@ -1,4 +1,4 @@
-// Stands in for a mail service. It refuses mails to example.org until DELETE /blocked.
+// Simulates an email service that rejects addresses at example.org until it receives DELETE /blocked.
 import { createServer } from "node:http";
 
 let blocked = "@example.org";

@@ -1,4 +1,4 @@
-// Turns notices of Scheduled-DB into messages for a chat.
+// Turns Scheduled-DB notifications into chat messages.
 import { createHmac, timingSafeEqual } from "node:crypto";
 import { createServer } from "node:http";
 
@@ -18,11 +18,11 @@ function isGenuine(headers, body) {
 createServer(async (request, response) => {
   const body = Buffer.concat(await request.toArray());
   if (!isGenuine(request.headers, body)) return response.writeHead(401).end();
-  const notice = JSON.parse(body);
-  const text = `${notice.event === "recovered" ? "🟢" : "🔴"} ${notice.text}`;
+  const notification = JSON.parse(body);
+  const text = `${notification.event === "recovered" ? "🟢" : "🔴"} ${notification.text}`;
   if (CHAT_URL) {
     const chat = await fetch(CHAT_URL, { method: "POST", body: JSON.stringify({ text }) });
-    return response.writeHead(chat.ok ? 204 : 502).end(); // At 502 the notice comes again.
+    return response.writeHead(chat.ok ? 204 : 502).end(); // A 502 causes a retry.
   }
   console.log(text);
   response.writeHead(204).end();

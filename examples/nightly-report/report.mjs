@@ -1,4 +1,4 @@
-// Stands in for the service that makes the report. It fails as long as there is a file named "trouble".
+// Simulates the reporting service, which fails while a file named "trouble" exists.
 import { existsSync } from "node:fs";
 import { createServer } from "node:http";
 

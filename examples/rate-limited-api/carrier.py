@@ -1,4 +1,4 @@
-"""Stands in for the API of a carrier: it takes five calls in any second, and answers 429 to the sixth."""
+"""Simulates a carrier's API that accepts five calls per second and responds with 429 to the sixth."""
 
 import collections
 import http.server

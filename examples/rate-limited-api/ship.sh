@@ -1,5 +1,5 @@
 #!/bin/sh
-# Hands orders to a carrier whose API allows five calls in a second: their numbers, one a line.
+# Sends orders to a carrier at five calls per second. Reads one order number per line from standard input.
 set -eu
 scheduled-db queues set carrier --rate 5/1s
 sed 's/.*/{"id": "ship-&", "payload": {"order": &}}/' |

@@ -1,4 +1,4 @@
-"""Runs the receiver until it has done the work of one call, and kills it before it answers."""
+"""Runs the receiver until it has processed one call, and kills it before it responds."""
 
 import os
 import signal

@@ -1,4 +1,4 @@
-"""Sells books: takes them out of stock once for each order, however often its call comes."""
+"""Sells books. Reduces the stock once per order, however often the call arrives."""
 
 import base64
 import hmac
@@ -15,7 +15,7 @@ db.executescript("""
     CREATE TABLE IF NOT EXISTS stock (book TEXT PRIMARY KEY, copies INTEGER);
     INSERT OR IGNORE INTO stock VALUES ('Dune', 100);
     CREATE TABLE IF NOT EXISTS calls (id TEXT PRIMARY KEY, day TEXT DEFAULT CURRENT_DATE);
-    DELETE FROM calls WHERE day < date('now', '-31 days');  -- the server repeats nothing that old
+    DELETE FROM calls WHERE day < date('now', '-31 days');  -- older than any default retry or history
 """)
 
 
@@ -34,7 +34,7 @@ def app(environ, start_response):
     if not is_genuine(call_id, timestamp, signatures, body):
         start_response("401 Unauthorized", [])
         return []
-    with db:  # One transaction: the call is remembered if, and only if, its work is done.
+    with db:  # One transaction: the ID is stored if and only if the stock is updated.
         if db.execute("INSERT OR IGNORE INTO calls (id) VALUES (?)", [call_id]).rowcount:
             order = json.loads(body)["data"]
             db.execute("UPDATE stock SET copies = copies - :copies WHERE book = :book", order)

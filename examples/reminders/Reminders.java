@@ -1,8 +1,9 @@
 import com.sun.net.httpserver.*;
 import io.scheduleddb.client.*;
 
-// Reminds people of their appointments an hour before.
-//   PUT /appointments/7 with {"what": "Dentist", "at": "2030-01-01T15:00:00Z"} plans a reminder, or moves it.
+// Reminds users of an appointment one hour before it starts.
+//   PUT /appointments/7 with {"what": "Dentist", "at": "2030-01-01T15:00:00Z"} schedules or moves a
+// reminder.
 //   DELETE /appointments/7 cancels it.
 
 final ScheduledDbClient scheduler = ScheduledDbClient.of("http://localhost:8080");
@@ -11,12 +12,12 @@ final WebhookVerifier verifier = WebhookVerifier.of(System.getenv("WEBHOOK_SECRE
 void main() throws IOException {
   HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 9000), 0);
   server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
-  server.createContext("/appointments/", request -> answer(request, this::plan));
-  server.createContext("/reminders", request -> answer(request, this::remind));
+  server.createContext("/appointments/", request -> respond(request, this::schedule));
+  server.createContext("/reminders", request -> respond(request, this::remind));
   server.start();
 }
 
-void plan(HttpExchange request) throws IOException {
+void schedule(HttpExchange request) throws IOException {
   String job = request.getRequestURI().getPath().substring(1).replace('/', '-');
   if (request.getRequestMethod().equals("DELETE")) {
     scheduler.jobs().delete(job);
@@ -36,11 +37,12 @@ void plan(HttpExchange request) throws IOException {
 void remind(HttpExchange request) throws IOException {
   WebhookCall call =
       verifier.verify(request.getRequestBody().readAllBytes(), request.getRequestHeaders());
-  // Give call.id() to the service that sends the message, so that a call that is repeated sends no second one.
+  // Use call.id() as the messaging service's idempotency key, so that a repeated call sends no
+  // duplicate.
   IO.println("In an hour: " + call.fields().string("what").orElseThrow());
 }
 
-void answer(HttpExchange request, HttpHandler handler) throws IOException {
+void respond(HttpExchange request, HttpHandler handler) throws IOException {
   int status = 204;
   try {
     handler.handle(request);
@@ -48,7 +50,7 @@ void answer(HttpExchange request, HttpHandler handler) throws IOException {
     status = 401;
   } catch (RuntimeException e) {
     e.printStackTrace();
-    status = 500; // The scheduler calls again.
+    status = 500; // The scheduler retries the call.
   }
   request.sendResponseHeaders(status, -1);
   request.close();

@@ -5,7 +5,7 @@ import io.scheduleddb.client.NewJob;
 import java.time.Duration;
 import java.time.ZoneId;
 
-/** Customers get coffee every Monday, a bill on the last day of the month, and a reminder of it. */
+/** Schedules coffee every Monday, a bill on the last day of the month, and a payment reminder. */
 public class Subscriptions {
   private static final ZoneId ZONE = ZoneId.of("Europe/Berlin");
 
@@ -13,7 +13,7 @@ public class Subscriptions {
   private final String shop;
 
   /**
-   * @param shop the URL of the shop, which ends with a slash
+   * @param shop the shop's base URL, with a trailing slash
    */
   public Subscriptions(Jobs jobs, String shop) {
     this.jobs = jobs;
@@ -21,19 +21,19 @@ public class Subscriptions {
   }
 
   public void begin(String customer) {
-    plan(customer + "-coffee", NewJob.cron("0 9 * * MON", ZONE), "coffee");
-    plan(customer + "-bill", NewJob.cron("0 18 L * *", ZONE), "bill");
+    schedule(customer + "-coffee", NewJob.cron("0 9 * * MON", ZONE), "coffee");
+    schedule(customer + "-bill", NewJob.cron("0 18 L * *", ZONE), "bill");
   }
 
   public void billed(String customer) {
-    plan(customer + "-reminder", NewJob.in(Duration.ofDays(14)), "reminder");
+    schedule(customer + "-reminder", NewJob.in(Duration.ofDays(14)), "reminder");
   }
 
   public void paid(String customer) {
     jobs.delete(customer + "-reminder");
   }
 
-  private void plan(String id, NewJob job, String path) {
+  private void schedule(String id, NewJob job, String path) {
     jobs.replace(id, job.webhookUrl(shop + path));
   }
 }

@@ -24,9 +24,9 @@ class SubscriptionsIT {
     subscriptions.begin("ada");
   }
 
-  /** On 28 March. */
+  /** Daylight saving time starts on March 28. */
   @Test
-  void coffeeComesAtNineAlsoWhenTheClocksHaveChanged() {
+  void coffeeArrivesAtNineAcrossDaylightSavingTime() {
     scheduler.advance(Duration.ofDays(31));
 
     for (ReceivedCall call : scheduler.receiver().assertCalls("/coffee", 5)) {
@@ -37,7 +37,7 @@ class SubscriptionsIT {
   }
 
   @Test
-  void onlyWhoHasNotPaidIsReminded() {
+  void remindsOnlyCustomersWhoHaveNotPaid() {
     subscriptions.billed("ada");
     subscriptions.billed("bob");
     scheduler.advance(Duration.ofDays(13));
