@@ -6,10 +6,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Reads durations as people write them: ISO 8601 (`PT1H30M`, `P2D` as 48 hours, `P1W`), short
-/// (`1h30m`, `250ms`), or in one of the [LenientDurationParser].
+/// Parses durations in ISO 8601 (`PT1H30M`, `P2D` as 48 hours, `P1W`), in short form (`1h30m`,
+/// `250ms`), or in any format of [LenientDurationParser].
 public final class DurationParser {
-  /// What is accepted, for messages.
+  /// Describes the accepted formats, for error messages.
   public static final String SHAPE = "an ISO 8601 duration (PT1H30M) or a short one (1h30m)";
 
   private static final int MAX_LENGTH = 64;
@@ -21,12 +21,12 @@ public final class DurationParser {
 
   private DurationParser() {}
 
-  /// The duration, or null when `text` isn't one or is negative. No sum of its parts overflows.
+  /// Returns the duration, or null if `text` is invalid or negative. Never overflows.
   public static @Nullable Duration parse(String text) {
     if (text.isEmpty() || text.length() > MAX_LENGTH) {
       return null;
     }
-    Duration duration = text.startsWith("P") ? iso(text) : brief(text);
+    Duration duration = text.startsWith("P") ? iso(text) : shortForm(text);
     if (duration == null) {
       return LenientDurationParser.parse(text.strip());
     }
@@ -44,7 +44,7 @@ public final class DurationParser {
     }
   }
 
-  private static @Nullable Duration brief(String text) {
+  private static @Nullable Duration shortForm(String text) {
     Matcher units = SHORT.matcher(text);
     if (!units.matches()) {
       return null;

@@ -6,23 +6,23 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Something that has happened to this node, for one line of its log: a name that stays the same
-/// over versions, and what it is about in fields, so that nobody has to take messages apart.
+/// A structured log event. Its name is stable across versions and its data is in fields, so log
+/// consumers don't have to parse messages.
 ///
-/// It is the only parameter of its log record; whoever writes the record finds it there. Names of
-/// events and fields are in `docs/operating.md`.
+/// The event is passed as the only parameter of its log record, where the formatter finds it.
+/// `docs/operating.md` lists the event and field names.
 ///
-/// @param fields in the order in which they were given; text, numbers, truth values, instants
+/// @param fields strings, numbers, booleans and instants, in insertion order
 public record Event(String name, Map<String, Object> fields) {
   private static final System.Logger LOG = System.getLogger("scheduled-db");
-  private static final ScopedValue<Boolean> UNTOLD = ScopedValue.newInstance();
+  private static final ScopedValue<Boolean> SUPPRESSED = ScopedValue.newInstance();
 
-  /// One without fields yet.
+  /// Creates an event with no fields.
   public static Event of(String name) {
     return new Event(name, Map.of());
   }
 
-  /// The same with a field more; without a value, the same.
+  /// Returns a copy with an additional field, or this event if `value` is null.
   public Event with(String field, @Nullable Object value) {
     if (value == null) {
       return this;
@@ -32,24 +32,24 @@ public record Event(String name, Map<String, Object> fields) {
     return new Event(name, more);
   }
 
-  /// Does work whose events don't happen to this node, but are only thought of: on this thread,
-  /// none of them is told.
+  /// Runs `work` with event logging suppressed on this thread. Used for simulations, whose events
+  /// don't really happen on this node.
   public static <R> R untold(Supplier<R> work) {
-    return ScopedValue.where(UNTOLD, true).call(work::get);
+    return ScopedValue.where(SUPPRESSED, true).call(work::get);
   }
 
-  /// Tells it: something that is in order.
+  /// Logs this event as part of normal operation.
   public void info(String message) {
-    tell(Level.INFO, message);
+    log(Level.INFO, message);
   }
 
-  /// Tells it: something that somebody should look at.
+  /// Logs this event as something that needs an operator's attention.
   public void warn(String message) {
-    tell(Level.WARNING, message);
+    log(Level.WARNING, message);
   }
 
-  private void tell(Level level, String message) {
-    if (!UNTOLD.isBound()) {
+  private void log(Level level, String message) {
+    if (!SUPPRESSED.isBound()) {
       LOG.log(level, message, this);
     }
   }

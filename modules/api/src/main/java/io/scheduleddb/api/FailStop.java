@@ -1,10 +1,9 @@
 package io.scheduleddb.api;
 
-/// Port: ends the process because this node can't do its work any more. The supervisor starts it
-/// again, and the replay of the log repairs what was left half done.
+/// Port for terminating the process when this node can no longer work. The supervisor restarts it,
+/// and replaying the log repairs any incomplete changes.
 @FunctionalInterface
 public interface FailStop {
-  /// Says `what` in one line and ends the process with an exit code other than 0. Doesn't return in
-  /// the running server.
+  /// Logs `what` on one line and exits with a nonzero code. Never returns in production.
   void fail(String what, Throwable cause);
 }

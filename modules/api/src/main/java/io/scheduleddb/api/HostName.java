@@ -5,38 +5,37 @@ import java.net.InetAddress;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/// Reads the host of a URL: a name in lower case and ASCII, or an address without brackets. One of
-/// IPv6 may have a zone (`fe80::1%eth0`).
+/// Parses the host of a URL into a lowercase ASCII name or an IP address without brackets. An IPv6
+/// address may have a zone (`fe80::1%eth0`).
 final class HostName {
-  /// Letters that the old rules for international names replace (`ß` by `ss`) and the new ones
-  /// keep, so that one name leads to two hosts.
+  /// Characters that IDNA2003 replaces or drops (`ß` becomes `ss`) but IDNA2008 keeps, so that one
+  /// name can refer to two different hosts.
   private static final Pattern AMBIGUOUS = Pattern.compile("[ßẞς\u200c\u200d]");
 
   private HostName() {}
 
-  /// What `host`, the piece of a URL, names. Throws [IllegalArgumentException], as [HttpUrl#of]
-  /// does.
+  /// Returns the normalized form of `host`. Throws [IllegalArgumentException] like [HttpUrl#of].
   static String of(String host) {
     if (host.startsWith("[") && host.endsWith("]")) {
       return address(host.substring(1, host.length() - 1));
     }
-    String name = (isAscii(host) ? host : translated(host)).toLowerCase(Locale.ROOT);
+    String name = (isAscii(host) ? host : toAscii(host)).toLowerCase(Locale.ROOT);
     if (!isName(name) || (endsInNumber(name) && !isDottedQuad(name))) {
       throw new IllegalArgumentException("must name a valid host");
     }
     return name;
   }
 
-  /// `host` as the `Host` header has it, in which a zone has no place: it means something on this
-  /// machine only.
+  /// Returns `host` as sent in the `Host` header. An IPv6 zone is removed, because it is only
+  /// meaningful on this machine.
   ///
-  /// @param name what it names
+  /// @param name the normalized form of `host`
   static String inHeader(String host, String name) {
     int zone = name.indexOf('%');
     return zone >= 0 ? "[" + name.substring(0, zone) + "]" : isAscii(host) ? host : name;
   }
 
-  /// In a URL, the percent sign before a zone is to be written as `%25` (RFC 6874), but rarely is.
+  /// Parses an IPv6 literal. RFC 6874 requires `%25` before the zone, but a plain `%` is common.
   private static String address(String text) {
     int percent = text.indexOf('%');
     String address = percent < 0 ? text : text.substring(0, percent);
@@ -53,10 +52,10 @@ final class HostName {
     return percent < 0 ? address : address + '%' + (escaped ? zone.substring(2) : zone);
   }
 
-  private static String translated(String host) {
+  private static String toAscii(String host) {
     if (AMBIGUOUS.matcher(host).find()) {
       throw new IllegalArgumentException(
-          "names a host that means two different ones; write its name in ASCII (xn--...)");
+          "has an ambiguous international host name; write it in ASCII (xn--...)");
     }
     try {
       return IDN.toASCII(host, IDN.ALLOW_UNASSIGNED);
@@ -65,7 +64,7 @@ final class HostName {
     }
   }
 
-  /// Labels of letters, digits, hyphens and underscores, with a dot behind the last or not.
+  /// Checks for labels of letters, digits, hyphens and underscores, with an optional trailing dot.
   private static boolean isName(String name) {
     char before = '.';
     for (int i = 0; i < name.length(); i++) {
@@ -83,7 +82,8 @@ final class HostName {
     return !name.isEmpty() && before != '-';
   }
 
-  /// Whether the last label makes the whole name a number to some programs (`127.1`, `0x7f000001`).
+  /// Returns whether the last label is numeric, in which case some programs treat the whole name as
+  /// an IP address (`127.1`, `0x7f000001`).
   private static boolean endsInNumber(String name) {
     int end = name.endsWith(".") ? name.length() - 1 : name.length();
     int start = name.lastIndexOf('.', end - 1) + 1;

@@ -2,19 +2,21 @@ package io.scheduleddb.api;
 
 import java.nio.charset.StandardCharsets;
 
-/// An `http` or `https` address, in the parts that a call needs. User info and fragment are left
-/// out: neither is ever sent.
+/// An `http` or `https` URL, split into the parts that a call needs. User info and the fragment are
+/// dropped, because they are never sent.
 ///
-/// `java.net.URI` isn't enough: it finds no host in `http://my_service/`, though Docker Compose and
-/// Swarm make such names, nor in one that isn't ASCII.
+/// `java.net.URI` is not sufficient: it rejects non-ASCII hosts and hosts such as `my_service`,
+/// which Docker Compose and Swarm generate.
 ///
-/// @param host as [HostName] has it
-/// @param authority what the `Host` header says: host and port as they were written
-/// @param target path and query as the request line has them, in ASCII
+/// @param host normalized by [HostName]
+/// @param authority the value of the `Host` header: the host and port as written
+/// @param target the path and query for the request line, in ASCII
 public record HttpUrl(boolean tls, String host, int port, String authority, String target) {
 
-  /// Takes `url` apart. Throws [IllegalArgumentException] when it can't be called; the message
-  /// continues a sentence about the URL, and holds nothing of it.
+  /// Parses `url`.
+  ///
+  /// @throws IllegalArgumentException if it can't be called. The message completes a sentence whose
+  ///   subject is the URL, and never quotes any part of it.
   public static HttpUrl of(String url) {
     boolean tls = requireScheme(url);
     int start = tls ? 8 : 7;
@@ -28,7 +30,7 @@ public record HttpUrl(boolean tls, String host, int port, String authority, Stri
     return of(tls, url.substring(host, hostEnd), url.substring(hostEnd, path), target(url, path));
   }
 
-  /// Whether `url` is one of `https`. Throws as [#of] when it is none of `http` either.
+  /// Returns true for `https` and false for `http`. Throws like [#of] for any other scheme.
   public static boolean requireScheme(String url) {
     boolean tls = url.regionMatches(true, 0, "https://", 0, 8);
     if (!tls && !url.regionMatches(true, 0, "http://", 0, 7)) {
@@ -37,14 +39,14 @@ public record HttpUrl(boolean tls, String host, int port, String authority, Stri
     return tls;
   }
 
-  /// @param port with its colon; empty when the URL has none
+  /// @param port including the colon; empty if the URL has no port
   private static HttpUrl of(boolean tls, String host, String port, String target) {
-    int standard = tls ? 443 : 80;
+    int defaultPort = tls ? 443 : 80;
     String name = HostName.of(host);
     return new HttpUrl(
         tls,
         name,
-        port.length() <= 1 ? standard : port(port),
+        port.length() <= 1 ? defaultPort : port(port),
         HostName.inHeader(host, name) + port,
         target);
   }
@@ -67,7 +69,7 @@ public record HttpUrl(boolean tls, String host, int port, String authority, Stri
     return encoded(target.startsWith("/") ? target : "/" + target);
   }
 
-  /// `text` with everything that a request line can't hold as the escapes of its UTF-8 bytes.
+  /// Percent-encodes, as UTF-8, every character that is not allowed in a request line.
   private static String encoded(String text) {
     int plain = 0;
     while (plain < text.length() && isPlain(text.charAt(plain))) {
@@ -91,7 +93,7 @@ public record HttpUrl(boolean tls, String host, int port, String authority, Stri
     return c > ' ' && c < 0x7f;
   }
 
-  /// The whole URL, in ASCII.
+  /// Returns the complete URL in ASCII.
   @Override
   public String toString() {
     return (tls ? "https://" : "http://") + authority + target;

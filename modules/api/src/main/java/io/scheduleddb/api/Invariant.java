@@ -1,12 +1,12 @@
 package io.scheduleddb.api;
 
-/// Checks that are always on: what fails here is a bug, never bad input.
+/// Assertions that are always enabled. A failure indicates a bug, never bad input.
 public final class Invariant {
   private Invariant() {}
 
-  /// Throws an [IllegalStateException] that names `what` and `value` unless `holds`.
-  public static void check(boolean holds, String what, Object value) {
-    if (!holds) {
+  /// Throws an [IllegalStateException] that includes `what` and `value` if `condition` is false.
+  public static void check(boolean condition, String what, Object value) {
+    if (!condition) {
       throw new IllegalStateException("invariant broken: " + what + ": " + value);
     }
   }

@@ -7,10 +7,10 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// A JSON object that is being written (RFC 8259), on one line whatever reads it. For the few that
-/// are written outside of the API.
+/// Builds a single-line JSON object (RFC 8259). Used for the few objects that are written outside
+/// the HTTP API.
 public final class JsonText {
-  /// RFC 3339 in UTC with milliseconds, as everywhere in the API.
+  /// RFC 3339 in UTC with milliseconds, the format used throughout the API.
   public static final DateTimeFormatter MILLIS =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'", Locale.ROOT)
           .withZone(ZoneOffset.UTC);
@@ -21,7 +21,7 @@ public final class JsonText {
 
   public JsonText() {}
 
-  /// Adds a member; none when there is no value.
+  /// Adds a member, unless `value` is null.
   public JsonText with(String name, @Nullable Object value) {
     if (value == null) {
       return this;
@@ -33,7 +33,7 @@ public final class JsonText {
     out.append(':');
     switch (value) {
       case Number number -> out.append(number);
-      case Boolean truth -> out.append(truth.booleanValue());
+      case Boolean bool -> out.append(bool.booleanValue());
       case Instant instant -> quote(MILLIS.format(instant), out);
       case JsonText inner -> out.append(inner);
       default -> quote(value.toString(), out);
@@ -41,22 +41,22 @@ public final class JsonText {
     return this;
   }
 
-  /// An object with these members.
+  /// Creates an object with the given members.
   public static JsonText of(Map<String, String> members) {
     JsonText object = new JsonText();
     members.forEach(object::with);
     return object;
   }
 
-  /// The object, closed.
+  /// Returns the complete JSON object.
   @Override
   public String toString() {
     return out + "}";
   }
 
-  /// Appends `text` in quotes. Control characters and the line ends of Unicode are escaped, so that
-  /// a terminal shows them and no reader takes them for the end of a line; half a surrogate pair,
-  /// which no encoding can carry, is replaced.
+  /// Appends `text` as a JSON string. Control characters and Unicode line separators are escaped,
+  /// so that terminals display them and log readers don't split the line. Unpaired surrogates,
+  /// which can't be encoded, are replaced.
   public static void quote(String text, StringBuilder out) {
     out.append('"');
     for (int i = 0; i < text.length(); i++) {

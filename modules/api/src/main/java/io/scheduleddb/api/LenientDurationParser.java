@@ -7,12 +7,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Durations in words (`90 minutes`, `1 hour 30 min`), with fractions (`1.5h`, `PT1.5H`), and as
-/// libraries of .NET and Python write them (`01:30:00`, `1.06:00:00`).
+/// Parses durations written in words (`90 minutes`, `1 hour 30 min`), with fractions (`1.5h`,
+/// `PT1.5H`), or in the formats of .NET and Python (`01:30:00`, `1.06:00:00`).
 final class LenientDurationParser {
   private static final String NUMBER = "(\\d{1,9}(?:\\.\\d{1,9})?)";
 
-  /// Units from the longest on, each once.
+  /// Matches units in descending order, each at most once.
   private static final Pattern WORDS =
       Pattern.compile(
           part("w|weeks?")
@@ -28,12 +28,12 @@ final class LenientDurationParser {
           "P(?:%1$sW)?(?:%1$sD)?(?:T(?:%1$sH)?(?:%1$sM)?(?:%1$sS)?)?".formatted(NUMBER),
           Pattern.CASE_INSENSITIVE);
 
-  /// Hours, minutes and seconds; two numbers alone could be either.
+  /// Requires hours, minutes and seconds, because `01:30` is ambiguous.
   private static final Pattern CLOCK =
       Pattern.compile(
           "()(?:(\\d{1,7})(?:\\.| days?, ))?(\\d{1,2}):([0-5]\\d):([0-5]\\d(?:\\.\\d{1,9})?)");
 
-  /// Minutes or months.
+  /// An uppercase `M` could mean minutes or months.
   private static final Pattern AMBIGUOUS = Pattern.compile("\\d+ *M");
 
   private static final List<BigDecimal> SECONDS =
@@ -49,7 +49,7 @@ final class LenientDurationParser {
 
   private LenientDurationParser() {}
 
-  /// Such a number with its unit, and what may stand before the next one.
+  /// Returns the pattern for an optional number with one of `units` and a trailing separator.
   private static String part(String units) {
     return "(?:" + NUMBER + " *(?:" + units + ")(?![a-z])(?: *(?:,|and )? *(?=\\d))?)?";
   }

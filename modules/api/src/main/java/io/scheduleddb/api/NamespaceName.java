@@ -2,17 +2,17 @@ package io.scheduleddb.api;
 
 /// The name of a namespace.
 ///
-/// Inside of the cluster, the names of jobs, queues, calendars and secrets begin with that of their
-/// namespace, as in `billing/invoice-1`. Those in [#DEFAULT] are written without one. No name that
-/// a user gives has a slash, so no two can be taken for each other.
+/// Internally, the names of jobs, queues, calendars and secrets are qualified with their namespace,
+/// as in `billing/invoice-1`. Names in [#DEFAULT] have no prefix. User-supplied names can't contain
+/// a slash, so qualified names are unambiguous.
 public record NamespaceName(String value) {
-  /// Longest name, in characters.
+  /// The maximum length, in characters.
   public static final int MAX_LENGTH = 63;
 
-  /// What a name may look like: as a label in DNS, and so as a namespace of Kubernetes.
+  /// Matches a DNS label, which is also the rule for Kubernetes namespaces.
   public static final String PATTERN = "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?";
 
-  /// Where everything is that names no namespace.
+  /// The namespace of everything that doesn't specify one.
   public static final NamespaceName DEFAULT = new NamespaceName("default");
 
   private static final char SEPARATOR = '/';
@@ -21,7 +21,7 @@ public record NamespaceName(String value) {
     Invariant.check(isValid(value), "name of a namespace", value);
   }
 
-  /// Whether a namespace can have this name.
+  /// Returns whether `text` is a valid namespace name.
   public static boolean isValid(String text) {
     return !text.isEmpty()
         && text.length() <= MAX_LENGTH
@@ -30,13 +30,13 @@ public record NamespaceName(String value) {
         && text.chars().allMatch(c -> (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-');
   }
 
-  /// The namespace to which a name belongs.
+  /// Returns the namespace of a qualified name.
   public static NamespaceName of(String qualified) {
     int end = qualified.indexOf(SEPARATOR);
     return end < 0 ? DEFAULT : new NamespaceName(qualified.substring(0, end));
   }
 
-  /// A name as those call it who are in its namespace.
+  /// Returns a qualified name without its namespace prefix.
   public static String local(String qualified) {
     return qualified.substring(qualified.indexOf(SEPARATOR) + 1);
   }
@@ -45,12 +45,12 @@ public record NamespaceName(String value) {
     return equals(DEFAULT);
   }
 
-  /// The name by which the cluster knows what is called `local` here.
+  /// Returns the qualified name of `local` in this namespace.
   public String qualify(String local) {
     return isDefault() ? local : value + SEPARATOR + local;
   }
 
-  /// Whether what has this name belongs here.
+  /// Returns whether a qualified name belongs to this namespace.
   public boolean has(String qualified) {
     return isDefault()
         ? qualified.indexOf(SEPARATOR) < 0

@@ -2,24 +2,24 @@ package io.scheduleddb.api;
 
 import java.util.List;
 
-/// A page of a list whose items may be large: those at its beginning, and what is left of it.
+/// A partially loaded page of a list whose items can be large.
 ///
-/// @param <T> an item
-/// @param <K> by what an item is found
-/// @param items those that were read
-/// @param left the keys of the others, in order
+/// @param <T> the item type
+/// @param <K> the key used to load an item
+/// @param items the leading items, which are already loaded
+/// @param left the keys of the remaining items, in order
 public record PartialPage<T, K>(List<T> items, List<K> left) {
   public PartialPage {
     items = List.copyOf(items);
     left = List.copyOf(left);
   }
 
-  /// A page that was read whole.
+  /// Creates a page whose items are all loaded.
   public static <T, K> PartialPage<T, K> whole(List<T> items) {
     return new PartialPage<>(items, List.of());
   }
 
-  /// How many items the page has.
+  /// Returns the number of items, loaded or not.
   public int size() {
     return items.size() + left.size();
   }

@@ -1,17 +1,17 @@
 package io.scheduleddb.api;
 
-/// What users call a job, a queue, a calendar or a secret, within its namespace: 1 to 128
-/// characters of `[A-Za-z0-9._~-]`, so that it needs no escaping in a path, a header or JSON.
+/// Validates the name of a job, queue, calendar or secret within its namespace. A name has 1 to 128
+/// characters from `[A-Za-z0-9._~-]`, so it needs no escaping in paths, headers or JSON.
 public final class ResourceName {
-  /// Longest name, in characters.
+  /// The maximum length, in characters.
   public static final int MAX_LENGTH = 128;
 
-  /// What a name may look like, for messages and for the contract.
+  /// The pattern of a valid name, for error messages and the OpenAPI file.
   public static final String PATTERN = "[A-Za-z0-9._~-]{1,128}";
 
   private ResourceName() {}
 
-  /// Whether a user can give this name.
+  /// Returns whether `text` is a valid name.
   public static boolean isValid(String text) {
     if (text.isEmpty() || text.length() > MAX_LENGTH) {
       return false;
@@ -24,7 +24,7 @@ public final class ResourceName {
     return true;
   }
 
-  /// Neither by the pattern nor as a stream: they cost a good part of reading a job.
+  /// Avoids a regex or stream, either of which would noticeably slow down reading a job.
   private static boolean isAllowed(char c) {
     return (c >= 'a' && c <= 'z')
         || (c >= '0' && c <= '9')

@@ -4,19 +4,19 @@ import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// One page of a list, as it is answered.
+/// One page of a list response.
 ///
-/// The items of a page may come to hundreds of megabytes. Then each is read when it is asked for:
-/// what belongs to the page is settled when it is opened, what an item says is as it is when it is
-/// read, and one that doesn't belong to the list any more by then is left out.
+/// A page can amount to hundreds of megabytes, in which case its items are loaded lazily. The set
+/// of items is fixed when the page is opened, but each item reflects its state at the time it is
+/// loaded, and is omitted if it no longer belongs in the list.
 ///
-/// @param <T> an item
-/// @param <K> a place in the list
-/// @param items in order, for one pass by one thread; throws what reading throws
-/// @param read whether all items are in memory already
-/// @param next behind what the list goes on; null at its end
+/// @param <T> the item type
+/// @param <K> the cursor type
+/// @param items in order, for a single pass by one thread; propagates errors from loading
+/// @param read whether all items are already in memory
+/// @param next the cursor after which the list continues; null on the last page
 public record ResultPage<T, K>(Iterator<T> items, boolean read, @Nullable K next) {
-  /// A page that is in memory.
+  /// Creates a page whose items are all in memory.
   public ResultPage(List<T> items, @Nullable K next) {
     this(items.iterator(), true, next);
   }

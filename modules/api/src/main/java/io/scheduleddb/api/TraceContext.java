@@ -4,12 +4,12 @@ import java.util.HexFormat;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Which span of which trace something belongs to, as W3C Trace Context tells it from one process
-/// to the next in the header `traceparent`. What vendors add in `tracestate` isn't kept.
+/// Identifies a span of a trace, as propagated in the W3C Trace Context header `traceparent`.
+/// Vendor data in `tracestate` is not kept.
 ///
-/// @param trace 32 hexadecimal digits, lower case, not all zero
-/// @param span 16 of them, not all zero
-/// @param flags bit 0: the trace is recorded
+/// @param trace 32 lowercase hexadecimal digits, not all zero
+/// @param span 16 lowercase hexadecimal digits, not all zero
+/// @param flags bit 0 is set if the trace is sampled
 public record TraceContext(String trace, String span, byte flags) {
   private static final Pattern TRACE = Pattern.compile("(?!0{32})[0-9a-f]{32}");
   private static final Pattern SPAN = Pattern.compile("(?!0{16})[0-9a-f]{16}");
@@ -23,11 +23,11 @@ public record TraceContext(String trace, String span, byte flags) {
     Invariant.check(SPAN.matcher(span).matches(), "id of a span", span);
   }
 
-  /// Reads a `traceparent`; null for what isn't one: the specification has it ignored. Of a version
-  /// later than 00 the first four fields are read, as it asks.
+  /// Parses a `traceparent`, or returns null if it is invalid. As the specification requires,
+  /// invalid headers are ignored, and only the first four fields of versions after 00 are read.
   public static @Nullable TraceContext parse(String traceparent) {
-    boolean formed = PARENT.matcher(traceparent).matches();
-    if (!formed || (traceparent.startsWith("00") && traceparent.length() != LENGTH)) {
+    boolean wellFormed = PARENT.matcher(traceparent).matches();
+    if (!wellFormed || (traceparent.startsWith("00") && traceparent.length() != LENGTH)) {
       return null;
     }
     String trace = traceparent.substring(3, 35);
@@ -37,12 +37,12 @@ public record TraceContext(String trace, String span, byte flags) {
         : null;
   }
 
-  /// Whether whoever began the trace records it.
+  /// Returns whether the originator of the trace is recording it.
   public boolean isSampled() {
     return (flags & SAMPLED) != 0;
   }
 
-  /// The value of `traceparent`.
+  /// Returns the value of the `traceparent` header.
   public String traceparent() {
     return "00-" + trace + '-' + span + '-' + HexFormat.of().toHexDigits(flags);
   }

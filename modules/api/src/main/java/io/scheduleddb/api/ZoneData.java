@@ -2,9 +2,9 @@ package io.scheduleddb.api;
 
 import java.time.zone.ZoneRulesProvider;
 
-/// The time-zone data of this machine.
+/// The time zone database of this JVM.
 public final class ZoneData {
-  /// Its version, such as `2026a`.
+  /// The database version, such as `2026a`.
   public static final String VERSION =
       ZoneRulesProvider.getVersions("Etc/UTC").lastEntry().getKey();
 

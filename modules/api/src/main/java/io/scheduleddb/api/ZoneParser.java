@@ -8,11 +8,11 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Reads time zones as people write them: names of the IANA data in any case, and offsets. The id
-/// of what it returns is one that [ZoneId#of(String)] knows everywhere, so it can be stored.
+/// Parses time zones: case-insensitive IANA names, and offsets. The ID of a returned zone is always
+/// accepted by [ZoneId#of(String)], so it is safe to store.
 public final class ZoneParser {
-  /// Names that the IANA data has, and Java leaves out. The first three are offsets since 2024b.
-  private static final Map<String, String> LEFT_OUT =
+  /// IANA names that Java omits. The first three map to fixed offsets.
+  private static final Map<String, String> ALIASES =
       Map.of("EST", "-05:00", "MST", "-07:00", "HST", "-10:00", "ROC", "Asia/Taipei");
 
   private static final Map<String, String> ANY_CASE =
@@ -21,7 +21,7 @@ public final class ZoneParser {
 
   private ZoneParser() {}
 
-  /// The zone, or null when `text` names none.
+  /// Returns the zone, or null if `text` is not a known time zone.
   public static @Nullable ZoneId parse(String text) {
     ZoneId exact = known(text);
     if (exact != null) {
@@ -32,19 +32,19 @@ public final class ZoneParser {
     if (listed != null) {
       return known(listed);
     }
-    // "utc+2", and the hour of "GMT+5:30" with a single digit.
+    // Accept "utc+2", and a single-digit hour as in "GMT+5:30".
     return known(name.toUpperCase(Locale.ROOT).replaceFirst("(?<=[+-])(?=\\d:)", "0"));
   }
 
-  /// The name that is stored for a zone which was written as `text`: that itself, where it is one
-  /// for [ZoneId#of(String)].
+  /// Returns the name to store for a zone that was written as `text`. This is `text` itself if
+  /// [ZoneId#of(String)] accepts it.
   public static String name(String text, ZoneId zone) {
-    return known(text) != null && !LEFT_OUT.containsKey(text) ? text : zone.getId();
+    return known(text) != null && !ALIASES.containsKey(text) ? text : zone.getId();
   }
 
   private static @Nullable ZoneId known(String name) {
     try {
-      return ZoneId.of(name, LEFT_OUT);
+      return ZoneId.of(name, ALIASES);
     } catch (DateTimeException e) {
       return null;
     }
@@ -54,14 +54,14 @@ public final class ZoneParser {
     return name.toLowerCase(Locale.ROOT).replace(' ', '_');
   }
 
-  /// What is wrong with a name that [#parse] doesn't know.
+  /// Returns the error message for a name that [#parse] rejects.
   public static String objection(String text) {
     String name = text.strip();
-    String unknown = "\"" + name + "\" is not a time zone of the IANA data, such as Europe/Berlin";
+    String unknown = "\"" + name + "\" is not an IANA time zone, such as Europe/Berlin";
     if (name.endsWith(" Time")) {
-      return unknown + "; it looks like one of Windows' own names";
+      return unknown + "; it looks like a Windows time zone name";
     }
     boolean abbreviation = name.length() < 5 && name.chars().allMatch(Character::isLetter);
-    return abbreviation ? unknown + "; an abbreviation may stand for several" : unknown;
+    return abbreviation ? unknown + "; abbreviations are ambiguous" : unknown;
   }
 }

@@ -2,10 +2,10 @@ package io.scheduleddb.api.access;
 
 /// Whether clients need an API key.
 public enum AccessMode {
-  /// Nobody needs one, but for the keys themselves.
+  /// No key is required, except to manage keys.
   OFF,
-  /// Requests without one are let through and counted.
+  /// Requests without a key are accepted and counted.
   OPTIONAL,
-  /// Everybody needs one.
+  /// Every request requires a key.
   REQUIRED
 }

@@ -7,14 +7,15 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Who a client is, and what it may do.
+/// An API key, which identifies a client and defines its permissions.
 ///
-/// @param id the part of its token that is no secret
-/// @param name what it is for, as its users call it
-/// @param binding the jobs that it covers
-/// @param secrets of its tokens, newest first; the others are valid for a while after a rotation
-/// @param expiresAt from when on it isn't taken any more; null: until it is deleted
-/// @param lastUsedAt to the hour, roughly; null: never
+/// @param id the public part of its token
+/// @param name a user-supplied name that describes its purpose
+/// @param binding the jobs that it can access
+/// @param secrets the secrets of its tokens, newest first; older ones stay valid for a grace period
+///   after a rotation
+/// @param expiresAt when it expires; null if it never does
+/// @param lastUsedAt accurate to about an hour; null if it was never used
 public record ApiKey(
     String id,
     String name,
@@ -24,7 +25,7 @@ public record ApiKey(
     Instant createdAt,
     @Nullable Instant expiresAt,
     @Nullable Instant lastUsedAt) {
-  /// How long a name may be.
+  /// The maximum length of a name, in characters.
   public static final int MAX_NAME = 200;
 
   /// The maximum number of secrets that are valid at the same time. A rotation drops the oldest.
@@ -37,7 +38,7 @@ public record ApiKey(
     Invariant.check(!secrets.isEmpty(), "a key without a secret", id);
   }
 
-  /// Whether a client that sends `token` has this key at `now`.
+  /// Returns whether `token` is valid for this key at `now`.
   public boolean accepts(KeyToken token, Instant now) {
     return id.equals(token.id())
         && (expiresAt == null || now.isBefore(expiresAt))
@@ -63,7 +64,7 @@ public record ApiKey(
     return new ApiKey(id, name, scopes, binding, both, createdAt, expiresAt, lastUsedAt);
   }
 
-  /// The same, last used at `now`.
+  /// Returns a copy that was last used at `now`.
   public ApiKey used(Instant now) {
     return new ApiKey(id, name, scopes, binding, secrets, createdAt, expiresAt, now);
   }

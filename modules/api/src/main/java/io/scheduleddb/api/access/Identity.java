@@ -4,11 +4,11 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Set;
 
-/// Somebody whom an identity provider vouches for.
+/// A user or service authenticated by an identity provider.
 ///
-/// @param name as people know them
-/// @param scopes what they may do here; none: nothing
-/// @param binding the jobs that they may see and change
+/// @param name the display name
+/// @param scopes the granted permissions; may be empty
+/// @param binding the jobs that it can access
 public record Identity(String name, Set<Scope> scopes, KeyBinding binding) {
   public Identity {
     scopes = scopes.isEmpty() ? Set.of() : Collections.unmodifiableSet(EnumSet.copyOf(scopes));

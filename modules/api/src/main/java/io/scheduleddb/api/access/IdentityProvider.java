@@ -4,43 +4,44 @@ import io.scheduleddb.api.ProblemException;
 import java.net.URI;
 import org.jspecify.annotations.Nullable;
 
-/// Knows people and programs by the tokens that a company's identity provider has signed for them.
-/// Whatever needs the provider itself, and can't have it, is refused as unavailable. Any thread.
+/// Authenticates users and services by tokens from an external identity provider. An operation that
+/// needs to contact the provider fails as unavailable if it can't. Thread-safe.
 public interface IdentityProvider {
-  /// The address by which the provider names itself in tokens.
+  /// Returns the issuer URL that the provider puts in its tokens.
   String issuer();
 
-  /// By which the provider knows this cluster.
+  /// Returns this cluster's client ID at the provider.
   String clientId();
 
-  /// Whether `text` can be a token of a provider at all, whichever that is.
+  /// Returns whether `text` looks like a JWT, from any provider.
   static boolean isToken(String text) {
     return text.startsWith("ey") && text.indexOf('.') != text.lastIndexOf('.');
   }
 
-  /// Who has this token; null when it isn't valid.
+  /// Returns the identity that `token` authenticates, or null if it is invalid.
   @Nullable Identity identify(String token);
 
-  /// Why a token isn't valid.
+  /// Returns the reason why `token` is invalid.
   String objection(String token);
 
-  /// Begins to sign in somebody with a browser.
+  /// Starts a browser sign-in.
   ///
-  /// @param back where the provider sends the browser when they have signed in
-  SignIn begin(URI back);
+  /// @param redirectUri where the provider redirects the browser after the sign-in
+  SignIn begin(URI redirectUri);
 
-  /// Ends it; returns their token.
+  /// Completes a browser sign-in and returns the user's token.
   ///
-  /// @param back the same as at the beginning
-  /// @param memory what the browser remembers
-  /// @param state what the provider sent back with it
-  /// @param code by which the provider gives out the token
-  /// @throws ProblemException when this isn't the browser that began, or the provider refuses
-  String end(URI back, String memory, String state, String code);
+  /// @param redirectUri the URI that was passed to [#begin]
+  /// @param memory the [SignIn#memory] that the browser kept
+  /// @param state the `state` parameter of the provider's redirect
+  /// @param code the authorization code to exchange for the token
+  /// @throws ProblemException if a different browser started the sign-in, or the provider rejects
+  ///   it
+  String end(URI redirectUri, String memory, String state, String code);
 
-  /// A sign-in that has begun.
+  /// A sign-in in progress.
   ///
-  /// @param page where the browser goes now
-  /// @param memory what it has to remember until it comes back; nobody else may know it
+  /// @param page the provider's page to send the browser to
+  /// @param memory a secret that the browser must keep until it is redirected back
   record SignIn(URI page, String memory) {}
 }

@@ -12,19 +12,21 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Which jobs an API key covers: those in one of its queues that have all of its labels.
+/// The jobs that an API key can access: those that are in one of its queues and have all of its
+/// labels.
 ///
-/// @param queues empty: whatever their queue
-/// @param namespaces where it counts; [#ALL]: everywhere; empty: it doesn't say
+/// @param queues empty for any queue
+/// @param namespaces the namespaces in which it applies; [#ALL] for every namespace; empty if
+///   unspecified
 public record KeyBinding(
     SortedSet<String> queues, SortedMap<String, String> labels, SortedSet<String> namespaces) {
-  /// Stands for each namespace.
+  /// The wildcard for all namespaces.
   public static final String ALL = "*";
 
-  /// Every job.
+  /// No restriction: covers every job.
   public static final KeyBinding NONE = new KeyBinding(new TreeSet<>(), new TreeMap<>());
 
-  /// One that says nothing of namespaces.
+  /// Creates a binding that doesn't specify namespaces.
   public KeyBinding(SortedSet<String> queues, SortedMap<String, String> labels) {
     this(queues, labels, new TreeSet<>());
   }
@@ -35,14 +37,14 @@ public record KeyBinding(
     namespaces = Collections.unmodifiableSortedSet(new TreeSet<>(namespaces));
   }
 
-  /// The same, in one namespace only.
+  /// Returns a copy that is restricted to one namespace.
   public KeyBinding in(NamespaceName namespace) {
     return new KeyBinding(queues, labels, new TreeSet<>(Set.of(namespace.value())));
   }
 
-  /// The same with its queues as the cluster knows them.
+  /// Returns a copy with qualified queue names.
   ///
-  /// @param names what the name of a queue stands for in the namespaces that are asked about
+  /// @param names maps a queue name to its qualified names in the requested namespaces
   public KeyBinding qualified(Function<String, Set<String>> names) {
     SortedSet<String> all = new TreeSet<>();
     queues.forEach(queue -> all.addAll(names.apply(queue)));
@@ -57,12 +59,12 @@ public record KeyBinding(
         : NamespaceName.DEFAULT;
   }
 
-  /// Whether it names namespaces, and not all.
+  /// Returns whether the binding is restricted to specific namespaces.
   public boolean isOfSomeNamespaces() {
     return !namespaces.isEmpty() && !namespaces.contains(ALL);
   }
 
-  /// Whether it leaves out any job of a namespace in which it counts.
+  /// Returns whether the binding restricts access by queue or label.
   public boolean isBound() {
     return !queues.isEmpty() || !labels.isEmpty();
   }
@@ -71,13 +73,13 @@ public record KeyBinding(
     return covers(spec.placement().queue(), spec.labels());
   }
 
-  /// Whether it covers a job that is in `queue` and has these labels.
-  public boolean covers(@Nullable String queue, Map<String, String> others) {
+  /// Returns whether the binding covers a job with the given queue and labels.
+  public boolean covers(@Nullable String queue, Map<String, String> jobLabels) {
     return (queues.isEmpty() || (queue != null && queues.contains(queue)))
-        && others.entrySet().containsAll(labels.entrySet());
+        && jobLabels.entrySet().containsAll(labels.entrySet());
   }
 
-  /// As a message names it: `queue "mail", label team:billing`.
+  /// Returns a description for messages, such as `queue "mail", label team:billing`.
   @Override
   public String toString() {
     StringBuilder text = new StringBuilder();

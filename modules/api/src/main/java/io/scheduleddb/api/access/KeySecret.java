@@ -10,17 +10,17 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
-/// By what the secret of an API key is recognised, without being known: an HMAC of it.
+/// An HMAC of an API key's secret, used to verify tokens without storing them.
 ///
-/// The secret is drawn from 190 random bits, so that a slow hash would protect nothing.
+/// A secret has 190 random bits, so a slow password hash would add no protection.
 ///
-/// @param salt the key of the HMAC, in hexadecimal
+/// @param salt the HMAC key, in hexadecimal
 /// @param hash the HMAC-SHA-256, in hexadecimal
-/// @param until it counts before this instant; null: as long as its key does
+/// @param until when it expires (exclusive); null if it lasts as long as its key
 public record KeySecret(String salt, String hash, @Nullable Instant until) {
   private static final String HMAC = "HmacSHA256";
 
-  /// That of a new token.
+  /// Hashes the secret of a new token.
   public static KeySecret of(KeyToken token, RandomGenerator random) {
     byte[] salt = new byte[16];
     random.nextBytes(salt);
@@ -28,7 +28,7 @@ public record KeySecret(String salt, String hash, @Nullable Instant until) {
     return new KeySecret(text, HexFormat.of().formatHex(hmac(text, token)), null);
   }
 
-  /// Whether the secret of `token` is this one. Takes the same time wherever the two differ.
+  /// Returns whether `token` has this secret. The comparison runs in constant time.
   boolean isOf(KeyToken token) {
     return MessageDigest.isEqual(HexFormat.of().parseHex(hash), hmac(salt, token));
   }
@@ -37,7 +37,7 @@ public record KeySecret(String salt, String hash, @Nullable Instant until) {
     return until == null || now.isBefore(until);
   }
 
-  /// The same, until `end` at the latest.
+  /// Returns a copy that expires no later than `end`.
   KeySecret until(Instant end) {
     return until != null && until.isBefore(end) ? this : new KeySecret(salt, hash, end);
   }

@@ -7,23 +7,22 @@ import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
-/// What a client sends as its API key: `sdb_` and the id of the key, then the secret and a checksum
-/// of all that.
+/// The token that a client sends as its API key: `sdb_`, the key's ID, the secret, and a checksum
+/// over all of these.
 ///
-/// The prefix and the checksum let scanners find keys that were published by mistake, without
-/// asking anybody. All characters are letters, digits or underscores, so that a double click
-/// selects the whole.
+/// The prefix and checksum let secret scanners detect leaked keys offline. A token contains only
+/// letters, digits and underscores, so a double click selects all of it.
 ///
-/// @param id of the [ApiKey], which is no secret
+/// @param id the ID of the [ApiKey], which is not secret
 public record KeyToken(String id, String secret) {
-  /// With what every token begins.
+  /// The prefix of every token.
   public static final String PREFIX = "sdb_";
 
   private static final String DIGITS =
       "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
   private static final int ID_LENGTH = 12;
 
-  /// 190 bits: nobody guesses that.
+  /// 32 base-62 digits hold 190 bits of entropy.
   private static final int SECRET_LENGTH = 32;
 
   private static final int CHECKSUM_LENGTH = 6;
@@ -33,19 +32,19 @@ public record KeyToken(String id, String secret) {
               + "([0-9A-Za-z]{%d})_([0-9A-Za-z]{%d})([0-9A-Za-z]{%d})"
                   .formatted(ID_LENGTH, SECRET_LENGTH, CHECKSUM_LENGTH));
 
-  /// A token for a new key.
+  /// Generates the token for a new key.
   ///
-  /// @param random one whose numbers can't be foretold
+  /// @param random a cryptographically secure generator
   public static KeyToken draw(RandomGenerator random) {
-    return new KeyToken(drawn(random, ID_LENGTH), drawn(random, SECRET_LENGTH));
+    return new KeyToken(randomDigits(random, ID_LENGTH), randomDigits(random, SECRET_LENGTH));
   }
 
-  /// Another token for the same key.
+  /// Generates a new token for an existing key.
   public static KeyToken draw(String id, RandomGenerator random) {
-    return new KeyToken(id, drawn(random, SECRET_LENGTH));
+    return new KeyToken(id, randomDigits(random, SECRET_LENGTH));
   }
 
-  private static String drawn(RandomGenerator random, int length) {
+  private static String randomDigits(RandomGenerator random, int length) {
     StringBuilder text = new StringBuilder(length);
     for (int i = 0; i < length; i++) {
       text.append(DIGITS.charAt(random.nextInt(DIGITS.length())));
@@ -53,7 +52,7 @@ public record KeyToken(String id, String secret) {
     return text.toString();
   }
 
-  /// What `text` says; null when it isn't a token, or was mistyped.
+  /// Parses `text`, or returns null if it is malformed or its checksum is wrong.
   public static @Nullable KeyToken parse(String text) {
     Matcher shape = SHAPE.matcher(text);
     if (!shape.matches()) {
@@ -63,7 +62,7 @@ public record KeyToken(String id, String secret) {
     return token.checksum().equals(shape.group(3)) ? token : null;
   }
 
-  /// As the client sends it.
+  /// Returns the token as the client sends it.
   public String text() {
     return body() + checksum();
   }
@@ -84,7 +83,7 @@ public record KeyToken(String id, String secret) {
     return new String(digits);
   }
 
-  /// Without the secret.
+  /// Omits the secret.
   @Override
   public String toString() {
     return PREFIX + id;

@@ -6,9 +6,10 @@ import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.Base64;
 
-/// Proves that the tokens go to the program that began the sign-in (PKCE, RFC 7636).
+/// A PKCE proof key (RFC 7636), which ensures that only the program that started a sign-in can
+/// obtain its tokens.
 ///
-/// @param verifier the secret, which is shown at the end
+/// @param verifier the secret, which is sent with the token request
 public record ProofKey(String verifier) {
   private static final int BYTES = 32;
 
@@ -18,7 +19,7 @@ public record ProofKey(String verifier) {
     return new ProofKey(encoded(bytes));
   }
 
-  /// The hash of the secret, which is shown at the beginning.
+  /// Returns the hash of the verifier, which is sent with the authorization request.
   public String challenge() {
     try {
       MessageDigest digest = MessageDigest.getInstance("SHA-256");

@@ -2,18 +2,18 @@ package io.scheduleddb.api.access;
 
 import java.util.Locale;
 
-/// What an API key allows. One says nothing of the others, but for `ADMIN`, which allows all.
+/// A permission of an API key. Scopes are independent, except that `ADMIN` implies all others.
 public enum Scope {
-  /// To look at jobs, queues and calendars.
+  /// Read jobs, queues and calendars.
   READ,
-  /// To create, change, pause and delete them.
+  /// Create, update, pause and delete jobs, queues and calendars.
   WRITE,
-  /// To have jobs delivered beside their schedule: trigger, redeliver, backfill.
+  /// Run jobs outside their schedule: trigger, redeliver and backfill.
   TRIGGER,
-  /// Everything, including keys, backups and the members of the cluster.
+  /// Everything, including keys, backups and cluster membership.
   ADMIN;
 
-  /// Its name as the API writes it.
+  /// Returns the name used in the API.
   public String text() {
     return name().toLowerCase(Locale.ROOT);
   }

@@ -5,15 +5,15 @@ import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;
 
-/// A name for scopes that mostly go together.
+/// A named set of scopes that are commonly granted together.
 public enum StandardRole {
-  /// Who looks after the cluster, or a namespace.
+  /// Administers the cluster or a namespace.
   ADMIN(Scope.ADMIN),
-  /// Who creates jobs.
+  /// Creates and changes jobs.
   EDITOR(Scope.READ, Scope.WRITE, Scope.TRIGGER),
-  /// Who has failed calls delivered again.
+  /// Monitors jobs and redelivers failed executions.
   OPERATOR(Scope.READ, Scope.TRIGGER),
-  /// Everybody else.
+  /// Has read-only access.
   VIEWER(Scope.READ);
 
   private final Set<Scope> scopes;
@@ -26,7 +26,7 @@ public enum StandardRole {
     return scopes;
   }
 
-  /// Its name as the API writes it.
+  /// Returns the name used in the API.
   public String text() {
     return name().toLowerCase(Locale.ROOT);
   }

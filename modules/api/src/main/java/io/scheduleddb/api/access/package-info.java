@@ -1,2 +1,2 @@
-/// Who may ask for what: API keys, and what each of them covers.
+/// Authentication and authorization: API keys, identities, scopes and bindings.
 package io.scheduleddb.api.access;

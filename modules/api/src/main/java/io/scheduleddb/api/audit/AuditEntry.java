@@ -2,19 +2,19 @@ package io.scheduleddb.api.audit;
 
 import org.jspecify.annotations.Nullable;
 
-/// What a request came to.
+/// An audited request and its result.
 ///
-/// @param subject what it was about: the id of a job, the name of a queue, and so on; null: nothing
-///   that has a name
-/// @param count how many things were changed, or how many such requests were refused
+/// @param subject the affected resource, such as a job ID or queue name; null if there is no single
+///   named resource
+/// @param count the number of resources changed, or of similar requests rejected
 public record AuditEntry(
     AuditedRequest request, @Nullable String subject, Result result, int count) {
 
   public enum Result {
     DONE("done"),
-    /// Without a key, or with one that isn't valid.
+    /// The key was missing or invalid.
     UNAUTHORIZED("unauthorized"),
-    /// With a key that doesn't allow it.
+    /// The key lacks the required permission.
     FORBIDDEN("forbidden");
 
     private final String text;

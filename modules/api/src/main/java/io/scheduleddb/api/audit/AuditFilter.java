@@ -3,11 +3,11 @@ package io.scheduleddb.api.audit;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// Which lines of the audit log are wanted. What is null doesn't matter.
+/// Selects records of the audit log. A null component matches everything.
 ///
-/// @param actor the name or the id of a key
-/// @param from the first instant
-/// @param to the first instant behind the last one
+/// @param actor the name or ID of a key
+/// @param from the start of the period (inclusive)
+/// @param to the end of the period (exclusive)
 public record AuditFilter(
     @Nullable String actor,
     @Nullable String address,
@@ -17,10 +17,10 @@ public record AuditFilter(
     @Nullable Instant from,
     @Nullable Instant to) {
 
-  /// All of them.
+  /// Matches every record.
   public static final AuditFilter NONE = new AuditFilter(null, null, null, null, null, null, null);
 
-  /// Whether a line is one of them.
+  /// Returns whether a record matches.
   public boolean shows(AuditRecord line) {
     AuditEntry entry = line.entry();
     AuditedRequest request = entry.request();

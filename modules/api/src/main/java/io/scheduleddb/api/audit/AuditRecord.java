@@ -8,28 +8,28 @@ import java.util.HexFormat;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// A line of the audit log. Each has a hash over itself and the hash of the one before, so that
-/// none can be changed, removed or added later without changing all that follow.
+/// A record of the audit log. Records form a hash chain: each hash covers the record and the
+/// previous hash, so changing, removing or inserting a record changes all later hashes.
 ///
-/// @param number one more than that of the line before
+/// @param number the previous record's number plus one
 /// @param hash SHA-256 in hexadecimal
 public record AuditRecord(long number, Instant at, AuditEntry entry, String hash) {
 
-  /// The line that follows `before`.
+  /// Creates the record that follows `before`.
   ///
-  /// @param before null: there is none yet
+  /// @param before null for the first record
   public static AuditRecord after(@Nullable AuditRecord before, Instant at, AuditEntry entry) {
     long number = before == null ? 1 : before.number + 1;
     String previous = before == null ? "" : before.hash;
     return new AuditRecord(number, at, entry, hash(previous, number, at, entry));
   }
 
-  /// Whether this is what was written behind the line with the hash `previous`.
+  /// Verifies this record's hash, given the hash of the `previous` record.
   public boolean follows(String previous) {
     return hash.equals(hash(previous, number, at, entry));
   }
 
-  /// Over lines of text, which anybody can put together from what the API shows.
+  /// Hashes plain lines of text, so that anyone can recompute the hash from an API response.
   private static String hash(String previous, long number, Instant at, AuditEntry entry) {
     AuditedRequest request = entry.request();
     String text =

@@ -2,13 +2,13 @@ package io.scheduleddb.api.audit;
 
 import org.jspecify.annotations.Nullable;
 
-/// A request, as the audit log names it.
+/// A request as recorded in the audit log.
 ///
-/// @param actor the name of the API key, or what stands for one
-/// @param key its id; null when there was none
-/// @param address where it came from
-/// @param action the method and the path, with `{id}` in the place of what it was about
+/// @param actor the name of the API key or other identity
+/// @param key the key's ID; null if the request had no key
+/// @param address the client's address
+/// @param action the method and path, with `{id}` as a placeholder for the subject
 public record AuditedRequest(String actor, @Nullable String key, String address, String action) {
-  /// The request that is served, where such a log is kept.
+  /// The request being served. Bound only if auditing is enabled.
   public static final ScopedValue<AuditedRequest> CURRENT = ScopedValue.newInstance();
 }

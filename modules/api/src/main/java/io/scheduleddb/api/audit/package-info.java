@@ -1,2 +1,2 @@
-/// The audit log: who asked for what, and what came of it.
+/// The audit log, which records who made each request and its result.
 package io.scheduleddb.api.audit;

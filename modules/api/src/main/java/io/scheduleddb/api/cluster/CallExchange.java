@@ -4,31 +4,34 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/// Port: between the node that leads and those that make calls for it. Any thread; nothing blocks.
+/// Port for communication between the leader and the nodes that make calls on its behalf.
+/// Thread-safe and non-blocking.
 public interface CallExchange {
-  /// The term of nobody.
+  /// The term reported when there is no leader to follow.
   long NOBODY = -1;
 
-  /// Of a node that is alone.
+  /// The exchange of a single node.
   CallExchange NONE = new Alone();
 
-  /// The term of the leader that this node follows; [#NOBODY] when it knows none, or leads itself.
+  /// Returns the term of the leader that this node follows, or [#NOBODY] if it knows no leader or
+  /// is the leader itself.
   long leader();
 
-  /// Sends a message to that leader; completes with its answer, or fails within `patience`.
-  CompletableFuture<byte[]> ask(byte[] message, Duration patience);
+  /// Sends a message to the leader. The future completes with the response, or fails within
+  /// `timeout`.
+  CompletableFuture<byte[]> ask(byte[] message, Duration timeout);
 
-  /// The names of the other members.
+  /// Returns the names of the other members.
   List<String> others();
 
-  /// For how many nanoseconds from now on this node, which leads, may have calls started if no
-  /// majority confirms it again; zero when it may have none started.
+  /// Returns for how many more nanoseconds this leader may start calls without another confirmation
+  /// from a majority. Zero means that it may not start any.
   long confirmedFor();
 
-  /// A time in nanoseconds that nobody sets, and that goes on while the machine is suspended.
+  /// Returns a monotonic time in nanoseconds, which keeps advancing while the machine is suspended.
   long nanos();
 
-  /// Has nobody to ask.
+  /// An exchange with no peers.
   final class Alone implements CallExchange {
     private Alone() {}
 
@@ -38,7 +41,7 @@ public interface CallExchange {
     }
 
     @Override
-    public CompletableFuture<byte[]> ask(byte[] message, Duration patience) {
+    public CompletableFuture<byte[]> ask(byte[] message, Duration timeout) {
       return CompletableFuture.failedFuture(new PeerLinkException("there is no leader", true));
     }
 

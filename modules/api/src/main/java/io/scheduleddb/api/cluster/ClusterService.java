@@ -2,27 +2,29 @@ package io.scheduleddb.api.cluster;
 
 import org.jspecify.annotations.Nullable;
 
-/// Port: the cluster, as users and other nodes ask for it. Implemented by the module `cluster`,
-/// called by the web. Methods that change something are passed on to the leader, block, and throw a
-/// `ProblemException` where they can't be met.
+/// Port for cluster operations requested by users and other nodes. The `cluster` module implements
+/// it, and `web` calls it. Methods that change something are forwarded to the leader, block, and
+/// throw a `ProblemException` on failure.
 public interface ClusterService {
 
-  /// What this node says of itself. Doesn't block.
+  /// Returns this node's status. Doesn't block.
   PeerStatus self();
 
-  /// What this node waits for before it is a member, in a sentence; null when it is one.
+  /// Returns a sentence that describes what this node is waiting for to become a member, or null if
+  /// it is a member.
   @Nullable String waitingFor();
 
-  /// Adds a node; does nothing when it is a member.
+  /// Adds a node. Does nothing if it is already a member.
   void join(PeerLink.JoinRequest request);
 
-  /// Removes a member, by the name of its node or its peer id.
+  /// Removes a member, given its node name or peer ID.
   void remove(String id);
 
-  /// Hands the leadership over, to a node by its name or peer id; null: to whoever is fit.
+  /// Transfers leadership to the node with the given name or peer ID, or to any suitable node if
+  /// `id` is null.
   void lead(@Nullable String id);
 
-  /// Has every replica look at its content, for comparison; what comes of it is in
+  /// Makes every replica hash its content for comparison. The result appears in
   /// `ClusterView.content`.
   void check();
 }

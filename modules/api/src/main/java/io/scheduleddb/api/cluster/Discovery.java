@@ -4,25 +4,25 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Port: finds the HTTP addresses of peers.
+/// Port for discovering the HTTP addresses of peers.
 ///
-/// What it finds makes nobody a member and removes nobody: an empty answer means only that nothing
-/// was found.
+/// Discovery alone never adds or removes a member. An empty result only means that no peer was
+/// found.
 public interface Discovery extends AutoCloseable {
 
-  /// The peers that can be seen now, as `host:http_port`; may hold this node, may be incomplete.
-  /// May block on the network for a few seconds; never throws for what the network does. One
-  /// thread.
+  /// Returns the currently visible peers as `host:http_port`. The result may include this node and
+  /// may be incomplete. May block on the network for a few seconds, but never throws because of a
+  /// network error. Not thread-safe.
   Set<String> peers();
 
-  /// Which of `nodes`, names of members, the platform says are gone for good: on Kubernetes those
-  /// whose ordinal isn't below the number of replicas of the StatefulSet. Nobody when that isn't
-  /// known for certain. As [#peers], may block. Any thread.
+  /// Returns the names in `nodes` that the platform reports as permanently removed, or an empty set
+  /// if it isn't certain. On Kubernetes, these are the pods whose ordinal is at least the
+  /// StatefulSet's replica count. May block like [#peers]. Thread-safe.
   default Set<String> gone(Set<String> nodes) {
     return Set.of();
   }
 
-  /// What was wrong at the last attempt, in a sentence; null when all went well.
+  /// Returns a sentence that describes why the last lookup failed, or null if it succeeded.
   default @Nullable String trouble() {
     return null;
   }
@@ -30,11 +30,11 @@ public interface Discovery extends AutoCloseable {
   @Override
   void close();
 
-  /// What a strategy may need; null or empty where the user said nothing.
+  /// The settings that a strategy may need. Unset values are null or empty.
   ///
   /// @param node the name of this node
-  /// @param httpAddress under which the others reach this node's API
-  /// @param peers `PEERS`, each as it was written
+  /// @param httpAddress the address at which other nodes reach this node's API
+  /// @param peers the entries of `PEERS`, as written
   /// @param dnsName `DNS_NAME`
   /// @param namespace `KUBERNETES_NAMESPACE`
   /// @param service `KUBERNETES_SERVICE_NAME`

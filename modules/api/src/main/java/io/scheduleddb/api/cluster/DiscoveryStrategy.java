@@ -1,10 +1,12 @@
 package io.scheduleddb.api.cluster;
 
-/// A way to find peers. Providers of this service are chosen by name (`DISCOVERY_STRATEGY`).
+/// A service provider for peer discovery, selected by name with `DISCOVERY_STRATEGY`.
 public interface DiscoveryStrategy {
   String name();
 
-  /// Opens it. Throws an [IllegalArgumentException] that names the setting, its value and what is
-  /// allowed when the setup can't be used.
+  /// Starts discovery.
+  ///
+  /// @throws IllegalArgumentException if a setting is invalid; the message names the setting, its
+  ///   value and what is allowed
   Discovery open(Discovery.Setup setup);
 }

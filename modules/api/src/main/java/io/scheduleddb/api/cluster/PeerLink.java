@@ -8,48 +8,50 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// Port: asks other nodes, at their HTTP addresses (`host:port`). Any thread.
+/// Port for sending requests to other nodes at their HTTP addresses (`host:port`). Thread-safe.
 ///
-/// What isn't answered fails with a [PeerLinkException]; what the other node refuses, with its
-/// `ProblemException`.
+/// A request that gets no response fails with a [PeerLinkException]. A request that the other node
+/// rejects fails with that node's `ProblemException`.
 public interface PeerLink extends AutoCloseable {
 
-  /// What a node says of itself. Blocks, for two seconds at most.
+  /// Returns a node's status. Blocks for at most two seconds.
   PeerStatus self(String address);
 
-  /// Asks to be added to the cluster that the node at `address` belongs to; any member passes it on
-  /// to the leader. Returns when the peer is a member. Blocks, for up to `patience`.
-  void join(String address, JoinRequest request, Duration patience);
+  /// Asks to join the cluster of the node at `address`, which forwards the request to the leader.
+  /// Blocks until the peer is a member, for at most `timeout`.
+  void join(String address, JoinRequest request, Duration timeout);
 
-  /// Has the leader at `address` remove a member. Blocks.
-  void remove(String address, String id, Duration patience);
+  /// Asks the leader at `address` to remove a member. Blocks.
+  void remove(String address, String id, Duration timeout);
 
-  /// Has the leader at `address` hand the leadership over to `id`, null: to whoever is fit. Blocks.
-  void lead(String address, @Nullable String id, Duration patience);
+  /// Asks the leader at `address` to transfer leadership to `id`, or to any suitable node if `id`
+  /// is null. Blocks.
+  void lead(String address, @Nullable String id, Duration timeout);
 
-  /// Sends a message of the log's own protocol; completes with the answer. Doesn't block.
-  CompletableFuture<byte[]> send(String address, Topic topic, byte[] message, Duration patience);
+  /// Sends a message of the internal protocol without blocking. The future completes with the
+  /// response.
+  CompletableFuture<byte[]> send(String address, Topic topic, byte[] message, Duration timeout);
 
-  /// Downloads a consistent copy of the store of the node at `address` to the file `into`,
-  /// verified; returns what it holds. Blocks as long as bytes keep coming.
+  /// Downloads and verifies a consistent copy of the store of the node at `address`, and returns
+  /// its log position. Blocks for as long as data keeps arriving.
   LogPosition download(String address, Path into);
 
   @Override
   void close();
 
-  /// What a message is about.
+  /// The type of a message.
   enum Topic {
-    /// Commands for the leader to log.
+    /// Commands for the leader to append to the log.
     PROPOSE,
-    /// Asks the leader how far the log must be applied for a read.
+    /// Asks the leader for the log index that must be applied before a read.
     READ,
-    /// The leader asks whether it still is, and tells and asks how things stand.
+    /// The leader confirms its leadership and exchanges status with a member.
     PULSE,
-    /// A node that has started tells at which IP address it is, and asks where the others are.
+    /// A newly started node announces its IP address and asks for those of the others.
     PLACES,
-    /// The leader, before it hands over, asks a member which others that would reach as leader.
+    /// Before transferring leadership, the leader asks a member which nodes it can reach.
     REACH,
-    /// A member asks the leader for calls to make, and tells what came of others.
+    /// A member asks the leader for calls to make, and reports the results of earlier calls.
     CALLS,
     /// A damaged node asks the leader to verify its whole store and then to confirm that it leads.
     /// The message is the cluster id as text.
@@ -58,14 +60,15 @@ public interface PeerLink extends AutoCloseable {
     KEYS
   }
 
-  /// The answering side of [#send]. Doesn't block; refuses with a `ProblemException` in the future.
+  /// The receiving side of [#send]. Doesn't block, and rejects a message by failing the future with
+  /// a `ProblemException`.
   @FunctionalInterface
   interface Handler {
     CompletableFuture<byte[]> answer(Topic topic, byte[] message);
   }
 
-  /// A node that wants to be a member.
+  /// A node's request to become a member.
   ///
-  /// @param cluster the id of the cluster that it means
+  /// @param cluster the ID of the cluster to join
   record JoinRequest(Peer peer, String clusterName, UUID cluster, Duration slotGap) {}
 }

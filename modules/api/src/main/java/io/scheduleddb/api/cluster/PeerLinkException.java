@@ -1,19 +1,19 @@
 package io.scheduleddb.api.cluster;
 
-/// Another node didn't answer.
+/// Thrown when another node doesn't respond.
 public final class PeerLinkException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   private final boolean sent;
 
-  /// @param sent whether the other node may have got the question; false only when it certainly
-  ///   hasn't, so that asking another, or again, can't do a thing twice
+  /// @param sent whether the other node may have received the request; false only if it certainly
+  ///   did not, so that a retry can't cause a duplicate
   public PeerLinkException(String message, boolean sent) {
     super(message, null, false, false);
     this.sent = sent;
   }
 
-  /// Whether the other node may have got the question.
+  /// Returns whether the other node may have received the request.
   public boolean sent() {
     return sent;
   }

@@ -7,17 +7,17 @@ import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// What a node says of itself: `GET /cluster/self`.
+/// A node's status, as returned by `GET /cluster/self`.
 ///
-/// @param clusterName `CLUSTER_NAME`; nodes of different names have nothing to do with each other
-/// @param cluster the id of the cluster that it belongs to, or has founded; null while it has none
-/// @param slotGap `SLOT_GAP`, which all nodes of a cluster share
-/// @param endorses the peer id of the founder that it has chosen; null when it has chosen none
-/// @param leader the HTTP address of the leader that it follows, or its own when it leads; null
-///   when it knows none
-/// @param members the peer ids of the members, as far as it knows
-/// @param time its clock
-/// @param logFormat the newest format of the log that it reads, see `LogFormat`
+/// @param clusterName `CLUSTER_NAME`; nodes with different cluster names ignore each other
+/// @param cluster the ID of the cluster that it belongs to or has founded; null if there is none
+///   yet
+/// @param slotGap `SLOT_GAP`, which is the same on all nodes of a cluster
+/// @param endorses the peer ID of the founder that it has chosen, or null
+/// @param leader the HTTP address of the leader, which may be this node; null if unknown
+/// @param members the peer IDs of the members that it knows
+/// @param time the current time on its clock
+/// @param logFormat the newest log format that it can read; see `LogFormat`
 public record PeerStatus(
     Peer peer,
     String clusterName,
@@ -30,13 +30,13 @@ public record PeerStatus(
     Instant time,
     int logFormat) {
 
-  /// How far a node has come.
+  /// A node's membership stage.
   public enum Stage {
-    /// It belongs to no cluster yet.
+    /// The node doesn't belong to a cluster yet.
     FORMING,
-    /// It has the id of a cluster, and is a member or about to be added.
+    /// The node has a cluster ID, and is a member or about to be added.
     MEMBER,
-    /// It was a member and was removed.
+    /// The node was removed from its cluster.
     REMOVED
   }
 

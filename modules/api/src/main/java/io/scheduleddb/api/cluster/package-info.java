@@ -1,2 +1,2 @@
-/// The ports between nodes: how they find each other, ask each other, and take in others.
+/// Ports for peer discovery, communication between nodes and cluster membership.
 package io.scheduleddb.api.cluster;

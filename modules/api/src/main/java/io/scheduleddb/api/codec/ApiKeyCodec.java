@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// An API key as it lies in the log and in the store: the message `ApiKey` of `log.proto`.
+/// Encodes an API key for the log and the store, as the `ApiKey` message of `log.proto`.
 public final class ApiKeyCodec {
   private ApiKeyCodec() {}
 
@@ -42,7 +42,7 @@ public final class ApiKeyCodec {
     key.binding().namespaces().forEach(namespace -> out.maybeText(10, namespace));
   }
 
-  /// Written out: the order of the enum may change.
+  /// Uses explicit values, because the order of the enum constants may change.
   private static int bit(Scope scope) {
     return switch (scope) {
       case READ -> 1;

@@ -6,7 +6,8 @@ import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// What came of a call, in the log and between nodes: `Result` of `log.proto`.
+/// Encodes the result of a call for the log and for other nodes, as the `Result` message of
+/// `log.proto`.
 public final class AttemptResultCodec {
   private AttemptResultCodec() {}
 

@@ -1,15 +1,15 @@
 package io.scheduleddb.api.codec;
 
-/// A name and its text, such as a header or a label: `Pair` of `log.proto`.
+/// A name and value, such as a header or label: the `Pair` message of `log.proto`.
 public record NamedText(String name, String text) {
 
-  /// Writes the message that `out` is in.
+  /// Writes the fields of `named` to the current message.
   public static void write(ProtoWriter out, NamedText named) {
     out.text(1, named.name);
     out.text(2, named.text);
   }
 
-  /// Reads the message that `in` stands in, to its end.
+  /// Reads the remaining fields of the current message.
   public static NamedText read(ProtoReader in) {
     String name = "";
     String text = "";

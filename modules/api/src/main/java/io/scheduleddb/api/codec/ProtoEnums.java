@@ -13,8 +13,9 @@ import io.scheduleddb.api.schedule.DstRules;
 import io.scheduleddb.api.schedule.Schedule.Dialect;
 import java.util.List;
 
-/// The numbers by which the constants of an enum are known in the log: their places in `constants`,
-/// which only ever grows at its end. Not the ordinals, which belong to the source code.
+/// Maps enum constants to their numbers in the log. A constant's number is its index in
+/// `constants`, which is append-only. Ordinals are not used, because reordering the source would
+/// change them.
 public record ProtoEnums<E extends Enum<E>>(List<E> constants) {
   public static final ProtoEnums<Misfire> MISFIRE =
       new ProtoEnums<>(List.of(Misfire.FIRE_ALL, Misfire.FIRE_LAST, Misfire.SKIP));
@@ -75,7 +76,7 @@ public record ProtoEnums<E extends Enum<E>>(List<E> constants) {
     return constants.indexOf(constant);
   }
 
-  /// The constant that field `in` names; the first when the field was left out.
+  /// Reads the current field as a constant. An absent field means the first constant.
   public E read(ProtoReader in) {
     long number = in.number();
     if (number < 0 || number >= constants.size()) {

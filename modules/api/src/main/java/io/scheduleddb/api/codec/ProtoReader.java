@@ -10,20 +10,20 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
 
-/// Reads what [ProtoWriter] wrote: `next()` moves to a field, then exactly one method takes its
-/// value or `skip()` passes over it. Anything that isn't the wire format, or a value of another
-/// wire type than asked for, is an [UnreadableMessageException]. One thread at a time.
+/// Reads the output of [ProtoWriter]. Call `next()` to advance to a field, then either read its
+/// value with exactly one method or call `skip()`. Malformed input or an unexpected wire type
+/// causes an [UnreadableMessageException]. Not thread-safe.
 public final class ProtoReader {
   private static final int VARINT = 0;
   private static final int FIXED64 = 1;
   private static final int LENGTH = 2;
   private static final int FIXED32 = 5;
-  private static final int MOST_FIELDS = (1 << 29) - 1;
+  private static final int MAX_FIELD_NUMBER = (1 << 29) - 1;
 
   private final byte[] bytes;
   private int position;
 
-  /// Where the current message ends.
+  /// The offset at which the current message ends.
   private int end;
 
   private int field;
@@ -34,7 +34,7 @@ public final class ProtoReader {
     this.end = bytes.length;
   }
 
-  /// Moves to the next field of the current message; false at its end.
+  /// Advances to the next field of the current message, or returns false at its end.
   public boolean next() {
     if (position == end) {
       field = 0;
@@ -43,14 +43,14 @@ public final class ProtoReader {
     long tag = varint();
     type = (int) tag & 7;
     long number = tag >>> 3;
-    if (number == 0 || number > MOST_FIELDS) {
+    if (number == 0 || number > MAX_FIELD_NUMBER) {
       throw new UnreadableMessageException("field " + number);
     }
     field = (int) number;
     return true;
   }
 
-  /// The number of the field moved to.
+  /// Returns the number of the current field.
   public int field() {
     return field;
   }
@@ -98,7 +98,7 @@ public final class ProtoReader {
     return Instant.ofEpochMilli(zigzag >>> 1 ^ -(zigzag & 1));
   }
 
-  /// A nested message whose field 1 is an instant.
+  /// Reads a nested message whose field 1 is an instant.
   public Instant nestedTime() {
     return message(inner -> {
       Instant time = Instant.EPOCH;
@@ -113,7 +113,7 @@ public final class ProtoReader {
     });
   }
 
-  /// Adds a repeated field, packed or not, to `before`.
+  /// Returns `before` followed by the values of a repeated field, which may be packed.
   public List<Instant> times(List<Instant> before) {
     List<Instant> all = new ArrayList<>(before);
     if (type == VARINT) {
@@ -163,7 +163,7 @@ public final class ProtoReader {
     return Arrays.copyOfRange(bytes, start, start + length);
   }
 
-  /// A nested message; `body` reads fields until there are no more.
+  /// Reads a nested message. `body` must consume all of its fields.
   public <T> T message(Function<ProtoReader, T> body) {
     expect(LENGTH);
     int length = length();
@@ -183,15 +183,15 @@ public final class ProtoReader {
     long length = varint();
     if (length < 0 || length > end - position) {
       throw new UnreadableMessageException(
-          length + " bytes, of which " + (end - position) + " are there");
+          "expected " + length + " bytes, but only " + (end - position) + " remain");
     }
     return (int) length;
   }
 
-  /// Passes over so many bytes; where they begin.
+  /// Skips `count` bytes and returns the offset of the first.
   private int take(int count) {
     if (count > end - position) {
-      throw new UnreadableMessageException("it ends within field " + field);
+      throw new UnreadableMessageException("message truncated in field " + field);
     }
     int start = position;
     position += count;
@@ -207,7 +207,7 @@ public final class ProtoReader {
         return value;
       }
     }
-    throw new UnreadableMessageException("a number of more than ten bytes");
+    throw new UnreadableMessageException("varint longer than ten bytes");
   }
 
   private void expect(int expected) {

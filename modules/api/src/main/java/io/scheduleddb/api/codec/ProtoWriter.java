@@ -12,16 +12,15 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/// Writes the protobuf wire format into one growing buffer. A nested message is written where it
-/// will stay and its length put in front afterwards, so no size is worked out beforehand:
-/// protobuf's own writer wants every length first, which means walking every record twice. Fields
-/// come in the order of the calls; by ascending number the bytes are those that protobuf's own code
-/// writes.
+/// Writes the protobuf wire format into a single growing buffer. A nested message is written in
+/// place and its length is inserted afterward. This avoids the separate pass that protobuf's own
+/// writer needs to compute sizes. Fields are written in call order; if that is ascending field
+/// order, the output is identical to protobuf's.
 ///
-/// Methods leave out a field that has its default, those named `maybe` only one that is null. An
-/// instant or a span that isn't whole milliseconds, or text that isn't valid Unicode, is refused:
-/// the leader applies the command itself and the followers what they read, and both must be equal.
-/// One thread at a time.
+/// Most methods omit a field that has its default value; the `maybe` methods omit only null.
+/// Instants and durations that aren't whole milliseconds, and strings that aren't valid Unicode,
+/// are rejected. They would not survive encoding, and the leader applies the original command while
+/// followers apply the decoded one. Not thread-safe.
 public final class ProtoWriter {
   private static final int VARINT = 0;
   private static final int FIXED64 = 1;
@@ -30,15 +29,15 @@ public final class ProtoWriter {
   private byte[] bytes = new byte[1024];
   private int size;
 
-  /// Empty.
+  /// Creates an empty writer.
   public ProtoWriter() {}
 
-  /// How many bytes are written.
+  /// Returns the number of bytes written.
   public int size() {
     return size;
   }
 
-  /// Forgets what was written after the first `size` bytes.
+  /// Discards everything after the first `size` bytes.
   public void truncate(int size) {
     this.size = size;
   }
@@ -80,7 +79,7 @@ public final class ProtoWriter {
     }
   }
 
-  /// A packed field.
+  /// Writes a packed repeated field.
   public void times(int field, List<Instant> values) {
     if (!values.isEmpty()) {
       message(field, values, (out, all) -> all.forEach(each -> out.varint(zigzag(millis(each)))));
@@ -114,7 +113,7 @@ public final class ProtoWriter {
     }
   }
 
-  /// Bytes as they are.
+  /// Writes raw bytes.
   public void octets(int field, byte[] value) {
     tag(field, LENGTH);
     varint(value.length);
@@ -123,7 +122,7 @@ public final class ProtoWriter {
     size += value.length;
   }
 
-  /// A nested message, present even when it is empty.
+  /// Writes a nested message, even if it is empty.
   public <T> void message(int field, T value, BiConsumer<ProtoWriter, ? super T> body) {
     tag(field, LENGTH);
     reserve(1);
@@ -161,7 +160,7 @@ public final class ProtoWriter {
       utf8.get(bytes, size, length);
       size += length;
     } catch (CharacterCodingException e) {
-      throw new IllegalArgumentException("text with half a surrogate pair", e);
+      throw new IllegalArgumentException("text contains an unpaired surrogate", e);
     }
   }
 

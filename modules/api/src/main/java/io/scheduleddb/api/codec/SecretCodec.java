@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A secret as it lies in the store: the message `Secret` of `log.proto`.
+/// Encodes a secret for the store, as the `Secret` message of `log.proto`.
 public final class SecretCodec {
   private SecretCodec() {}
 

@@ -2,8 +2,7 @@ package io.scheduleddb.api.codec;
 
 import org.jspecify.annotations.Nullable;
 
-/// Bytes that this node doesn't understand: damaged, or written by a newer version. Trying again
-/// doesn't help.
+/// Thrown when a message is corrupt or was written by a newer version. Retrying won't help.
 public final class UnreadableMessageException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -1,3 +1,3 @@
-/// Records as protobuf messages, in the log, in the store and between nodes; read and written
-/// without generated code.
+/// Protobuf encoding, without generated code, of records in the log, in the store and between
+/// nodes.
 package io.scheduleddb.api.codec;

@@ -6,25 +6,24 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 
-/// One try to deliver an occurrence, as it is kept in the ledger.
+/// One attempt to deliver an occurrence, as recorded in the ledger.
 ///
-/// @param number 1 for the first
-/// @param node the id of the node that made the call
+/// @param number 1 for the first attempt
+/// @param node the ID of the node that made the call
 /// @param fence the call's `Scheduled-Fence`; before log format 18, the log index of its grant
-/// @param lateness from the instant the attempt was to start until it did
-/// @param result what came of it
-/// @param waited how long it stood in line before that instant, for its queue or for other jobs
-///   with its key
+/// @param lateness the time from its planned start to its actual start
+/// @param result the result of the call
+/// @param waited how long it waited for its queue or concurrency key before its planned start
 public record Attempt(
     int number, String node, long fence, Duration lateness, Result result, Duration waited) {
-  /// One that didn't wait.
+  /// Creates an attempt that didn't wait in a queue.
   public Attempt(int number, String node, long fence, Duration lateness, Result result) {
     this(number, node, fence, lateness, result, Duration.ZERO);
   }
 
-  /// The same without what the receiver asked for.
+  /// Returns a copy without the receiver's `Retry-After` value.
   public Attempt withoutRetryAfter() {
-    Result less =
+    Result stripped =
         new Result(
             result.startedAt,
             result.endedAt,
@@ -33,25 +32,26 @@ public record Attempt(
             result.errorType,
             result.errorMessage,
             null);
-    return new Attempt(number, node, fence, lateness, less, waited);
+    return new Attempt(number, node, fence, lateness, stripped, waited);
   }
 
-  /// Roughly how much text there is in it, in characters.
+  /// Returns the approximate size of the attempt's text, in characters.
   public int length() {
     int length = node.length();
     length += result.excerpt == null ? 0 : result.excerpt.length();
     return length + (result.errorMessage == null ? 0 : result.errorMessage.length());
   }
 
-  /// What came of a call. Instants are cut to whole milliseconds, as everything that is logged, and
-  /// `retryAfter` is rounded up: a receiver that names a date isn't called before.
+  /// The result of a call. Instants are truncated to milliseconds, like everything in the log.
+  /// `retryAfter` is rounded up, so that a retry never starts before the time that the receiver
+  /// requested.
   ///
-  /// @param httpStatus the status of the response, 0 when there was none
-  /// @param excerpt the first 1024 bytes of the response, as far as they are UTF-8 text; null when
+  /// @param httpStatus the status code, or 0 if there was no response
+  /// @param excerpt the valid UTF-8 text in the first 1024 bytes of the response body; null if
   ///   there was no body
-  /// @param errorType null when the receiver answered 2xx
+  /// @param errorType null if the receiver responded with 2xx
   /// @param errorMessage one line of at most 500 characters
-  /// @param retryAfter what the receiver asked for, measured from `endedAt`
+  /// @param retryAfter the delay that the receiver requested, measured from `endedAt`
   public record Result(
       Instant startedAt,
       Instant endedAt,

@@ -9,16 +9,16 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Port: makes calls.
+/// Port for making HTTP calls to receivers.
 public interface Courier extends AutoCloseable {
 
-  /// Makes one call and reports what came of it, once, on a thread of its own. Returns at once;
-  /// never throws. The whole call, from connecting to the end of the response, takes no longer than
-  /// the target's timeout. How many run at once is the caller's to bound.
+  /// Starts a call and returns immediately. Never throws. The result is reported exactly once, on
+  /// another thread. The target's timeout limits the whole call, from connecting to the end of the
+  /// response. The caller is responsible for limiting concurrency.
   Ongoing deliver(Delivery delivery, Caller caller);
 
-  /// Why no call to `url` will be made, which continues a sentence about it; null when calls are
-  /// made, or when that can't be told yet. May block for a moment.
+  /// Returns the reason why `url` can't be called, as the predicate of a sentence about the URL.
+  /// Returns null if it can be called, or if that can't be determined yet. May block briefly.
   default @Nullable String objection(String url) {
     return null;
   }
@@ -29,61 +29,62 @@ public interface Courier extends AutoCloseable {
     return true;
   }
 
-  /// Ends what still runs after `patience`; each such call reports `CANCELLED`. Returns when all
-  /// have reported.
-  void drain(Duration patience);
+  /// Waits up to `gracePeriod` for the calls in flight, then aborts the rest, which report
+  /// `CANCELLED`. Returns when every call has reported its result.
+  void drain(Duration gracePeriod);
 
   @Override
   void close();
 
-  /// A call that was handed in.
+  /// A handle to a call in flight.
   @FunctionalInterface
   interface Ongoing {
-    /// Breaks the call off: it reports `CANCELLED`, soon, unless it has ended. The receiver may
-    /// have got it all the same. Any thread; doesn't wait.
+    /// Aborts the call, which soon reports `CANCELLED` unless it has already ended. The receiver
+    /// may still have received the request. Thread-safe and non-blocking.
     void abort();
   }
 
-  /// Whoever wants a call made. Called on the courier's threads; must be quick.
+  /// Callbacks for a call. They run on the courier's threads and must return quickly.
   @FunctionalInterface
   interface Caller {
-    /// The call was made, or tried.
+    /// Reports the result of the call, whether or not it succeeded.
     void ended(Attempt.Result result);
 
-    /// Whether the call may still be made. Asked once, when the connection stands, right before the
-    /// first byte of the request is written. After a no nothing is written, and [#withheld] follows
-    /// in place of [#ended].
+    /// Returns whether the call may still be made. Called once, after connecting and immediately
+    /// before the first byte of the request is written. If it returns false, nothing is written and
+    /// [#withheld] is called instead of [#ended].
     default boolean mayStart() {
       return true;
     }
 
-    /// The call wasn't made: no byte of the request has left.
+    /// Reports that the call was not made: no byte of the request was sent.
     default void withheld() {}
 
-    /// As [#ended], of a call that another node made, or tried to.
+    /// Like [#ended], for a call that another node attempted.
     ///
-    /// @param node its name
-    /// @param sent whether a byte of the request may have left
+    /// @param node the name of that node
+    /// @param sent whether any byte of the request may have been sent
     default void endedElsewhere(Attempt.Result result, String node, boolean sent) {
       ended(result);
     }
 
-    /// Another node was to make the call, and isn't heard of any more: nobody knows whether it did.
+    /// Reports that contact with the node assigned to the call was lost, so it is unknown whether
+    /// the call was made.
     ///
-    /// @param node its name
+    /// @param node the name of that node
     default void lost(String node) {}
   }
 
-  /// One call to make.
+  /// A call to make.
   ///
-  /// @param due the due instant of the occurrence
-  /// @param webhookId the stable id of the occurrence
+  /// @param due the scheduled time of the occurrence
+  /// @param webhookId the stable ID of the occurrence
   /// @param fence the leader's log index when it started the call
-  /// @param trace what the receiver is told of the trace; null: nothing
-  /// @param queue the name of the job's queue; null: it is in none
+  /// @param trace the trace context to send to the receiver, or null
+  /// @param queue the name of the job's queue, or null
   /// @param signing the secrets that sign the call
-  /// @param others the names of other nodes that may make it
-  /// @param confidential whether there are secrets in it
+  /// @param others the names of other nodes that may make the call
+  /// @param confidential whether the call contains secrets
   record Delivery(
       JobId job,
       boolean recurring,
@@ -102,7 +103,7 @@ public interface Courier extends AutoCloseable {
       others = List.copyOf(others);
     }
 
-    /// One in no queue, which no secret signs, and no other node makes.
+    /// Creates a local call with no queue and no signing secrets.
     public Delivery(
         JobId job,
         boolean recurring,
@@ -117,7 +118,8 @@ public interface Courier extends AutoCloseable {
           false);
     }
 
-    /// The same call with secrets in it: in its target, and those that sign it.
+    /// Returns a confidential copy, with a target whose secrets are resolved and with signing
+    /// secrets.
     public Delivery with(Target other, List<String> secrets) {
       return new Delivery(
           job, recurring, other, due, attempt, webhookId, fence, trace, queue, secrets, others,

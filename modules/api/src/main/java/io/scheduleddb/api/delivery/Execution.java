@@ -5,11 +5,12 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What the ledger knows of one occurrence.
+/// The ledger's record of one occurrence.
 ///
 /// @param outcome null while it is open
-/// @param reason why it was skipped, missed, cancelled or unknown; or the user's for wanting it
-/// @param origin where it comes from
+/// @param reason why it was skipped, missed, cancelled or unknown, or the user's reason for
+///   requesting it
+/// @param origin what started it
 public record Execution(
     Instant due,
     @Nullable Outcome outcome,
@@ -17,7 +18,7 @@ public record Execution(
     @Nullable String reason,
     List<Attempt> attempts,
     SlotEntry.Origin origin) {
-  /// Of the schedule.
+  /// Creates a scheduled execution.
   public Execution(
       Instant due,
       @Nullable Outcome outcome,
@@ -31,7 +32,7 @@ public record Execution(
     attempts = List.copyOf(attempts);
   }
 
-  /// The same with these attempts.
+  /// Returns a copy with the given attempts.
   public Execution with(List<Attempt> attempts) {
     return new Execution(due, outcome, recordedAt, reason, attempts, origin);
   }

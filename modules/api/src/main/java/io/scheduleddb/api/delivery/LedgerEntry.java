@@ -12,29 +12,29 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// An occurrence that is over, in a list over the ledgers of many jobs.
+/// A finished occurrence in a list that spans the ledgers of many jobs.
 ///
-/// @param job the number of its job
-/// @param id the id of its job
+/// @param job the job's number
+/// @param id the job's ID
 public record LedgerEntry(long job, JobId id, Execution execution) {
   public LedgerEntry {
     Invariant.check(execution.recordedAt() != null, "over without an outcome", execution);
   }
 
-  /// Where it stands in such a list.
+  /// Returns this entry's position in the list.
   public Place place() {
     return new Place(Objects.requireNonNull(execution.recordedAt()), job, execution.due());
   }
 
-  /// Which of them a list shows: those that meet every condition.
+  /// Selects the entries that meet all of the conditions.
   ///
-  /// @param outcomes any of these; never empty
-  /// @param jobs of any of these; empty: of all jobs
-  /// @param labels all of these, as the job has them now
-  /// @param queues of jobs that are in one of these now; empty: whatever their queue
-  /// @param from recorded at this instant or later; null: whenever
-  /// @param to recorded before this instant; null: whenever
-  /// @param namespace of jobs in this one; null: in any
+  /// @param outcomes the accepted outcomes; never empty
+  /// @param jobs the accepted jobs; empty for any
+  /// @param labels labels that the job must currently have
+  /// @param queues the job must currently be in one of these; empty for any
+  /// @param from the earliest recording time (inclusive), or null
+  /// @param to the latest recording time (exclusive), or null
+  /// @param namespace the job's namespace, or null for any
   public record Filter(
       Set<Outcome> outcomes,
       Set<JobId> jobs,
@@ -51,7 +51,7 @@ public record LedgerEntry(long job, JobId id, Execution execution) {
       Invariant.check(!outcomes.isEmpty(), "no outcome asked for", labels);
     }
 
-    /// Of one job or, without it, of all, in whatever queue.
+    /// Creates a filter for one job, or for all jobs if `job` is null, in any queue.
     public Filter(
         Set<Outcome> outcomes,
         @Nullable JobId job,
@@ -61,29 +61,29 @@ public record LedgerEntry(long job, JobId id, Execution execution) {
       this(outcomes, job == null ? Set.of() : Set.of(job), labels, Set.of(), from, to, null);
     }
 
-    /// The same for jobs with these labels, in these queues.
+    /// Returns a copy with different labels and queues.
     public Filter in(Map<String, String> otherLabels, Set<String> otherQueues) {
       return new Filter(outcomes, jobs, otherLabels, otherQueues, from, to, namespace);
     }
   }
 
-  /// How far such a list has come. It goes from the newest record to the oldest, so that nothing
-  /// that is recorded meanwhile comes into it.
+  /// A cursor into the list. The list is ordered from newest to oldest, so entries that are
+  /// recorded during pagination don't appear in it.
   public record Place(Instant recordedAt, long job, Instant due) {}
 
-  /// A part of such a list.
+  /// One page of the list.
   ///
-  /// @param page those that were read whole, and those that lack their attempts
-  /// @param next where it goes on; null at its end. There may be a next part behind an empty one: a
-  ///   search looks at so many occurrences, and then at the rest when it is asked again
+  /// @param page the fully loaded entries, followed by entries whose attempts aren't loaded
+  /// @param next the cursor for the next page, or null at the end. An empty page can have a
+  ///   successor, because each request scans a limited number of occurrences.
   public record Page(PartialPage<LedgerEntry, LedgerEntry> page, @Nullable Place next) {
-    /// One that was read whole.
+    /// Creates a fully loaded page.
     public Page(List<LedgerEntry> items, @Nullable Place next) {
       this(PartialPage.whole(items), next);
     }
   }
 
-  /// The same occurrence, as `execution` has it.
+  /// Returns a copy with the given execution.
   public LedgerEntry with(Execution execution) {
     return new LedgerEntry(job, id, execution);
   }

@@ -9,12 +9,12 @@ import java.util.Comparator;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/// Something that somebody is still to be told: how an occurrence ended, and what that means.
+/// A pending notification about the outcome of an occurrence.
 ///
-/// @param place where it stands among those that wait
-/// @param failures how many occurrences of the job have failed in a row; before a [Kind#RECOVERED],
-///   had
-/// @param at when it came about
+/// @param place its position among the pending notices
+/// @param failures the job's consecutive failures; for [Kind#RECOVERED], the number before the
+///   recovery
+/// @param at when the event happened
 public record Notice(Place place, Kind kind, Outcome outcome, int failures, Instant at) {
   private static final String OVERFLOW_JOB = "notice-overflow";
 
@@ -23,47 +23,47 @@ public record Notice(Place place, Kind kind, Outcome outcome, int failures, Inst
     return new JobId(namespace.qualify(OVERFLOW_JOB));
   }
 
-  /// Returns how many notifications this stands for.
+  /// Returns the number of notifications that this notice represents.
   public int count() {
     return kind == Kind.MERGED ? failures : 1;
   }
 
-  /// What it is about.
+  /// The event that a notice reports.
   public enum Kind {
     /// An occurrence failed.
     FAILED,
     /// An occurrence should have been delivered and wasn't.
     MISSED,
-    /// Occurrences had failed, and this one was completed.
+    /// An occurrence completed after earlier failures.
     RECOVERED,
-    /// The last of too many failures in a row: the job is paused.
+    /// The job was paused after too many consecutive failures.
     PAUSED,
-    /// An occurrence was completed.
+    /// An occurrence completed.
     COMPLETED,
-    /// Stands for `failures` notifications that were merged while they were held at a limit.
+    /// Represents `failures` notifications that were merged while they were held at a limit.
     MERGED;
 
-    /// The name in the API.
+    /// Returns the name used in the API.
     public String text() {
       return name().toLowerCase(Locale.ROOT);
     }
   }
 
-  /// Notices for one address come in the order of the log.
+  /// The key of a notice. Notices for the same URL are sorted in log order.
   ///
-  /// @param url who is to be told; when a namespace says so and not the cluster, the name of that
-  ///   and a slash stand before it, for its secrets are others
-  /// @param alarm whether it is of the kinds that needn't be told one by one when there are many
-  /// @param index of the log entry with which it came about
-  /// @param job the number of the job
-  /// @param due the due instant of the occurrence
+  /// @param url the recipient. If a namespace configured it rather than the cluster, it is prefixed
+  ///   with that namespace and a slash, because secrets are resolved per namespace.
+  /// @param alarm whether notices of its kind may be summarized when there are many
+  /// @param index the index of the log entry that caused it
+  /// @param job the job's number
+  /// @param due the scheduled time of the occurrence
   public record Place(String url, boolean alarm, long index, long job, Instant due) {
     private static final Comparator<Place> ORDER =
         Comparator.comparingLong(Place::index)
             .thenComparingLong(Place::job)
             .thenComparing(Place::due);
 
-    /// The namespace that says who is told.
+    /// Returns the namespace that configured the recipient.
     public NamespaceName namespace() {
       return hasNamespace() ? NamespaceName.of(url) : NamespaceName.DEFAULT;
     }
@@ -78,7 +78,7 @@ public record Notice(Place place, Kind kind, Outcome outcome, int failures, Inst
       return isOfSettings ? NamespaceName.DEFAULT : namespace();
     }
 
-    /// Who is to be told.
+    /// Returns the recipient's URL, without a namespace prefix.
     public String address() {
       return hasNamespace() ? NamespaceName.local(url) : url;
     }
@@ -87,7 +87,7 @@ public record Notice(Place place, Kind kind, Outcome outcome, int failures, Inst
       return NamespaceName.isValid(url.substring(0, Math.max(0, url.indexOf('/'))));
     }
 
-    /// Whether it comes behind another one of the same recipient.
+    /// Returns whether this notice comes after another one for the same recipient.
     public boolean isBehind(Place other) {
       return ORDER.compare(this, other) > 0;
     }

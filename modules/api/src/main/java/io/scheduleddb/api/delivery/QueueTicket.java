@@ -5,14 +5,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 
-/// The place of an occurrence in the line of its queue, and among those with its key. It has one as
-/// long as it has a slot entry.
+/// An occurrence's position in its queue and among the occurrences with the same concurrency key.
+/// The ticket exists for as long as the occurrence has a slot entry.
 ///
-/// @param job the number of its job; with `due`, the identity of the occurrence
-/// @param placement of its job, when it took its place
-/// @param since when its first attempt was to start: those with one key go in this order
-/// @param asked when the present attempt was to start
-/// @param tried whether a leader that is gone may have made a call of which nothing is recorded
+/// @param job the job's number; together with `due`, it identifies the occurrence
+/// @param placement the job's placement when the ticket was issued
+/// @param since the planned start of the first attempt; occurrences with the same key run in this
+///   order
+/// @param asked the planned start of the current attempt
+/// @param tried whether a former leader may have made a call that was never recorded
 public record QueueTicket(
     long job,
     Instant due,
@@ -21,50 +22,50 @@ public record QueueTicket(
     Instant asked,
     Stage stage,
     boolean tried) {
-  /// What one step of priority is worth in waiting.
+  /// The waiting time that is equivalent to one priority level.
   public static final Duration STEP = Duration.ofSeconds(10);
 
-  /// How far an occurrence has come.
+  /// An occurrence's progress through its queue.
   public enum Stage {
-    /// It isn't due yet, or hasn't been looked at; others with its key wait for it when it is due.
+    /// Not yet due, or not yet examined. Once it is due, others with the same key wait for it.
     AHEAD,
-    /// It waits for others with its key.
+    /// Waiting for other occurrences with the same key.
     KEY,
-    /// It waits for its queue, and has its key.
+    /// Holding its key and waiting for the queue's limits.
     QUEUE,
-    /// Its attempt is under way, or starts at the instant of its entry.
+    /// Admitted: its attempt is in flight, or starts at the time of its slot entry.
     UP,
-    /// It waits for its next attempt, and keeps its key: what comes behind it stays there.
+    /// Waiting for a retry. It keeps its key, so later occurrences can't overtake it.
     RETRY;
 
-    /// Whether others with its key have to wait.
+    /// Returns whether the occurrence holds its key, which blocks others.
     public boolean hasKey() {
       return this == QUEUE || this == UP || this == RETRY;
     }
   }
 
-  /// Who has the lowest goes first of those that wait for a queue: a millisecond for each that it
-  /// has waited, and [#STEP] for each step of priority. So nobody waits for ever.
+  /// Returns the sort key among waiting occurrences; the lowest starts first. Each priority level
+  /// is worth [#STEP] of waiting, so low priorities can't starve.
   public long rank() {
     return since.toEpochMilli() - placement.priority() * STEP.toMillis();
   }
 
-  /// Whether it is a place in this line, with whatever priority.
+  /// Returns whether `other` has the same queue and key, regardless of priority.
   public boolean isIn(QueuePlacement other) {
     return placement.name().equals(other.name()) && Objects.equals(placement.key(), other.key());
   }
 
-  /// The same, with another priority.
+  /// Returns a copy with a placement that has a different priority.
   public QueueTicket in(QueuePlacement placement) {
     return new QueueTicket(job, due, placement, since, asked, stage, tried);
   }
 
-  /// The same, further on.
+  /// Returns a copy at the given stage.
   public QueueTicket at(Stage stage) {
     return new QueueTicket(job, due, placement, since, asked, stage, tried);
   }
 
-  /// What it waited for, for the ledger.
+  /// Returns what the occurrence waited for, as recorded in the ledger.
   public String reason() {
     String key = placement.key();
     return stage == Stage.KEY || placement.queue() == null
@@ -72,7 +73,7 @@ public record QueueTicket(
         : "queue \"" + placement.queue() + "\"";
   }
 
-  /// How long its attempt at `at` had to wait.
+  /// Returns how long an attempt that starts at `at` had to wait.
   public Duration waited(Instant at) {
     return at.isBefore(asked) ? Duration.ZERO : Duration.between(asked, at);
   }

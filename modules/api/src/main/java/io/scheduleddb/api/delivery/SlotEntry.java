@@ -8,49 +8,50 @@ import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// One pending attempt. There is at most one for an occurrence.
+/// A pending attempt. An occurrence has at most one.
 ///
-/// @param slot the slot that `at` lies in
-/// @param at when the attempt is to start: the due instant and the jitter, the time of a retry, or,
-///   for what was already due when it was written, that moment; [FarFuture#PARKED] or
-///   [FarFuture#IN_LINE] while nobody knows
-/// @param job the number of the job
-/// @param due the due instant: with `job`, the identity of the occurrence
-/// @param attempt 1 for the first
-/// @param cause why there is this occurrence
+/// @param slot the slot that contains `at`
+/// @param at the planned start: the scheduled time plus jitter, the time of a retry, or the time of
+///   writing if it was already due. [FarFuture#PARKED] or [FarFuture#IN_LINE] while the start is
+///   unknown.
+/// @param job the job's number
+/// @param due the scheduled time; together with `job`, it identifies the occurrence
+/// @param attempt 1 for the first attempt
+/// @param cause why the occurrence exists
 public record SlotEntry(long slot, Instant at, long job, Instant due, int attempt, Cause cause)
     implements Comparable<SlotEntry> {
-  /// Where an occurrence comes from.
+  /// What started an occurrence.
   public enum Origin {
-    /// From the schedule, at its time.
+    /// The schedule, at the regular time.
     SCHEDULED,
-    /// A user wanted it at once.
+    /// A user triggered it.
     TRIGGERED,
-    /// From the schedule, for a time that was over when a user asked for it.
+    /// A user requested a scheduled time in the past.
     BACKFILLED,
-    /// It had its outcome, and a user wanted that very one to be tried again.
+    /// A user requested that a finished occurrence run again.
     REDELIVERED;
 
-    /// The name in the API.
+    /// Returns the name used in the API.
     public String text() {
       return name().toLowerCase(Locale.ROOT);
     }
 
-    /// Whether it makes up for what is past: such occurrences wait for the others, and none of the
-    /// others is skipped, queued or replaced because of them.
+    /// Returns whether this origin repeats or fills in past work. Such occurrences wait for regular
+    /// ones, and never cause one to be skipped, queued or replaced.
     public boolean isRepair() {
       return this == BACKFILLED || this == REDELIVERED;
     }
   }
 
-  /// Why there is an occurrence, and what the user wanted of it.
+  /// The origin of an occurrence, and the options that the user requested for it.
   ///
-  /// @param overlap in place of the job's policy; null: as the job has it
-  /// @param before attempts that were made before it was asked for: they don't count as retries
-  /// @param reason the user's; null when none was given
+  /// @param overlap overrides the job's overlap policy; null to use the job's
+  /// @param before the number of attempts made before the request, which don't count toward the
+  ///   retry limit
+  /// @param reason the user's reason, or null
   public record Cause(
       Origin origin, @Nullable Overlap overlap, int before, @Nullable String reason) {
-    /// The schedule.
+    /// The cause of a regular scheduled occurrence.
     public static final Cause SCHEDULE = new Cause(Origin.SCHEDULED, null, 0, null);
 
     /// The schedule of a one-time job, after the execution has waited for another one. It is late
@@ -72,38 +73,39 @@ public record SlotEntry(long slot, Instant at, long job, Instant due, int attemp
     }
   }
 
-  /// One of the schedule.
+  /// Creates an entry for a regular scheduled occurrence.
   public SlotEntry(long slot, Instant at, long job, Instant due, int attempt) {
     this(slot, at, job, due, attempt, Cause.SCHEDULE);
   }
 
   public SlotEntry {
-    // What it is known by must be the same in memory, in the store and in the log.
+    // The entry's key must be identical in memory, in the store and in the log.
     Invariant.check(at.getNano() % 1_000_000 == 0, "instant not in whole milliseconds", at);
   }
 
-  /// There is one for an occurrence at a time. The dispatcher looks up each a dozen times.
+  /// Hashes only the occurrence's identity, because the dispatcher looks up each entry about a
+  /// dozen times.
   @Override
   public int hashCode() {
     return Long.hashCode(job) * 31 + due.hashCode();
   }
 
-  /// Whether no attempt of it was made, since it was asked for.
+  /// Returns whether this is the first attempt since the occurrence was scheduled or requested.
   public boolean isFirst() {
     return attempt == cause.before() + 1;
   }
 
-  /// Whether it waits for an earlier occurrence of its job to end.
+  /// Returns whether the entry is waiting for an earlier occurrence of its job to end.
   public boolean isParked() {
     return at.equals(FarFuture.PARKED);
   }
 
-  /// Whether it waits for its queue, or for other jobs with its key.
+  /// Returns whether the entry is waiting for its queue or concurrency key.
   public boolean isInLine() {
     return at.equals(FarFuture.IN_LINE);
   }
 
-  /// The order in which the entries of a slot are kept and delivered.
+  /// Defines the order in which entries are stored and delivered.
   @Override
   public int compareTo(SlotEntry other) {
     int order = Long.compare(slot, other.slot);

@@ -1,2 +1,2 @@
-/// What becomes of an occurrence: its entries, grants, attempts and outcome.
+/// The lifecycle of an occurrence: its slot entries, grants, attempts and outcome.
 package io.scheduleddb.api.delivery;

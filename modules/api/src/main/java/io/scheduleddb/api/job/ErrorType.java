@@ -4,24 +4,24 @@ import java.util.Locale;
 
 /// Why an attempt failed.
 public enum ErrorType {
-  /// No complete response within the timeout of the job.
+  /// The response was not complete within the job's timeout.
   TIMEOUT,
-  /// The connection was refused, reset, or broke.
+  /// The connection was refused, reset or lost.
   CONNECTION_ERROR,
-  /// The host name has no address.
+  /// The host name could not be resolved.
   DNS_ERROR,
   /// The TLS handshake failed.
   TLS_ERROR,
-  /// The receiver answered something other than 2xx.
+  /// The receiver responded with a status other than 2xx.
   HTTP_ERROR,
-  /// The target isn't one that this server calls.
+  /// This server is not allowed to call the target.
   BLOCKED,
-  /// Ended by the server's stop.
+  /// The call was aborted, for example by a shutdown.
   CANCELLED,
-  /// Anything else.
+  /// Any other error.
   UNKNOWN;
 
-  /// The name in the API.
+  /// Returns the name used in the API.
   public String text() {
     return name().toLowerCase(Locale.ROOT);
   }

@@ -2,15 +2,16 @@ package io.scheduleddb.api.job;
 
 import java.time.Instant;
 
-/// Instants behind all others that there can be. Entries of occurrences that wait for something
-/// else than their time lie there, in slots that are never granted, so that no node starts them.
+/// Sentinel instants that are later than any real start time. They mark the entries of occurrences
+/// that are waiting for something other than the clock. Their slots are never granted, so no node
+/// starts them.
 public final class FarFuture {
-  /// For an occurrence that waits for an earlier one of its job to end. It gets its instant when
-  /// the log has the end of the earlier one.
+  /// Marks an occurrence that is waiting for an earlier occurrence of its job. It gets a real start
+  /// time when the end of the earlier one is logged.
   public static final Instant PARKED = Instant.parse("9999-12-31T23:59:59.999Z");
 
-  /// For an occurrence that waits in a queue, or for other jobs with its concurrency key. It gets
-  /// its instant when it is its turn.
+  /// Marks an occurrence that is waiting for its queue or concurrency key. It gets a real start
+  /// time when it is admitted.
   public static final Instant IN_LINE = PARKED.minusMillis(1);
 
   private FarFuture() {}

@@ -3,19 +3,19 @@ package io.scheduleddb.api.job;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
-/// Spreads jobs over a span of time, each to a place of its own that is always the same.
+/// Spreads jobs over a time span by giving each a fixed offset.
 ///
-/// The place follows from the id alone: FNV-1a of its bytes (Fowler, Noll, Vo; 64 bits), mixed by
-/// the finaliser of MurmurHash3 (Appleby), so that ids which differ in their last digit lie far
-/// apart; without sign, modulo the span in milliseconds. The log's application depends on it: it
-/// never changes.
+/// The offset depends only on the job's ID. It is the 64-bit FNV-1a hash (Fowler, Noll, Vo) of the
+/// ID, taken as unsigned, modulo the span in milliseconds. The hash first passes through the
+/// MurmurHash3 finalizer (Appleby), so that IDs which differ only in the last digit get distant
+/// offsets. Applying the log depends on this function, so it must never change.
 final class JitterOffset {
   private static final long BASIS = 0xcbf29ce484222325L;
   private static final long PRIME = 0x100000001b3L;
 
   private JitterOffset() {}
 
-  /// From zero on, and shorter than `span`; whole milliseconds.
+  /// Returns an offset from zero (inclusive) to `span` (exclusive), in whole milliseconds.
   static Duration of(JobId id, Duration span) {
     return Duration.ofMillis(Long.remainderUnsigned(hash(id.value()), span.toMillis()));
   }

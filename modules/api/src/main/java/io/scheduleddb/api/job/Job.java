@@ -7,18 +7,18 @@ import org.jspecify.annotations.Nullable;
 
 /// A stored job.
 ///
-/// @param number the job's place in the order of creation; given once, never again; what slot
-///   entries and ledger refer to, so that a job created anew under an old id shares nothing with it
-/// @param nextDue the due instant of the newest occurrence that has a slot entry and hasn't
-///   started; null when there is none
-/// @param occurrences how many occurrences have been scheduled so far, the pending one included
-/// @param revision 1 at creation, one more with each change of `spec`, `status`, `nextDue` or
+/// @param number a sequence number assigned at creation and never reused. Slot entries and the
+///   ledger refer to it, so a job that reuses an old ID shares nothing with its predecessor.
+/// @param nextDue the scheduled time of the newest occurrence that has a slot entry and hasn't
+///   started, or null
+/// @param occurrences the number of occurrences scheduled so far, including the pending one
+/// @param revision 1 at creation; incremented by each change of `spec`, `status`, `nextDue` or
 ///   `reason`
-/// @param reason why it was cancelled, paused or resumed
-/// @param trace the span of the request that created it; null when that wasn't traced. Nothing of
-///   what a job does depends on it, and equal replicas may differ in it
-/// @param pause what was said of its pause, or is left of it; null: nothing
-/// @param streak how a recurring job has done lately
+/// @param reason why the job was cancelled, paused or resumed
+/// @param trace the span of the request that created the job; null if it wasn't traced. It doesn't
+///   affect the job's behavior, and may differ between replicas.
+/// @param pause the current pause, or a past one that still affects the schedule; otherwise null
+/// @param streak the recent outcomes of a recurring job
 public record Job(
     long number,
     JobSpec spec,
@@ -33,7 +33,7 @@ public record Job(
     @Nullable Pause pause,
     Streak streak) {
 
-  /// One that has nothing to do with a pause, and of which nothing has ended.
+  /// Creates a job with no pause and no finished occurrences.
   public Job(
       long number,
       JobSpec spec,
@@ -64,18 +64,20 @@ public record Job(
     return spec.id();
   }
 
-  /// The same job in another state, one revision on.
+  /// Returns the next revision, with a new status and next scheduled time.
   public Job moved(JobStatus status, @Nullable Instant nextDue, Instant now) {
     return changed(spec, status, nextDue, occurrences, now);
   }
 
-  /// The same job as `spec` has it from now on, with so many occurrences scheduled so far.
+  /// Returns the next revision, with a new spec and occurrence count.
   public Job replaced(JobSpec spec, @Nullable Instant nextDue, long occurrences, Instant now) {
     return changed(spec, status, nextDue, occurrences, now);
   }
 
-  /// The same job with its next occurrence scheduled at `nextDue`, and `passed` before that one
-  /// that got no slot entry; -1 when it takes the place of one that doesn't count.
+  /// Returns the next revision, with its next occurrence scheduled at `nextDue`.
+  ///
+  /// @param passed the number of earlier occurrences that got no slot entry, or -1 if the new
+  ///   occurrence replaces one that doesn't count
   public Job scheduled(Instant nextDue, int passed, Instant now) {
     Job after = changed(spec, status, nextDue, occurrences + passed + 1, now);
     boolean leavesPause =
@@ -83,7 +85,7 @@ public record Job(
     return leavesPause ? after.with(null) : after;
   }
 
-  /// One revision on.
+  /// Returns a copy with the revision incremented.
   private Job changed(
       JobSpec spec, JobStatus status, @Nullable Instant nextDue, long occurrences, Instant now) {
     return new Job(
@@ -101,42 +103,42 @@ public record Job(
         streak);
   }
 
-  /// The same job with `reason` for the state it is in.
+  /// Returns a copy with the given reason for its status.
   public Job because(@Nullable String reason) {
-    return told(status, nextDue, reason, pause);
+    return amended(status, nextDue, reason, pause);
   }
 
-  /// The same job with what is said of its pause from now on.
+  /// Returns a copy with the given pause.
   public Job with(@Nullable Pause pause) {
-    return told(status, nextDue, reason, pause);
+    return amended(status, nextDue, reason, pause);
   }
 
-  /// The same job after another of its occurrences has ended. That is no revision of its own: who
-  /// changes a job needn't know how it has done.
+  /// Returns a copy with the given streak. The revision stays the same, so that a finished
+  /// occurrence doesn't invalidate a client's conditional update.
   public Job withStreak(Streak streak) {
     return with(spec, streak);
   }
 
-  /// How its last occurrence ended, of those that were neither skipped nor cancelled; null: none
-  /// has, or nobody knows. A one-time job tells it by its status.
+  /// Returns the outcome of the last occurrence that was neither skipped nor cancelled, or null if
+  /// there is none or it is unknown. For a one-time job, it follows from the status.
   public @Nullable Outcome lastOutcome() {
     return spec.schedule().recurring() ? streak.last() : status.outcome();
   }
 
-  /// The same job at another instant of its schedule, without a revision of its own: a paused job
-  /// that stands still, but not where it stood.
+  /// Returns a copy with a different `nextDue` and the same revision. Used to reposition a paused
+  /// job in its schedule.
   public Job standing(Instant nextDue) {
-    return told(status, nextDue, reason, pause);
+    return amended(status, nextDue, reason, pause);
   }
 
-  /// What becomes of the instant `due` because it fell into a pause that is over; null for another.
+  /// Returns the misfire policy for `due` if it fell within a pause that has ended, otherwise null.
   public @Nullable Misfire missedAt(Instant due) {
     return pause == null || status == JobStatus.PAUSED || due.isAfter(pause.until())
         ? null
         : pause.misfire();
   }
 
-  /// The same job with all of its spec.
+  /// Returns a copy with the given spec and the same revision.
   public Job withSpec(JobSpec spec) {
     return with(spec, streak);
   }
@@ -157,23 +159,23 @@ public record Job(
         streak);
   }
 
-  /// The same job without what only its calls and its readers need.
+  /// Returns a copy without the data that only calls and API responses need.
   public Job bare() {
     return withSpec(spec.bare());
   }
 
-  /// The same job in another state, as part of one change.
+  /// Returns a copy with a different status and the same revision, as part of a larger change.
   public Job as(JobStatus status) {
     return seenAs(status);
   }
 
-  /// The same job as a reader sees it while an attempt is on its way.
+  /// Returns a copy with the status that readers see while an attempt is in flight.
   public Job seenAs(JobStatus status) {
-    return told(status, nextDue, reason, pause);
+    return amended(status, nextDue, reason, pause);
   }
 
-  /// In the same revision.
-  private Job told(
+  /// Returns a copy with the same revision.
+  private Job amended(
       JobStatus status, @Nullable Instant nextDue, @Nullable String reason, @Nullable Pause pause) {
     return new Job(
         number,

@@ -8,17 +8,17 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Which jobs a list shows, and in which order: those that meet every condition.
+/// Selects the jobs that meet all of the conditions, and defines their order.
 ///
-/// @param statuses any of these; empty: all
-/// @param recurring null: both types
-/// @param labels all of these
-/// @param queues in any of these; empty: in whatever queue, or none
-/// @param text stands in the id, the name or the URL, in capitals or not; null: anything does
-/// @param lastOutcomes how its last occurrence ended: any of these; empty: however
-/// @param newestFirst whether the one that was created last comes first
-/// @param namespace null: in whatever namespace
-/// @param retrying whether the job has a pending retry; null: either
+/// @param statuses the accepted statuses; empty for any
+/// @param recurring null for both types
+/// @param labels labels that the job must have
+/// @param queues the accepted queues; empty for any queue or none
+/// @param text a case-insensitive substring of the ID, name or URL; null for any
+/// @param lastOutcomes the accepted outcomes of the last occurrence; empty for any
+/// @param newestFirst whether to sort by descending creation order
+/// @param namespace null for any namespace
+/// @param retrying whether the job has a pending retry; null for either
 public record JobFilter(
     Set<JobStatus> statuses,
     @Nullable Boolean recurring,
@@ -29,16 +29,16 @@ public record JobFilter(
     boolean newestFirst,
     @Nullable NamespaceName namespace,
     @Nullable Boolean retrying) {
-  /// Every job.
+  /// Matches every job.
   public static final JobFilter ALL = new JobFilter(Set.of(), null, Map.of());
 
-  /// In whatever queue.
+  /// Creates a filter for jobs in any queue.
   public JobFilter(
       Set<JobStatus> statuses, @Nullable Boolean recurring, Map<String, String> labels) {
     this(statuses, recurring, labels, Set.of());
   }
 
-  /// With any text, in the order of their creation.
+  /// Creates a filter with no text search, in creation order.
   public JobFilter(
       Set<JobStatus> statuses,
       @Nullable Boolean recurring,
@@ -60,7 +60,7 @@ public record JobFilter(
     this(statuses, recurring, labels, queues, text, lastOutcomes, newestFirst, namespace, null);
   }
 
-  /// The same for jobs with these labels, in these queues.
+  /// Returns a copy with different labels and queues.
   public JobFilter in(Map<String, String> otherLabels, Set<String> otherQueues) {
     return new JobFilter(
         statuses,

@@ -6,13 +6,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// What a job says of itself to people, and to those who look for it. No delivery depends on it.
+/// Descriptive fields for displaying and finding a job. They don't affect delivery.
 ///
-/// @param name need not be unique
-/// @param labels by key
+/// @param name the display name, which doesn't have to be unique
+/// @param labels sorted by key
 public record JobMetadata(
     @Nullable String name, @Nullable String description, SortedMap<String, String> labels) {
-  /// Nothing.
   public static final JobMetadata NONE = new JobMetadata(null, null, Collections.emptySortedMap());
 
   public JobMetadata {
@@ -22,7 +21,7 @@ public record JobMetadata(
             : Collections.unmodifiableSortedMap(new TreeMap<>(labels));
   }
 
-  /// Roughly how long it is, in characters.
+  /// Returns the approximate size, in characters.
   int length() {
     int length =
         (name == null ? 0 : name.length()) + (description == null ? 0 : description.length());

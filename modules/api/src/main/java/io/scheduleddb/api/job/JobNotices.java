@@ -2,25 +2,23 @@ package io.scheduleddb.api.job;
 
 import org.jspecify.annotations.Nullable;
 
-/// Who is told of what becomes of jobs: said of a job, of a queue, or of the installation. What the
-/// nearest of them says holds.
+/// The notification rules of a job, a queue or the cluster. The most specific rule applies.
 ///
-/// @param onFailure is told of failures, of what was missed, and when all is well again; null:
-///   nothing is said
-/// @param onSuccess is told of each occurrence that was completed; null: nothing is said
+/// @param onFailure the rule for failures, missed occurrences and recoveries; null to inherit
+/// @param onSuccess the rule for completed occurrences; null to inherit
 public record JobNotices(@Nullable NoticeRule onFailure, @Nullable NoticeRule onSuccess) {
   public static final JobNotices NONE = new JobNotices(null, null);
 
-  /// Nobody is told, whatever is said further out.
+  /// Disables all notifications, overriding inherited rules.
   public static final JobNotices SILENT =
       new JobNotices(new NoticeRule(NoticeRule.NOBODY), new NoticeRule(NoticeRule.NOBODY));
 
-  /// [#NONE] when nothing is said.
+  /// Returns the given rules, or [#NONE] if both are null.
   public static JobNotices of(@Nullable NoticeRule onFailure, @Nullable NoticeRule onSuccess) {
     return onFailure == null && onSuccess == null ? NONE : new JobNotices(onFailure, onSuccess);
   }
 
-  /// What holds for a job that says this, in surroundings that say `outer`.
+  /// Returns the effective rules, inheriting unset values from `outer`.
   public JobNotices within(JobNotices outer) {
     return of(within(onFailure, outer.onFailure), within(onSuccess, outer.onSuccess));
   }
@@ -32,7 +30,7 @@ public record JobNotices(@Nullable NoticeRule onFailure, @Nullable NoticeRule on
     return outer == null ? null : new NoticeRule(outer.url(), own.after());
   }
 
-  /// Roughly how long it is, in characters.
+  /// Returns the approximate size, in characters.
   int length() {
     return length(onFailure) + length(onSuccess);
   }

@@ -11,15 +11,15 @@ import java.util.List;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
-/// What a user asked for, complete: defaults filled in, everything relative made absolute. Of a
-/// stored job it changes only as a whole, by `Command.ReplaceJob`: whoever keeps a [Job] in memory
-/// is told, and reads it again.
+/// The complete definition of a job, with defaults filled in and relative times resolved. A stored
+/// spec is only ever replaced as a whole, by `Command.ReplaceJob`. Components that cache a [Job]
+/// are then notified and reload it.
 ///
-/// @param jitter within which the job's occurrences start later than they are due, all by the same
-///   share of it; null: they start when they are due
-/// @param exclude what is left out of the schedule; nothing for a job that is due once
-/// @param placement where its occurrences stand in line with those of other jobs
-/// @param notices who is told how they end
+/// @param jitter the maximum start delay; every occurrence is delayed by the same fraction of it.
+///   Null for no delay.
+/// @param exclude the times excluded from the schedule; none for a one-time job
+/// @param placement the job's queue, priority and concurrency key
+/// @param notices the job's notification rules
 public record JobSpec(
     JobId id,
     Schedule schedule,
@@ -37,7 +37,7 @@ public record JobSpec(
     Invariant.check(jitter == null || jitter.toMillis() >= 1, "jitter below 1 ms", id);
   }
 
-  /// Of which nothing is said to anybody.
+  /// Creates a spec with no notification rules.
   public JobSpec(
       JobId id,
       Schedule schedule,
@@ -63,7 +63,7 @@ public record JobSpec(
         JobNotices.NONE);
   }
 
-  /// Without jitter, with nothing left out, and with no regard to other jobs.
+  /// Creates a spec with no jitter, exclusions or queue.
   public JobSpec(
       JobId id,
       Schedule schedule,
@@ -86,12 +86,12 @@ public record JobSpec(
         QueuePlacement.NONE);
   }
 
-  /// Null: it has none.
+  /// Returns the display name, if any.
   public @Nullable String name() {
     return metadata.name();
   }
 
-  /// Null: it has none.
+  /// Returns the description, if any.
   public @Nullable String description() {
     return metadata.description();
   }
@@ -100,42 +100,43 @@ public record JobSpec(
     return metadata.labels();
   }
 
-  /// The same, due at other times.
+  /// Returns a copy with a different schedule.
   public JobSpec with(Schedule schedule) {
     return new JobSpec(
         id, schedule, bounds, policies, target, retry, metadata, jitter, exclude, placement,
         notices);
   }
 
-  /// How much later than it is due an occurrence starts: the same for every one, so that the time
-  /// between two of them is what the schedule says.
+  /// Returns the jitter delay. It is the same for every occurrence, which preserves the intervals
+  /// of the schedule.
   public Duration offset() {
     return jitter == null ? Duration.ZERO : JitterOffset.of(id, jitter);
   }
 
-  /// The same, calling another target.
+  /// Returns a copy with a different target.
   public JobSpec with(Target other) {
     return new JobSpec(
         id, schedule, bounds, policies, other, retry, metadata, jitter, exclude, placement,
         notices);
   }
 
-  /// When the occurrence that is due at `due` starts. At the end of the year 9999 that is a moment
-  /// earlier, for there lie those that wait ([FarFuture#IN_LINE]), and are started by others' ends.
+  /// Returns the planned start of the occurrence scheduled for `due`. The result is capped just
+  /// before [FarFuture#IN_LINE], so that it can't be mistaken for a sentinel at the end of the year
+  /// 9999.
   public Instant startOf(Instant due) {
     Instant start = due.plus(offset());
     return start.isBefore(FarFuture.IN_LINE) ? start : FarFuture.IN_LINE.minusMillis(1);
   }
 
-  /// Whether a job with this spec is due at the same instants as one with the other.
+  /// Returns whether this spec and `other` have the same scheduled times.
   public boolean isDueAs(JobSpec other) {
     return schedule.equals(other.schedule)
         && bounds.equals(other.bounds)
         && exclude.equals(other.exclude);
   }
 
-  /// Roughly how long everything is in it that may be long, in characters: some hundred for most
-  /// jobs, half a million at most. What holds many jobs counts these.
+  /// Returns the approximate size of the variable-length fields, in characters: a few hundred for
+  /// most jobs, and at most half a million. Used to bound collections of jobs.
   public int length() {
     String payload = target.payload();
     int length = target.url().length();
@@ -148,7 +149,8 @@ public record JobSpec(
     return length + (own == null ? 0 : own.length());
   }
 
-  /// The same without what only its calls and its readers need: enough to say when it is due.
+  /// Returns a copy without the data that only calls and API responses need. It still suffices to
+  /// compute scheduled times.
   public JobSpec bare() {
     Target call =
         new Target(

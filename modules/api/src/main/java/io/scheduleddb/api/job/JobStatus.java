@@ -3,29 +3,30 @@ package io.scheduleddb.api.job;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// Where a job stands.
+/// The status of a job.
 public enum JobStatus {
-  /// Waits for its due instant.
+  /// The job is waiting for its scheduled time.
   PENDING,
-  /// An occurrence has been started and has no outcome yet.
+  /// An occurrence has started and has no outcome yet.
   IN_PROGRESS,
-  /// All occurrences are over; for a one-time job: delivered.
+  /// All occurrences have ended. For a one-time job, it was delivered.
   COMPLETED,
-  /// One-time: the last attempt failed, none is left.
+  /// The final attempt of a one-time job failed.
   FAILED,
-  /// Ended by the user.
+  /// A user cancelled the job.
   CANCELLED,
-  /// One-time: the last attempt timed out, none is left.
+  /// The final attempt of a one-time job timed out.
   TIMEOUT,
-  /// Keeps its schedule but makes no calls until it is resumed.
+  /// The job keeps its schedule but makes no calls until it is resumed.
   PAUSED;
 
-  /// The name in the API.
+  /// Returns the name used in the API.
   public String text() {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /// How the occurrence of a one-time job in this state ended; null: it hasn't, or was cancelled.
+  /// Returns the outcome of a one-time job with this status, or null if it is unfinished or
+  /// cancelled.
   public @Nullable Outcome outcome() {
     return switch (this) {
       case COMPLETED -> Outcome.COMPLETED;
@@ -35,7 +36,7 @@ public enum JobStatus {
     };
   }
 
-  /// Whether nothing more will happen to a job in this state by itself.
+  /// Returns whether a job with this status is finished and won't change without a user's action.
   public boolean isFinal() {
     return switch (this) {
       case PENDING, IN_PROGRESS, PAUSED -> false;

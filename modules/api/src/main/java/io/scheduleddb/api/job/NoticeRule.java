@@ -3,33 +3,33 @@ package io.scheduleddb.api.job;
 import io.scheduleddb.api.Invariant;
 import org.jspecify.annotations.Nullable;
 
-/// Who is told how jobs end.
+/// Defines where and when notifications are sent.
 ///
-/// @param url gets the notices; [#NOBODY]: nobody is told, whatever holds further out; null: as it
-///   is said further out, by the queue or by the installation
-/// @param after how many occurrences of a recurring job fail in a row before somebody is told
+/// @param url the recipient; [#NOBODY] to disable notifications; null to inherit the URL of the
+///   queue or cluster
+/// @param after the number of consecutive failures of a recurring job before a notification is sent
 public record NoticeRule(@Nullable String url, int after) {
-  /// In place of an address.
+  /// The URL value that disables notifications.
   public static final String NOBODY = "none";
 
-  /// The highest that `after` can be.
+  /// The maximum value of `after`.
   public static final int MOST_FAILURES = 1_000;
 
   public NoticeRule {
     Invariant.check(after >= 1 && after <= MOST_FAILURES, "failures before a notice", after);
   }
 
-  /// At once.
+  /// Creates a rule that notifies on the first event.
   public NoticeRule(String url) {
     this(url, 1);
   }
 
-  /// Whether it names somebody to call.
+  /// Returns whether the rule has a URL to call.
   public boolean isCalled() {
     return url != null && !url.equals(NOBODY);
   }
 
-  /// One line, from which [#parse] makes it again.
+  /// Returns the single-line form that [#parse] reads.
   public String text() {
     return url == null ? Integer.toString(after) : after + " " + url;
   }
@@ -39,7 +39,7 @@ public record NoticeRule(@Nullable String url, int after) {
     return new NoticeRule(parts.length == 1 ? null : parts[1], Integer.parseInt(parts[0]));
   }
 
-  /// Null for null.
+  /// Like [#parse], but returns null if `text` is null.
   public static @Nullable NoticeRule parseOrNull(@Nullable String text) {
     return text == null ? null : parse(text);
   }

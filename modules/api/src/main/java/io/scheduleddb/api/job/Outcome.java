@@ -2,9 +2,9 @@ package io.scheduleddb.api.job;
 
 import java.util.Locale;
 
-/// How an occurrence ended. Each gets exactly one.
+/// How an occurrence ended. Every occurrence gets exactly one outcome.
 public enum Outcome {
-  /// Delivered: the receiver answered 2xx.
+  /// The receiver responded with 2xx.
   COMPLETED,
   /// The last attempt failed.
   FAILED,
@@ -14,12 +14,13 @@ public enum Outcome {
   CANCELLED,
   /// Not delivered because an earlier occurrence was still open.
   SKIPPED,
-  /// Not delivered because an outage left it behind and its misfire policy drops such.
+  /// Not delivered because of the misfire policy.
   MISSED,
-  /// A crash came between the grant and the record, and the job asked for at most once.
+  /// An at-most-once call may or may not have been made, because of a crash between the grant and
+  /// the recording of its result.
   UNKNOWN;
 
-  /// The name in the API.
+  /// Returns the name used in the API.
   public String text() {
     return name().toLowerCase(Locale.ROOT);
   }

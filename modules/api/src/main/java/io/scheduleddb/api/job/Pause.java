@@ -4,19 +4,21 @@ import io.scheduleddb.api.job.Policies.Misfire;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// What is known of a job's pause, while it lasts and as long as it is made up for.
+/// A job's pause. It is kept after the job resumes, until the schedule has moved past the paused
+/// period.
 ///
-/// @param until of a job that is paused: when it goes on by itself, [#OPEN] for never; of one that
-///   has gone on: instants up to this one fell into the pause
-/// @param misfire what becomes of those; null while the job is paused and nobody has said
+/// @param until for a paused job, when it resumes automatically, or [#OPEN]; for a resumed job, the
+///   end of the paused period (inclusive)
+/// @param misfire the policy for scheduled times in that period; null if the job is still paused
+///   and none was specified
 public record Pause(Instant until, @Nullable Misfire misfire) {
-  /// It ends when somebody resumes the job.
+  /// The `until` of a pause that lasts until a user resumes the job.
   public static final Instant OPEN = FarFuture.PARKED;
 
-  /// What was due during a pause is recorded with this reason when it isn't delivered.
+  /// The reason recorded for occurrences that were due during a pause and are not delivered.
   public static final String REASON = "the job was paused";
 
-  /// Whether it ends by itself.
+  /// Returns whether the pause ends automatically.
   public boolean ends() {
     return !until.equals(OPEN);
   }

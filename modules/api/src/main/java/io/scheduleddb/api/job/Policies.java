@@ -3,12 +3,12 @@ package io.scheduleddb.api.job;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/// What a job wants where a schedule alone doesn't decide.
+/// A job's policies for misfires, overlap, delivery and repeated failures.
 ///
-/// @param misfireMaxAge an occurrence that an outage left behind and that is older is recorded as
-///   missed, whatever `misfire` says; null: none is too old
-/// @param pauseAfterFailures a recurring job is paused when so many occurrences have failed in a
-///   row; 0: it never is
+/// @param misfireMaxAge misfires older than this are recorded as missed, regardless of `misfire`;
+///   null for no limit
+/// @param pauseAfterFailures the number of consecutive failures after which a recurring job is
+///   paused; 0 for never
 public record Policies(
     Misfire misfire,
     Overlap overlap,
@@ -16,22 +16,21 @@ public record Policies(
     @Nullable Duration misfireMaxAge,
     int pauseAfterFailures) {
 
-  /// Goes on, however often it fails.
+  /// Creates policies that never pause the job after failures.
   public Policies(
       Misfire misfire, Overlap overlap, Guarantee delivery, @Nullable Duration misfireMaxAge) {
     this(misfire, overlap, delivery, misfireMaxAge, 0);
   }
 
-  /// No occurrence is too old.
+  /// Creates policies with no age limit for misfires.
   public Policies(Misfire misfire, Overlap overlap, Guarantee delivery) {
     this(misfire, overlap, delivery, null);
   }
 
-  /// What happens to occurrences that an outage left behind. An occurrence is left behind when it
-  /// is later than the misfire grace of the scheduler; up to that it is merely late and is
-  /// delivered.
+  /// How misfires are handled. An occurrence is a misfire if it is overdue by more than the
+  /// scheduler's misfire grace period. Until then it is merely late, and is delivered.
   public enum Misfire {
-    /// Deliver every one, in order.
+    /// Deliver all of them, in order.
     FIRE_ALL,
     /// Deliver the newest; the others are recorded as missed.
     FIRE_LAST,
@@ -39,25 +38,25 @@ public record Policies(
     SKIP
   }
 
-  /// What happens to an occurrence that becomes due while an earlier one of the job is still open.
+  /// How an occurrence is handled if it becomes due while an earlier occurrence of the job is still
+  /// open.
   public enum Overlap {
-    /// It is recorded as skipped.
+    /// Record it as skipped.
     SKIP,
-    /// It is delivered all the same.
+    /// Deliver it concurrently.
     ALLOW,
-    /// It waits, and starts when that one has ended. One waits; a further one that becomes due
-    /// meanwhile is recorded as skipped.
+    /// Start it when the earlier one has ended. Only one occurrence waits; any others are recorded
+    /// as skipped.
     QUEUE,
-    /// That one ends: a call under way is broken off, no further attempt is made, and it is
-    /// recorded as cancelled. Then this one starts.
+    /// Cancel the earlier one, aborting its call and its retries, and then start the new one.
     REPLACE
   }
 
-  /// How often an occurrence whose fate a crash made uncertain is delivered.
+  /// How an occurrence is handled if a crash leaves it uncertain whether the call was made.
   public enum Guarantee {
-    /// Again, with the same webhook-id.
+    /// Deliver it again, with the same `webhook-id`.
     AT_LEAST_ONCE,
-    /// Not again: it is recorded as unknown.
+    /// Record it as unknown.
     AT_MOST_ONCE
   }
 }

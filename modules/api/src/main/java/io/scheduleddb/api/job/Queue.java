@@ -4,16 +4,16 @@ import io.scheduleddb.api.Invariant;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/// What users have set for a queue. A queue without settings has no limits.
+/// The settings of a queue. A queue without settings has no limits.
 ///
-/// @param rate null: as fast as the nodes can
-/// @param concurrency how many calls are under way at once; 0: no limit
-/// @param keyConcurrency how many jobs with the same key run at once; it stands here and not with
-///   the jobs, so that no two of them can say different things
-/// @param paused nothing starts until it is resumed
-/// @param reason why it is paused, or was; null when nobody said
-/// @param signingSecret the name of the secret that signs the calls of its jobs; null: none
-/// @param notices who is told how its jobs end
+/// @param rate the rate limit, or null for none
+/// @param concurrency the maximum number of calls in flight; 0 for no limit
+/// @param keyConcurrency the maximum number of jobs with the same key that run concurrently. It
+///   belongs to the queue so that jobs can't specify conflicting values.
+/// @param paused whether new calls are blocked until the queue is resumed
+/// @param reason the user's reason for the latest pause, or null
+/// @param signingSecret the name of the secret that signs its jobs' calls, or null
+/// @param notices the notification rules for its jobs
 public record Queue(
     String name,
     @Nullable Rate rate,
@@ -23,7 +23,7 @@ public record Queue(
     @Nullable String reason,
     @Nullable String signingSecret,
     JobNotices notices) {
-  /// The highest of either limit.
+  /// The maximum value of `concurrency` and `keyConcurrency`.
   public static final int MAX_CONCURRENCY = 1_000;
 
   public Queue {
@@ -34,7 +34,7 @@ public record Queue(
         keyConcurrency);
   }
 
-  /// One whose calls no secret of its own signs.
+  /// Creates a queue with no signing secret and no notification rules.
   public Queue(
       String name,
       @Nullable Rate rate,
@@ -45,30 +45,30 @@ public record Queue(
     this(name, rate, concurrency, keyConcurrency, paused, reason, null, JobNotices.NONE);
   }
 
-  /// So many starts in a period, spread evenly over it.
+  /// A rate limit of `starts` calls per `period`, evenly spaced.
   public record Rate(int starts, Duration period) {
     public Rate {
       Invariant.check(starts >= 1, "starts of a rate", starts);
       Invariant.check(period.toMillis() >= 1, "period of a rate", period);
     }
 
-    /// From one start to the next.
+    /// Returns the time between consecutive starts.
     public Duration gap() {
       return period.dividedBy(starts);
     }
   }
 
-  /// A queue that nobody has set anything for.
+  /// Returns a queue with default settings.
   public static Queue unlimited(String name) {
     return new Queue(name, null, 0, 1, false, null);
   }
 
-  /// Whether an occurrence may have to wait for its turn.
+  /// Returns whether the queue can make an occurrence wait.
   public boolean isLimited() {
     return paused || rate != null || concurrency > 0;
   }
 
-  /// The same, paused or not.
+  /// Returns a paused or resumed copy.
   public Queue paused(boolean paused, @Nullable String reason) {
     return new Queue(
         name, rate, concurrency, keyConcurrency, paused, reason, signingSecret, notices);

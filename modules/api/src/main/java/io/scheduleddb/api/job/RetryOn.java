@@ -7,17 +7,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Which failures are followed by another attempt: all of them, for what isn't named ends the
-/// occurrence.
+/// The complete list of failures that are retried. Any other failure ends the occurrence.
 ///
-/// @param causes each a status (`404`), a class or a range of them (`5xx`, `50x`, `500-504`), an
-///   [ErrorType] by its name, or [#USUAL]
+/// @param causes status codes (`404`), classes or ranges of them (`5xx`, `50x`, `500-504`), names
+///   of [ErrorType]s, or [#USUAL]
 public record RetryOn(List<String> causes) {
-  /// Stands for what is retried of jobs that don't choose: calls without a complete answer, 408,
-  /// 425, 429 and 5xx.
+  /// The keyword for the default causes: calls without a complete response, 408, 425, 429 and 5xx.
   public static final String USUAL = "default";
 
-  /// The errors that can be named: those that have no status, and may pass.
+  /// The error types that can be listed: those that have no status code and may be transient.
   public static final Set<String> ERRORS =
       Stream.of(
               ErrorType.TIMEOUT,
@@ -31,7 +29,7 @@ public record RetryOn(List<String> causes) {
   private static final Pattern STATUSES =
       Pattern.compile("[345](\\d\\d|\\dx|xx)|[345]\\d\\d-[345]\\d\\d");
 
-  /// What a job has that doesn't choose.
+  /// The value for jobs that don't set `retry.on`.
   public static final RetryOn DEFAULT = new RetryOn(List.of(USUAL));
 
   public RetryOn {
@@ -39,40 +37,40 @@ public record RetryOn(List<String> causes) {
     causes.forEach(cause -> Invariant.check(isCause(cause), "cause of a retry", cause));
   }
 
-  /// One line, as it is stored.
+  /// Returns the single-line form that is stored.
   public String text() {
     return String.join(" ", causes);
   }
 
-  /// Reads what [#text] wrote.
+  /// Parses the output of [#text].
   public static RetryOn parse(String text) {
     return new RetryOn(text.isEmpty() ? List.of() : List.of(text.split(" ")));
   }
 
-  /// Whether this names a failure as it is kept here. A range that ends before it begins doesn't.
+  /// Returns whether `text` is a cause in canonical form. A descending range is invalid.
   public static boolean isCause(String text) {
     return text.equals(USUAL)
         || ERRORS.contains(text)
         || (STATUSES.matcher(text).matches() && first(text) <= last(text));
   }
 
-  /// Whether a failed attempt is to be followed by another one.
+  /// Returns whether the given failure is retried.
   ///
-  /// @param status 0 when there was no answer
+  /// @param status 0 if there was no response
   public boolean includes(ErrorType error, int status) {
     return causes.stream().anyMatch(cause -> matches(cause, error, status));
   }
 
   private static boolean matches(String cause, ErrorType error, int status) {
     if (cause.equals(USUAL)) {
-      return isUsual(error, status);
+      return isRetriedByDefault(error, status);
     }
     return ERRORS.contains(cause)
         ? cause.equals(error.text())
         : error == ErrorType.HTTP_ERROR && first(cause) <= status && status <= last(cause);
   }
 
-  private static boolean isUsual(ErrorType error, int status) {
+  private static boolean isRetriedByDefault(ErrorType error, int status) {
     return switch (error) {
       case TIMEOUT, CONNECTION_ERROR, DNS_ERROR, TLS_ERROR, UNKNOWN -> true;
       case HTTP_ERROR -> status == 408 || status == 425 || status == 429 || status >= 500;

@@ -4,14 +4,14 @@ import io.scheduleddb.api.Invariant;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/// When a failed attempt is repeated: exponential backoff, `initialBackoff * multiplier^(n-1)`
-/// after the n-th attempt, at most `maxBackoff`.
+/// Defines how failed attempts are retried. The backoff after attempt n is `initialBackoff *
+/// multiplier^(n-1)`, capped at `maxBackoff`.
 ///
-/// @param maxAttempts attempts in all, 1 to 100
-/// @param jitter whether the pause is drawn from the whole range between zero and the backoff
-///   ("full jitter"), so that receivers that failed together aren't called together again
-/// @param maxAge no retry starts later than this after the due instant; null: no such limit
-/// @param on which failures are followed by a retry
+/// @param maxAttempts the total number of attempts, 1 to 100
+/// @param jitter whether the delay is chosen at random between zero and the backoff ("full
+///   jitter"), so that calls that failed together aren't retried together
+/// @param maxAge no retry starts later than this after the scheduled time; null for no limit
+/// @param on the failures to retry
 public record RetryPolicy(
     int maxAttempts,
     Duration initialBackoff,
@@ -21,17 +21,18 @@ public record RetryPolicy(
     @Nullable Duration maxAge,
     RetryOn on) {
 
-  /// What the fields are that a client leaves out when it names others: five attempts, 1 s doubling
-  /// up to 5 min, full jitter. A receiver that is away for 20 s may lose the occurrence.
+  /// The defaults for a client that sets only some retry fields: five attempts, a backoff that
+  /// doubles from 1 s up to 5 min, and full jitter. A receiver outage of 20 s exhausts these
+  /// attempts.
   public static final RetryPolicy DEFAULT =
       new RetryPolicy(5, Duration.ofSeconds(1), 2.0, Duration.ofMinutes(5), true, null);
 
-  /// For jobs that say nothing of retries: 1 s, 3 s, 9 s and so on up to a day, 14 attempts in
-  /// three days. See [#isPatient].
+  /// The policy for jobs that set no retry fields: 14 attempts over up to three days, with a
+  /// backoff of 1 s, 3 s, 9 s and so on, up to one day. See [#isPatient].
   public static final RetryPolicy PATIENT =
       new RetryPolicy(14, Duration.ofSeconds(1), 3.0, Duration.ofDays(1), true, null);
 
-  /// One for the usual failures.
+  /// Creates a policy that retries the default failures.
   public RetryPolicy(
       int maxAttempts,
       Duration initialBackoff,
@@ -49,16 +50,16 @@ public record RetryPolicy(
     Invariant.check(!maxBackoff.isNegative(), "max_backoff negative", maxBackoff);
   }
 
-  /// The same for other failures.
+  /// Returns a copy that retries different failures.
   public RetryPolicy with(RetryOn on) {
     return new RetryPolicy(maxAttempts, initialBackoff, multiplier, maxBackoff, jitter, maxAge, on);
   }
 
-  /// Whether this is [#PATIENT], for whichever failures, which is kept to in its own way: jitter
-  /// takes no more than half of a pause, so that the attempts always last for a day and a half, and
-  /// those of a recurring job make way for its next occurrence.
+  /// Returns whether this policy equals [#PATIENT], ignoring `on`. That policy has two special
+  /// rules. Jitter shortens each backoff by at most half, so the attempts span at least a day and a
+  /// half. And a recurring job stops retrying when its next occurrence is due.
   public boolean isPatient() {
-    // Asked before each call, so no other policy is made to compare with.
+    // This runs before every call, so compare the fields instead of allocating a copy.
     return maxAttempts == PATIENT.maxAttempts
         && multiplier == PATIENT.multiplier
         && jitter == PATIENT.jitter

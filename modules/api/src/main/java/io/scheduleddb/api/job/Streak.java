@@ -2,18 +2,20 @@ package io.scheduleddb.api.job;
 
 import org.jspecify.annotations.Nullable;
 
-/// How a recurring job has done lately. Occurrences that were skipped or cancelled say nothing of
-/// that, nor do those that were missed because a newer one took their place.
+/// The recent outcomes of a recurring job. It ignores occurrences that were skipped, cancelled, or
+/// missed in favor of a newer one.
 ///
-/// @param last how the last of the others ended; null: none has, since versions know of this
-/// @param failures how many of them have failed in a row
-/// @param told whether somebody was told of that: once is enough, however long it goes on
+/// @param last the latest relevant outcome; null if there has been none since streaks were
+///   introduced
+/// @param failures the number of consecutive failures
+/// @param told whether a notification was sent; only one is sent per run of failures
 public record Streak(@Nullable Outcome last, int failures, boolean told) {
   public static final Streak NONE = new Streak(null, 0, false);
 
-  /// After an occurrence that ended like this.
+  /// Returns the streak after an occurrence with the given outcome.
   ///
-  /// @param again it had ended before: a further failure isn't another one
+  /// @param again whether the occurrence had already ended once, in which case a repeated failure
+  ///   isn't counted twice
   public Streak then(Outcome outcome, boolean again) {
     return switch (outcome) {
       case COMPLETED -> new Streak(outcome, 0, false);
@@ -23,7 +25,7 @@ public record Streak(@Nullable Outcome last, int failures, boolean told) {
     };
   }
 
-  /// The same once somebody was told of it.
+  /// Returns a copy that is marked as notified.
   public Streak asTold() {
     return new Streak(last, failures, true);
   }

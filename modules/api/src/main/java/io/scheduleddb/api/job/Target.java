@@ -7,14 +7,15 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// The call that a job makes, if it makes one: without, each occurrence is completed at its
-/// instant, and only the ledger tells of it.
+/// The HTTP request that a job makes. If there is no URL, each occurrence completes at its
+/// scheduled time and is only recorded in the ledger.
 ///
-/// @param url absolute `http` or `https` address with a host; empty when no call is made
-/// @param headers sent as they stand, in order; neither names nor values hold CR, LF or NUL
-/// @param payload JSON text, or null when the job has none
-/// @param timeout for one attempt, from connecting to the end of the response; 1 ms to 1 h
-/// @param proof by what the receiver knows who calls
+/// @param url an absolute `http` or `https` URL with a host; empty if no call is made
+/// @param headers sent unchanged and in order; names and values never contain CR, LF or NUL
+/// @param payload JSON text, or null
+/// @param timeout the limit for one attempt, from connecting to the end of the response; 1 ms to 1
+///   h
+/// @param proof how the receiver authenticates the call
 public record Target(
     String url,
     String method,
@@ -24,7 +25,7 @@ public record Target(
     Duration timeout,
     Proof proof) {
 
-  /// Without anything that proves who calls.
+  /// Creates a target with no authentication settings.
   public Target(
       String url,
       String method,
@@ -35,20 +36,20 @@ public record Target(
     this(url, method, headers, payload, body, timeout, Proof.NONE);
   }
 
-  /// By what a receiver knows that a call comes from here.
+  /// How the receiver authenticates a call.
   ///
-  /// @param secret the name of the secret that signs it; null: as the nodes are set
-  /// @param audience for whom a token is sent that says who calls; null: none is sent
+  /// @param secret the name of the signing secret; null to use the default
+  /// @param audience the audience of the OpenID Connect token to send; null to send no token
   public record Proof(@Nullable String secret, @Nullable String audience) {
     public static final Proof NONE = new Proof(null, null);
   }
 
-  /// One request header.
+  /// A request header.
   public record Header(String name, String value) {
-    /// What is shown in place of a confidential value. It is never accepted as a value.
+    /// Shown instead of a confidential value. It is never accepted as a value.
     public static final String MASK = "********";
 
-    /// Parts of the names of headers that carry passwords.
+    /// Substrings of the names of headers that carry credentials.
     private static final List<String> SENSITIVE =
         List.of("auth", "cookie", "token", "secret", "password", "key", "signature", "credential");
 
@@ -56,7 +57,7 @@ public record Target(
       Invariant.check(isClean(name) && isClean(value), "control character in header", name);
     }
 
-    /// Whether its value is likely to be a password. One that names a secret isn't.
+    /// Returns whether the value is likely to be a credential. A reference to a secret is not.
     public boolean isConfidential() {
       String lower = name.toLowerCase(Locale.ROOT);
       return SENSITIVE.stream().anyMatch(lower::contains) && !SecretText.hasSecret(value);
@@ -67,11 +68,11 @@ public record Target(
     }
   }
 
-  /// What the request carries.
+  /// The format of the request body.
   public enum Body {
-    /// The payload in an envelope with job id, due instant and attempt.
+    /// The payload in an envelope with the job ID, scheduled time and attempt number.
     ENVELOPE,
-    /// The payload alone.
+    /// Only the payload.
     RAW
   }
 
@@ -80,7 +81,7 @@ public record Target(
     Invariant.check(timeout.toMillis() >= 1, "timeout below one millisecond", timeout);
   }
 
-  /// Whether there is somebody to call.
+  /// Returns whether the job makes a call.
   public boolean isCalled() {
     return !url.isEmpty();
   }

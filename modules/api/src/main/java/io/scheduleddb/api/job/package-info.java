@@ -1,2 +1,2 @@
-/// What a job is: what it calls, when it is due, and the rules that it follows.
+/// The job model: its target, policies and state.
 package io.scheduleddb.api.job;

@@ -4,14 +4,14 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The cluster as one node sees it at one moment.
+/// One node's view of the cluster at a point in time.
 ///
 /// @param node the name of this node
-/// @param peer the peer id of this node
-/// @param leader the peer id of the leader, null when there is none
+/// @param peer the peer ID of this node
+/// @param leader the peer ID of the leader, or null if there is none
 /// @param term the current Raft term
-/// @param content the newest digest of this node's content, null before the first
-/// @param trouble why this node can't do its work, null when it can
+/// @param content the latest digest of this node's content; null before the first
+/// @param trouble why this node is unhealthy, or null if it is healthy
 /// @param hasLeaderContact whether this node leads or has reached a leader recently; stays true
 ///   during an ordinary election
 public record ClusterView(
@@ -27,26 +27,27 @@ public record ClusterView(
     @Nullable String trouble,
     boolean hasLeaderContact) {
 
-  /// A digest of everything that is stored at an index of the log: the same on every node.
+  /// A digest of the stored state at a log index. It must be identical on every node.
   public record Content(long index, String hash) {}
 
-  /// What a node is in Raft.
+  /// A node's Raft role.
   public enum Role {
     LEADER,
     FOLLOWER,
     CANDIDATE,
     LISTENER,
-    /// Not (yet) a member of a running cluster.
+    /// The node is not, or not yet, a member of a running cluster.
     NONE
   }
 
-  /// One member.
+  /// A member of the cluster.
   ///
-  /// @param id its peer id
-  /// @param address its Raft address, `host:port`
-  /// @param httpAddress where its API is, `host:port`; null when that isn't known
-  /// @param matchIndex how much of the log it is known to hold; -1 unless this node leads
-  /// @param lastContact since when it hasn't been heard of; null unless this node leads
+  /// @param id its peer ID
+  /// @param address its Raft address, as `host:port`
+  /// @param httpAddress its API address, as `host:port`; null if unknown
+  /// @param matchIndex the last log index that it is known to have; -1 unless this node is the
+  ///   leader
+  /// @param lastContact the time since it last responded; null unless this node is the leader
   public record Member(
       String id,
       String address,
@@ -54,12 +55,12 @@ public record ClusterView(
       Role role,
       long matchIndex,
       @Nullable Duration lastContact) {
-    /// The name of its node.
+    /// Returns the member's node name.
     public String node() {
       return Peer.nodeOf(id);
     }
 
-    /// Whether it votes.
+    /// Returns whether this is a voting member.
     public boolean votes() {
       return role != Role.LISTENER && role != Role.NONE;
     }
@@ -95,23 +96,23 @@ public record ClusterView(
         leader != null);
   }
 
-  /// The member under a peer id; null when there is none.
+  /// Returns the member with the given peer ID, or null.
   public @Nullable Member member(@Nullable String id) {
     return members.stream().filter(each -> each.id().equals(id)).findFirst().orElse(null);
   }
 
-  /// The HTTP address of the leader; null when none is known, or not its address.
+  /// Returns the leader's HTTP address, or null if the leader or its address is unknown.
   public @Nullable String leaderAddress() {
     Member known = member(leader);
     return known == null ? null : known.httpAddress();
   }
 
-  /// How many members vote.
+  /// Returns the number of voting members.
   public long voters() {
     return members.stream().filter(Member::votes).count();
   }
 
-  /// How many entries of the log the slowest member lacks; 0 unless this node leads.
+  /// Returns how many log entries the slowest member is behind; 0 unless this node is the leader.
   public long lag() {
     return members.stream()
         .filter(each -> each.matchIndex() >= 0)
@@ -120,7 +121,7 @@ public record ClusterView(
         .orElse(0);
   }
 
-  /// Whether this node is the leader.
+  /// Returns whether this node is the leader.
   public boolean leads() {
     return role == Role.LEADER;
   }
