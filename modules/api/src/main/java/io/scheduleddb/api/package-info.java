@@ -1,3 +1,2 @@
-/// The basics that all packages of the vocabulary use: errors, events, checks, and how people write
-/// values.
+/// Basic types shared by all packages: errors, log events, invariants and value parsers.
 package io.scheduleddb.api;

@@ -39,7 +39,7 @@ class ZoneParserTest {
   @ParameterizedTest
   @CsvSource({
     "Mars/Olympus, such as Europe/Berlin",
-    "PST, may stand for several",
+    "PST, abbreviations are ambiguous",
     "W. Europe Standard Time, Windows"
   })
   void saysWhatIsWrong(String text, String why) {

@@ -25,29 +25,29 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What can stand in the log. Whatever depends on a clock, a random source or the zone rules has
-/// been worked out by the proposer: applying a command reads none of them.
+/// A command in the replicated log. The proposer computes everything that depends on a clock, a
+/// random source or time zone rules, so applying a command is deterministic.
 public sealed interface Command {
-  /// The most bytes that a command may have in the log. It shares its entry with up to 1 MB of
-  /// others, and an entry must stay below 4 MB.
+  /// The maximum encoded size of a command. It shares a log entry with up to 1 MB of other
+  /// commands, and an entry must stay below 4 MB.
   int MAX_BYTES = (3 << 20) - (64 << 10);
 
-  /// A change that a client asked for. Refused when too many wait; the scheduler's own never are.
+  /// A command that a client requested. It is rejected if too many are pending, unlike the
+  /// scheduler's own commands.
   sealed interface Client extends Command {}
 
-  /// Whether a client waits for it.
+  /// Returns whether a client is waiting for this command.
   default boolean isClients() {
     return this instanceof Client;
   }
 
-  /// Store a job and its first slot entry.
+  /// Stores a job and its first slot entry.
   ///
-  /// @param firstDue the due instant of the first occurrence
-  /// @param fingerprint a digest of what the client sent, when it may send it again: with an id of
-  ///   its own, or an idempotency key
-  /// @param idempotencyKey the client's, or null
-  /// @param trace the span of the client's request, or null. Nodes of the first version pass over
-  ///   it
+  /// @param firstDue the scheduled time of the first occurrence
+  /// @param fingerprint a digest of the request, if the client can repeat it safely because it has
+  ///   an ID or an idempotency key
+  /// @param idempotencyKey the client's key, or null
+  /// @param trace the span of the client's request, or null; ignored by nodes of the first version
   record CreateJob(
       JobSpec spec,
       Instant firstDue,
@@ -56,7 +56,7 @@ public sealed interface Command {
       @Nullable TraceContext trace)
       implements Client {
 
-    /// By a request that isn't traced.
+    /// Creates the command for an untraced request.
     public CreateJob(
         JobSpec spec,
         Instant firstDue,
@@ -66,33 +66,33 @@ public sealed interface Command {
     }
   }
 
-  /// Store all of these jobs, or none: in one entry of the log, and in one transaction.
+  /// Stores all of the jobs or none, in one log entry and one transaction.
   ///
-  /// @param jobs each with an idempotency key of its own when `key` is given
-  /// @param key the client's for all of them, or null
+  /// @param jobs if `key` is set, each has its own idempotency key
+  /// @param key the client's key for the whole batch, or null
   record CreateJobs(List<CreateJob> jobs, @Nullable IdempotencyKey key) implements Client {
     public CreateJobs {
       jobs = List.copyOf(jobs);
     }
   }
 
-  /// Note that a key stands for a request from now on, one that takes further commands: refused
-  /// when it stands for another.
+  /// Reserves an idempotency key for a request that needs several commands. Rejected if the key
+  /// belongs to a different request.
   record UseKey(IdempotencyKey key) implements Client {}
 
-  /// Put a job in the place of the one that has its id, under the same number and with the same
-  /// history; without one, store it as [CreateJob] does. Attempts that are on their way end as they
-  /// began; everything that starts afterwards is as the new spec has it.
+  /// Replaces the job with the same ID, keeping its number and history, or creates it like
+  /// [CreateJob]. Attempts in flight finish under the old spec; all later ones use the new spec.
   ///
-  /// A job that is due as before goes on as before. Otherwise the old schedule holds up to `from`,
-  /// and the new one behind it: what was due by then keeps its entry, the pending occurrence makes
-  /// room for that at `job.firstDue()`.
+  /// If the scheduled times are unchanged, the job continues as before. Otherwise the old schedule
+  /// applies up to `from` and the new one after it: occurrences due by then keep their entries, and
+  /// the pending occurrence is replaced by one at `job.firstDue()`.
   ///
-  /// @param from up to when the proposer reckoned; `firstDue` of a recurring job is later
+  /// @param from the time up to which the proposer evaluated the old schedule; a recurring job's
+  ///   `firstDue` is later
   /// @param inFlight as in [CancelJob]
-  /// @param due instants of the old schedule up to `from` that the job hasn't come to, because
-  ///   nobody delivered, and that are to be delivered
-  /// @param missed such instants that its misfire policy drops
+  /// @param due times of the old schedule up to `from` that must be delivered, but were never
+  ///   scheduled because no node was delivering
+  /// @param missed like `due`, but dropped by the misfire policy
   record ReplaceJob(
       CreateJob job, Instant from, List<Instant> inFlight, List<Instant> due, List<Instant> missed)
       implements Client {
@@ -107,17 +107,19 @@ public sealed interface Command {
     }
   }
 
-  /// Do `command`, which is about job `id`, if that is as its client expects.
+  /// Applies `command` only if job `id` meets the precondition.
   record Conditional(JobId id, Precondition expected, Client command) implements Client {
     public Conditional {
       Invariant.check(!(command instanceof Conditional), "condition of a condition", id);
     }
   }
 
-  /// End a job, keep its history. `inFlight` is filled in by the leader before the command is
-  /// logged: the due instants of occurrences that have an attempt on its way; their outcome will
-  /// still be recorded. `passed` are due instants that have come while nobody delivered, so that
-  /// they weren't scheduled: they are recorded as cancelled, too.
+  /// Cancels a job and keeps its history.
+  ///
+  /// @param inFlight the scheduled times of occurrences with an attempt in flight, whose outcomes
+  ///   will still be recorded. The leader fills this in before it logs the command.
+  /// @param passed past scheduled times that got no entry because no node was delivering; they are
+  ///   also recorded as cancelled
   record CancelJob(JobId id, @Nullable String reason, List<Instant> inFlight, List<Instant> passed)
       implements Client {
     public CancelJob {
@@ -125,57 +127,58 @@ public sealed interface Command {
       passed = List.copyOf(passed);
     }
 
-    /// Of a job that is on time.
+    /// Creates the command for a job that is not behind its schedule.
     public CancelJob(JobId id, @Nullable String reason, List<Instant> inFlight) {
       this(id, reason, inFlight, List.of());
     }
   }
 
-  /// Remove a job and its history.
+  /// Deletes a job and its history.
   record DeleteJob(JobId id) implements Client {}
 
-  /// Start no occurrence until the job goes on; the pending one loses its entry, one that has
-  /// started goes on. `inFlight` as in [CancelJob].
+  /// Pauses a job. The pending occurrence loses its entry, but one that has started continues.
+  /// `inFlight` is as in [CancelJob].
   ///
-  /// @param pause when it goes on by itself, and how; null: when somebody resumes it
+  /// @param pause when and how the job resumes automatically; null to wait for a user
   record PauseJob(JobId id, @Nullable String reason, List<Instant> inFlight, @Nullable Pause pause)
       implements Client {
     public PauseJob {
       inFlight = List.copyOf(inFlight);
     }
 
-    /// Until somebody resumes it.
+    /// Creates a pause that lasts until a user resumes the job.
     public PauseJob(JobId id, @Nullable String reason, List<Instant> inFlight) {
       this(id, reason, inFlight, null);
     }
   }
 
-  /// Go on with the occurrence at `nextDue`, without a trace of what was due before: what versions
-  /// do that don't know [EndPause].
+  /// Resumes a job at `nextDue` without recording the scheduled times during the pause. Used by
+  /// versions that predate [EndPause].
   record ResumeJob(JobId id, Instant nextDue) implements Client {}
 
-  /// Let a paused job go on from where it stopped.
+  /// Resumes a paused job from where it stopped.
   ///
-  /// @param until only if the pause was to end then; null: whenever that was to be
-  /// @param misfire what becomes of what was due meanwhile; null: what the pause names, or the
-  ///   standard
+  /// @param until if set, the command applies only if the pause was due to end at this time
+  /// @param misfire the policy for scheduled times during the pause; null for the pause's policy,
+  ///   or the default
   record EndPause(
       JobId id, @Nullable Instant until, @Nullable Misfire misfire, @Nullable String reason)
       implements Client {}
 
-  /// Record that these instants of a paused job, which stands at the first of them, are missed. It
-  /// stands at `nextDue` then.
+  /// Records scheduled times of a paused job as missed, and advances the job to `nextDue`. The job
+  /// must currently be at the first of those times.
   record PassPause(JobId id, List<Instant> missed, Instant nextDue) implements Client {
     public PassPause {
       missed = List.copyOf(missed);
     }
   }
 
-  /// Deliver a job now, without regard to its schedule. A one-time job that still waits for its
-  /// instant is delivered now instead.
+  /// Runs a job now, regardless of its schedule. For a one-time job that is still pending, this
+  /// replaces its scheduled occurrence.
   ///
-  /// @param at the due instant of the occurrence, or the first free millisecond behind it
-  /// @param overlap in place of the job's policy; null: as the job has it
+  /// @param at the scheduled time for the occurrence; if it is taken, the next free millisecond is
+  ///   used
+  /// @param overlap overrides the job's overlap policy; null to use the job's
   /// @param inFlight as in [CancelJob]
   record TriggerJob(
       JobId id,
@@ -190,7 +193,7 @@ public sealed interface Command {
     }
   }
 
-  /// Start the job's pending retries now, under their existing webhook-id.
+  /// Starts the job's pending retries now, under their existing webhook-id.
   ///
   /// @param inFlight as in [CancelJob]
   record RetryJob(JobId id, @Nullable IdempotencyKey key, List<Instant> inFlight)
@@ -200,22 +203,22 @@ public sealed interface Command {
     }
   }
 
-  /// Start no attempt of any job until [ResumeDeliveries].
+  /// Blocks all new attempts until [ResumeDeliveries].
   ///
   /// @param startedUntil filled in by the leader: an upper bound on the planned start times of its
   ///   attempts in flight; null if there are none
   record PauseDeliveries(@Nullable String reason, @Nullable Instant startedUntil)
       implements Client {}
 
-  /// End the pause of [PauseDeliveries].
+  /// Ends the pause of [PauseDeliveries].
   record ResumeDeliveries() implements Client {}
 
-  /// Try an occurrence that is over once more.
+  /// Redelivers a finished occurrence.
   record RedeliverOccurrence(
       JobId id, Instant due, @Nullable String reason, @Nullable IdempotencyKey key)
       implements Client {}
 
-  /// Try these once more, as far as nothing has become of them or of their jobs.
+  /// Redelivers the given occurrences, except where the occurrence or its job has changed since.
   record RedeliverOccurrences(List<Recorded> occurrences, @Nullable String reason)
       implements Client {
     public RedeliverOccurrences {
@@ -225,14 +228,14 @@ public sealed interface Command {
 
   /// An occurrence whose outcome was recorded at `at`.
   ///
-  /// @param job the number of its job
+  /// @param job the job's number
   record Recorded(long job, Instant due, Instant at) {}
 
-  /// Deliver past instants of a job's schedule, the oldest first, as far as the schedule itself
-  /// doesn't come to them.
+  /// Delivers past scheduled times of a job, oldest first, except those that the regular schedule
+  /// will still reach.
   ///
-  /// @param overlap in place of the job's policy; null: as the job has it
-  /// @param again also those that were delivered before
+  /// @param overlap overrides the job's overlap policy; null to use the job's
+  /// @param again whether to include times that were already delivered
   record BackfillJob(
       JobId id,
       List<Instant> dues,
@@ -245,60 +248,61 @@ public sealed interface Command {
     }
   }
 
-  /// Hand the entries of `slot` to `owners`.
+  /// Grants the entries of `slot` to `owners`.
   record GrantSlot(long slot, long epoch, List<String> owners) implements Command {
     public GrantSlot {
       owners = List.copyOf(owners);
     }
   }
 
-  /// The slot is over and empty: forget its grant.
+  /// Removes the grant of a slot that has ended and is empty.
   record CloseSlot(long slot, long epoch) implements Command {}
 
-  /// The holder starts nothing more under `epoch`. Every attempt that it started is recorded, so
-  /// that nothing under its grants is uncertain, but what `underWay` tells.
+  /// Releases the grants of `epoch`, under which the holder starts nothing more. All of its
+  /// attempts have been recorded, except those described by `underWay`, so only those are
+  /// uncertain.
   record ReleaseGrants(long epoch, List<UnderWay> underWay) implements Command {
     public ReleaseGrants {
       underWay = List.copyOf(underWay);
     }
   }
 
-  /// Attempts of a slot have no record yet: those of entries with an `at` up to `until`.
+  /// The attempts in `slot` that were planned up to `until` may not have been recorded yet.
   record UnderWay(long slot, Instant until) {}
 
-  /// An occurrence of a recurring job starts: schedule the next one at `nextDue`, null when there
-  /// is none.
+  /// Schedules the next occurrence of a recurring job when the one at `due` starts. `nextDue` is
+  /// null if there is none.
   record AdvanceJob(long job, Instant due, @Nullable Instant nextDue) implements Command {}
 
-  /// Set the limits of a queue.
+  /// Sets the limits of a queue.
   ///
-  /// @param keepsPause whether the queue is paused stays as it is, whatever `queue` says
+  /// @param keepsPause whether to keep the current pause state instead of the one in `queue`
   record PutQueue(Queue queue, boolean keepsPause) implements Client {}
 
-  /// Forget the limits of a queue.
+  /// Removes the settings of a queue.
   record DeleteQueue(String name) implements Client {}
 
-  /// Start nothing of a queue until it is resumed, or go on.
+  /// Pauses or resumes a queue.
   record PauseQueue(String name, boolean paused, @Nullable String reason) implements Client {}
 
-  /// An attempt is due that has to wait for its queue, or for others with its key: it gets its
-  /// place in line, and starts at once when it is its turn.
+  /// Enqueues a due attempt that must wait for its queue or concurrency key. It starts as soon as
+  /// it is admitted.
   ///
-  /// @param fence of the grant under which this was decided
-  /// @param nextDue where its job goes on when it has to wait
+  /// @param fence the fence of the grant under which this was decided
+  /// @param nextDue the job's next scheduled time, used if the attempt has to wait
   record LineUp(SlotEntry entry, long fence, @Nullable Instant nextDue) implements Command {}
 
-  /// Let go who waits for a queue and needn't any more: its limits were changed, or its rate allows
-  /// another start.
+  /// Admits the waiting occurrences that a queue now allows, after its limits changed or its rate
+  /// permits another start.
   record Proceed(String queue) implements Command {}
 
-  /// The grounds have changed on which a job's next occurrence was reckoned, such as a calendar, or
-  /// the time-zone data, which an operator asks any node to go by: it isn't the one at `expected`,
-  /// but that at `nextDue`. Counts while the job stands at `expected`, and nothing of that
-  /// occurrence can have started. `inFlight` as in [CancelJob].
+  /// Moves a job's next occurrence from `expected` to `nextDue`, because an input of the
+  /// calculation has changed. That is either a calendar, or the time zone data of the node that an
+  /// operator asked to apply it. Applies only if the job is still at `expected` and that occurrence
+  /// can't have started. `inFlight` is as in [CancelJob].
   ///
-  /// @param expected null: the job has no next occurrence
-  /// @param nextDue null: it has none any more
+  /// @param expected null if the job has no next occurrence
+  /// @param nextDue null if it no longer has one
   record RescheduleJob(
       JobId id, @Nullable Instant expected, @Nullable Instant nextDue, List<Instant> inFlight)
       implements Client {
@@ -307,17 +311,17 @@ public sealed interface Command {
     }
   }
 
-  /// Store a calendar, or put it in the place of the one with its name.
+  /// Creates or replaces a calendar.
   ///
-  /// @param exclusions rules in normal form
+  /// @param exclusions with rules in canonical form
   record PutCalendar(String name, Exclusions exclusions, @Nullable String description)
       implements Client {}
 
-  /// Remove a calendar that no job uses.
+  /// Deletes a calendar that no job uses.
   record DeleteCalendar(String name) implements Client {}
 
-  /// Do `command`, whose instants were reckoned by the calendars as they were when the log had been
-  /// applied up to `index`. When one has changed since, its job is to be reckoned anew.
+  /// Applies `command`, whose scheduled times were computed from the calendars as of log index
+  /// `index`. If one of those calendars has changed since, the job is marked for rescheduling.
   record Reckoned(long index, Command command) implements Command {
     public Reckoned {
       Invariant.check(!(command instanceof Reckoned), "reckoned twice", index);
@@ -329,32 +333,33 @@ public sealed interface Command {
     }
   }
 
-  /// The jobs that use a calendar stand where it has them: those up to the number `through`, all
-  /// when that is null. Counts while nobody has come further, and the calendar has this revision.
+  /// Marks the jobs that use a calendar as rescheduled: those up to job number `through`, or all if
+  /// it is null. Applies only if the calendar still has this revision and no later progress was
+  /// recorded.
   record FollowCalendar(String calendar, long revision, @Nullable Long through)
       implements Command {}
 
-  /// Store a namespace, or set other limits for it.
+  /// Creates a namespace or changes its quota.
   record PutNamespace(NamespaceName name, Quota quota) implements Client {}
 
-  /// Remove a namespace, at once when it has nothing, else in steps.
+  /// Deletes a namespace: immediately if it is empty, otherwise incrementally.
   ///
-  /// @param whole also when it has jobs; all that it has goes with it
+  /// @param whole whether to delete it, with all of its content, even if it has jobs
   record DeleteNamespace(NamespaceName name, boolean whole) implements Client {}
 
-  /// Store a new API key.
+  /// Stores a new API key.
   record CreateKey(ApiKey key) implements Client {}
 
-  /// Give an API key another secret; the one before is taken until `until`.
+  /// Gives an API key a new secret. The previous secret is accepted until `until`.
   record RotateKey(String id, KeySecret secret, Instant until) implements Client {}
 
-  /// Forget an API key.
+  /// Deletes an API key.
   record DeleteKey(String id) implements Client {}
 
-  /// An API key was used at `at`.
+  /// Records that an API key was used at `at`.
   record NoteKeyUse(String id, Instant at) implements Client {}
 
-  /// Do `command`, and note in the audit log what it did. Older nodes do it alone.
+  /// Applies `command` and records its effect in the audit log. Older nodes only apply the command.
   record Audited(AuditedRequest request, Command command) implements Command {
     public Audited {
       Invariant.check(!(command instanceof Audited), "audited twice", request);
@@ -366,16 +371,16 @@ public sealed interface Command {
     }
   }
 
-  /// Note in the audit log what changed no data.
+  /// Adds audit records for requests that changed no data.
   record NoteAudit(List<AuditEntry> entries) implements Client {
     public NoteAudit {
       entries = List.copyOf(entries);
     }
   }
 
-  /// Store a secret, or give it another value; the one before signs calls until `until`.
+  /// Creates a secret or changes its value. The previous value signs calls until `until`.
   ///
-  /// @param sealed encrypted by whoever was asked
+  /// @param sealed the value, encrypted by the node that received the request
   /// @param unchanged set if the value is the one that is already stored; `until` is then ignored
   record PutSecret(String name, String sealed, Instant until, @Nullable Unchanged unchanged)
       implements Client {
@@ -395,16 +400,17 @@ public sealed interface Command {
     }
   }
 
-  /// Forget a secret.
+  /// Deletes a secret.
   record DeleteSecret(String name) implements Client {}
 
-  /// A receiver asked to be left alone: start nothing of a queue before `until`.
+  /// Blocks a queue's calls until `until`, because a receiver asked to back off.
   record HoldQueue(String queue, Instant until) implements Command {}
 
-  /// Tell somebody what stands in the store for them up to `last`: store these jobs, whose calls
-  /// tell it, in its place. Counts only while something of it is there.
+  /// Replaces a recipient's pending notices, up to `last`, with jobs that deliver them. Applies
+  /// only if at least one of those notices is still pending.
   ///
-  /// @param overflow whether the job is the overflow job of its namespace, which no limit refuses
+  /// @param overflow whether the job is the overflow job of its namespace, which is exempt from
+  ///   limits
   record SendNotices(Notice.Place last, List<CreateJob> jobs, boolean overflow) implements Command {
     public SendNotices {
       jobs = List.copyOf(jobs);
@@ -416,23 +422,24 @@ public sealed interface Command {
     }
   }
 
-  /// Who is told how jobs end, where neither a job nor its queue says it: as the leader is set.
+  /// Stores the cluster's default notification rules, taken from the leader's configuration.
   record SetDefaultNotices(JobNotices notices) implements Command {}
 
-  /// An attempt ended.
+  /// Records a finished attempt.
   ///
-  /// @param entry the slot entry that it was made for
-  /// @param pauseJob the receiver said that it is gone for good (410)
+  /// @param entry the slot entry of the attempt
+  /// @param pauseJob whether to pause the job because the receiver responded with 410 Gone
   record RecordAttempt(SlotEntry entry, Attempt attempt, Verdict verdict, boolean pauseJob)
       implements Command {}
 
-  /// Occurrences end without an attempt: skipped, missed, cancelled or unknown.
+  /// Ends occurrences without an attempt, as skipped, missed, cancelled or unknown.
   ///
-  /// @param fence that of the grant under which it was decided: it counts only while the slot has
-  ///   that grant. 0 in the entries of earlier versions, which say nothing of it
-  /// @param entry the entry of the first of them
-  /// @param others further due instants of the job, in order, that never got an entry
-  /// @param nextDue the occurrence to go on with; null when there is none, or the job has already
+  /// @param fence the fence of the grant under which this was decided; the command applies only
+  ///   while the slot has that grant. It is 0 in entries from earlier versions, which didn't record
+  ///   it.
+  /// @param entry the entry of the first occurrence
+  /// @param others further scheduled times of the job that never got an entry, in order
+  /// @param nextDue the next scheduled time; null if there is none, or if the job has already
   ///   advanced past `entry`
   record SkipOccurrences(
       SlotEntry entry,
@@ -447,22 +454,21 @@ public sealed interface Command {
     }
   }
 
-  /// An occurrence is due while an earlier one of its job is open, and the job queues: it waits for
-  /// that one to end, unless another waits already: then it is recorded as skipped.
+  /// Applies the overlap policy `queue`: the occurrence waits for the earlier open one to end. If
+  /// another occurrence is already waiting, this one is recorded as skipped.
   ///
-  /// @param fence as in [SkipOccurrences], never 0
-  /// @param reason why it is skipped, if it is
+  /// @param fence as in [SkipOccurrences], but never 0
+  /// @param reason the reason to record if it is skipped
   /// @param nextDue as in [SkipOccurrences]
   record DeferOccurrence(SlotEntry entry, long fence, String reason, @Nullable Instant nextDue)
       implements Command {}
 
-  /// An occurrence is due while earlier ones of its job are open, and the job replaces: those end
-  /// as cancelled, or as unknown when nobody can say whether they were delivered and the job asked
-  /// for at most once. `inFlight` as in [CancelJob]: these are being broken off, and their own
-  /// records end them.
+  /// Applies the overlap policy `replace`: the earlier open occurrences end as cancelled, or as
+  /// unknown if the job is at-most-once and they may have been delivered. The occurrences in
+  /// `inFlight` (see [CancelJob]) are being aborted, and end when their attempts are recorded.
   ///
-  /// @param entry of the occurrence that takes their place
-  /// @param fence as in [SkipOccurrences], never 0
+  /// @param entry the entry of the replacing occurrence
+  /// @param fence as in [SkipOccurrences], but never 0
   record ReplaceOccurrences(
       JobId id, SlotEntry entry, long fence, List<Instant> inFlight, String reason)
       implements Command {
@@ -471,9 +477,10 @@ public sealed interface Command {
     }
   }
 
-  /// Forget finished jobs, history and idempotency keys from before `before`, at most `limit` rows.
+  /// Purges at most `limit` rows: finished jobs and history older than `before`, and idempotency
+  /// keys older than `keysBefore`.
   ///
-  /// @param auditBefore the same for the audit log; null: keep it
+  /// @param auditBefore the cutoff for the audit log; null to keep all of it
   record PurgeHistory(Instant before, Instant keysBefore, int limit, @Nullable Instant auditBefore)
       implements Command {}
 
@@ -485,26 +492,26 @@ public sealed interface Command {
     }
   }
 
-  /// From here on, the node that delivers reckons by this version of the time-zone data. It is
-  /// noted with each job's next occurrence, and has no other consequence.
+  /// Records the version of the time zone data that the delivering node uses from now on. The
+  /// version is stored with each job's next occurrence, and has no other effect.
   record NoteZoneData(String version) implements Command {}
 
-  /// Have every replica look at its content as it is here, to be compared. Changes nothing.
+  /// Makes every replica hash its content at this log position for comparison. Changes nothing.
   record CheckContent() implements Client {}
 
-  /// What follows from an attempt.
+  /// What happens after an attempt.
   sealed interface Verdict {
-    /// The occurrence is over.
+    /// The occurrence ends.
     ///
-    /// @param reason where the attempt alone doesn't tell; null where it does
+    /// @param reason null if the attempt's result explains the outcome
     record Final(Outcome outcome, @Nullable String reason) implements Verdict {
-      /// As the attempt ended.
+      /// Creates a verdict that needs no reason.
       public Final(Outcome outcome) {
         this(outcome, null);
       }
     }
 
-    /// Another attempt at `at`.
+    /// The occurrence is retried at `at`.
     record Retry(Instant at) implements Verdict {}
   }
 }

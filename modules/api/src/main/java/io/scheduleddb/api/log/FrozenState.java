@@ -1,20 +1,20 @@
 package io.scheduleddb.api.log;
 
-/// The content of a store at one position, while others go on writing.
+/// A snapshot of a store's content at one log position, unaffected by later writes.
 public interface FrozenState extends AutoCloseable {
   LogPosition position();
 
-  /// The version of the store's schema, from 1 on: what there is to digest, and how. While nodes of
-  /// two versions run, equal replicas may have two schemas, and two digests.
+  /// Returns the store's schema version (1 or higher), which determines what is hashed and how. In
+  /// a mixed-version cluster, equivalent replicas can have different schemas and digests.
   int schema();
 
-  /// A digest of everything that equal replicas share, in hexadecimal: the same on every replica at
-  /// this position with this [#schema]. If it has a hyphen, the part before it is also the same
-  /// across schemas. Takes as long as the store is large. One thread.
+  /// Returns a hexadecimal digest of the replicated content. It is identical on every replica with
+  /// this position and [#schema]. If it contains a hyphen, the part before it is also identical
+  /// across schemas. Takes time proportional to the size of the store. Not thread-safe.
   String hash();
 
-  /// Reads all content and throws a `StorageException` if any of it is damaged. Takes as long as
-  /// the store is large. A store that is held in memory has nothing to verify.
+  /// Reads all content and throws a `StorageException` if any of it is damaged. Takes time
+  /// proportional to the size of the store. An in-memory store has nothing to verify.
   default void verify() {}
 
   @Override

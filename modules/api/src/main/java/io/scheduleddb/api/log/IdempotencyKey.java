@@ -1,8 +1,8 @@
 package io.scheduleddb.api.log;
 
-/// By what a request that is sent again is known.
+/// Identifies a repeated request.
 ///
-/// @param value the client's; a key stands for one request for 24 hours, over failovers
-/// @param fingerprint a digest of what the request asks for, path and body: the same key with
-///   another one is refused
+/// @param value the client's key, which is bound to one request for 24 hours, across failovers
+/// @param fingerprint a digest of the request's path and body; reusing the key with a different
+///   fingerprint is rejected
 public record IdempotencyKey(String value, String fingerprint) {}

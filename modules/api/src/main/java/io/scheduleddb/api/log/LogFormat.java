@@ -9,45 +9,46 @@ import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.secret.SecretText;
 
-/// Which format of the log a command needs. Each version reads all formats up to its own [#NEWEST];
-/// a cluster writes the newest one that all of its members read, which rises by itself once the
-/// last of them is upgraded, and never falls. What needs a higher one is refused until then: a node
-/// that doesn't know a command stops, and one that passes over a field becomes another replica than
-/// the rest.
+/// Determines the log format that a command requires.
 ///
-/// | format | what came with it |
+/// Each version reads all formats up to its own [#NEWEST]. A cluster writes the newest format that
+/// all of its members can read. That format rises automatically when the last member is upgraded,
+/// and never falls. Until then, commands that need a higher format are rejected, because a node
+/// stops on an unknown command, and diverges from the other replicas if it ignores a field.
+///
+/// | Format | Changes |
 /// |---|---|
-/// | 2 | everything that nodes understand which don't tell their format |
-/// | 3 | batches of jobs, conditions, replacing, triggering and rescheduling a job; recurrence rules, dialects, rules for clock changes, `misfire_max_age`, `jitter`, the overlap policies `queue` and `replace`; a cancelled job that was paused has its next occurrence recorded as cancelled, also while an earlier one is under way |
-/// | 4 | redelivering and backfilling occurrences |
+/// | 2 | everything supported by nodes that don't report their format |
+/// | 3 | job batches, preconditions, replacing, triggering and rescheduling a job; recurrence rules, dialects, DST rules, `misfire_max_age`, `jitter`, the overlap policies `queue` and `replace`; cancelling a paused job records its next occurrence as cancelled, even while an earlier one is in flight |
+/// | 4 | redelivery and backfill |
 /// | 5 | calendars and exclusions |
-/// | 6 | queues: their limits, jobs that are in one or have a concurrency key, and how long attempts waited |
-/// | 7 | which time-zone data jobs were reckoned by |
-/// | 8 | pauses that end by themselves, and what becomes of what was due during one |
-/// | 9 | what may have been called before its queue had limits isn't skipped by a pause of its job |
-/// | 10 | calendars by the clock of each job; which failures are retried, and what receivers asked for by `Retry-After`; jobs that call nobody; a job that was over before its pause goes on into that; what may have been called before its job had a key or changed its queue isn't skipped; a queue lets nothing go before its instant, also when a clock was set back; queues that are held back because a receiver asked for it, and rates that hold at the receiver; `max_occurrences` doesn't count what was missed; names of jobs |
-/// | 11 | API keys, and the audit log; secrets, and signatures by which receivers know who calls |
-/// | 12 | how jobs have done lately; notices of that, and jobs that are paused when they only fail |
-/// | 13 | namespaces, and API keys for some of them |
-/// | 14 | a job that a receiver pauses goes on with an occurrence that has been tried |
-/// | 15 | a job that is replaced goes on though its next occurrence had been waiting already; `max_occurrences` doesn't count what was missed, also when the job had gone on from it |
-/// | 16 | a job that is rescheduled on a condition is reckoned anew when one of its calendars has changed meanwhile; a paused job that had no next occurrence gets one when it may have one again; a cancel ends a redelivery that waits, also right after the call before it |
-/// | 17 | an occurrence that is open again gets no outcome when its schedule passes over it |
+/// | 6 | queue limits, jobs with a queue or concurrency key, and the waiting time of attempts |
+/// | 7 | the version of the time zone data used for each job |
+/// | 8 | pauses that end automatically, and the misfire policy for a pause |
+/// | 9 | pausing a job doesn't skip an occurrence that may have been called before its queue had limits |
+/// | 10 | calendars in each job's time zone; `retry.on`, and storing `Retry-After`; jobs without a URL; a job that had ended before its pause resumes into that status; an occurrence that may have been called before its job got a key or changed its queue isn't skipped; a queue never admits an occurrence early, even if the clock was set back; queues held at a receiver's request, and rates enforced as seen by the receiver; `max_occurrences` doesn't count missed occurrences; job names |
+/// | 11 | API keys and the audit log; secrets and signed calls |
+/// | 12 | failure streaks, notifications and `pause_after_failures` |
+/// | 13 | namespaces, and API keys restricted to them |
+/// | 14 | when a receiver pauses a job, an occurrence that was already attempted continues |
+/// | 15 | a replaced job continues even if its next occurrence was already waiting; `max_occurrences` doesn't count a missed occurrence, even if the job had advanced past it |
+/// | 16 | a conditionally rescheduled job is recomputed if one of its calendars changed in the meantime; a paused job without a next occurrence gets one when its schedule allows it again; cancelling ends a waiting redelivery, even right after the preceding call |
+/// | 17 | a reopened occurrence gets no outcome when the schedule skips over it |
 /// | 18 | release 1.1: retrying now; the cluster-wide delivery pause; a rotation keeps all earlier secrets and tokens that are still valid |
 ///
 /// Every addition to `log.proto`, and every change to the effect of a command, needs a format. A
 /// release closes the newest format; until then, all changes share it. The number appears here and
 /// as `since` in `log.proto`, and tests compare the two.
 public final class LogFormat {
-  /// That of nodes which don't tell theirs.
+  /// The format assumed for nodes that don't report one.
   public static final int FIRST = 2;
 
-  /// The newest that this version reads.
+  /// The newest format that this version can read.
   public static final int NEWEST = 18;
 
   private LogFormat() {}
 
-  /// The least format in which `command` can be logged.
+  /// Returns the lowest format in which `command` can be logged.
   public static int of(Command command) {
     return switch (command) {
       case Command.CreateJob create -> of(create.spec());
@@ -56,7 +57,7 @@ public final class LogFormat {
               ? Math.max(of(record.entry()), of(record.verdict()))
               : 6;
       case Command.SkipOccurrences skip -> of(skip.entry());
-      // A job that stays where it is, see `UnknownZones` of the scheduler.
+      // The job doesn't advance; see `UnknownZones` in the scheduler.
       case Command.AdvanceJob advance -> advance.due().equals(advance.nextDue()) ? 3 : FIRST;
       case Command.CancelJob _,
           Command.DeleteJob _,
@@ -126,7 +127,7 @@ public final class LogFormat {
         Math.max(JobSchema.since(spec), target), Math.max(overlap, of(spec.schedule())));
   }
 
-  /// Nodes that know none would send the names of secrets in their place.
+  /// Nodes that don't support secrets would send the placeholders literally.
   private static boolean hasSecrets(Target target) {
     return SecretText.hasSecret(target.url())
         || target.headers().stream().anyMatch(header -> SecretText.hasSecret(header.value()));

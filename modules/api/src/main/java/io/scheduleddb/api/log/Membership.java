@@ -3,26 +3,27 @@ package io.scheduleddb.api.log;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/// Port: who takes part in the log. Implemented by the replicator. Each method blocks, works on the
-/// leader only, and throws a `ProblemException` of kind `UNAVAILABLE` elsewhere, or while another
-/// change is under way; what came of a change that failed this way is seen in [Replicator#view].
+/// Port for changing the cluster's membership, implemented by the replicator. Every method blocks
+/// and works only on the leader. On other nodes, or during another change, it throws a
+/// `ProblemException` of kind `UNAVAILABLE`. Use [Replicator#view] to find out whether such a
+/// failed change took effect.
 public interface Membership {
 
-  /// Most members that vote; more are listeners.
+  /// The maximum number of voters. Additional members are listeners.
   int MAX_VOTERS = 5;
 
-  /// Makes `peer` a member, as a voter while there are fewer than [#MAX_VOTERS], else as a
-  /// listener; when `instead` is given, in the place of that member, in one step. Does nothing but
-  /// renew its HTTP address when it is one already. Returns when it has caught up and takes part.
-  void add(Peer peer, @Nullable String instead, Duration patience);
+  /// Adds `peer` as a voter if there are fewer than [#MAX_VOTERS], and otherwise as a listener. If
+  /// `instead` is set, the peer replaces that member in a single step. For an existing member, only
+  /// updates the HTTP address. Returns when the peer has caught up and is participating.
+  void add(Peer peer, @Nullable String instead, Duration timeout);
 
-  /// Removes a member. A leader that removes itself hands the leadership over first. Refused with
-  /// `CONFLICT` when it is the last voter, `NOT_FOUND` when it is none.
-  void remove(String id, Duration patience);
+  /// Removes a member. A leader that removes itself transfers leadership first. Fails with
+  /// `CONFLICT` for the last voter, and with `NOT_FOUND` for an unknown member.
+  void remove(String id, Duration timeout);
 
-  /// Makes a listener a voter.
-  void promote(String id, Duration patience);
+  /// Promotes a listener to a voter.
+  void promote(String id, Duration timeout);
 
-  /// Hands the leadership over to the voter `id`; null: to the one that has most of the log.
-  void transfer(@Nullable String id, Duration patience);
+  /// Transfers leadership to the voter `id`, or to the most up-to-date voter if `id` is null.
+  void transfer(@Nullable String id, Duration timeout);
 }

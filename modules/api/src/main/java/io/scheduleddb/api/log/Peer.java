@@ -1,27 +1,27 @@
 package io.scheduleddb.api.log;
 
-/// A node as the other nodes know it.
+/// A node's identity and addresses, as known to other nodes.
 ///
-/// @param id its peer id: the name of the node and, behind a `~`, a suffix that is drawn when its
-///   data directory is made. A node that lost its disk comes back under a new one, because the old
-///   one may have voted for what the new one knows nothing of
-/// @param raftAddress where its log listens, `host:port`
-/// @param httpAddress where its API listens, `host:port`
+/// @param id the peer ID: the node name, a `~`, and a random suffix generated with the data
+///   directory. A node that loses its disk rejoins under a new ID, because it no longer remembers
+///   the votes cast under the old one.
+/// @param raftAddress its Raft address, as `host:port`
+/// @param httpAddress its API address, as `host:port`
 public record Peer(String id, String raftAddress, String httpAddress) {
   private static final char SEPARATOR = '~';
 
-  /// The name of its node, `NODE_ID`.
+  /// Returns the node name (`NODE_ID`).
   public String node() {
     return nodeOf(id);
   }
 
-  /// The peer id of a node with this suffix. Without one it is the name alone, as nodes had it that
-  /// were made before there were clusters of several.
+  /// Builds a peer ID. With an empty suffix it is just the name, as for nodes created before
+  /// clustering was supported.
   public static String id(String node, String suffix) {
     return suffix.isEmpty() ? node : node + SEPARATOR + suffix;
   }
 
-  /// The name of the node that a peer id belongs to.
+  /// Returns the node name of a peer ID.
   public static String nodeOf(String id) {
     int separator = id.indexOf(SEPARATOR);
     return separator < 0 ? id : id.substring(0, separator);

@@ -6,19 +6,19 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import org.jspecify.annotations.Nullable;
 
-/// What a client expects of a job that it wants to change (`If-Match`, `If-None-Match`). It is held
-/// against the job when the change is applied, so that nothing comes in between.
+/// A client's condition for changing a job (`If-Match`, `If-None-Match`). It is checked when the
+/// change is applied, so the check and the change are atomic.
 public sealed interface Precondition {
-  /// Whatever there is.
+  /// No condition.
   record None() implements Precondition {}
 
-  /// There is no such job.
+  /// The job must not exist.
   record Absent() implements Precondition {}
 
-  /// There is one.
+  /// The job must exist.
   record Present() implements Precondition {}
 
-  /// There is one, at this revision.
+  /// The job must exist with this revision.
   record Revision(long revision) implements Precondition {}
 
   /// The job is the one with this [Job#number], not a later job with the same id, and it meets
@@ -52,12 +52,13 @@ public sealed interface Precondition {
         deleted ? Problem.Kind.NOT_FOUND : Problem.Kind.PRECONDITION_FAILED, objection);
   }
 
-  /// Nothing expected.
+  /// Returns a precondition that always holds.
   static Precondition none() {
     return new None();
   }
 
-  /// Why the expectation isn't met by `job`, which is null when there is none; null when it is met.
+  /// Returns why `job` doesn't meet this precondition, or null if it does. `job` is null if the ID
+  /// isn't in use.
   default @Nullable String objection(JobId id, @Nullable Job job) {
     return switch (this) {
       case None _ -> null;
@@ -69,7 +70,7 @@ public sealed interface Precondition {
           job == null ? null : "job \"" + id + "\" exists, with revision " + job.revision();
       case Present _ -> job == null ? "there is no job \"" + id + "\"" : null;
       case Revision(long wanted) when job == null ->
-          "there is no job \"" + id + "\", so none with revision " + wanted;
+          "there is no job \"" + id + "\"; expected one with revision " + wanted;
       case Revision(long wanted) ->
           job.revision() == wanted
               ? null

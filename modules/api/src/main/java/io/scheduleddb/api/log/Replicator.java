@@ -3,49 +3,53 @@ package io.scheduleddb.api.log;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/// Port: puts commands into the replicated log, in the order of submission.
+/// Port for appending commands to the replicated log, in submission order.
 public interface Replicator extends AutoCloseable {
 
-  /// Proposes a command. The future completes after the command is on a majority's disks and
-  /// applied here; business refusals are ordinary replies. It fails with a `ProblemException`: of
-  /// kind `UNAVAILABLE` when there is no leader or too many [Command.Client] commands wait; whether
-  /// such a command will take effect is then unknown. Any thread; doesn't block. The future
-  /// completes on the thread that applies, so dependents must be quick.
+  /// Proposes a command. The future completes once the command is on the disks of a majority and
+  /// has been applied locally. A command that the state machine rejects still gets an ordinary
+  /// reply.
+  ///
+  /// The future fails with a `ProblemException` of kind `UNAVAILABLE` if there is no leader or too
+  /// many [Command.Client] commands are pending. The command may then still take effect.
+  ///
+  /// Thread-safe and non-blocking. The future completes on the apply thread, so dependent actions
+  /// must be quick.
   CompletableFuture<Reply> submit(Command command);
 
-  /// Completes with the applied index when a read of this node's store will see every write that
-  /// was acknowledged anywhere before this call. `LOCAL` completes at once.
+  /// Completes with the applied index once this node's store reflects every write that any node
+  /// acknowledged before this call. With `LOCAL`, it completes immediately.
   CompletableFuture<Long> readable(Consistency consistency);
 
-  /// Completes with the applied index when this node has applied the log up to `index`; fails with
-  /// a `ProblemException` of kind `UNAVAILABLE` when that takes longer than `patience`.
-  CompletableFuture<Long> reached(long index, Duration patience);
+  /// Completes with the applied index once this node has applied the log up to `index`. Fails with
+  /// a `ProblemException` of kind `UNAVAILABLE` after `timeout`.
+  CompletableFuture<Long> reached(long index, Duration timeout);
 
-  /// Whether this node may start a delivery now: it leads, and a majority has confirmed so within
-  /// the fence window. A successor waits that long before it takes over. Cheap; any thread; asked
-  /// right before each start.
+  /// Returns whether this node may start a delivery now: it is the leader, and a majority confirmed
+  /// that within the fence window. A new leader waits for that window before it takes over. Cheap
+  /// and thread-safe; called immediately before each start.
   boolean mayDeliver();
 
   /// Returns whether any voter's disk is under pressure. Only the leader knows about other nodes.
-  /// Cheap; any thread.
+  /// Cheap and thread-safe.
   default boolean isUnderDiskPressure() {
     return false;
   }
 
-  /// The cluster as this node sees it now. Never blocks.
+  /// Returns this node's current view of the cluster. Never blocks.
   ClusterView view();
 
-  /// Hands the leadership on where it can, then leaves the log closed and synced.
+  /// Transfers leadership if possible, then syncs and closes the log.
   @Override
   void close();
 
-  /// What a read may miss.
+  /// The consistency level of a read.
   enum Consistency {
-    /// Nothing that was acknowledged before the read began.
+    /// Reflects every write that was acknowledged before the read began.
     LINEARIZABLE,
-    /// What a leader that lost its majority doesn't know yet.
+    /// May be stale if the leader has lost its majority without noticing yet.
     LEADER,
-    /// What this node hasn't applied yet.
+    /// May miss writes that this node hasn't applied yet.
     LOCAL
   }
 }

@@ -11,57 +11,58 @@ import io.scheduleddb.api.secret.Secret;
 import java.time.Instant;
 import java.util.List;
 
-/// What applying a command came to. A refusal is an ordinary reply: it is the same on every node.
+/// The result of applying a command. A rejection is an ordinary reply, and is the same on every
+/// node.
 public sealed interface Reply {
 
-  /// The job as it now stands; `created` is false when the same request had been answered before.
+  /// The stored job. `created` is false if the same request had already been processed.
   record Stored(Job job, boolean created) implements Reply {}
 
-  /// The jobs as they now stand, in the order in which they were asked for.
+  /// The stored jobs, in request order.
   record StoredAll(List<Stored> jobs) implements Reply {
     public StoredAll {
       jobs = List.copyOf(jobs);
     }
   }
 
-  /// The job, as [Job#bare], is cancelled; `inFlight`: an attempt may still arrive and its outcome
-  /// will be recorded.
+  /// The cancelled job, as [Job#bare]. If `inFlight` is true, an attempt may still reach the
+  /// receiver, and its outcome will be recorded.
   record Cancelled(Job job, boolean inFlight) implements Reply {}
 
-  /// The job is gone.
+  /// The job was deleted.
   record Deleted() implements Reply {}
 
-  /// A job was paused or resumed: as [Job#bare].
+  /// The paused or resumed job, as [Job#bare].
   record Changed(Job job) implements Reply {}
 
-  /// An occurrence of the job, which is told as [Job#bare], is to be delivered.
+  /// An occurrence was added for delivery. The job is [Job#bare].
   record Placed(Job job, Instant due, SlotEntry.Origin origin) implements Reply {}
 
-  /// So many occurrences are to make up for the past.
+  /// The number of occurrences added for redelivery or backfill.
   record Repaired(int count) implements Reply {}
 
-  /// The calendar as it now stands; `created` is false when there was one of its name.
+  /// The stored calendar. `created` is false if it replaced an existing one.
   record CalendarStored(Calendar calendar, boolean created) implements Reply {}
 
-  /// A queue as it now stands; `created` when nothing was set for it before.
+  /// The stored queue. `created` is true if it had no settings before.
   record QueueSet(Queue queue, boolean created) implements Reply {}
 
-  /// A namespace as it now stands; `created` is false when there was one of its name.
+  /// The stored namespace. `created` is false if it already existed.
   record NamespaceStored(Namespace namespace, boolean created) implements Reply {}
 
-  /// An API key as it now stands.
+  /// The stored API key.
   record KeyStored(ApiKey key) implements Reply {}
 
-  /// A secret as it is kept; `created` is false when there was one of its name.
+  /// The stored secret. `created` is false if it already existed.
   record SecretStored(Secret secret, boolean created) implements Reply {}
 
-  /// The scheduler's own command was applied; `count` rows were purged, or jobs moved, 0 for the
-  /// others.
+  /// An internal command was applied. `count` is the number of rows purged or jobs moved, and 0 for
+  /// other commands.
   record Done(int count) implements Reply {}
 
-  /// The command no longer fits the state: another has already settled the matter.
+  /// The command is obsolete, because another command has already changed the state.
   record Stale() implements Reply {}
 
-  /// The request was refused and changed nothing.
+  /// The request was rejected and changed nothing.
   record Refused(Problem problem) implements Reply {}
 }

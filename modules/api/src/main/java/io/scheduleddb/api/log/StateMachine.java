@@ -3,14 +3,14 @@ package io.scheduleddb.api.log;
 import java.nio.file.Path;
 import java.util.List;
 
-/// Port: what the log is applied to. Implemented by the scheduler, called by the replicator.
+/// Port for applying the log. The scheduler implements it, and the replicator calls it.
 public interface StateMachine {
 
-  /// The last entry whose effects are in the store.
+  /// Returns the position of the last entry whose effects are in the store.
   LogPosition applied();
 
-  /// Leader only, on the proposing thread, in log order: completes a command with what only the
-  /// leader knows, before it is appended. Quick; never throws.
+  /// Adds leader-only information to a command before it is appended. Called only on the leader, on
+  /// the proposing thread, in log order. Must be quick and never throw.
   Command prepare(Command command);
 
   /// Leader only, on the proposing thread: returns whether a command would store more than the
@@ -19,29 +19,29 @@ public interface StateMachine {
     return true;
   }
 
-  /// Leader only: a command that was prepared will not be answered (its append failed, or nobody
-  /// knows). Undoes what `prepare` reserved.
+  /// Undoes the reservations of `prepare` for a command that will get no reply, because its append
+  /// failed or has an unknown result. Called only on the leader.
   void abandoned(Command command);
 
-  /// Applies entries in order, in one transaction. On return their effects and the position of the
-  /// last are in the store, and a replay after a crash starts from there at the latest. One reply
-  /// for each command. One thread at a time. An exception means that this node can't go on.
+  /// Applies entries in order, in one transaction, and returns one reply per command. On return,
+  /// the store holds their effects and the last entry's position; a replay after a crash starts
+  /// there at the latest. Called by one thread at a time. An exception is fatal to the node.
   List<List<Reply>> apply(List<LogEntry> entries);
 
-  /// This node leads since `term`, and has applied everything of earlier terms.
+  /// Called when this node has become the leader in `term` and has applied all earlier terms.
   void leading(long term);
 
-  /// This node doesn't lead any more. May come more than once, on any thread.
+  /// Called when this node is no longer the leader. May be called repeatedly, on any thread.
   void following();
 
-  /// Makes everything applied so far durable against a power cut, and returns up to where. The log
-  /// up to there may be dropped afterwards.
+  /// Makes all applied entries durable against power loss, and returns the last position. The log
+  /// can then be truncated up to that position.
   LogPosition checkpoint();
 
-  /// Takes over what another node's `JobStore.copyTo` made, in place of all that this one has
-  /// applied. On the thread that applies, while it doesn't.
+  /// Replaces this node's entire state with a copy from another node's `JobStore.copyTo`. Called on
+  /// the apply thread, while no entries are being applied.
   void replaceWith(Path file);
 
-  /// As `JobStore.freeze`; on the thread that applies, between two transactions.
+  /// Like `JobStore.freeze`. Called on the apply thread, between transactions.
   FrozenState freeze();
 }

@@ -1,2 +1,2 @@
-/// The replicated log: the commands in it, what applying them came to, and who is in the cluster.
+/// The replicated log: its commands, their replies, and cluster membership.
 package io.scheduleddb.api.log;

@@ -5,26 +5,26 @@ import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.Queue.Rate;
 import org.jspecify.annotations.Nullable;
 
-/// How much of the cluster a namespace may use.
+/// The resource limits of a namespace.
 ///
-/// @param maxJobs how many jobs it may have; 0: no limit of its own
-/// @param createRate how many jobs may be created in a span of time; null: no limit
-/// @param callRate the same for the calls that its jobs make
-/// @param concurrency how many of its calls are under way at once; 0: no limit
-/// @param maxBytes the limit of its [Usage]; 0: no limit
+/// @param maxJobs the maximum number of jobs; 0 for no namespace-specific limit
+/// @param createRate the rate limit for creating jobs; null for none
+/// @param callRate the rate limit for calls; null for none
+/// @param concurrency the maximum number of calls in flight; 0 for no limit
+/// @param maxBytes the limit of its [Usage]; 0 for no limit
 public record Quota(
     long maxJobs,
     @Nullable Rate createRate,
     @Nullable Rate callRate,
     int concurrency,
     long maxBytes) {
-  /// The highest limit of jobs.
+  /// The highest `maxJobs`.
   public static final long MOST_JOBS = 1L << 40;
 
   /// The highest `maxBytes`: 1 PiB.
   public static final long MAX_BYTES = 1L << 50;
 
-  /// Nothing is limited.
+  /// No limits.
   public static final Quota NONE = new Quota(0, null, null, 0);
 
   public Quota {
@@ -39,7 +39,7 @@ public record Quota(
     this(maxJobs, createRate, callRate, concurrency, 0);
   }
 
-  /// Whether it says anything of calls.
+  /// Returns whether the quota limits the rate or concurrency of calls.
   public boolean limitsCalls() {
     return callRate != null || concurrency > 0;
   }

@@ -41,12 +41,12 @@ public final class TenantShares {
     return acquired;
   }
 
-  /// Takes one permit, however long that takes.
+  /// Takes one permit, waiting as long as necessary.
   public void acquire(String tenant) {
     use(tenant, 1).left.acquireUninterruptibly();
   }
 
-  /// Returns at least one permit that the tenant holds.
+  /// Releases one or more permits that the tenant holds.
   public void release(String tenant, int permits) {
     Objects.requireNonNull(accounts.get(tenant)).left.release(permits);
     unuse(tenant, permits);

@@ -1,2 +1,2 @@
-/// Parts of the cluster that have jobs, queues, calendars and so on of their own.
+/// Namespaces, which isolate jobs, queues, calendars and other resources, and their quotas.
 package io.scheduleddb.api.namespace;

@@ -4,10 +4,10 @@ import io.scheduleddb.api.Invariant;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// What limits a recurring job: no occurrence before `start`, none after `last`, and at most
-/// `maxOccurrences` in all (0: no limit).
+/// The bounds of a recurring job: no occurrence before `start` or after `last`, and at most
+/// `maxOccurrences` in total (0 for no limit).
 public record Bounds(@Nullable Instant start, @Nullable Instant last, long maxOccurrences) {
-  /// No bound at all.
+  /// No bounds.
   public static final Bounds NONE = new Bounds(null, null, 0);
 
   public Bounds {

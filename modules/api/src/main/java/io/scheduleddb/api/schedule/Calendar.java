@@ -6,11 +6,11 @@ import io.scheduleddb.api.ResourceName;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// Exclusions with a name, for any number of jobs.
+/// A named set of exclusions that jobs can share.
 ///
-/// @param name a [ResourceName], with its namespace before it
-/// @param revision the index of the log entry that changed it last: higher with each change, also
-///   when a calendar of this name was deleted in between
+/// @param name a [ResourceName], qualified with its namespace
+/// @param revision the index of the log entry that last changed it, so it increases even if the
+///   calendar is deleted and recreated
 public record Calendar(
     String name,
     Exclusions exclusions,

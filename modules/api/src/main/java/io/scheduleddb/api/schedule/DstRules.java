@@ -1,26 +1,26 @@
 package io.scheduleddb.api.schedule;
 
-/// What becomes of the local times that a change of the clock skips or repeats.
+/// How a schedule handles local times that a daylight saving time transition skips or repeats.
 public record DstRules(Gap gap, Overlap overlap) {
-  /// Of a job whose client said nothing.
+  /// The rules of a job that specifies none.
   public static final DstRules UNSAID = new DstRules(Gap.RUN_AFTER, Overlap.UNSAID);
 
-  /// Local times that don't exist, because the clock was put forward.
+  /// How to handle local times that don't exist because the clock moves forward.
   public enum Gap {
-    /// Due at the moment of the change: one occurrence for however many such times.
+    /// Run once at the moment of the transition, however many times were skipped.
     RUN_AFTER,
-    /// Not due.
+    /// Don't run.
     SKIP
   }
 
-  /// Local times that come twice, because the clock was put back.
+  /// How to handle local times that occur twice because the clock moves back.
   public enum Overlap {
-    /// [#TWICE] for a cron expression of the dialect `unix` whose hour field begins with `*`, which
-    /// means "all the time" and follows the clock; else [#ONCE].
+    /// Unspecified. Means [#TWICE] for a `unix` cron expression whose hour field begins with `*`,
+    /// since it is meant to run continuously, and [#ONCE] otherwise.
     UNSAID,
-    /// Due the first time only.
+    /// Run only the first time.
     ONCE,
-    /// Due both times.
+    /// Run both times.
     TWICE
   }
 }

@@ -15,14 +15,14 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Times at which nothing is due: all of them together, each by the clock on the wall of `zone`. An
-/// end is always the first moment that is free again.
+/// The times that are excluded from a schedule: the union of all components, in the local time of
+/// `zone`. The end of every range is exclusive.
 ///
-/// @param zone by name, as in [Schedule]; [#JOB_ZONE]: that of each job
+/// @param zone a zone name, as in [Schedule], or [#JOB_ZONE]
 /// @param dates whole days
-/// @param yearly whole days, each year
-/// @param weekdays whole days, each week
-/// @param hours each day; over midnight when the end isn't later than the beginning
+/// @param yearly whole days that recur every year
+/// @param weekdays whole days that recur every week
+/// @param hours daily ranges; a range spans midnight if its end is not after its start
 public record Exclusions(
     String zone,
     SortedSet<LocalDate> dates,
@@ -31,33 +31,33 @@ public record Exclusions(
     List<Hours> hours,
     List<Period> periods,
     List<Rule> rules) {
-  /// In place of a zone: that of the job which is asked about. Only a [Calendar] can have it.
+  /// The `zone` value that means the time zone of each job. Valid only in a [Calendar].
   public static final String JOB_ZONE = "job";
 
-  /// A date, an hour or a period, roughly.
-  private static final int LENGTH_OF_ONE = 40;
+  /// The approximate length of a date, time range or period as text.
+  private static final int ITEM_LENGTH = 40;
 
-  /// A part of each day.
+  /// A daily time range.
   public record Hours(LocalTime from, LocalTime to) {}
 
-  /// One span of time.
+  /// A single time range.
   public sealed interface Period {
-    /// Between two instants, whatever clocks show.
+    /// A range between two instants, independent of the time zone.
     record Exact(Instant from, Instant to) implements Period {}
 
-    /// Between two local times.
+    /// A range between two local times.
     record Local(LocalDateTime from, LocalDateTime to) implements Period {}
   }
 
-  /// Spans that recur.
+  /// A recurring time range.
   ///
-  /// @param rrule a recurrence rule of RFC 5545; in normal form once it is stored
-  /// @param start its `DTSTART`, whole seconds
-  /// @param length of each span, from its beginning on
-  /// @param zone the rule's own; null: that of the others
-  /// @param end the last beginning, when the rule says it in local time or by a `COUNT`; null when
-  ///   there is none, or the rule has it in UTC
-  /// @param except beginnings that there are not
+  /// @param rrule an RFC 5545 recurrence rule; in canonical form once it is stored
+  /// @param start its `DTSTART`, in whole seconds
+  /// @param length the duration of each range
+  /// @param zone the rule's time zone; null to use that of the exclusions
+  /// @param end the last start, if the rule has a local `UNTIL` or a `COUNT`; null if it has no end
+  ///   or an `UNTIL` in UTC
+  /// @param except the starts to omit
   public record Rule(
       String rrule,
       LocalDateTime start,
@@ -70,7 +70,7 @@ public record Exclusions(
       Invariant.check(length.isPositive(), "length not positive", length);
     }
 
-    /// The same in another zone; null: that of the others.
+    /// Returns a copy in another time zone, or in that of the exclusions if `zone` is null.
     public Rule in(@Nullable String zone) {
       return new Rule(rrule, start, length, zone, end, except);
     }
@@ -89,25 +89,25 @@ public record Exclusions(
     return Collections.unmodifiableSortedSet(new TreeSet<T>(all));
   }
 
-  /// Nothing is excluded.
+  /// Returns an empty set of exclusions.
   public static Exclusions none(String zone) {
     return new Exclusions(
         zone, new TreeSet<>(), new TreeSet<>(), new TreeSet<>(), List.of(), List.of(), List.of());
   }
 
-  /// Whether they are by the clock of each job.
+  /// Returns whether these exclusions use the time zone of each job.
   public boolean isInJobZone() {
     return zone.equals(JOB_ZONE);
   }
 
-  /// The same for a job in this zone.
+  /// Resolves [#JOB_ZONE] to the given zone.
   public Exclusions forJobIn(String jobZone) {
     return isInJobZone()
         ? new Exclusions(jobZone, dates, yearly, weekdays, hours, periods, rules)
         : this;
   }
 
-  /// How many times and rules these are.
+  /// Returns the number of times and rules.
   public int size() {
     return dates.size()
         + yearly.size()
@@ -117,21 +117,21 @@ public record Exclusions(
         + rules.size();
   }
 
-  /// Roughly how long its text is, in characters.
+  /// Returns the approximate length of the text form, in characters.
   public int length() {
-    int length = LENGTH_OF_ONE * size();
+    int length = ITEM_LENGTH * size();
     for (Rule rule : rules) {
-      length += rule.rrule.length() + LENGTH_OF_ONE * rule.except.size();
+      length += rule.rrule.length() + ITEM_LENGTH * rule.except.size();
     }
     return length;
   }
 
-  /// The one text in which they are kept and logged: see [ExclusionsText].
+  /// Returns the canonical text that is stored and logged; see [ExclusionsText].
   public String text() {
     return ExclusionsText.of(this);
   }
 
-  /// What [#text] has made; an [IllegalArgumentException] for anything else.
+  /// Parses the output of [#text]. Throws [IllegalArgumentException] for any other input.
   public static Exclusions parse(String text) {
     return ExclusionsText.parse(text);
   }

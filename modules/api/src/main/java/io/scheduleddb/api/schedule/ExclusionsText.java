@@ -19,9 +19,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// [Exclusions] as text, in the log and in the store: a line for each kind, and for each rule, with
-/// its word first. Equal exclusions are equal text. A word that isn't known is an error: whoever
-/// passed over it would deliver what is excluded.
+/// The text format of [Exclusions] in the log and the store. Each kind of exclusion, and each rule,
+/// has a line that starts with a keyword. Equal exclusions have equal text. An unknown keyword is
+/// an error, because ignoring it would deliver at excluded times.
 ///
 /// ```
 /// zone Europe/Berlin
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 /// rule FREQ=MONTHLY 2026-01-01T00:00 PT24H - - 2026-03-01T00:00
 /// ```
 ///
-/// A rule has its text, start, length, zone, end and exceptions; `-` stands for what it hasn't got.
+/// A rule line has the rule, start, length, zone, end and exceptions. `-` marks an absent value.
 final class ExclusionsText {
   private static final String NONE = "-";
 
@@ -92,7 +92,7 @@ final class ExclusionsText {
     try {
       text.lines().forEach(read::line);
     } catch (DateTimeException | IndexOutOfBoundsException e) {
-      throw new IllegalArgumentException("no exclusions: " + text, e);
+      throw new IllegalArgumentException("malformed exclusions: " + text, e);
     }
     return new Exclusions(
         read.zone, read.dates, read.yearly, read.weekdays, read.hours, read.periods, read.rules);

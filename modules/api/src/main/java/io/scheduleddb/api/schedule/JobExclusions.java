@@ -3,12 +3,12 @@ package io.scheduleddb.api.schedule;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What a job leaves out of its schedule.
+/// The times that are excluded from a job's schedule.
 ///
-/// @param calendars names of [Calendar]s, each once, in order
-/// @param own times of the job's own; null: none
+/// @param calendars the names of [Calendar]s, sorted and distinct
+/// @param own the job's inline exclusions, or null
 public record JobExclusions(List<String> calendars, @Nullable Exclusions own) {
-  /// Nothing.
+  /// No exclusions.
   public static final JobExclusions NOTHING = new JobExclusions(List.of(), null);
 
   public JobExclusions {

@@ -44,7 +44,7 @@ public final class NamespacePermits {
     return false;
   }
 
-  /// Returns a permit.
+  /// Releases a permit.
   public void release(NamespaceName namespace) {
     Objects.requireNonNull(entries.get(namespace)).semaphore.release();
     leave(namespace);

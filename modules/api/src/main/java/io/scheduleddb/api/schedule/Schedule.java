@@ -7,44 +7,45 @@ import java.time.LocalDateTime;
 import java.time.Period;
 import org.jspecify.annotations.Nullable;
 
-/// When a job is due. Zones are kept by name, because a stored job must stay readable on a node
-/// whose time-zone data doesn't know the zone; only the proposer of a command looks a zone up.
+/// Defines when a job is due. Time zones are stored by name, because a job must stay readable on a
+/// node whose time zone data lacks the zone. Only the proposer of a command resolves the name.
 public sealed interface Schedule {
 
-  /// Once, at `due`.
+  /// Due once, at `due`.
   record Once(Instant due) implements Schedule {}
 
-  /// At every local time in `zone` that matches `expression`, as the client wrote it.
+  /// Due at every local time in `zone` that matches `expression`, which is kept as the client wrote
+  /// it.
   record Cron(String expression, String zone, Dialect dialect, DstRules dst) implements Schedule {
-    /// In the dialect `unix`, by the usual rules for changes of the clock.
+    /// Creates a `unix` schedule with the default DST rules.
     public Cron(String expression, String zone) {
       this(expression, zone, Dialect.UNIX, DstRules.UNSAID);
     }
   }
 
-  /// Whose rules a cron expression follows. The client names it: it is never guessed from the
-  /// number of fields.
+  /// The syntax and semantics of a cron expression. The client specifies it; it is never inferred
+  /// from the number of fields.
   enum Dialect {
-    /// minute, hour, day of month, month, day of week (0 and 7: Sunday); or a macro. Days match
-    /// either day field when both are restricted.
+    /// Minute, hour, day of month, month and day of week (0 and 7 are Sunday), or a macro. If both
+    /// day fields are restricted, a day must match either one.
     UNIX,
-    /// second, minute, hour, day of month, month, day of week (1: Sunday), and a year if wanted.
+    /// Second, minute, hour, day of month, month, day of week (1 is Sunday) and an optional year.
     /// Exactly one of the day fields is `?`.
     QUARTZ,
-    /// second, minute, hour, day of month, month, day of week (0 and 7: Sunday); or a macro. Days
-    /// match both day fields.
+    /// Second, minute, hour, day of month, month and day of week (0 and 7 are Sunday), or a macro.
+    /// A day must match both day fields.
     SPRING
   }
 
-  /// At `anchor` plus every whole multiple of `interval`, in exact time. At least one second.
+  /// Due at `anchor` plus every multiple of `interval`, an exact duration of at least one second.
   record Every(Duration interval, Instant anchor) implements Schedule {
     public Every {
       Invariant.check(interval.toMillis() >= 1_000, "interval below one second", interval);
     }
   }
 
-  /// At the local time of `anchor` in `zone`, every `interval` of the calendar: days, weeks,
-  /// months.
+  /// Due at the local time of `anchor` in `zone`, repeating at a calendar interval of days, weeks
+  /// or months.
   record EveryPeriod(Period interval, Instant anchor, String zone, DstRules dst)
       implements Schedule {
     public EveryPeriod {
@@ -52,17 +53,18 @@ public sealed interface Schedule {
           !interval.isZero() && !interval.isNegative(), "interval not positive", interval);
     }
 
-    /// By the usual rules for changes of the clock.
+    /// Creates a schedule with the default DST rules.
     public EveryPeriod(Period interval, Instant anchor, String zone) {
       this(interval, anchor, zone, DstRules.UNSAID);
     }
   }
 
-  /// At every local time in `zone` that `rule` names, a recurrence rule of RFC 5545 in normal form.
+  /// Due at every local time in `zone` that matches `rule`, an RFC 5545 recurrence rule in
+  /// canonical form.
   ///
-  /// @param anchor its start (`DTSTART`), whole seconds
-  /// @param end the last local time, when `rule` says it in local time or by a `COUNT`, which only
-  ///   the proposer counts; null when there is none, or `rule` has it in UTC
+  /// @param anchor the rule's start (`DTSTART`), in whole seconds
+  /// @param end the last local time, if the rule has a local `UNTIL` or a `COUNT` (which only the
+  ///   proposer evaluates); null if it has no end or an `UNTIL` in UTC
   record Recurrence(String rule, Instant anchor, String zone, @Nullable LocalDateTime end)
       implements Schedule {
     public Recurrence {
@@ -70,12 +72,12 @@ public sealed interface Schedule {
     }
   }
 
-  /// The zone whose rules it follows; null when it follows none.
+  /// Returns the schedule's time zone, or null if it doesn't depend on one.
   default @Nullable String zone() {
     return null;
   }
 
-  /// Whether this schedule can have more than one occurrence.
+  /// Returns whether this schedule can have more than one occurrence.
   default boolean recurring() {
     return !(this instanceof Once);
   }

@@ -1,2 +1,2 @@
-/// When something is due: schedules, their bounds, and the times that they leave out.
+/// Schedules, their bounds and their exclusions.
 package io.scheduleddb.api.schedule;

@@ -10,31 +10,31 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
-/// What a field may hold. Whoever reads or writes fields switches over these: JSON in the web
-/// module, bytes in [JobSpecCodec].
+/// The type of a job field. Readers and writers switch over these types: the `web` module for JSON,
+/// and [JobSpecCodec] for protobuf.
 ///
-/// @param <T> its value
+/// @param <T> the Java type of the value
 public sealed interface FieldType<T> {
-  /// Text of at most `max` characters; a word isn't blank.
+  /// A string of at most `max` characters. If `word` is true, it must not be blank.
   record Text(int max, boolean word) implements FieldType<String> {}
 
-  /// What may be the id of a job: also names of queues.
+  /// A resource name, such as a job ID or queue name.
   record Name() implements FieldType<String> {}
 
-  /// Several of them, each once.
+  /// A list of distinct resource names.
   record Names(int max) implements FieldType<List<String>> {}
 
-  /// One of a few words, which are the constants in lower case.
+  /// An enum, written as the lowercase name of a constant.
   ///
-  /// @param numbers those by which the bytes know them
-  /// @param words those that a client may say
+  /// @param numbers the protobuf numbers of the constants
+  /// @param words the constants that a client may specify
   record Choice<E extends Enum<E>>(ProtoEnums<E> numbers, List<E> words) implements FieldType<E> {
     Choice(ProtoEnums<E> numbers) {
       this(numbers, numbers.constants());
     }
   }
 
-  /// Yes or no, with a word for each.
+  /// A boolean with a keyword for each value.
   record Flag(String yes, String no) implements FieldType<Boolean> {}
 
   record Whole(long min, long max) implements FieldType<Long> {}
@@ -43,33 +43,33 @@ public sealed interface FieldType<T> {
 
   record Span(Duration min, Duration max) implements FieldType<Duration> {}
 
-  /// An instant; a client may name a local time in the job's zone instead.
+  /// An instant. A client may also give a local time in the job's time zone.
   record Moment() implements FieldType<Instant> {}
 
-  /// The time between two occurrences.
+  /// The time between consecutive occurrences.
   record Interval() implements FieldType<JobInterval> {}
 
-  /// What a job leaves out of its schedule by itself.
+  /// A job's inline exclusions.
   record Times() implements FieldType<Exclusions> {}
 
-  /// The address of a receiver.
+  /// A receiver's URL.
   record Address() implements FieldType<String> {}
 
-  /// A method of HTTP.
+  /// An HTTP method.
   record Method() implements FieldType<String> {}
 
   record Headers() implements FieldType<List<Target.Header>> {}
 
   record Labels() implements FieldType<Map<String, String>> {}
 
-  /// Any JSON, as compact text.
+  /// Any JSON value, as compact text.
   record Json() implements FieldType<String> {}
 
-  /// Who is told how occurrences end.
+  /// A notification rule.
   ///
-  /// @param counts whether it can say after how many
+  /// @param counts whether the rule can have a failure threshold
   record Notice(boolean counts) implements FieldType<NoticeRule> {}
 
-  /// Which failures are followed by a retry.
+  /// The failures to retry.
   record Causes() implements FieldType<RetryOn> {}
 }

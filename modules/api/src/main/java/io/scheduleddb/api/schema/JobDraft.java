@@ -4,24 +4,23 @@ import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.JobId;
 import org.jspecify.annotations.Nullable;
 
-/// A job as a client asks for it: each field well formed by itself, null where the client said
-/// nothing. Whether the fields fit together is decided by `JobService.create`.
+/// A job as requested by a client. Each field is individually valid, or null if it was omitted.
+/// `JobService.create` validates the combination.
 ///
-/// @param fingerprint a digest of what the client sent; required with an `id` or an
-///   `idempotencyKey`
-/// @param namespace where the job is to be; the names in `values` have it already
+/// @param fingerprint a digest of the request; required with an `id` or an `idempotencyKey`
+/// @param namespace the job's namespace; the names in `values` are already qualified
 public record JobDraft(
     JobValues values,
     @Nullable String fingerprint,
     @Nullable String idempotencyKey,
     NamespaceName namespace) {
 
-  /// One in the default namespace.
+  /// Creates a draft in the default namespace.
   public JobDraft(JobValues values, @Nullable String fingerprint, @Nullable String idempotencyKey) {
     this(values, fingerprint, idempotencyKey, NamespaceName.DEFAULT);
   }
 
-  /// A job that is asked for once.
+  /// Creates a draft for a request that isn't idempotent.
   public JobDraft(JobValues values) {
     this(values, null, null);
   }
@@ -34,18 +33,18 @@ public record JobDraft(
     return values.get(field, otherwise);
   }
 
-  /// The same, but for one field.
+  /// Returns a copy with one field changed.
   public <T> JobDraft with(JobField<T> field, @Nullable T value) {
     return new JobDraft(values.copy().set(field, value), fingerprint, idempotencyKey, namespace);
   }
 
-  /// The id that the client chose, if it did.
+  /// Returns the ID that the client chose, if any.
   public @Nullable JobId id() {
     String id = get(JobSchema.ID);
     return id == null ? null : new JobId(id);
   }
 
-  /// How many characters the job has in the log at least.
+  /// Returns a lower bound for the job's size in the log, in characters.
   public int length() {
     return values.length();
   }

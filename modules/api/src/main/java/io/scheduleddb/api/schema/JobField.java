@@ -5,11 +5,11 @@ import java.util.function.BiPredicate;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// One field of a job, as [JobSchema] defines it for everyone who reads or writes jobs.
+/// A job field, as defined in [JobSchema].
 ///
-/// @param <T> what it holds
+/// @param <T> the Java type of the value
 public final class JobField<T> {
-  /// Where its value stands in [JobValues].
+  /// The field's index in [JobValues].
   final int index;
 
   private final String name;
@@ -22,11 +22,11 @@ public final class JobField<T> {
   private final String text;
   private final String reply;
 
-  /// Where the bytes of a job have it.
+  /// The field's location in the protobuf encoding.
   ///
-  /// @param required whether each job has one: then a value that says nothing, such as 0, is left
-  ///   out, and taken for granted
-  /// @param since the first format of the log with it
+  /// @param required whether every job has a value, in which case a zero value is omitted when
+  ///   writing and assumed when reading
+  /// @param since the first log format that has the field
   record Place(JobPart part, int number, boolean required, int since) {}
 
   private JobField(Row<T> row, int index, String text) {
@@ -42,7 +42,7 @@ public final class JobField<T> {
     this.reply = row.reply;
   }
 
-  /// Its name in JSON.
+  /// Returns the field's name in JSON.
   public String name() {
     return name;
   }
@@ -51,44 +51,43 @@ public final class JobField<T> {
     return type;
   }
 
-  /// The object in which it stands; empty when it stands in the job itself.
+  /// Returns the name of the enclosing JSON object, or an empty string for a top-level field.
   public String group() {
     return group;
   }
 
-  /// What is the case when a client doesn't say it; empty when that takes a sentence, or nothing
-  /// is.
+  /// Returns the default value, or an empty string if there is none or the description explains it.
   public String standard() {
     return standard;
   }
 
-  /// What it means, for those who write clients.
+  /// Returns the description for the API documentation.
   public String text() {
     return text;
   }
 
-  /// What else there is to say of it in an answer; mostly nothing.
+  /// Returns additional documentation for the field in responses, which is usually empty.
   public String reply() {
     return reply;
   }
 
-  /// What `spec` says; null when it says nothing.
+  /// Returns the field's value in `spec`, or null if it has none.
   public @Nullable T of(JobSpec spec) {
     return value.apply(spec);
   }
 
-  /// What an answer shows of `spec`; null when that would be of no use.
+  /// Returns the value to include in a response, or null if it is absent or irrelevant.
   public @Nullable T shown(JobSpec spec) {
     T value = of(spec);
     return value != null && shown.test(spec, value) ? value : null;
   }
 
-  /// Whether each stored job has it.
+  /// Returns whether every stored job has a value.
   public boolean isRequired() {
     return place != null && place.required();
   }
 
-  /// Null for what isn't stored as it was said.
+  /// Returns null for a field that isn't stored directly.
   @Nullable Place place() {
     return place;
   }
@@ -98,7 +97,7 @@ public final class JobField<T> {
     return group.isEmpty() ? name : group + "." + name;
   }
 
-  /// A row of [JobSchema] that is being written.
+  /// A builder for a row of [JobSchema].
   static final class Row<T> {
     private final String name;
     private final FieldType<T> type;
@@ -129,13 +128,13 @@ public final class JobField<T> {
       return this;
     }
 
-    /// A value that each job has.
+    /// Stores the field as one that every job has.
     Row<T> required(JobPart part, int number, int since) {
       place = new Place(part, number, true, since);
       return this;
     }
 
-    /// A value that a job may lack.
+    /// Stores the field as one that a job may omit.
     Row<T> optional(JobPart part, int number, int since) {
       place = new Place(part, number, false, since);
       return this;

@@ -3,7 +3,7 @@ package io.scheduleddb.api.schema;
 import java.time.Duration;
 import java.time.Period;
 
-/// An interval: in exact time, or of the calendar.
+/// An interval: either an exact duration or a calendar period.
 public sealed interface JobInterval {
   record Exact(Duration duration) implements JobInterval {
     @Override

@@ -5,9 +5,9 @@ import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.schedule.Bounds;
 import java.util.function.Predicate;
 
-/// The messages that the bytes of a job are made of.
+/// The protobuf messages that make up an encoded job.
 enum JobPart {
-  /// The message itself.
+  /// The top-level message.
   SPEC(0, _ -> true),
   BOUNDS(6, spec -> !spec.bounds().equals(Bounds.NONE)),
   POLICIES(7, _ -> true),
@@ -15,18 +15,18 @@ enum JobPart {
   RETRY(9, _ -> true),
   LINE(17, spec -> !spec.placement().equals(QueuePlacement.NONE));
 
-  /// The field of `JobSpec` that holds it.
+  /// The number of the `JobSpec` field that holds this message.
   final int number;
 
-  private final Predicate<JobSpec> there;
+  private final Predicate<JobSpec> isPresent;
 
-  JobPart(int number, Predicate<JobSpec> there) {
+  JobPart(int number, Predicate<JobSpec> isPresent) {
     this.number = number;
-    this.there = there;
+    this.isPresent = isPresent;
   }
 
-  /// Whether the bytes of `spec` have it.
+  /// Returns whether the encoding of `spec` includes this message.
   boolean isIn(JobSpec spec) {
-    return there.test(spec);
+    return isPresent.test(spec);
   }
 }

@@ -27,22 +27,22 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Every field of a job, each defined once: what it may hold, what it means, where a [JobSpec] has
-/// it, and where the log's bytes do. What reads and writes jobs goes by these rows, and so do
-/// `log.proto`, the OpenAPI file and `docs/job-fields.md`: `scripts/test -Dgolden.update` writes
-/// their lines anew.
+/// The single definition of every job field: its type, its description, and its location in a
+/// [JobSpec] and in the protobuf encoding. All readers and writers of jobs use these rows.
+/// `scripts/test -Dgolden.update` also generates the matching parts of `log.proto`, the OpenAPI
+/// file and `docs/job-fields.md` from them.
 ///
-/// Answers show the fields in this order. A row that the bytes have keeps its place there for good.
-/// The kinds of [Schedule] have a codec of their own ([ScheduleCodec]), so the fields that make one
-/// have no place here.
+/// Responses list the fields in this order. A field's protobuf number must never change. Fields
+/// that define a [Schedule] have no number here, because [ScheduleCodec] encodes them.
 public final class JobSchema {
   private static final List<JobField<?>> ROWS = new ArrayList<>();
 
-  /// The object with the fields of retries.
+  /// The name of the JSON object that holds the retry fields.
   public static final String RETRIES = "retry";
 
-  /// What an answer says of a job, and no request. `PUT` passes over them, so that it takes what
-  /// `GET` answered; a new job with them is refused, because it would run whatever they say.
+  /// The read-only fields of a response. `PUT` ignores them, so that it accepts the output of
+  /// `GET`. Creating a job with them is rejected, because the job would run regardless of their
+  /// values.
   public static final Set<String> SHOWN =
       Set.of(
           "namespace",
@@ -65,7 +65,7 @@ public final class JobSchema {
           "resume_policy",
           "reason");
 
-  /// The longest that a duration may be, mostly.
+  /// The upper limit for most durations.
   private static final Duration TEN_YEARS = Duration.ofDays(3650);
 
   private static final Duration DAY = Duration.ofDays(1);
@@ -498,8 +498,8 @@ public final class JobSchema {
       add(
           row("pause_after_failures", new FieldType.Whole(1, NoticeRule.MOST_FAILURES))
               .from(spec -> {
-                int most = spec.policies().pauseAfterFailures();
-                return most == 0 ? null : (long) most;
+                int limit = spec.policies().pauseAfterFailures();
+                return limit == 0 ? null : (long) limit;
               })
               .optional(POLICIES, 5, 12),
           "Pauses a recurring job after this many consecutive failed executions");
@@ -516,23 +516,23 @@ public final class JobSchema {
 
   private static final List<JobField<?>> FIELDS = List.copyOf(ROWS);
 
-  /// Those that the first format of the log didn't have.
-  private static final List<JobField<?>> LATER =
+  /// The fields that were added after the first log format.
+  private static final List<JobField<?>> ADDED_LATER =
       FIELDS.stream().filter(field -> field.place() != null && field.place().since() > 1).toList();
 
-  /// Those that say when a job is due: it has exactly one of them.
+  /// The fields that define a schedule. A job has exactly one of them.
   public static final List<JobField<?>> SCHEDULES =
       List.of(TIMESTAMP, DELAY, CRON_EXPRESSION, INTERVAL, RRULE);
 
-  /// All of them, in order; those of a group stand together.
+  /// Returns all fields in order. The fields of a group are adjacent.
   public static List<JobField<?>> fields() {
     return FIELDS;
   }
 
-  /// The least format of the log in which a job can be written whole, but for its schedule.
+  /// Returns the lowest log format that supports all fields of `spec`, not counting its schedule.
   public static int since(JobSpec spec) {
     int newest = 1;
-    for (JobField<?> field : LATER) {
+    for (JobField<?> field : ADDED_LATER) {
       JobField.Place place = field.place();
       if (place != null
           && place.since() > newest

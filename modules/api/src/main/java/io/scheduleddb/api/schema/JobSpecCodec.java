@@ -23,17 +23,18 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/// What a job is, as the log and the store keep it: `JobSpec` of `log.proto` and what it is made
-/// of. Fields stand in the order of their numbers, so equal jobs are equal bytes.
+/// Encodes a job for the log and the store, as the `JobSpec` message of `log.proto`. Fields are
+/// written in numerical order, so equal jobs have equal bytes.
 public final class JobSpecCodec {
-  /// `Target.uncalled`: beside the empty address, so that the log says what a node has to know.
+  /// The number of `Target.uncalled`. It accompanies an empty URL, so that the log shows explicitly
+  /// which feature a node must support.
   private static final int UNCALLED = 7;
 
   private static final Map<JobPart, Message> MESSAGES = new EnumMap<>(JobPart.class);
 
   private static final List<JobPart> PARTS = List.of(JobPart.values());
 
-  /// What writes the fields of the outermost message, in order.
+  /// The writers for the fields of the top-level message, in order.
   private static final List<BiConsumer<ProtoWriter, JobSpec>> STEPS = steps();
 
   private JobSpecCodec() {}
@@ -63,7 +64,7 @@ public final class JobSpecCodec {
     return place == null ? 0 : place.number();
   }
 
-  /// The bytes of one job.
+  /// Encodes a job.
   public static byte[] bytes(JobSpec spec) {
     ProtoWriter out = new ProtoWriter();
     write(out, spec);
@@ -100,7 +101,8 @@ public final class JobSpecCodec {
     }
   }
 
-  /// The value is of the field's type, which the compiler can't see behind a pattern.
+  /// The casts are safe because `value` has the field's type, which the compiler can't infer from a
+  /// pattern.
   @SuppressWarnings("unchecked")
   private static void write(ProtoWriter out, Place place, FieldType<?> type, Object value) {
     int number = place.number();
@@ -141,19 +143,19 @@ public final class JobSpecCodec {
     out.message(field, new NamedText(name, text), NamedText::write);
   }
 
-  /// Reads what [#bytes] made.
+  /// Decodes the output of [#bytes].
   ///
-  /// @throws UnreadableMessageException when it isn't that
+  /// @throws UnreadableMessageException if the input is malformed
   public static JobSpec read(byte[] bytes) {
     return read(new ProtoReader(bytes));
   }
 
-  /// Reads the message that `in` stands in, to its end.
+  /// Reads the remaining fields of the current message.
   public static JobSpec read(ProtoReader in) {
     JobValues values = new JobValues();
     @Nullable Schedule schedule = null;
-    takeForGranted(JobPart.SPEC, values);
-    takeForGranted(JobPart.POLICIES, values);
+    setZeroValues(JobPart.SPEC, values);
+    setZeroValues(JobPart.POLICIES, values);
     while (in.next()) {
       JobPart part = part(in.field());
       if (ScheduleCodec.isSchedule(in.field())) {
@@ -161,7 +163,7 @@ public final class JobSpecCodec {
       } else if (part == null) {
         read(in, JobPart.SPEC, values);
       } else {
-        takeForGranted(part, values);
+        setZeroValues(part, values);
         in.message(inner -> readPart(inner, part, values));
       }
     }
@@ -191,10 +193,10 @@ public final class JobSpecCodec {
     return part;
   }
 
-  /// What is left out of a message that is there says nothing, such as 0.
-  private static void takeForGranted(JobPart part, JobValues values) {
-    for (Granted<?> granted : message(part).granted) {
-      granted.set(values);
+  /// Sets the required fields of a message to their zero values, which the encoding omits.
+  private static void setZeroValues(JobPart part, JobValues values) {
+    for (ZeroValue<?> zero : message(part).zeroValues) {
+      zero.set(values);
     }
   }
 
@@ -203,12 +205,12 @@ public final class JobSpecCodec {
     if (field == null) {
       in.skip();
     } else {
-      take(in, field, values);
+      readField(in, field, values);
     }
   }
 
   @SuppressWarnings("unchecked")
-  private static <T> void take(ProtoReader in, JobField<T> field, JobValues values) {
+  private static <T> void readField(ProtoReader in, JobField<T> field, JobValues values) {
     Object value =
         switch (field.type()) {
           case FieldType.Text _,
@@ -252,25 +254,25 @@ public final class JobSpecCodec {
     return all;
   }
 
-  /// The fields of a message in order, and what is known of them beforehand: it is asked for each
-  /// field of each job that is read.
+  /// The fields of a message in order, with lookup tables that are precomputed because decoding
+  /// uses them for every field.
   ///
-  /// @param byNumber null where there is none
+  /// @param byNumber null for unused numbers
   private record Message(
-      List<JobField<?>> fields, @Nullable JobField<?>[] byNumber, List<Granted<?>> granted) {
+      List<JobField<?>> fields, @Nullable JobField<?>[] byNumber, List<ZeroValue<?>> zeroValues) {
 
     static Message of(List<JobField<?>> fields) {
       int last = fields.isEmpty() ? 0 : number(fields.getLast());
       @Nullable JobField<?>[] byNumber = new JobField<?>[last + 1];
-      List<Granted<?>> granted = new ArrayList<>();
+      List<ZeroValue<?>> zeroValues = new ArrayList<>();
       for (JobField<?> field : fields) {
         byNumber[number(field)] = field;
         Place place = field.place();
         if (place != null && place.required()) {
-          granted.add(Granted.of(field));
+          zeroValues.add(ZeroValue.of(field));
         }
       }
-      return new Message(fields, byNumber, List.copyOf(granted));
+      return new Message(fields, byNumber, List.copyOf(zeroValues));
     }
 
     @Nullable JobField<?> field(int number) {
@@ -278,11 +280,11 @@ public final class JobSpecCodec {
     }
   }
 
-  /// What a field holds that each job has, and that was left out.
-  private record Granted<T>(JobField<T> field, T nothing) {
+  /// The value of a required field that the encoding omitted.
+  private record ZeroValue<T>(JobField<T> field, T zero) {
     @SuppressWarnings("unchecked")
-    static <T> Granted<T> of(JobField<T> field) {
-      Object nothing =
+    static <T> ZeroValue<T> of(JobField<T> field) {
+      Object zero =
           switch (field.type()) {
             case FieldType.Choice<?> choice -> choice.numbers().constants().getFirst();
             case FieldType.Flag _ -> false;
@@ -291,11 +293,11 @@ public final class JobSpecCodec {
             case FieldType.Span _ -> Duration.ZERO;
             default -> "";
           };
-      return new Granted<>(field, (T) nothing);
+      return new ZeroValue<>(field, (T) zero);
     }
 
     void set(JobValues values) {
-      values.set(field, nothing);
+      values.set(field, zero);
     }
   }
 }

@@ -21,12 +21,12 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// What the fields of one job hold; null for those of which nothing is known. Made once and then
-/// only read, or filled by one thread.
+/// The values of a job's fields, with null for unset fields. Not thread-safe: one thread fills it,
+/// after which it is only read.
 public final class JobValues {
   private final @Nullable Object[] values;
 
-  /// Nothing is known.
+  /// Creates an instance with no fields set.
   public JobValues() {
     this(new Object[JobSchema.fields().size()]);
   }
@@ -39,7 +39,7 @@ public final class JobValues {
     return new JobValues(values.clone());
   }
 
-  /// The type of a field is that of its value, because nothing else is put there.
+  /// The cast is safe because [#set] only accepts values of the field's type.
   @SuppressWarnings("unchecked")
   public <T> @Nullable T get(JobField<T> field) {
     return (T) values[field.index];
@@ -55,24 +55,24 @@ public final class JobValues {
     return this;
   }
 
-  /// Sets it when nothing is known of it.
-  public <T> void complete(JobField<T> field, Supplier<T> standard) {
+  /// Sets a field to its default if it is unset.
+  public <T> void complete(JobField<T> field, Supplier<T> defaultValue) {
     if (get(field) == null) {
-      set(field, standard.get());
+      set(field, defaultValue.get());
     }
   }
 
-  /// Sets what isn't known of retries.
-  public void complete(RetryPolicy standard) {
-    complete(JobSchema.MAX_ATTEMPTS, () -> (long) standard.maxAttempts());
-    complete(JobSchema.INITIAL_BACKOFF, standard::initialBackoff);
-    complete(JobSchema.MULTIPLIER, standard::multiplier);
-    complete(JobSchema.MAX_BACKOFF, standard::maxBackoff);
-    complete(JobSchema.RETRY_JITTER, standard::jitter);
+  /// Fills in the unset retry fields.
+  public void complete(RetryPolicy defaults) {
+    complete(JobSchema.MAX_ATTEMPTS, () -> (long) defaults.maxAttempts());
+    complete(JobSchema.INITIAL_BACKOFF, defaults::initialBackoff);
+    complete(JobSchema.MULTIPLIER, defaults::multiplier);
+    complete(JobSchema.MAX_BACKOFF, defaults::maxBackoff);
+    complete(JobSchema.RETRY_JITTER, defaults::jitter);
   }
 
-  /// The job that these fields say, all that a job needs among them. The schedule is made by
-  /// whoever knows time zones.
+  /// Builds the spec from these values, which must include all required fields. The caller supplies
+  /// the schedule, because building it needs time zone data.
   public JobSpec spec(Schedule schedule) {
     return new JobSpec(
         new JobId(required(JobSchema.ID)),
@@ -103,15 +103,15 @@ public final class JobValues {
         JobNotices.of(get(JobSchema.ON_FAILURE), get(JobSchema.ON_SUCCESS)));
   }
 
-  /// What limits a recurring job.
+  /// Returns the bounds of a recurring job.
   public Bounds bounds() {
     Instant start = get(JobSchema.START_DATE);
     Instant last = get(JobSchema.LAST_DATE);
-    long most = get(JobSchema.MAX_OCCURRENCES, 0L);
-    return start == null && last == null && most == 0 ? Bounds.NONE : new Bounds(start, last, most);
+    long max = get(JobSchema.MAX_OCCURRENCES, 0L);
+    return start == null && last == null && max == 0 ? Bounds.NONE : new Bounds(start, last, max);
   }
 
-  /// Where the job stands in line.
+  /// Returns the job's queue, priority and concurrency key.
   public QueuePlacement line() {
     String queue = get(JobSchema.QUEUE);
     String key = get(JobSchema.CONCURRENCY_KEY);
@@ -121,7 +121,7 @@ public final class JobValues {
         : new QueuePlacement(queue, priority, key);
   }
 
-  /// What is left out of the schedule.
+  /// Returns the times that are excluded from the schedule.
   public JobExclusions exclude() {
     List<String> calendars = get(JobSchema.EXCLUDE_CALENDARS, List.of());
     Exclusions own = get(JobSchema.EXCLUDE);
@@ -160,7 +160,7 @@ public final class JobValues {
     return value;
   }
 
-  /// Roughly how long everything is in them that may be long, in characters.
+  /// Returns the approximate size of the variable-length fields, in characters.
   int length() {
     int length = length(get(JobSchema.WEBHOOK_URL));
     length += length(get(JobSchema.PAYLOAD)) + length(get(JobSchema.DESCRIPTION));

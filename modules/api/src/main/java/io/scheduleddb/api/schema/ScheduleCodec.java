@@ -15,23 +15,22 @@ import java.time.Period;
 import java.time.ZoneOffset;
 import org.jspecify.annotations.Nullable;
 
-/// When a job is due, in the log: fields 2 to 5 and 12 of `JobSpec` in `log.proto`, of which one is
-/// present.
+/// Encodes a schedule as exactly one of the fields 2 to 5 and 12 of `JobSpec` in `log.proto`.
 final class ScheduleCodec {
-  /// The first field that a schedule may be.
+  /// The lowest field number of a schedule.
   static final int FIRST = 2;
 
-  /// The field that came later.
+  /// The field number of recurrence rules, which were added later.
   static final int LATER = 12;
 
   private ScheduleCodec() {}
 
-  /// Whether a field of `JobSpec` is its schedule.
+  /// Returns whether a field of `JobSpec` holds the schedule.
   static boolean isSchedule(int field) {
     return (field >= FIRST && field <= 5) || field == LATER;
   }
 
-  /// Writes one of the fields 2 to 5; nothing for a schedule that has a later one.
+  /// Writes one of the fields 2 to 5, or nothing for a recurrence rule.
   static void write(ProtoWriter out, Schedule schedule) {
     switch (schedule) {
       case Schedule.Once once -> out.message(2, once.due(), (o, due) -> o.time(1, due));
@@ -42,14 +41,15 @@ final class ScheduleCodec {
     }
   }
 
-  /// Writes field 12, when the schedule has it: fields stand in order.
+  /// Writes field 12 for a recurrence rule. This is a separate step to keep the fields in numerical
+  /// order.
   static void writeLater(ProtoWriter out, Schedule schedule) {
     if (schedule instanceof Schedule.Recurrence recurrence) {
       out.message(LATER, recurrence, ScheduleCodec::writeRecurrence);
     }
   }
 
-  /// Reads the field that `in` has moved to.
+  /// Reads the current field as a schedule.
   static Schedule read(ProtoReader in) {
     return switch (in.field()) {
       case 2 -> new Schedule.Once(in.nestedTime());
@@ -105,7 +105,7 @@ final class ScheduleCodec {
     return new Schedule.Every(interval, anchor);
   }
 
-  @SuppressWarnings("JavaPeriodGetDays") // each part is written
+  @SuppressWarnings("JavaPeriodGetDays") // years, months and days are all written
   private static void writePeriod(ProtoWriter out, Schedule.EveryPeriod every) {
     out.number(1, every.interval().getYears());
     out.number(2, every.interval().getMonths());

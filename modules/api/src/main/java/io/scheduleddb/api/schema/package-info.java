@@ -1,2 +1,2 @@
-/// The fields of a job, each defined once, and the bytes that they make.
+/// The definitions of the job fields, and their protobuf encoding.
 package io.scheduleddb.api.schema;

@@ -4,10 +4,10 @@ import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import java.time.Instant;
 
-/// Port: encrypts secrets before they go into the log, and opens them for a call. All nodes of a
-/// cluster have the same key.
+/// Port for encrypting secrets before they are logged, and decrypting them for a call. All nodes of
+/// a cluster have the same key.
 public interface SecretCipher {
-  /// Of a node without a key.
+  /// The cipher of a node that has no key.
   SecretCipher NONE =
       new SecretCipher() {
         @Override
@@ -31,12 +31,12 @@ public interface SecretCipher {
         }
       };
 
-  /// What is stored of the value of the secret `name`.
+  /// Encrypts the value of the secret `name` for storage.
   String seal(String name, String value);
 
-  /// The value again.
+  /// Decrypts a value.
   ///
-  /// @throws ProblemException when this node hasn't the key that it was sealed with
+  /// @throws ProblemException if this node doesn't have the key that encrypted it
   String open(String name, String sealed);
 
   /// Returns the cipher with which to store the secret `name`, so that the other nodes can decrypt

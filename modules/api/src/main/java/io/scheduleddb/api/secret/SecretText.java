@@ -4,30 +4,30 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Text in which `{secret:NAME}` stands for a secret: in headers and URLs of jobs.
+/// Handles `{secret:NAME}` placeholders in the headers and URLs of jobs.
 public final class SecretText {
-  private static final String BEGIN = "{secret:";
-  private static final Pattern PLACE = Pattern.compile("\\{secret:([A-Za-z0-9._~-]{1,128})}");
+  private static final String PREFIX = "{secret:";
+  private static final Pattern PLACEHOLDER = Pattern.compile("\\{secret:([A-Za-z0-9._~-]{1,128})}");
 
   private SecretText() {}
 
-  /// Whether a secret belongs into `text`.
+  /// Returns whether `text` contains a placeholder.
   public static boolean hasSecret(String text) {
-    return text.contains(BEGIN) && PLACE.matcher(text).find();
+    return text.contains(PREFIX) && PLACEHOLDER.matcher(text).find();
   }
 
-  /// `text` with the secrets in it, which `values` has by their names.
+  /// Replaces each placeholder with the value that `values` returns for its name.
   public static String filled(String text, UnaryOperator<String> values) {
-    if (!text.contains(BEGIN)) {
+    if (!text.contains(PREFIX)) {
       return text;
     }
-    return PLACE
+    return PLACEHOLDER
         .matcher(text)
-        .replaceAll(place -> Matcher.quoteReplacement(values.apply(place.group(1))));
+        .replaceAll(match -> Matcher.quoteReplacement(values.apply(match.group(1))));
   }
 
-  /// `text` with something harmless in the place of secrets, to look at the rest of it.
+  /// Replaces each placeholder with a dummy value, so that the rest of `text` can be validated.
   public static String blank(String text) {
-    return text.contains(BEGIN) ? PLACE.matcher(text).replaceAll("secret") : text;
+    return text.contains(PREFIX) ? PLACEHOLDER.matcher(text).replaceAll("secret") : text;
   }
 }

@@ -1,2 +1,2 @@
-/// Secrets that jobs send to their receivers, or prove by that it was this cluster that called.
+/// Secrets that jobs send to receivers or use to sign their calls.
 package io.scheduleddb.api.secret;

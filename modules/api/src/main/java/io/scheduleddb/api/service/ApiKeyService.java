@@ -12,33 +12,33 @@ import java.time.Instant;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Port: API keys. Implemented by the scheduler, called by the web. Blocks and refuses as
-/// [JobService] does.
+/// Port for managing API keys. Blocks and reports errors like [JobService].
 public interface ApiKeyService {
 
-  /// Makes a key. Its token is told this once, and known to nobody afterwards.
+  /// Creates a key. Its token is returned only once and can't be retrieved later.
   Issued create(Draft draft);
 
-  /// Gives a key another token.
+  /// Issues a new token for a key.
   ///
-  /// @param overlap for how long the one before is still taken
+  /// @param overlap how long the previous token stays valid
   Issued rotate(String id, Duration overlap);
 
-  /// Once this returns, this node takes the key no more; the others follow within milliseconds.
+  /// Deletes a key. This node rejects it once this method returns; other nodes follow within
+  /// milliseconds.
   void delete(String id);
 
   ApiKey key(String id, Consistency consistency);
 
-  /// In the order of their ids, those behind `after`.
+  /// Returns the keys after `after`, ordered by ID.
   Page<ApiKey> keys(String after, int limit, Consistency consistency);
 
   /// Returns the keys that belong to one namespace, in the same order.
   Page<ApiKey> keys(NamespaceName owner, String after, int limit, Consistency consistency);
 
-  /// The key of a client that sends `token`; null when there is none that takes it.
+  /// Returns the key for which `token` is valid, or null.
   @Nullable ApiKey authenticate(KeyToken token);
 
-  /// What a user says of a new key.
+  /// The user-supplied properties of a new key.
   record Draft(String name, Set<Scope> scopes, KeyBinding binding, @Nullable Instant expiresAt) {}
 
   /// A key with its new token.

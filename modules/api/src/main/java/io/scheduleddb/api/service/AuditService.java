@@ -6,13 +6,14 @@ import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.store.AuditStore;
 import java.util.List;
 
-/// Port: the audit log. What changes data is noted by itself. Implemented by the scheduler, called
-/// by the web. Blocks and refuses as [JobService] does.
+/// Port for the audit log. Requests that change data are recorded automatically. Blocks and reports
+/// errors like [JobService].
 public interface AuditService {
 
-  /// As [AuditStore.Reader#records].
+  /// Searches the audit log; see [AuditStore.Reader#records].
   AuditStore.Found records(AuditFilter filter, long before, int limit, Consistency consistency);
 
-  /// Notes what changes no data, and waits for nothing: what can't be noted now is lost.
+  /// Records requests that changed no data. Best effort: it doesn't block, and drops entries that
+  /// can't be recorded now.
   void note(List<AuditEntry> entries);
 }

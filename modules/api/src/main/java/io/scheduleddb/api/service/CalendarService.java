@@ -10,30 +10,29 @@ import java.time.LocalDateTime;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Port: what a user of the cluster can ask for of calendars. Implemented by the scheduler, called
-/// by the web. Blocks and refuses as [JobService] does.
+/// Port for managing calendars. Blocks and reports errors like [JobService].
 public interface CalendarService {
 
-  /// Stores a calendar, in place of the one that has this name. Jobs that use it follow soon.
+  /// Creates or replaces a calendar. The jobs that use it are rescheduled shortly afterward.
   ///
-  /// @param exclusions well formed each by itself; rules as the user wrote them
+  /// @param exclusions individually valid exclusions, with rules as the user wrote them
   Reply.CalendarStored put(String name, Exclusions exclusions, @Nullable String description);
 
-  /// What [#put] would store at `now`, without storing it.
+  /// Returns what [#put] would store at `now`, without storing it.
   Calendar preview(String name, Exclusions exclusions, @Nullable String description, Instant now);
 
-  /// When the spans of a rule begin, in order: from `from` on, before `to`, `most` of them at most.
-  /// Asks nobody. For readers that have to take a rule apart before it can be put.
+  /// Returns up to `limit` start times of a rule, in order, from `from` (inclusive) to `to`
+  /// (exclusive). Computed locally. For importers that must expand a rule before they can store it.
   ///
-  /// @throws IllegalArgumentException when the rule can't be read, with a message for the user
+  /// @throws IllegalArgumentException if the rule is invalid, with a message for the user
   List<LocalDateTime> beginnings(
-      Exclusions.Rule rule, LocalDateTime from, LocalDateTime to, int most);
+      Exclusions.Rule rule, LocalDateTime from, LocalDateTime to, int limit);
 
-  /// Removes a calendar; refused while jobs use it.
+  /// Deletes a calendar. Fails if any job uses it.
   void delete(String name);
 
   Calendar calendar(String name, Consistency consistency);
 
-  /// Calendars by name, those behind `after`.
+  /// Returns the calendars after `after`, ordered by name.
   ResultPage<Calendar, String> calendars(String after, int limit, Consistency consistency);
 }

@@ -8,10 +8,7 @@ import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import org.jspecify.annotations.Nullable;
 
-/// Port: controls when pending attempts start. Implemented by the scheduler, called by the web.
-///
-/// As in [JobService], every method may block and throws a `ProblemException` if the request is
-/// refused.
+/// Port for controlling when pending attempts start. Blocks and reports errors like [JobService].
 public interface DeliveryService {
   /// Starts the job's pending retries now, under their existing webhook-id.
   Job retryNow(JobId id, @Nullable IdempotencyKey key, Precondition expected);

@@ -9,14 +9,16 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Why a job did, didn't, will or won't run at an instant.
+/// Explains why a job did, didn't, will or won't run at a given time.
 ///
-/// @param at what was asked about, in whole milliseconds
-/// @param due whether the job, as it is now, is due then; null when this node can't tell
-/// @param reasons from the schedule to what became of the occurrence
-/// @param execution what the ledger has of it; null when it has nothing
-/// @param before the last due instant before `at`, since the job was created; null: none is known
-/// @param after the first one after `at`; null: none is known
+/// @param at the time in question, in whole milliseconds
+/// @param due whether the job's current definition is due at that time; null if this node can't
+///   determine it
+/// @param reasons in causal order, from the schedule to the outcome
+/// @param execution the ledger's record of the occurrence, or null
+/// @param before the last scheduled time before `at` and since the job's creation; null if none is
+///   known
+/// @param after the first scheduled time after `at`; null if none is known
 public record Explanation(
     Job job,
     Instant at,
@@ -31,8 +33,8 @@ public record Explanation(
     reasons = List.copyOf(reasons);
   }
 
-  /// The whole of it in a sentence. That the schedule names an instant goes without saying when
-  /// there is more to say.
+  /// Returns a one-sentence summary. It mentions that the schedule matches only if there is no
+  /// other reason.
   public String summary() {
     List<String> why =
         reasons.stream()
@@ -42,23 +44,23 @@ public record Explanation(
     return "Job %s %s %s: %s.".formatted(job.id(), verdict.phrase, at, String.join("; ", why));
   }
 
-  /// The answer in one word.
+  /// The short answer.
   public enum Verdict {
-    /// It was delivered.
+    /// The occurrence was delivered.
     RAN("ran for"),
-    /// It was called, and no attempt succeeded.
+    /// The receiver was called, but no attempt succeeded.
     FAILED("failed for"),
-    /// It has begun, or its time has come, and it has no outcome yet.
-    OPEN("isn't done yet with"),
-    /// It is to come.
+    /// The occurrence has started or is due, and has no outcome yet.
+    OPEN("has an open execution for"),
+    /// The occurrence is in the future.
     WILL_RUN("will run at"),
-    /// It would be due, and won't be called.
+    /// The time matches the schedule, but no call will be made.
     WILL_NOT_RUN("won't run at"),
-    /// It was due, and wasn't called.
+    /// The job was due, but no call was made.
     DID_NOT_RUN("didn't run at"),
-    /// The job isn't due then.
+    /// The job isn't due at that time.
     NOT_DUE("isn't due at"),
-    /// Nobody can tell, or not any more.
+    /// The answer can't be determined, or can no longer be.
     UNKNOWN("may or may not have run at");
 
     private final String phrase;
@@ -67,100 +69,100 @@ public record Explanation(
       this.phrase = phrase;
     }
 
-    /// The name in the API.
+    /// Returns the name used in the API.
     public String text() {
       return name().toLowerCase(Locale.ROOT);
     }
   }
 
-  /// What a reason is about. Names stay the same over versions.
+  /// The category of a reason. The names are stable across versions.
   public enum Code {
-    /// The schedule names this instant.
+    /// The time matches the schedule.
     SCHEDULE,
     /// A field of the cron expression or a part of the rule doesn't match.
     FIELD,
-    /// It isn't a whole number of intervals from the anchor.
+    /// The time isn't a whole number of intervals from the anchor.
     INTERVAL,
-    /// The recurrence rule as a whole doesn't name it: its interval, or its places.
+    /// The recurrence rule's `INTERVAL` or `BYSETPOS` rules out the time.
     RULE,
-    /// A one-time job has another instant.
+    /// A one-time job has a different scheduled time.
     TIMESTAMP,
-    /// The clock is put forward, and local times are left out.
+    /// The clock moves forward and skips local times.
     CLOCK_FORWARD,
-    /// The clock is put back, and local times come again.
+    /// The clock moves back and repeats local times.
     CLOCK_BACK,
-    /// Before the first instant that the job can have.
+    /// The time is before the start of the schedule.
     START,
-    /// After the last instant that the job can have.
+    /// The time is after the end of the schedule.
     END,
-    /// A calendar of the job excludes it, or the job does itself.
+    /// A calendar or the job's own exclusions exclude the time.
     EXCLUDED,
-    /// The job has had as many occurrences as it may, or will have by then.
+    /// The job has reached `max_occurrences`, or will have by then.
     MAX_OCCURRENCES,
-    /// This node's time-zone data doesn't know the zone.
+    /// The job's time zone is missing from this node's time zone data.
     ZONE_UNKNOWN,
-    /// The job starts later than it is due.
+    /// Jitter delays the start.
     JITTER,
-    /// A user asked for the occurrence.
+    /// A user requested the occurrence.
     REQUESTED,
-    /// It was due by an earlier schedule of the job.
+    /// The occurrence came from an earlier schedule of the job.
     EARLIER_SCHEDULE,
     /// An attempt was made.
     ATTEMPT,
-    /// Its outcome was recorded.
+    /// The outcome was recorded.
     OUTCOME,
-    /// Its queue has it wait, or did.
+    /// The occurrence is waiting, or waited, for its queue.
     QUEUE,
-    /// Other jobs with its key have it wait, or did.
+    /// The occurrence is waiting, or waited, for other jobs with the same key.
     CONCURRENCY_KEY,
     /// An earlier occurrence was open.
     OVERLAP,
-    /// An outage left it behind.
+    /// The occurrence is a misfire.
     MISFIRE,
-    /// The job, or the occurrence, was cancelled.
+    /// The job or the occurrence was cancelled.
     CANCELLED,
     /// The job is paused.
     PAUSED,
     /// All deliveries of the cluster are paused.
     DELIVERIES_PAUSED,
 
-    /// The job is over.
+    /// The job has ended.
     OVER,
-    /// A node that stopped may have called, or not.
+    /// A node that stopped may or may not have made the call.
     UNCERTAIN,
-    /// The next attempt waits for its time.
+    /// The next attempt is waiting for its backoff.
     RETRY,
-    /// The slot was given to the node that delivers it.
+    /// The slot was granted to the node that delivers it.
     GRANT,
-    /// Its time has come: its call is on its way, or it waits for a place.
+    /// The occurrence is due: its call is in flight or waiting for capacity.
     UNDER_WAY,
-    /// It is to start at its time.
+    /// The occurrence is scheduled to start on time.
     SCHEDULED,
-    /// The job hasn't come to it yet.
+    /// The job hasn't reached that time yet.
     AHEAD,
-    /// The job's next occurrence was reckoned by other rules than this node has.
+    /// The job's next occurrence was computed with different rules than this node has.
     RECKONED_OTHERWISE,
     /// The job was created later.
     CREATION,
-    /// Nothing is recorded of it, and something may have been.
+    /// There is no record of the occurrence, but there may once have been one.
     NO_RECORD;
 
-    /// The name in the API.
+    /// Returns the name used in the API.
     public String text() {
       return name().toLowerCase(Locale.ROOT);
     }
   }
 
-  /// One link of the chain.
+  /// One step of the explanation.
   ///
-  /// @param text part of a sentence, for people
-  /// @param parameters the same for programs: text, numbers and instants, in order
+  /// @param text a human-readable clause
+  /// @param parameters the same information for programs: strings, numbers and instants, in order
   public record Reason(Code code, String text, Map<String, Object> parameters) {
     public static Reason of(Code code, String text) {
       return new Reason(code, text, Map.of());
     }
 
-    /// The same with a parameter more; without a value, the same.
+    /// Returns a copy with an additional parameter, or this reason if `value` is null.
     public Reason with(String name, @Nullable Object value) {
       if (value == null) {
         return this;

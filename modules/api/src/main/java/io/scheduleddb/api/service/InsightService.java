@@ -5,23 +5,24 @@ import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.schema.JobDraft;
 import java.time.Instant;
 
-/// Port: answers questions about what jobs do, and why. Implemented by the scheduler, called by the
-/// web; as [JobService] it may block, and throws a `ProblemException`.
+/// Port for explaining and simulating the behavior of jobs. Blocks and reports errors like
+/// [JobService].
 public interface InsightService {
 
-  /// Why a job did, didn't, will or won't run at an instant.
+  /// Explains why a job did, didn't, will or won't run at a given time.
   Explanation explain(JobId id, Instant at, Consistency consistency);
 
-  /// What a job would do, by the same rules and the same code as any other.
+  /// Simulates a job, using the same code that runs real jobs.
   JobSimulation simulate(JobDraft draft, JobSimulation.Script script);
 
-  /// Which jobs this node's time-zone data would have due at another instant than is stored.
+  /// Finds the jobs whose stored next scheduled time differs from the one that this node's time
+  /// zone data gives.
   ///
-  /// @param after the number of the job to go on behind; 0: from the first
-  /// @param limit how many jobs at most; it may be fewer, though others follow
+  /// @param after the job number after which to continue; 0 to start with the first job
+  /// @param limit the maximum number of jobs; a page can have fewer even if more follow
   ZoneImpact zoneImpact(long after, int limit, Consistency consistency);
 
-  /// The same, and has these jobs rescheduled as this node reckons. One that is about to start
-  /// stays as it is.
+  /// Like [#zoneImpact], but also reschedules those jobs. A job that is about to start is left
+  /// unchanged.
   ZoneImpact applyZones(long after, int limit);
 }

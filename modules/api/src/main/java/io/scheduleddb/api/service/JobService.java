@@ -22,45 +22,45 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// Port: what a user of the cluster can ask for. Implemented by the scheduler, called by the web.
+/// Port for managing jobs. Like all ports in this package, it is implemented by the scheduler and
+/// called by the `web` module.
 ///
-/// Every method may block (the caller is a virtual thread) and throws a `ProblemException` where
-/// the request can't be met.
+/// Every method may block (callers are virtual threads), and throws a `ProblemException` if the
+/// request is rejected.
 public interface JobService {
 
-  /// Stores a job. The reply's job is the one that was stored before when the same request had been
-  /// answered already.
+  /// Creates a job. If the same request was already processed, returns the job that it created.
   Reply.Stored create(JobDraft draft);
 
-  /// Stores a job as [#create] does, without waiting: the future completes on the thread that
-  /// applies the log, with a `ProblemException` when it is refused there. Those that are under way
-  /// together share entries of the log. Throws a `ProblemException` for what is refused at once.
+  /// Like [#create], but asynchronous, so concurrent proposals can share log entries. The future
+  /// completes on the apply thread, and fails with a `ProblemException` if the state machine
+  /// rejects the job. Errors that are detected before submission are thrown directly.
   CompletableFuture<Reply.Stored> propose(JobDraft draft);
 
-  /// Stores all of these jobs or none; refused with the index of the first that can't be stored.
+  /// Creates all of the jobs or none. An error includes the index of the first rejected job.
   List<Reply.Stored> createAll(List<JobDraft> drafts, @Nullable IdempotencyKey key);
 
-  /// Notes that a key stands for a request that consists of many; refused when it stands for
-  /// another. The parts are to have keys of their own.
+  /// Reserves an idempotency key for a multi-part request, and fails if it belongs to a different
+  /// request. Each part needs its own key.
   void use(IdempotencyKey key);
 
-  /// What [#create] would store, with its first due instants, without storing it.
+  /// Returns the job that [#create] would store, with its first scheduled times.
   Preview preview(JobDraft draft, int count);
 
-  /// Puts what the draft asks for in the place of the job with its id, or stores it when there is
-  /// none: then the reply says `created`.
+  /// Replaces the job that has the draft's ID. If there is none, creates it and sets `created` in
+  /// the reply.
   Reply.Stored replace(JobDraft draft, Precondition expected);
 
-  /// What [#replace] would store, with its next due instants, without storing it.
+  /// Returns the job that [#replace] would store, with its next scheduled times.
   Preview previewReplacement(JobDraft draft, Precondition expected, int count);
 
   Reply.Cancelled cancel(JobId id, @Nullable String reason, Precondition expected);
 
   void delete(JobId id, Precondition expected);
 
-  /// Delivers a job now, beside its schedule.
+  /// Runs a job now, in addition to its schedule.
   ///
-  /// @param overlap in place of the job's policy; null: as the job has it
+  /// @param overlap overrides the job's overlap policy; null to use the job's
   Reply.Placed trigger(
       JobId id,
       @Nullable Overlap overlap,
@@ -73,71 +73,73 @@ public interface JobService {
   /// Returns the job's next retry as this node has it stored, or null if it isn't retrying.
   @Nullable PendingRetry pendingRetry(Job job);
 
-  /// Jobs in the order of their creation, those behind the number `after`.
+  /// Returns the jobs after job number `after`, in creation order.
   ResultPage<Job, Long> jobs(JobFilter filter, long after, int limit, Consistency consistency);
 
-  /// How many jobs have each status.
+  /// Returns the number of jobs by status.
   Map<JobStatus, Long> counts();
 
-  /// The ledger of a job, newest first; null: from the newest on.
+  /// Returns a job's history, newest first. If `before` is null, starts with the newest execution.
   ResultPage<Execution, Instant> executions(
       JobId id, @Nullable Instant before, int limit, Consistency consistency);
 
-  /// How the schedule of `job` is understood, with up to `count` due instants. Asks nobody.
+  /// Returns the interpretation of a job's schedule, with up to `count` scheduled times. Computed
+  /// locally.
   Outlook outlook(Job job, int count);
 
-  /// The next `count` due instants, from the pending one on.
+  /// Returns the next `count` scheduled times, starting with the pending one.
   List<Instant> next(JobId id, int count, Consistency consistency);
 
-  /// Entries per slot in a span of time.
+  /// Returns the number of entries per slot in a time range.
   List<Load> slots(Instant from, Instant to, Consistency consistency);
 
-  /// How many entries are pending about now. Counted at most once a second.
+  /// Returns the number of pending entries around the current time. Recounted at most once per
+  /// second.
   Backlog backlog();
 
-  /// How the scheduler stands now.
+  /// Returns the scheduler's current gauges.
   Telemetry.Vitals vitals();
 
-  /// The id under which all attempts of an occurrence are sent.
+  /// Returns the `webhook-id` that all attempts of an occurrence share.
   String webhookId(JobId id, Instant due);
 
-  /// One page of a list; `more` when another follows.
+  /// One page of a list. `more` is true if another page follows.
   record Page<T>(List<T> items, boolean more) {
     public Page {
       items = List.copyOf(items);
     }
   }
 
-  /// What a draft would become.
+  /// The job that a draft would create.
   record Preview(JobSpec spec, Outlook outlook) {}
 
-  /// How the schedule of a job is understood.
+  /// The interpretation of a job's schedule.
   ///
-  /// @param normalized its cron expression in canonical form; null when it has none
-  /// @param dst the rules for changes of the clock; null when it has none to choose
-  /// @param next coming due instants, from the pending one on
+  /// @param normalized the cron expression in canonical form; null for other schedules
+  /// @param dst the DST rules; null if they don't apply to the schedule
+  /// @param next the upcoming scheduled times, starting with the pending one
   record Outlook(@Nullable String normalized, @Nullable DstRules dst, List<Instant> next) {
     public Outlook {
       next = List.copyOf(next);
     }
   }
 
-  /// Pending entries; each number stops at [#MOST].
+  /// The numbers of pending entries, each capped at [#MOST].
   ///
-  /// @param current of the slot of now
-  /// @param next of the slot after that
-  /// @param overdue of all slots before, except `held`
-  /// @param held of the earlier slots that a delivery pause is holding back, or has
+  /// @param current in the current slot
+  /// @param next in the next slot
+  /// @param overdue in all earlier slots, except for `held`
+  /// @param held in the earlier slots that a delivery pause is holding back or has held back
   record Backlog(long current, long next, long overdue, long held) {
     /// Creates a backlog without a delivery pause.
     public Backlog(long current, long next, long overdue) {
       this(current, next, overdue, 0);
     }
 
-    /// As far as is counted.
+    /// The cap for each count.
     public static final int MOST = 100_000;
   }
 
-  /// The load of a slot.
+  /// The number of entries in a slot.
   record Load(Instant start, Instant end, long entries) {}
 }

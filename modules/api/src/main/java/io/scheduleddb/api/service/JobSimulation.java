@@ -9,25 +9,26 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// What a job would do in a span of time: nothing of it is stored, and nobody is called.
+/// The simulated behavior of a job over a time range. A simulation stores nothing and makes no real
+/// calls.
 ///
-/// @param job as it would be stored at the end
-/// @param occurrences those that came, the oldest first
-/// @param until up to when it was played
-/// @param end why it was played no further
+/// @param job the job's state at the end
+/// @param occurrences the simulated occurrences, oldest first
+/// @param until the time that the simulation reached
+/// @param end why the simulation ended
 public record JobSimulation(Job job, List<Occurrence> occurrences, Instant until, End end) {
-  /// The longest span.
+  /// The longest time range that can be simulated.
   public static final Duration MAX_SPAN = Duration.ofDays(3_660);
 
   public JobSimulation {
     occurrences = List.copyOf(occurrences);
   }
 
-  /// What befalls the job.
+  /// The scenario to simulate.
   ///
-  /// @param from when it is created
-  /// @param outages spans in which no node works, in order, each after the other
-  /// @param limits of the job's queue, in place of those that are set; null: as they are set
+  /// @param from when the job is created
+  /// @param outages the periods in which the cluster is down, in order and not overlapping
+  /// @param limits overrides the limits of the job's queue; null to use the stored limits
   public record Script(
       Instant from, Instant to, List<Outage> outages, Receiver receiver, @Nullable Queue limits) {
     public Script {
@@ -35,42 +36,41 @@ public record JobSimulation(Job job, List<Occurrence> occurrences, Instant until
     }
   }
 
-  /// No node works from `from` on; at `to` they start again.
+  /// The cluster goes down at `from` and restarts at `to`.
   public record Outage(Instant from, Instant to) {}
 
-  /// How calls are answered.
+  /// The behavior of the simulated receiver.
   ///
-  /// @param responseTime how long an answer takes; one that takes longer than the job's timeout
-  ///   doesn't come
-  /// @param failures how many calls are answered with 503 before the first that gets `status`
+  /// @param responseTime how long a response takes; the attempt times out if this exceeds the job's
+  ///   timeout
+  /// @param failures the number of calls that get a 503 before calls get `status`
   public record Receiver(Duration responseTime, int status, int failures) {}
 
-  /// One due instant.
+  /// One simulated occurrence.
   ///
-  /// @param execution what the ledger would have of it; without an outcome when it was open at the
-  ///   end
-  /// @param calls when the receiver was called, also by a node that stopped before it could record
-  ///   that
+  /// @param execution its ledger record, which has no outcome if it was still open at the end
+  /// @param calls the times of its calls, including those that a node made but couldn't record
+  ///   before it stopped
   public record Occurrence(Execution execution, List<Instant> calls) {
     public Occurrence {
       calls = List.copyOf(calls);
     }
   }
 
-  /// Why a rehearsal ended.
+  /// Why a simulation ended.
   public enum End {
-    /// All of the span was played.
+    /// The whole time range was simulated.
     COMPLETE,
-    /// The job is over.
+    /// The job ended.
     OVER,
-    /// There were as many occurrences as may be.
+    /// The limit of occurrences was reached.
     MOST_OCCURRENCES,
-    /// There were as many calls as may be.
+    /// The limit of calls was reached.
     MOST_CALLS,
-    /// It took too long.
+    /// The simulation took too long.
     TIME;
 
-    /// The name in the API.
+    /// Returns the name used in the API.
     public String text() {
       return name().toLowerCase(Locale.ROOT);
     }

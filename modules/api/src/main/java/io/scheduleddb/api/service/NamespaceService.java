@@ -11,35 +11,34 @@ import io.scheduleddb.api.service.JobService.Page;
 import java.util.List;
 import java.util.Map;
 
-/// Port: what a user can ask for about namespaces. Implemented by the scheduler, called by the web.
-/// Blocks and refuses as [JobService] does.
+/// Port for managing namespaces. Blocks and reports errors like [JobService].
 public interface NamespaceService {
 
-  /// Makes a namespace, or sets other limits for one.
+  /// Creates a namespace or changes its quota.
   Reply.NamespaceStored put(NamespaceName name, Quota quota);
 
-  /// Removes a namespace; false while it isn't gone yet, because it has much.
+  /// Deletes a namespace. Returns false if the deletion of a large namespace is still in progress.
   ///
-  /// @param whole also when it has jobs
+  /// @param whole whether to delete it even if it has jobs
   boolean delete(NamespaceName name, boolean whole);
 
   Shown namespace(NamespaceName name, Consistency consistency);
 
-  /// In the order of their names, those behind `after`.
+  /// Returns the namespaces after `after`, ordered by name.
   Page<Shown> namespaces(String after, int limit, Consistency consistency);
 
   /// Returns the names of all namespaces but the default one, without reading their usage.
   List<NamespaceName> names();
 
-  /// Whether there are others than the default one.
+  /// Returns whether any namespace other than the default one exists.
   boolean areMany();
 
-  /// Refuses what concerns a namespace that there isn't.
+  /// Throws a `ProblemException` if the namespace doesn't exist.
   void require(NamespaceName name);
 
-  /// How many jobs of a namespace have each status.
+  /// Returns the number of a namespace's jobs by status.
   Map<JobStatus, Long> counts(NamespaceName name);
 
-  /// A namespace, how many jobs it has, and how much it stores.
+  /// A namespace with its job count and storage usage.
   record Shown(Namespace namespace, long jobs, Usage usage) {}
 }

@@ -6,13 +6,13 @@ import io.scheduleddb.api.store.Snapshots;
 import java.time.InstantSource;
 import java.util.function.Supplier;
 
-/// The parts of a running node that requests are answered from.
+/// The components of a running node that serve requests.
 ///
-/// @param services what users can ask for
-/// @param storage what the store takes of the disk now
-/// @param link answers what other nodes ask of the log
-/// @param snapshots copies of the store for other nodes
-/// @param clock the one that deliveries go by
+/// @param services the user-facing services
+/// @param storage supplies the store's current disk usage
+/// @param link handles log messages from other nodes
+/// @param snapshots provides copies of the store for other nodes
+/// @param clock the clock used for deliveries
 public record NodeServices(
     Services services,
     Replicator replicator,
@@ -21,33 +21,30 @@ public record NodeServices(
     Snapshots snapshots,
     InstantSource clock) {
 
-  /// The same, with these services.
+  /// Returns a copy with different services.
   public NodeServices with(Services services) {
     return new NodeServices(services, replicator, storage, link, snapshots, clock);
   }
 
-  /// What can be asked for to stop jobs for a while.
   public PauseService pauses() {
     return services.pauses();
   }
 
-  /// What can be asked for to make up for the past.
   public RedeliveryService redeliveries() {
     return services.redeliveries();
   }
 
-  /// What can be asked for about jobs.
   public JobService scheduling() {
     return services.jobs();
   }
 
-  /// The store and its disk.
+  /// The disk usage of the store.
   ///
-  /// @param bytes what the store takes on disk, its write-ahead log included
-  /// @param walBytes what that log takes
-  /// @param diskUsed how much of the disk is in use, 0 to 1
-  /// @param diskLimit from where on no more jobs are taken, 0 to 1
-  /// @param full whether that is reached
+  /// @param bytes the size of the store, including its write-ahead log
+  /// @param walBytes the size of the write-ahead log
+  /// @param diskUsed the fraction of the disk in use, 0 to 1
+  /// @param diskLimit the fraction at which new jobs are rejected, 0 to 1
+  /// @param full whether that limit has been reached
   public record Storage(
       long bytes, long walBytes, double diskUsed, double diskLimit, boolean full) {}
 }

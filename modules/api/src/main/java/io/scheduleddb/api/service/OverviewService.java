@@ -10,14 +10,13 @@ import java.time.LocalDate;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Port: what many jobs do together. Implemented by the scheduler, called by the web. Blocks and
-/// refuses as [JobService] does.
+/// Port for views that aggregate many jobs. Blocks and reports errors like [JobService].
 public interface OverviewService {
 
-  /// Jobs in the order in which they are due next; those that are due from `from` on and before
-  /// `to`. A page may have fewer jobs than `limit`, and others may follow all the same.
+  /// Returns the jobs that are next due from `from` (inclusive) to `to` (exclusive), ordered by
+  /// that time. A page can have fewer than `limit` jobs even if more follow.
   ///
-  /// @param after where the page before ended; null: this is the first
+  /// @param after the cursor from the previous page; null for the first page
   ResultPage<Job, DuePlace> upcoming(
       JobFilter filter,
       Instant from,
@@ -26,26 +25,26 @@ public interface OverviewService {
       int limit,
       Consistency consistency);
 
-  /// A place in that list.
+  /// A cursor into the list of upcoming jobs.
   record DuePlace(Instant at, long job, Instant due) {}
 
-  /// How many jobs there are of a kind; counts no further than to `most`.
-  int count(JobFilter filter, int most, Consistency consistency);
+  /// Counts the jobs that match a filter, up to `limit`.
+  int count(JobFilter filter, int limit, Consistency consistency);
 
-  /// What the calls of the last hour came to, on all nodes.
+  /// Returns statistics for the calls of all nodes in the last hour.
   Activity activity();
 
-  /// How many occurrences there will be from `from` to `to`, in parts of `step`.
+  /// Returns the number of occurrences from `from` to `to`, in buckets of length `step`.
   Timeline timeline(Instant from, Instant to, Duration step, Consistency consistency);
 
-  /// The days of a year at whose noon a calendar lets no job run.
+  /// Returns the days of a year on which a calendar excludes noon.
   List<LocalDate> excludedDays(String calendar, int year, Consistency consistency);
 
-  /// What this node has seen of the calls.
+  /// Statistics for the calls that this node has observed.
   ///
-  /// @param since from when on: an hour, or less when the node hasn't run for as long
-  /// @param minutes those in which there were calls, in order
-  /// @param hosts the busiest ones first
+  /// @param since the start of the period: an hour ago, or later if the node started since then
+  /// @param minutes the minutes that had calls, in order
+  /// @param hosts the receivers, busiest first
   record Activity(Instant since, List<Minute> minutes, List<Host> hosts) {
     public Activity {
       minutes = List.copyOf(minutes);
@@ -53,20 +52,20 @@ public interface OverviewService {
     }
   }
 
-  /// @param failed how many of the calls didn't succeed
-  /// @param late50 half of the calls started no later than this; a rough figure
-  /// @param late99 the same for 99 of 100
+  /// @param failed the number of failed calls
+  /// @param late50 the approximate median lateness
+  /// @param late99 the approximate 99th percentile of lateness
   record Minute(Instant at, int calls, int failed, Duration late50, Duration late99) {}
 
-  /// The calls to one receiver.
+  /// Statistics for the calls to one receiver.
   ///
-  /// @param mean how long a call took
-  /// @param lastError what the last one that failed said; null when none did
+  /// @param mean the mean duration of a call
+  /// @param lastError the error of the last failed call; null if none failed
   record Host(String name, int calls, int failed, Duration mean, @Nullable String lastError) {}
 
-  /// @param runs occurrences in each part, without those of frequent jobs
-  /// @param frequent those of jobs that are due in each part, or nearly so
-  /// @param complete false: there are more recurring jobs than could be looked at
+  /// @param runs the occurrences per bucket, excluding frequent jobs
+  /// @param frequent the occurrences per bucket of jobs that are due in nearly every bucket
+  /// @param complete false if there were too many recurring jobs to examine them all
   record Timeline(
       Instant from, Duration step, List<Long> runs, List<Long> frequent, boolean complete) {
     public Timeline {

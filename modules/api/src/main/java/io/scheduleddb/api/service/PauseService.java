@@ -7,18 +7,15 @@ import io.scheduleddb.api.log.Precondition;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// Port: how users stop jobs for a while. Implemented by the scheduler, called by the web.
-///
-/// As in [JobService], every method may block and throws a `ProblemException` where the request
-/// can't be met.
+/// Port for pausing and resuming jobs. Blocks and reports errors like [JobService].
 public interface PauseService {
 
-  /// Starts no occurrence of a job until it goes on. Of one that is paused already, changes when
-  /// and how that is.
+  /// Pauses a job, so that no occurrence starts until it resumes. If it is already paused, updates
+  /// the pause.
   ///
-  /// @param until when it goes on by itself; null: when somebody resumes it
-  /// @param misfire what then becomes of what was due meanwhile, unless whoever resumes it says
-  ///   otherwise; null: as [#resume] has it
+  /// @param until when the job resumes automatically; null to wait for a user
+  /// @param misfire the policy for scheduled times during the pause, unless the resume request
+  ///   overrides it; null for the default of [#resume]
   Job pause(
       JobId id,
       @Nullable Instant until,
@@ -26,9 +23,10 @@ public interface PauseService {
       @Nullable String reason,
       Precondition expected);
 
-  /// Lets a paused job go on.
+  /// Resumes a paused job.
   ///
-  /// @param misfire what becomes of what was due during the pause; null: what the pause names, else
-  ///   that of a recurring job is recorded as missed, and that of a one-time job is delivered
+  /// @param misfire the policy for scheduled times during the pause; null for the pause's policy.
+  ///   If that is also unset, a recurring job records them as missed and a one-time job is
+  ///   delivered.
   Job resume(JobId id, @Nullable Misfire misfire, @Nullable String reason, Precondition expected);
 }

@@ -7,33 +7,30 @@ import io.scheduleddb.api.service.JobService.Page;
 import io.scheduleddb.api.store.QueueStore;
 import org.jspecify.annotations.Nullable;
 
-/// Port: what a user can ask for about queues. Implemented by the scheduler, called by the web.
-///
-/// Every method may block (the caller is a virtual thread) and throws a `ProblemException` where
-/// the request can't be met.
+/// Port for managing queues. Blocks and reports errors like [JobService].
 public interface QueueService {
-  /// Sets what `queue` says in place of what was set before.
+  /// Replaces the settings of a queue.
   ///
-  /// @param paused null: paused as before
+  /// @param paused null to keep the current pause state
   Reply.QueueSet put(Queue queue, @Nullable Boolean paused);
 
-  /// Forgets what was set: the queue has no limits any more.
+  /// Removes the settings of a queue, which then has no limits.
   void delete(String name);
 
-  /// Once this returns, no call of the queue starts until it is resumed.
+  /// Pauses a queue. Once this returns, none of its calls starts until it is resumed.
   Queue pause(String name, @Nullable String reason);
 
   Queue resume(String name);
 
   Shown queue(String name, Consistency consistency);
 
-  /// In order of their names, from the first after `after` on.
+  /// Returns the queues after `after`, ordered by name.
   Page<Shown> queues(String after, int limit, Consistency consistency);
 
-  /// Those that an operator watches, as [QueueStore.Reader#watched] has them, on this node. Looked
-  /// up now and then only, however often it is asked for.
+  /// Returns the queues to monitor, from this node's [QueueStore.Reader#watched]. The result is
+  /// cached, so frequent calls are cheap.
   Page<Shown> watched();
 
-  /// A queue, and how full it is.
+  /// A queue with its current load.
   record Shown(Queue queue, QueueStore.Load load) {}
 }

@@ -12,15 +12,12 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Port: how a user makes up for what went wrong. Implemented by the scheduler, called by the web.
-///
-/// As in [JobService], every method may block and throws a `ProblemException` where the request
-/// can't be met.
+/// Port for redelivery and backfill. Blocks and reports errors like [JobService].
 public interface RedeliveryService {
 
-  /// Tries an occurrence that is over once more, under the same webhook-id.
+  /// Redelivers a finished occurrence under the same webhook-id.
   ///
-  /// @param due its due instant
+  /// @param due its scheduled time
   Reply.Placed redeliver(
       JobId id,
       Instant due,
@@ -28,58 +25,60 @@ public interface RedeliveryService {
       @Nullable IdempotencyKey key,
       Precondition expected);
 
-  /// Occurrences that are over, of the jobs that the filter finds, the newest record first.
+  /// Returns the finished occurrences that match the filter, most recently recorded first.
   ///
-  /// @param after where the part before has ended; null: from the first on
+  /// @param after the cursor from the previous page; null for the first page
   ResultPage<LedgerEntry, LedgerEntry.Place> settled(
       LedgerEntry.Filter filter,
       LedgerEntry.@Nullable Place after,
       int limit,
       Consistency consistency);
 
-  /// Tries a part of such a list once more, each as [#redeliver] does.
+  /// Redelivers one page of the occurrences that [#settled] returns.
   Redelivered redeliver(
       LedgerEntry.Filter filter,
       LedgerEntry.@Nullable Place after,
       int limit,
       @Nullable String reason);
 
-  /// Delivers the instants that the schedule of a job has in a past span, the oldest first.
+  /// Delivers a job's scheduled times in a past range, oldest first.
   Backfilled backfill(JobId id, Backfill backfill, Precondition expected);
 
-  /// What [#backfill] would take, and its first instants, without taking it.
+  /// Returns what [#backfill] would do, without doing it.
   Plan plan(JobId id, Backfill backfill);
 
-  /// What came of a part of a list.
+  /// The result of redelivering one page.
   ///
-  /// @param taken how many are tried again
-  /// @param left how many aren't: something has become of them meanwhile, or of their job
-  /// @param next where the list goes on; null at its end
+  /// @param taken the number of occurrences that are redelivered
+  /// @param left the number skipped because the occurrence or its job changed in the meantime
+  /// @param next the cursor for the next page; null at the end
   record Redelivered(int taken, int left, LedgerEntry.@Nullable Place next) {}
 
-  /// A span of a job's past that is to be delivered.
+  /// A request to deliver a past time range.
   ///
-  /// @param from the first instant of it
-  /// @param to the first behind it; not later than now
-  /// @param overlap [Overlap#QUEUE]: one after the other; [Overlap#ALLOW]: many at once; null: as
-  ///   the job has it
-  /// @param again also those that were delivered before
+  /// @param from the start of the range (inclusive)
+  /// @param to the end of the range (exclusive); not in the future
+  /// @param overlap [Overlap#QUEUE] to deliver sequentially, [Overlap#ALLOW] to deliver
+  ///   concurrently, or null for the job's policy
+  /// @param again whether to include times that were already delivered
   record Backfill(
       Instant from, Instant to, @Nullable Overlap overlap, boolean again, @Nullable String reason) {
-    /// Instants that one request takes.
+    /// The maximum number of scheduled times per request.
     public static final int MOST = 10_000;
   }
 
-  /// What came of a backfill.
+  /// The result of a backfill.
   ///
-  /// @param taken how many instants are delivered
-  /// @param left how many aren't: they were delivered before, or are still to come by themselves
-  /// @param next the first instant that was too many for one request; null when none was
+  /// @param taken the number of scheduled times that are delivered
+  /// @param left the number skipped because they were already delivered or the regular schedule
+  ///   will deliver them
+  /// @param next the first scheduled time beyond the limit of one request; null if the range is
+  ///   complete
   record Backfilled(int taken, int left, @Nullable Instant next) {}
 
-  /// What would come of a backfill.
+  /// The result of a backfill dry run.
   ///
-  /// @param first the first instants that would be delivered
+  /// @param first the first scheduled times that would be delivered
   record Plan(Backfilled backfilled, List<Instant> first) {
     public Plan {
       first = List.copyOf(first);

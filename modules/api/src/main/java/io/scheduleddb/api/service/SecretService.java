@@ -7,8 +7,8 @@ import io.scheduleddb.api.service.JobService.Page;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/// Port: secrets. Their values are written, and never read back. Implemented by the scheduler,
-/// called by the web. Blocks and refuses as [JobService] does.
+/// Port for managing secrets, whose values are write-only. Blocks and reports errors like
+/// [JobService].
 public interface SecretService {
 
   /// Stores a value. Storing the current value again is not a rotation: earlier values are kept.
@@ -17,11 +17,11 @@ public interface SecretService {
   ///   immediately, and an unchanged value leaves their deadlines as they are
   Reply.SecretStored put(String name, String value, @Nullable Duration overlap);
 
-  /// Removes a secret. Calls that need it fail from then on.
+  /// Deletes a secret. Calls that need it fail from then on.
   void delete(String name);
 
   Secret secret(String name, Consistency consistency);
 
-  /// In the order of their names, those behind `after`.
+  /// Returns the secrets after `after`, ordered by name.
   Page<Secret> secrets(String after, int limit, Consistency consistency);
 }

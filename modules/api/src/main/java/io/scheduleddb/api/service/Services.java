@@ -1,7 +1,6 @@
 package io.scheduleddb.api.service;
 
-/// What users can ask for: a port for each subject, all implemented by the scheduler and called by
-/// the web.
+/// All user-facing services. The scheduler implements them, and the `web` module calls them.
 public record Services(
     JobService jobs,
     InsightService insight,

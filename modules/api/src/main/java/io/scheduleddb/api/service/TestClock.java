@@ -4,29 +4,29 @@ import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// Port: the clock of a node for tests. It stands still until it is moved. What is refused is
-/// thrown as a `ProblemException`. Any thread.
+/// Port for the clock of a test node, which advances only on request. Errors are thrown as
+/// `ProblemException`. Thread-safe.
 public interface TestClock {
-  /// What the clock shows.
+  /// Returns the current time.
   Instant now();
 
-  /// Moves the clock, and returns when everything that was due on the way is delivered and
+  /// Advances the clock, and returns when all executions that became due are delivered and
   /// recorded.
   Moved move(Move move);
 
-  /// From now on each call to a URL that begins with `url` takes so long by this clock. Its
-  /// receiver answers at once all the same.
+  /// Sets how long calls to URLs that begin with `url` take on this clock. The real receiver still
+  /// responds immediately.
   void callsTake(String url, Duration duration);
 
-  /// Deletes everything, and sets the clock: to `now`, or, when that is null, to where it started.
+  /// Deletes all data and sets the clock to `now`, or to its initial time if `now` is null.
   Instant reset(@Nullable Instant now);
 
-  /// How to move the clock: to an instant, or by a duration.
+  /// A request to advance the clock, either to an instant or by a duration.
   ///
-  /// @param outage whether nothing is delivered on the way, as if the node had been down
-  /// @param mostCalls the clock stops when so many were made
+  /// @param outage whether to simulate downtime by delivering nothing along the way
+  /// @param mostCalls the number of calls after which the clock stops early
   record Move(@Nullable Instant to, @Nullable Duration by, boolean outage, long mostCalls) {}
 
-  /// Where the clock has come to, and how many calls were made meanwhile.
+  /// The time that the clock reached, and the number of calls made along the way.
   record Moved(Instant now, long calls) {}
 }

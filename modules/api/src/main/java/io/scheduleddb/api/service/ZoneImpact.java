@@ -5,22 +5,23 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Jobs whose coming occurrence would be another one by this node's time-zone data, or whose zone
-/// that doesn't know.
+/// The jobs whose next scheduled time would change under this node's time zone data, or whose zone
+/// is missing from it.
 ///
-/// @param jobs in order of creation
-/// @param reached the number of the last job that was looked at
-/// @param more whether others follow
+/// @param jobs in creation order
+/// @param reached the number of the last job examined
+/// @param more whether more jobs follow
 public record ZoneImpact(List<Affected> jobs, long reached, boolean more) {
   public ZoneImpact {
     jobs = List.copyOf(jobs);
   }
 
-  /// @param job as it is stored
-  /// @param data the version of the data by which its next occurrence was reckoned; null: not known
-  /// @param known whether this node's data knows the zone of the job
-  /// @param due when the job is due next by this node's data; null: never again, or unknown
-  /// @param moved whether the job was rescheduled to `due`; null: nobody wanted that
+  /// @param job the stored job
+  /// @param data the version of the time zone data used for its next occurrence; null if unknown
+  /// @param known whether this node's data has the job's zone
+  /// @param due the next scheduled time under this node's data; null if there is none or it is
+  ///   unknown
+  /// @param moved whether the job was rescheduled to `due`; null if that wasn't requested
   public record Affected(
       Job job,
       @Nullable String data,
@@ -28,7 +29,7 @@ public record ZoneImpact(List<Affected> jobs, long reached, boolean more) {
       @Nullable Instant due,
       @Nullable Boolean moved) {
 
-    /// The same after the attempt to reschedule the job.
+    /// Returns a copy with the result of rescheduling the job.
     public Affected moved(boolean done) {
       return new Affected(job, data, known, due, done);
     }

@@ -1,2 +1,2 @@
-/// The ports for all that users can ask for.
+/// The ports for all user-facing operations.
 package io.scheduleddb.api.service;

@@ -5,28 +5,28 @@ import io.scheduleddb.api.access.ApiKey;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Port: the part of a [JobStore] that keeps API keys.
+/// The part of a [JobStore] that stores API keys.
 public interface ApiKeyStore {
 
-  /// The reading side.
+  /// Read operations.
   interface Reader {
     @Nullable ApiKey key(String id);
 
-    /// In the order of their ids, those behind `after`.
+    /// Returns the keys after `after`, ordered by ID.
     List<ApiKey> keys(String after, int limit);
 
     /// Returns the keys that belong to a namespace, in the same order. Reads no others.
     List<ApiKey> keys(NamespaceName owner, String after, int limit);
   }
 
-  /// The writing side.
+  /// Write operations.
   interface Writer {
     @Nullable ApiKey key(String id);
 
-    /// How many there are.
+    /// Returns the number of keys.
     int count();
 
-    /// Stores a key in place of the one that has its id.
+    /// Inserts or replaces a key.
     void put(ApiKey key);
 
     void remove(String id);

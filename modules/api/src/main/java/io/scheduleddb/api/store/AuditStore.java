@@ -6,30 +6,30 @@ import io.scheduleddb.api.audit.AuditRecord;
 import java.time.Instant;
 import java.util.List;
 
-/// Port: the part of a [JobStore] that keeps the audit log.
+/// The part of a [JobStore] that stores the audit log.
 public interface AuditStore {
 
-  /// The reading side.
+  /// Read operations.
   interface Reader {
-    /// The newest first, those with numbers below `before`. A search looks at so many lines at a
-    /// time and no more: then it ends early, and says where to go on.
+    /// Returns the matching records with numbers below `before`, newest first. Each call scans a
+    /// limited number of records, so it may end early and return a cursor.
     Found records(AuditFilter filter, long before, int limit);
   }
 
-  /// @param next the search goes on below this number; 0: there is nothing left
+  /// @param next the `before` value with which to continue; 0 at the end
   record Found(List<AuditRecord> records, long next) {
     public Found {
       records = List.copyOf(records);
     }
   }
 
-  /// The writing side.
+  /// Write operations.
   interface Writer {
-    /// Adds a line.
+    /// Appends a record.
     void add(Instant at, AuditEntry entry);
 
-    /// Removes at most `limit` lines, the oldest first, as long as they are from before `before`.
-    /// The newest one always stays: the next one follows it. Returns how many are gone.
+    /// Removes up to `limit` records older than `before`, oldest first, and returns how many.
+    /// Always keeps the newest record, because the hash chain continues from it.
     int purge(Instant before, int limit);
   }
 }

@@ -4,13 +4,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
 
-/// What a backup says of where it comes from, so that the file alone tells what it is.
+/// The origin of a backup, stored in the file to make it self-describing.
 ///
-/// @param cluster the id of the cluster; that of a restored one is another
-/// @param clusterName its name
-/// @param slotGap how long its slots are: a node with other ones would read the content wrongly
-/// @param node the name of the node that made it
-/// @param createdAt when, by the clock of that node, in whole milliseconds; the copy holds
-///   everything that was acknowledged before
+/// @param cluster the cluster's ID; a restored cluster gets a new one
+/// @param clusterName the cluster's name
+/// @param slotGap the slot length; a node with a different length would misread the content
+/// @param node the name of the node that made the backup
+/// @param createdAt the time on that node's clock, in whole milliseconds; the backup includes every
+///   write acknowledged before it
 public record BackupLabel(
     UUID cluster, String clusterName, Duration slotGap, String node, Instant createdAt) {}

@@ -5,68 +5,67 @@ import io.scheduleddb.api.schedule.Calendar;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The part of [JobStore] that keeps calendars, and which jobs may not stand yet where their
-/// calendars have them. Which jobs use a calendar follows from their specs.
+/// The part of a [JobStore] that stores calendars, and tracks the jobs that may need rescheduling
+/// after a calendar change. Which jobs use a calendar is derived from their specs.
 public interface CalendarStore {
 
-  /// A change of a calendar that its jobs are still to follow.
+  /// A calendar change that hasn't been applied to all of its jobs yet.
   ///
-  /// @param revision of the calendar
-  /// @param through the number of the last job that follows it; 0: none
+  /// @param revision the calendar's revision
+  /// @param through the number of the last job that was rescheduled; 0 if none
   record Change(String calendar, long revision, long through) {}
 
-  /// The reading side.
+  /// Read operations.
   interface Reader {
     @Nullable Calendar calendar(String name);
 
-    /// In the order of their names, those behind `after`.
+    /// Returns the calendars after `after`, ordered by name.
     List<Calendar> calendars(String after, int limit);
 
-    /// The same; read are as many as have room in `maxBytes`, as in [JobStore.Reader#jobs]. Of the
-    /// others there are the names.
+    /// Like [#calendars(String, int)], but loads only as many calendars as fit in `maxBytes` and
+    /// returns the names of the rest. See [JobStore.Reader#jobs].
     default PartialPage<Calendar, String> calendars(String after, int limit, long maxBytes) {
       return PartialPage.whole(calendars(after, limit));
     }
 
-    /// The numbers of the jobs that use a calendar, in order, those behind `after`.
+    /// Returns the numbers of the jobs after `after` that use a calendar, in order.
     List<Long> users(String calendar, long after, int limit);
 
     /// Returns the pending changes of the calendars after `after`, ordered by name.
     List<Change> changes(String after, int limit);
 
-    /// The numbers of single jobs that may not stand where their calendars have them, in order.
+    /// Returns the numbers of the jobs that are individually marked for rescheduling, in order.
     List<Long> behind(int limit);
   }
 
-  /// The writing side.
+  /// Write operations.
   interface Writer {
     @Nullable Calendar calendar(String name);
 
     boolean has(String name);
 
-    /// The highest revision of all calendars; 0 when there is none.
+    /// Returns the highest revision of any calendar, or 0 if there are none.
     long newest();
 
-    /// Stores a calendar in place of the one that has its name.
+    /// Inserts or replaces a calendar.
     void put(Calendar calendar);
 
-    /// Removes a calendar, and its change.
+    /// Removes a calendar and its pending change.
     void remove(String name);
 
-    /// As [Reader#users].
+    /// See [Reader#users].
     List<Long> users(String calendar, long after, int limit);
 
-    /// What jobs are still to follow of this calendar; null: nothing.
+    /// Returns the pending change of a calendar, or null.
     @Nullable Change change(String calendar);
 
-    /// Notes how far a change is followed, in place of what was noted of its calendar.
+    /// Stores the progress of a change, replacing the calendar's previous pending change.
     void follow(Change change);
 
-    /// All jobs follow a calendar.
+    /// Records that all jobs of a calendar have been rescheduled.
     void followed(String calendar);
 
-    /// Notes of a job whether it may not stand where its calendars have it. A job that is deleted
-    /// is forgotten.
+    /// Marks or unmarks a job for rescheduling. Deleting the job removes the mark.
     void behind(long job, boolean behind);
   }
 }

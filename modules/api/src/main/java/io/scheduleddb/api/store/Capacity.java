@@ -2,19 +2,19 @@ package io.scheduleddb.api.store;
 
 import org.jspecify.annotations.Nullable;
 
-/// Port: whether the disk has room for more jobs.
+/// Port for checking whether the disk has room for more jobs.
 @FunctionalInterface
 public interface Capacity {
-  /// What is short, with the limit and the present value in a sentence for the client; null when
-  /// there is room. Cheap; any thread.
+  /// Returns a message for the client that states the exceeded limit and the current value, or null
+  /// if there is room. Cheap and thread-safe.
   @Nullable String shortage();
 
-  /// Returns whether the disk is close enough to its limit that space should be freed early. Cheap;
-  /// any thread.
+  /// Returns whether the disk is close enough to its limit that space should be freed early. Cheap
+  /// and thread-safe.
   default boolean isUnderPressure() {
     return false;
   }
 
-  /// There is always room.
+  /// Always has room.
   Capacity UNLIMITED = () -> null;
 }

@@ -8,13 +8,13 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Port: the part of a [JobStore] that purges successful history before its retention has ended.
+/// The part of a [JobStore] that purges successful history before its retention has ended.
 ///
 /// History is what keeps a job from being called twice for one scheduled time. A job whose history
 /// was purged early therefore keeps a small **purge mark** under its id, which outlives the job.
 public interface EarlyPurgeStore {
 
-  /// The reading side. Any thread.
+  /// Read operations. Thread-safe.
   interface Reader {
     /// Returns whether the cluster had log format 18 or later before it stored its first job.
     boolean isNewCluster();
@@ -30,7 +30,7 @@ public interface EarlyPurgeStore {
     Scan scan(NamespaceName namespace, @Nullable Recorded after, Instant before, int limit);
   }
 
-  /// The writing side, valid inside [JobStore#write] only.
+  /// Write operations, valid only inside [JobStore#write].
   interface Writer {
     /// Makes [Reader#isNewCluster] true, unless a job or a namespace has ever been stored.
     void markNewIfUnused();

@@ -23,48 +23,49 @@ import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Port: keeps jobs, slot entries, grants and the ledger.
+/// Port for storing jobs, slot entries, grants and the ledger.
 ///
-/// One writer at a time; readers run beside it on any thread, and each call sees one consistent
-/// state. A failure of the medium is an unchecked exception: the caller ends the process.
+/// There is one writer at a time. Readers run concurrently on any thread, and each call sees a
+/// consistent state. A storage failure is an unchecked exception, on which the caller terminates
+/// the process.
 public interface JobStore extends AutoCloseable {
 
-  /// The position that the last committed transaction set.
+  /// Returns the log position set by the last committed transaction.
   LogPosition applied();
 
-  /// Runs `work` as one transaction: all of it is stored when this returns, none of it when `work`
-  /// throws. A power cut may take back the newest transactions, never a part of one (the log
-  /// replays them), until the next [#checkpoint].
+  /// Runs `work` in one transaction, which commits when it returns and rolls back if it throws.
+  /// Until the next [#checkpoint], a power loss may undo the latest transactions, but never part of
+  /// one. The log then replays them.
   <R> R write(Function<Writer, R> work);
 
-  /// The reading side.
+  /// Returns the read operations.
   Reader reader();
 
-  /// Makes every committed transaction durable against a power cut; returns the position reached.
+  /// Makes all committed transactions durable against power loss, and returns their log position.
   LogPosition checkpoint();
 
-  /// Writes a consistent copy of the store to the new file `file`, synced; returns the position
-  /// that it holds. Takes as long as the store is large, and delays neither the writer nor readers.
-  /// Any thread.
+  /// Writes and syncs a consistent copy of the store to the new file `file`, and returns its log
+  /// position. Takes time proportional to the size of the store, but blocks neither the writer nor
+  /// readers. Thread-safe.
   LogPosition copyTo(Path file);
 
-  /// Takes the place of the store's content by a copy that [#copyTo] made, here or elsewhere;
-  /// `file` is moved away. A file that isn't a sound store, of this version or an earlier one, is
-  /// refused with an unchecked exception, and nothing has changed. Waits for the reads that run;
-  /// later ones wait for it. A crash at any moment leaves the one or the other. The caller sees to
-  /// it that nobody writes.
+  /// Replaces the store's content with a copy that [#copyTo] made on any node. `file` is moved. If
+  /// it isn't a valid store of this or an earlier version, throws an unchecked exception and
+  /// changes nothing.
+  ///
+  /// Waits for running reads and blocks new ones. A crash at any point leaves either the old or the
+  /// new content. The caller must prevent concurrent writes.
   void replaceWith(Path file);
 
-  /// Holds on to the content as it is now, at once. The caller sees to it that nobody writes
-  /// meanwhile, and closes it soon.
+  /// Takes an immediate snapshot of the content. The caller must prevent writes during this call,
+  /// and should close the snapshot promptly.
   FrozenState freeze();
 
   @Override
   void close();
 
-  /// The writing side, valid inside [JobStore#write] only.
+  /// Write operations, valid only inside [JobStore#write].
   interface Writer {
-    /// Calendars, and who is to follow them.
     CalendarStore.Writer calendars();
 
     ApiKeyStore.Writer apiKeys();
@@ -84,15 +85,13 @@ public interface JobStore extends AutoCloseable {
 
     void applied(LogPosition position);
 
-    /// From now on, each next due instant that is stored was reckoned by this version of the
-    /// time-zone data.
+    /// Sets the version of the time zone data to record with every next scheduled time from now on.
     void reckonedBy(String zoneData);
 
-    /// Namespaces, and what is set for them.
     NamespaceStore.Writer namespaces();
 
-    /// A number that no job had before, for one in a namespace that there is. In each, later jobs
-    /// have higher numbers; those of two namespaces are never mixed.
+    /// Returns a never-used job number for an existing namespace. Numbers increase within a
+    /// namespace, and the ranges of different namespaces don't interleave.
     long nextNumber(NamespaceName namespace);
 
     @Nullable Job job(JobId id);
@@ -102,75 +101,76 @@ public interface JobStore extends AutoCloseable {
     /// Stores a new job under its number. `fingerprint` may be null.
     void insert(Job job, @Nullable String fingerprint);
 
-    /// What [#insert] was given as the job's fingerprint.
+    /// Returns the fingerprint that was passed to [#insert].
     @Nullable String fingerprint(long number);
 
-    /// Replaces what can change of a job (not its spec); `before` is what the store holds now.
+    /// Updates a job's state, but not its spec. `before` is the currently stored job.
     void update(Job before, Job after);
 
-    /// Replaces all of a job but its slot entries and its history. `fingerprint` as in [#insert].
+    /// Replaces a job, keeping its slot entries and history. `fingerprint` is as in [#insert].
     void replace(Job before, Job after, @Nullable String fingerprint);
 
-    /// Removes a job, its labels and slot entries. Its history becomes invisible at once and is
-    /// purged in the background.
+    /// Deletes a job with its labels and slot entries. Its history is hidden immediately and purged
+    /// in the background.
     void delete(Job job);
 
     void put(SlotEntry entry);
 
-    /// Removes an entry; false when it wasn't there.
+    /// Removes an entry, and returns false if it didn't exist.
     boolean remove(SlotEntry entry);
 
-    /// The pending attempt of an occurrence.
+    /// Returns the pending attempt of an occurrence, or null.
     @Nullable SlotEntry entry(long job, Instant due);
 
-    /// All pending attempts of a job, oldest due instant first.
+    /// Returns all pending attempts of a job, ordered by scheduled time.
     List<SlotEntry> entries(long job);
 
     boolean hasEntries(long slot);
 
     @Nullable Grant grant(long slot);
 
-    /// Stores a grant in place of the slot's earlier one.
+    /// Stores a grant, replacing the slot's previous one.
     void put(Grant grant);
 
     void removeGrant(long slot);
 
-    /// Removes the grants of an epoch, but those with an `uncertainUntil`, which stay without
-    /// owners.
+    /// Removes the grants of an epoch. Those with an `uncertainUntil` are kept without owners.
     void releaseGrants(long epoch);
 
     void record(long job, Instant due, Attempt attempt);
 
-    /// Records the outcome of an occurrence; false, and no change, when it has one.
+    /// Records the outcome of an occurrence. Returns false and changes nothing if it already has
+    /// one.
     boolean record(
         long job, Instant due, Outcome outcome, Instant recordedAt, @Nullable String reason);
 
-    /// The same, of one that has, or had, this entry: with its origin.
+    /// Records the outcome and origin of the occurrence that `entry` belongs or belonged to.
     boolean record(SlotEntry entry, Outcome outcome, Instant recordedAt, @Nullable String reason);
 
-    /// The outcome of an occurrence; null while it has none.
+    /// Returns the outcome of an occurrence, or null if it has none yet.
     @Nullable Outcome outcome(long job, Instant due);
 
-    /// What there is to know of occurrences that make up for the past.
+    /// Returns the operations on redelivered and backfilled occurrences.
     RedeliveryStore redeliveries();
 
-    /// What an idempotency key stands for.
+    /// Returns what an idempotency key was used for, or null if it is unused.
     @Nullable KeyUse idempotencyKey(String key);
 
     void putIdempotencyKey(String key, KeyUse use, Instant usedAt);
 
-    /// Queues, and who stands in line.
     QueueStore.Writer queues();
 
-    /// Removes at most `limit` rows in all: finished jobs (with all they have) last changed before
-    /// `before`; ledger rows of live jobs recorded before it; history of deleted jobs; idempotency
-    /// keys from before `keysBefore`. Fewer than `limit` when nothing is left.
+    /// Removes up to `limit` rows in total, and fewer only if nothing is left to purge:
+    ///
+    /// - finished jobs last changed before `before`, with all their data
+    /// - ledger rows of other jobs, recorded before `before`
+    /// - the history of deleted jobs
+    /// - idempotency keys used before `keysBefore`
     Purged purge(Instant before, Instant keysBefore, int limit);
   }
 
-  /// The reading side. Any thread.
+  /// Read operations. Thread-safe.
   interface Reader {
-    /// Calendars, and who is to follow them.
     CalendarStore.Reader calendars();
 
     ApiKeyStore.Reader apiKeys();
@@ -189,84 +189,84 @@ public interface JobStore extends AutoCloseable {
 
     @Nullable Job job(long number);
 
-    /// Jobs in order of creation after job number `after` (0: from the first), at most `limit`.
+    /// Returns up to `limit` jobs after job number `after` (0 for the first page), in creation
+    /// order.
     List<Job> jobs(JobFilter filter, long after, int limit);
 
-    /// The same; read are as many as have room in `maxBytes`, roughly, and at least one. Of the
-    /// others there are the numbers. A store that is in memory anyway gives all.
+    /// Like [#jobs(JobFilter, long, int)], but loads only as many jobs as fit in about `maxBytes`
+    /// (at least one) and returns the numbers of the rest. An in-memory store loads all of them.
     default PartialPage<Job, Long> jobs(JobFilter filter, long after, int limit, long maxBytes) {
       return PartialPage.whole(jobs(filter, after, limit));
     }
 
-    /// The jobs with these numbers that there are; read as in the list before.
+    /// Returns the existing jobs with the given numbers, loading only as many as fit in `maxBytes`.
     default PartialPage<Job, Long> jobs(List<Long> numbers, long maxBytes) {
       return PartialPage.whole(
           numbers.stream().map(this::job).filter(Objects::nonNull).map(Job.class::cast).toList());
     }
 
-    /// How many jobs meet a filter; counts no further than to `most`.
-    int count(JobFilter filter, int most);
+    /// Counts the jobs that match a filter, up to `limit`.
+    int count(JobFilter filter, int limit);
 
-    /// The entries of all slots behind `after`, in order, each with its job; at most `limit`, fewer
-    /// when what their calls carry exceeds `maxBytes` together, but at least one.
+    /// Returns up to `limit` entries after `after`, across all slots, in order and with their jobs.
+    /// Returns fewer, but at least one, if their request data would exceed `maxBytes`.
     List<DueJob> coming(SlotEntry after, int limit, long maxBytes);
 
-    /// Jobs that aren't over and follow a time zone other than UTC, with numbers after `after` up
-    /// to `last`, in order; at most `limit`. As [Job#bare], for there may be many.
+    /// Returns up to `limit` unfinished jobs with a time zone other than UTC, with numbers from
+    /// `after` (exclusive) to `last`, in order. They are [Job#bare] to save memory.
     List<ZonedJob> zoned(long after, long last, int limit);
 
-    /// The ledger of a job, newest due instant first, only instants before `before` unless null:
-    /// what has an outcome, an attempt, or is to make up for the past.
+    /// Returns a job's executions scheduled before `before` (null for no bound), newest first. It
+    /// includes every occurrence that has an outcome or an attempt, or is a redelivery or backfill.
     List<Execution> executions(long job, @Nullable Instant before, int limit);
 
-    /// The attempts of one occurrence so far, in order.
+    /// Returns the attempts of an occurrence so far, in order.
     List<Attempt> attempts(long job, Instant due);
 
-    /// The same; read are as many as have room in `maxBytes`, as in [#jobs]. Of the others there
-    /// are the due instants.
+    /// Like [#executions(long, Instant, int)], but loads only as many executions as fit in
+    /// `maxBytes` and returns the scheduled times of the rest.
     default PartialPage<Execution, Instant> executions(
         long job, @Nullable Instant before, int limit, long maxBytes) {
       return PartialPage.whole(executions(job, before, limit));
     }
 
-    /// What the ledger has of one occurrence; null when that is nothing.
+    /// Returns the ledger's record of an occurrence, or null.
     default @Nullable Execution execution(long job, Instant due) {
       List<Execution> newest = executions(job, due.plusMillis(1), 1);
       return newest.isEmpty() || !newest.getFirst().due().equals(due) ? null : newest.getFirst();
     }
 
-    /// Paused jobs that go on by themselves, the first to go on first; at most `limit`.
+    /// Returns up to `limit` paused jobs that resume automatically, earliest first.
     List<PauseEnd> pauseEnds(int limit);
 
-    /// Occurrences of all jobs that are over, the newest record first, from behind `after` on
-    /// (null: from the first); at most `limit`. Those that have no room in `maxBytes` lack their
-    /// attempts, as in [#executions].
+    /// Returns up to `limit` finished occurrences of all jobs after `after` (null for the first
+    /// page), most recently recorded first. Those that don't fit in `maxBytes` are returned without
+    /// their attempts.
     LedgerEntry.Page settled(
         LedgerEntry.Filter filter, LedgerEntry.@Nullable Place after, int limit, long maxBytes);
 
-    /// The entries of a slot after `after` (null: from the first), in order, each with its job; at
-    /// most `limit`, fewer when what their calls carry exceeds `maxBytes` together, but at least
-    /// one.
+    /// Returns up to `limit` entries of a slot after `after` (null for the first page), in order
+    /// and with their jobs. Returns fewer, but at least one, if their request data would exceed
+    /// `maxBytes`.
     List<DueJob> due(long slot, @Nullable SlotEntry after, int limit, long maxBytes);
 
-    /// All pending attempts of a job, oldest due instant first.
+    /// Returns all pending attempts of a job, ordered by scheduled time.
     List<SlotEntry> entries(long job);
 
-    /// The outcome of an occurrence; null while it has none.
+    /// Returns the outcome of an occurrence, or null if it has none yet.
     @Nullable Outcome outcome(long job, Instant due);
 
-    /// Whether an earlier occurrence of the job than `due` still has an entry. Those that make up
-    /// for the past don't count ([SlotEntry.Origin#isRepair]).
+    /// Returns whether an occurrence of the job before `due` still has an entry. Redeliveries and
+    /// backfills ([SlotEntry.Origin#isRepair]) don't count.
     boolean hasOpenOccurrenceBefore(long job, Instant due);
 
-    /// Whether an occurrence that makes up for the past has to wait at `now`: for an earlier one of
-    /// its kind that doesn't wait itself, or for one of the others that is due.
+    /// Returns whether a redelivery or backfill must wait at `now`, either for an earlier one that
+    /// isn't itself waiting, or for a regular occurrence that is due.
     boolean hasPrecedence(long job, Instant due, Instant now);
 
-    /// Queues, and who stands in line.
     QueueStore.Reader queues();
 
-    /// Slots from `from` to `to`, both included, that have entries, in order; at most `limit`.
+    /// Returns up to `limit` non-empty slots from `from` to `to` (both inclusive), in order.
     List<SlotLoad> slots(long from, long to, int limit);
 
     /// Returns whether deliveries are paused.
@@ -277,35 +277,35 @@ public interface JobStore extends AutoCloseable {
 
     List<Grant> grants();
 
-    /// Jobs by status. Kept, not counted: cheap.
+    /// Returns the number of jobs by status. Reads counters, so it is cheap.
     Map<JobStatus, Long> counts();
 
-    /// How many entries slots from `from` to `to`, both included, have; counts up to `limit` only.
+    /// Counts the entries in the slots from `from` to `to` (both inclusive), up to `limit`.
     long entries(long from, long to, int limit);
 
-    /// What the store takes on disk.
+    /// Returns the store's size on disk.
     Size size();
   }
 
-  /// A job with the version of the time-zone data by which its next due instant was reckoned; null
-  /// when nobody noted that.
+  /// A job with the version of the time zone data used for its next scheduled time, which is null
+  /// if it wasn't recorded.
   record ZonedJob(Job job, @Nullable String zoneData) {}
 
   /// A slot entry with its job.
   record DueJob(SlotEntry entry, Job job) {}
 
-  /// When a paused job goes on by itself.
+  /// The time at which a paused job resumes automatically.
   record PauseEnd(JobId job, Instant until) {}
 
-  /// What a purge removed.
+  /// The result of a purge.
   ///
-  /// @param rows of every kind
-  /// @param jobs how many of them were jobs
+  /// @param rows the total number of rows removed
+  /// @param jobs how many of those rows were jobs
   record Purged(int rows, int jobs) {}
 
-  /// Bytes on disk.
+  /// Sizes on disk, in bytes.
   ///
-  /// @param database the database alone
+  /// @param database the database file
   /// @param log its write-ahead log
   record Size(long database, long log) {
     public long total() {
@@ -313,15 +313,15 @@ public interface JobStore extends AutoCloseable {
     }
   }
 
-  /// How many entries a slot has.
+  /// The number of entries in a slot.
   record SlotLoad(long slot, long entries) {}
 
-  /// What an idempotency key was used for.
+  /// The request that used an idempotency key.
   ///
-  /// @param job the number of the job that the request was about; 0 for a batch
-  /// @param due the occurrence that it was about; null for a request about the job as a whole
+  /// @param job the number of the affected job; 0 for a batch
+  /// @param due the affected occurrence; null if the request concerned the whole job
   record KeyUse(long job, @Nullable Instant due, @Nullable String fingerprint) {
-    /// By a request about a job as a whole.
+    /// Creates the record for a request that concerned the whole job.
     public KeyUse(long job, @Nullable String fingerprint) {
       this(job, null, fingerprint);
     }

@@ -10,18 +10,18 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Port: the part of a [JobStore] that keeps namespaces.
+/// The part of a [JobStore] that stores namespaces.
 public interface NamespaceStore {
 
-  /// The reading side. Any thread.
+  /// Read operations. Thread-safe.
   interface Reader {
-    /// The default namespace is there only when something was set for it.
+    /// Returns a namespace, or null. The default namespace is stored only if it has settings.
     @Nullable Namespace namespace(NamespaceName name);
 
-    /// In the order of their names, those behind `after`.
+    /// Returns the namespaces after `after`, ordered by name.
     List<Namespace> namespaces(String after, int limit);
 
-    /// How many jobs of a namespace have each status. Kept, not counted: cheap.
+    /// Returns the number of a namespace's jobs by status. Reads counters, so it is cheap.
     Map<JobStatus, Long> counts(NamespaceName name);
 
     /// Returns how much a namespace stores. Reads counters, not the data.
@@ -34,26 +34,26 @@ public interface NamespaceStore {
     List<NamespaceName> largest(Usage.@Nullable Kind kind, int limit);
   }
 
-  /// The writing side, valid inside [JobStore#write] only.
+  /// Write operations, valid only inside [JobStore#write].
   interface Writer {
     @Nullable Namespace namespace(NamespaceName name);
 
-    /// How many there are.
+    /// Returns the number of namespaces.
     int count();
 
-    /// The first that is being removed; null: none is.
+    /// Returns the first namespace that is being deleted, or null.
     @Nullable Namespace deleting();
 
-    /// Stores a namespace in place of the one that has its name.
+    /// Inserts or replaces a namespace.
     void put(Namespace namespace);
 
-    /// Removes a namespace that has nothing.
+    /// Removes an empty namespace.
     void remove(NamespaceName name);
 
-    /// How many jobs it has.
+    /// Returns the number of jobs in a namespace.
     long jobs(NamespaceName name);
 
-    /// The numbers of its first jobs.
+    /// Returns the numbers of a namespace's first `limit` jobs.
     List<Long> jobs(NamespaceName name, int limit);
 
     /// As [Reader#usage], including the changes of this transaction.
@@ -79,21 +79,21 @@ public interface NamespaceStore {
     /// Removes at most `limit` rows of an execution, its attempts first; returns how many.
     int purgeExecution(long job, Instant due, int limit);
 
-    /// What else of it there is.
+    /// Returns up to `limit` of a namespace's resources other than jobs.
     List<Content> contents(NamespaceName name, int limit);
 
-    /// From when on its rate allows another job to be created, in microseconds since 1970; 0: from
-    /// ever.
+    /// Returns when the namespace's rate limit next allows a job to be created, in microseconds
+    /// since the epoch; 0 if it is unrestricted.
     long nextCreate(NamespaceName name);
 
     void nextCreate(NamespaceName name, long micros);
   }
 
-  /// Something that belongs to a namespace, and isn't a job.
+  /// A resource of a namespace other than a job.
   ///
-  /// @param name its qualified name; the id of an API key
+  /// @param name its qualified name, or the ID of an API key
   record Content(Kind kind, String name) {
-    /// What that may be.
+    /// The type of a resource.
     public enum Kind {
       QUEUE,
       CALENDAR,

@@ -4,12 +4,12 @@ import io.scheduleddb.api.delivery.Notice;
 import io.scheduleddb.api.job.JobNotices;
 import java.util.List;
 
-/// Port: the part of a [JobStore] that keeps what somebody is still to be told.
+/// The part of a [JobStore] that stores pending notifications.
 public interface NoticeStore {
 
-  /// The reading side.
+  /// Read operations.
   interface Reader {
-    /// Who is to be told something, and of which kinds; at most `limit`.
+    /// Returns up to `limit` recipients that have pending notices.
     default List<Recipient> recipients(int limit) {
       return recipients(Recipient.BEFORE_ALL, limit);
     }
@@ -17,27 +17,27 @@ public interface NoticeStore {
     /// Returns the recipients after this one, in the order of their addresses.
     List<Recipient> recipients(Recipient after, int limit);
 
-    /// What they are to be told, the oldest first; at most `limit`.
+    /// Returns up to `limit` pending notices of a recipient, oldest first.
     List<Notice> notices(Recipient recipient, int limit);
 
-    /// How much that is, and where it ends now.
+    /// Returns the number of a recipient's pending notices and the position of the newest.
     Waiting waiting(Recipient recipient);
 
-    /// What is said for all jobs.
+    /// Returns the cluster's default notification rules.
     JobNotices defaults();
   }
 
-  /// The writing side.
+  /// Write operations.
   interface Writer {
     void add(Notice notice);
 
-    /// As [Reader#notices].
+    /// See [Reader#notices].
     List<Notice> notices(Recipient recipient, int limit);
 
-    /// As [Reader#waiting].
+    /// See [Reader#waiting].
     Waiting waiting(Recipient recipient);
 
-    /// Removes what stands up to `last`, for the same recipient; returns how much that was.
+    /// Removes a recipient's notices up to and including `last`, and returns how many.
     int remove(Notice.Place last);
 
     JobNotices defaults();
@@ -45,7 +45,7 @@ public interface NoticeStore {
     void defaults(JobNotices notices);
   }
 
-  /// An address, and whether it is about alarms.
+  /// A URL, and whether its notices are alarms.
   record Recipient(String url, boolean alarm) {
     /// Sorts before every recipient.
     public static final Recipient BEFORE_ALL = new Recipient("", false);
@@ -56,9 +56,9 @@ public interface NoticeStore {
     }
   }
 
-  /// Notices that wait for one recipient.
+  /// A summary of one recipient's pending notices.
   ///
-  /// @param count including those that were merged
-  /// @param last the newest of them
+  /// @param count the number of notices, including merged ones
+  /// @param last the position of the newest
   record Waiting(int count, Notice.Place last) {}
 }

@@ -8,119 +8,119 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Port: the part of a [JobStore] that keeps what is set for queues, and who stands in line.
+/// The part of a [JobStore] that stores queue settings and the tickets of waiting occurrences.
 public interface QueueStore {
 
-  /// The writing side, valid inside [JobStore#write] only.
+  /// Write operations, valid only inside [JobStore#write].
   interface Writer {
-    /// What is set for a queue; null when nothing is.
+    /// Returns the settings of a queue, or null if it has none.
     @Nullable Queue queue(String name);
 
-    /// Sets it, in place of what was set before.
+    /// Inserts or replaces the settings of a queue.
     void put(Queue queue);
 
-    /// Forgets it; false when nothing was set.
+    /// Removes the settings of a queue, and returns false if it had none.
     boolean remove(String name);
 
-    /// For how many queues something is set.
+    /// Returns the number of queues that have settings.
     int count();
 
-    /// From when on the rate of a queue allows another start, in microseconds since 1970; 0: from
-    /// ever.
+    /// Returns when the queue's rate limit next allows a start, in microseconds since the epoch; 0
+    /// if it is unrestricted.
     long nextStart(String name);
 
-    /// Sets that, for a queue for which something is set.
+    /// Sets the next allowed start of a queue that has settings.
     void nextStart(String name, long micros);
 
-    /// Until when nothing of a queue starts, whatever else allows it; null when nothing holds it
-    /// back. There may be a hold on a queue for which nothing is set.
+    /// Returns the end of the hold that blocks all of a queue's calls, or null if there is none. A
+    /// queue without settings can also be held.
     @Nullable Instant heldUntil(String name);
 
-    /// Sets that, in place of what was there; null: forgets it.
+    /// Replaces the hold on a queue, or removes it if `until` is null.
     void hold(String name, @Nullable Instant until);
 
-    /// Forgets the holds that have ended before `now`.
+    /// Removes the holds that ended before `now`.
     void forgetHolds(Instant now);
 
     @Nullable QueueTicket turn(long job, Instant due);
 
-    /// Stores a place in line, instead of the one that the occurrence has.
+    /// Inserts or replaces the ticket of an occurrence.
     void put(QueueTicket ticket);
 
     void remove(QueueTicket ticket);
 
-    /// Who is at this stage in a queue, lowest [QueueTicket#rank] first.
+    /// Returns the queue's first tickets at a stage, ordered by [QueueTicket#rank].
     List<QueueTicket> first(String queue, Stage stage, int limit);
 
-    /// Who is at this stage among those with a key, in order of [QueueTicket#since].
+    /// Returns the key's first tickets at a stage, ordered by [QueueTicket#since].
     List<QueueTicket> first(String queue, String key, Stage stage, int limit);
 
-    /// The first key behind `key` that somebody in a queue has; null when there is none.
+    /// Returns the first key after `key` that has a ticket in the queue, or null.
     @Nullable String keyAfter(String queue, String key);
 
-    /// How many are at this stage; counts up to `limit` only.
+    /// Counts the queue's tickets at a stage, up to `limit`.
     int count(String queue, Stage stage, int limit);
 
-    /// The same, among those with a key.
+    /// Counts the key's tickets at a stage, up to `limit`.
     int count(String queue, String key, Stage stage, int limit);
   }
 
-  /// The reading side. Any thread.
+  /// Read operations. Thread-safe.
   interface Reader {
     @Nullable Queue queue(String name);
 
-    /// Queues whose names come after `after`, in order of their names: those for which something is
-    /// set, and those that jobs are in.
+    /// Returns the queues after `after` that have settings or jobs, ordered by name.
     List<Queue> queues(String after, int limit);
 
-    /// The place in line of an occurrence of a job with this `placement`, and what is set for its
-    /// queue.
+    /// Returns the ticket of an occurrence and the state of the queue in `placement`.
     Standing standing(QueuePlacement placement, long job, Instant due);
 
     Load load(String queue);
 
-    /// Whether so `many` occurrences in a queue have their turn, or more.
-    boolean hasUp(String queue, int many);
+    /// Returns whether at least `count` occurrences in a queue are admitted.
+    boolean hasUp(String queue, int count);
 
-    /// The queues in which somebody waits for the queue itself.
+    /// Returns the queues that have occurrences waiting for the queue's limits, not for a key.
     List<String> waiting();
 
-    /// What an operator watches: first the queues in which somebody waits, also for a key, then the
-    /// others for which something is set; each of the two in order of their names. One without a
-    /// name stands for the jobs that are in none.
+    /// Returns the queues to monitor: first those with waiting occurrences (including those waiting
+    /// for a key), then the others that have settings. Each group is ordered by name. The unnamed
+    /// queue represents jobs without a queue.
     List<Queue> watched(int limit);
   }
 
-  /// Where an occurrence stands.
+  /// The state of an occurrence and its queue.
   ///
-  /// @param ticket null: it isn't in line
-  /// @param crowded more have their turn than there may, since the limit was lowered
-  /// @param heldUntil nothing of the queue starts before; null when nothing holds it back
+  /// @param ticket null if the occurrence isn't queued
+  /// @param crowded whether more occurrences are admitted than allowed, because the limit was
+  ///   lowered
+  /// @param heldUntil the end of the queue's hold; null if there is none
   record Standing(
       Queue queue, @Nullable QueueTicket ticket, boolean crowded, @Nullable Instant heldUntil) {
-    /// Whether the queue is held back.
+    /// Returns whether the queue is held at `now`.
     public boolean isHeld(Instant now) {
       return heldUntil != null && now.isBefore(heldUntil);
     }
   }
 
-  /// How many there are in a queue; each number stops at [#MOST].
+  /// The load of a queue. Each count is capped at [#MOST].
   ///
-  /// @param waiting occurrences that are due and wait for the queue, or for their key
-  /// @param inFlight attempts that have their turn: under way, or about to start
-  /// @param oldest since when the first has been waiting, of the [#NEXT] that go next; null when
-  ///   nobody waits. With priorities, another may have waited for a little longer
+  /// @param waiting the due occurrences that are waiting for the queue or their key
+  /// @param inFlight the admitted attempts, which are in flight or about to start
+  /// @param oldest the earliest waiting time among the [#NEXT] occurrences that start next; null if
+  ///   none is waiting. With priorities, another one may have waited slightly longer.
   /// @param heldUntil as in [Standing]
   record Load(int waiting, int inFlight, @Nullable Instant oldest, @Nullable Instant heldUntil) {
-    /// Of a queue that nothing holds back.
+    /// Creates the load of a queue that isn't held.
     public Load(int waiting, int inFlight, @Nullable Instant oldest) {
       this(waiting, inFlight, oldest, null);
     }
 
-    /// As far as is counted.
+    /// The cap for each count.
     public static final int MOST = 100_000;
 
-    /// More than one: who comes back for another attempt may be the next, and has only just come.
+    /// The number of occurrences examined for `oldest`. One is not enough, because the next to
+    /// start may be a retry that has only just rejoined the queue.
     public static final int NEXT = 50;
   }
 }

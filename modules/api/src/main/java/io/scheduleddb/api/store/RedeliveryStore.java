@@ -5,23 +5,24 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What the writing side of a [JobStore] knows of occurrences that make up for the past
-/// ([SlotEntry.Origin#isRepair]). Each question costs what it answers, however many there are.
+/// The operations of a [JobStore] writer on redeliveries and backfills
+/// ([SlotEntry.Origin#isRepair]). The cost of a query depends on the size of its result, not on the
+/// total number of entries.
 public interface RedeliveryStore {
 
-  /// When the outcome of an occurrence was recorded; null while it has none.
+  /// Returns when the outcome of an occurrence was recorded, or null if it has none.
   @Nullable Instant recordedAt(long job, Instant due);
 
-  /// Takes back the outcome of an occurrence, if it has one; returns the number of its last
-  /// attempt, 0 when none was made.
+  /// Removes the outcome of an occurrence, if any. Returns the number of its last attempt, or 0 if
+  /// there was none.
   int reopen(long job, Instant due);
 
-  /// How many entries of a job there are; counts up to `limit`.
+  /// Counts a job's entries, up to `limit`.
   int count(long job, int limit);
 
-  /// The entries of a job that don't wait.
+  /// Returns a job's entries that aren't parked.
   List<SlotEntry> started(long job);
 
-  /// The oldest entry of a job that waits (`FarFuture.PARKED`); null when none does.
+  /// Returns a job's oldest parked entry (`FarFuture.PARKED`), or null.
   @Nullable SlotEntry waiting(long job);
 }

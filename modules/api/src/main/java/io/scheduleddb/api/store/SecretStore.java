@@ -4,25 +4,25 @@ import io.scheduleddb.api.secret.Secret;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Port: the part of a [JobStore] that keeps secrets.
+/// The part of a [JobStore] that stores secrets.
 public interface SecretStore {
 
-  /// The reading side.
+  /// Read operations.
   interface Reader {
     @Nullable Secret secret(String name);
 
-    /// In the order of their names, those behind `after`.
+    /// Returns the secrets after `after`, ordered by name.
     List<Secret> secrets(String after, int limit);
   }
 
-  /// The writing side.
+  /// Write operations.
   interface Writer {
     @Nullable Secret secret(String name);
 
-    /// How many there are.
+    /// Returns the number of secrets.
     int count();
 
-    /// Stores a secret in place of the one that has its name.
+    /// Inserts or replaces a secret.
     void put(Secret secret);
 
     void remove(String name);

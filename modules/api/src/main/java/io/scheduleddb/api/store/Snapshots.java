@@ -4,7 +4,7 @@ import io.scheduleddb.api.log.LogPosition;
 import java.io.IOException;
 import java.io.OutputStream;
 
-/// Port: copies of the store to download, for other nodes and for operators.
+/// Port for downloadable copies of the store, for other nodes and for backups.
 public interface Snapshots {
 
   /// Returns a current copy of the store, or one that was made a few moments ago for another
@@ -13,8 +13,9 @@ public interface Snapshots {
   /// when concurrent writes are about to fill the disk.
   Copy open();
 
-  /// A copy of the store of now with a label, shared with nobody, its every page read and found
-  /// sound. Blocks and refuses as [#open] does; `UNAVAILABLE` while another one is under way.
+  /// Returns a new, labeled copy of the store that isn't shared with other callers and whose every
+  /// page has been verified. Blocks and fails like [#open], and also throws `UNAVAILABLE` while
+  /// another backup is in progress.
   Copy backup(BackupLabel label);
 
   /// A copy. Close it promptly: it holds disk space until then.
@@ -27,7 +28,7 @@ public interface Snapshots {
 
     LogPosition position();
 
-    /// SHA-256 of the file, in hexadecimal.
+    /// Returns the SHA-256 of the file, in hexadecimal.
     String sha256();
 
     @Override

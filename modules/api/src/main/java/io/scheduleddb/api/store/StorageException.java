@@ -2,7 +2,7 @@ package io.scheduleddb.api.store;
 
 import org.jspecify.annotations.Nullable;
 
-/// The medium of a store failed, or a file isn't what it should be. The message says which file.
+/// Thrown when the storage device fails or a file is invalid. The message names the file.
 public abstract class StorageException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -2,14 +2,13 @@ package io.scheduleddb.api.store;
 
 import java.util.function.Function;
 
-/// Port: lends an empty store to a piece of work that concerns nobody else, and throws it away
-/// afterwards.
+/// Port for running isolated work on an empty store, which is discarded afterward.
 public interface TemporaryStores {
 
-  /// Does `work`, beside whatever else this node does: on a thread that requests and deliveries
-  /// don't need, and one piece at a time. Waits for its end.
+  /// Runs `work` and waits for it to finish. Tasks run one at a time, on a thread that requests and
+  /// deliveries don't depend on.
   ///
-  /// @throws ProblemException of kind `UNAVAILABLE` when others are in front, or there is no store
-  ///   to lend
+  /// @throws ProblemException of kind `UNAVAILABLE` if other tasks are ahead of it or no store is
+  ///   available
   <R> R lend(Function<JobStore, R> work);
 }

@@ -1,2 +1,2 @@
-/// The ports to what is kept on disk.
+/// The ports for persistent storage.
 package io.scheduleddb.api.store;

@@ -10,7 +10,7 @@ import io.scheduleddb.api.log.LogPosition;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/// Tells nothing: whatever begins is this one object.
+/// A no-op [Tracing], which also serves as every span.
 enum NoTracing
     implements Tracing, Tracing.Request, Tracing.Proposal, Tracing.Granting, Tracing.Sending {
   NOTHING;

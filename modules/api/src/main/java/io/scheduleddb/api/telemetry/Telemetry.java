@@ -8,19 +8,19 @@ import java.util.List;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Port: what is worth counting, one part for each module that tells it. Every method is quick,
-/// never throws, may be called on any thread, and does nothing unless it is overridden.
+/// Port for metrics, with one listener per reporting module. Every method is quick, thread-safe,
+/// never throws, and does nothing by default.
 public record Telemetry(Deliveries deliveries, Log log, Store store, Link link) {
 
-  /// Counts nothing.
+  /// Records nothing.
   public static final Telemetry NONE =
       new Telemetry(Deliveries.NONE, Log.NONE, Store.NONE, Link.NONE);
 
-  /// What the scheduler tells.
+  /// Metrics of the scheduler.
   public interface Deliveries {
     Deliveries NONE = new Deliveries() {};
 
-    /// An attempt ended; `lateness` is from its instant to its start.
+    /// An attempt ended. Its `lateness` is the time from its planned start to its actual start.
     default void attempted(Attempt attempt) {}
 
     /// An attempt ended that a delivery pause had held back, so its lateness is intended.
@@ -39,17 +39,17 @@ public record Telemetry(Deliveries deliveries, Log log, Store store, Link link) 
     default void purgedEarly(int executions) {}
   }
 
-  /// What the replicated log tells.
+  /// Metrics of the replicated log.
   public interface Log {
     Log NONE = new Log() {};
 
-    /// The log was applied: `entries` with `commands` in one transaction.
+    /// One transaction applied `entries` log entries that held `commands` commands.
     default void applied(int entries, int commands, Duration took) {}
 
     /// The log's open segment was synced to the disk.
     default void synced(Duration took) {}
 
-    /// The leader that this node knows became another one.
+    /// This node learned of a new leader.
     default void leaderChanged() {}
 
     /// This replica passed a content check: its checksums were verified and its digest computed.
@@ -59,47 +59,47 @@ public record Telemetry(Deliveries deliveries, Log log, Store store, Link link) 
     default void replicasDiffer(boolean differ) {}
   }
 
-  /// What the store tells.
+  /// Metrics of the store.
   public interface Store {
     Store NONE = new Store() {};
 
-    /// A transaction was committed; how long its end alone took.
+    /// A transaction was committed. `took` covers only the commit.
     default void committed(Duration took) {}
 
-    /// The store's write-ahead log was synced, or moved into the database.
+    /// The store's write-ahead log was synced or checkpointed into the database.
     default void checkpointed(Duration took) {}
 
     /// Sets the source of the size of the quarantined data, which is read at each scrape.
     default void watchQuarantine(LongSupplier bytes) {}
   }
 
-  /// What the link to other nodes tells.
+  /// Metrics of the link to other nodes.
   public interface Link {
     Link NONE = new Link() {};
 
-    /// A question to another node is over.
+    /// A request to another node ended.
     default void asked(Answered answered) {}
   }
 
-  /// What came of a question to another node.
+  /// The result of a request to another node.
   public enum Answered {
-    /// It was answered.
+    /// The request succeeded.
     OK,
-    /// The other node refused.
+    /// The other node rejected the request.
     REFUSED,
-    /// No answer came, or none that makes sense.
+    /// The response was missing or invalid.
     FAILED
   }
 
-  /// How the scheduler stands now, for gauges.
+  /// The scheduler's current state, for gauges.
   ///
-  /// @param inFlight calls under way, whichever node makes them
-  /// @param inFlightLimit how many may be
-  /// @param buffered due entries held in memory
-  /// @param slots granted slots that aren't over
-  /// @param oldestDue the instant of the first entry in memory that waits to be started, those that
-  ///   wait for a busy host and those that an outage left behind aside; null when none does
-  /// @param forLeader calls that this node makes for the leader
+  /// @param inFlight the calls in flight on all nodes
+  /// @param inFlightLimit the maximum number of calls in flight
+  /// @param buffered the due entries held in memory
+  /// @param slots the granted slots that haven't ended
+  /// @param oldestDue the planned start of the oldest buffered entry, ignoring misfires and entries
+  ///   that are waiting for a busy host; null if there is none
+  /// @param forLeader the calls that this node is making for the leader
   /// @param searches background schedule searches that are queued or running
   /// @param stepStartedAt when the dispatcher began its current step; null while it is idle
   public record Vitals(

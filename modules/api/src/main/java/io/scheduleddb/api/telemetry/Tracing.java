@@ -10,92 +10,91 @@ import io.scheduleddb.api.log.LogPosition;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/// Port: tells a collector of traces what this node does. Each method begins a span and returns
-/// what ends it; a span that is never ended is never told. Quick, never throws, never waits, any
-/// thread.
+/// Port for exporting traces. Each method starts a span and returns a handle that ends it. A span
+/// that never ends is never exported. All methods are quick and thread-safe, and never throw or
+/// block.
 ///
-/// # Free when it is off
-///
-/// [#NONE] answers everything with one object that does nothing. Callers hand over only what they
-/// have anyway, so that nothing is made for a span that there won't be.
+/// Tracing costs nothing when it is disabled: [#NONE] returns a single no-op object, and callers
+/// pass only values that they already have, so nothing is allocated.
 public interface Tracing extends AutoCloseable {
-  /// The span of the request that this thread serves; not bound when there is none.
+  /// The span of the request that this thread is serving; unbound if there is none.
   ScopedValue<TraceContext> REQUEST = ScopedValue.newInstance();
 
-  /// Tells nothing.
+  /// Exports nothing.
   Tracing NONE = NoTracing.NOTHING;
 
-  /// A request that isn't told.
+  /// A request that isn't traced.
   Request UNTOLD = NoTracing.NOTHING;
 
-  /// Whether anything is told.
+  /// Returns whether tracing is enabled.
   boolean isOn();
 
-  /// A client's request has come.
+  /// Starts the span of a client's request.
   ///
-  /// @param route the path's template
-  /// @param caller the span of whoever sent it; null when it tells none
+  /// @param route the path template
+  /// @param caller the caller's span; null if it sent none
   Request request(String method, String route, String path, @Nullable TraceContext caller);
 
-  /// A command is to be logged and applied. Of no interest unless [#REQUEST] asks for it.
+  /// Starts the span of logging and applying a command. It is recorded only as part of a traced
+  /// [#REQUEST].
   Proposal proposal(Command command);
 
-  /// The leader asks for the grant of a slot.
+  /// Starts the span of the leader's request for a slot grant.
   Granting granting(long slot, long epoch);
 
-  /// An attempt is about to be made.
+  /// Starts the span of an attempt.
   ///
   /// @param fence the call's `Scheduled-Fence`
-  /// @param granting the span of the slot's grant; null when that wasn't told
+  /// @param granting the span of the slot's grant; null if that wasn't traced
   Sending sending(Job job, SlotEntry entry, long fence, @Nullable TraceContext granting);
 
-  /// Tells what is left to tell, for two seconds at most.
+  /// Flushes pending spans, waiting at most two seconds.
   @Override
   void close();
 
-  /// A client's request.
+  /// The span of a client's request.
   interface Request {
-    /// Null: there is no span.
+    /// Returns the span's context, or null if there is no span.
     @Nullable TraceContext context();
 
     void answered(int status);
 
-    /// It ends without an answer.
+    /// Ends the span of a request that got no response.
     void broken(Throwable why);
   }
 
-  /// A command on its way through the log.
+  /// The span of a command that is being logged and applied.
   interface Proposal {
-    /// It was sent to another node, which leads.
+    /// Records that the command was forwarded to the leader.
     void sentTo(String node);
 
-    /// This node has just applied it.
+    /// Records that this node has applied the command.
     ///
-    /// @param took the time of the transaction that it was part of
+    /// @param took the duration of the transaction that included it
     void applied(LogPosition position, Duration took);
 
-    /// It is answered.
+    /// Ends the span.
     ///
-    /// @param failure why it isn't; null when it is
+    /// @param failure the error, or null if the command got a reply
     void ended(@Nullable Throwable failure);
   }
 
-  /// A slot whose grant was asked for.
+  /// The span of a request for a slot grant.
   interface Granting {
-    /// Null: there is no span.
+    /// Returns the span's context, or null if there is no span.
     @Nullable TraceContext context();
 
     void granted(Grant grant);
   }
 
-  /// An attempt on its way.
+  /// The span of an attempt in flight.
   interface Sending {
-    /// What the receiver is told; null: nothing.
+    /// Returns the context to send to the receiver, or null.
     @Nullable TraceContext context();
 
     void ended(Attempt.Result result);
 
-    /// Another node was to make it, and isn't heard of any more.
+    /// Ends the span because contact with the node assigned to the call was lost.
     void lost(String node);
   }
 }

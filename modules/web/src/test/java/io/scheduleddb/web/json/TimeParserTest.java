@@ -65,7 +65,7 @@ class TimeParserTest {
         "2027-02-30T10:00Z | exists: Invalid date 'FEBRUARY 30'",
         "2027-01-01T24:00Z | exists: Invalid value for HourOfDay (valid values 0 - 23): 24",
         "2027-01-01T11:00+02:00[Europe/Berlin] | offset +02:00",
-        "2027-01-01T11:00[CST] | may stand for several",
+        "2027-01-01T11:00[CST] | abbreviations are ambiguous",
         "01/02/2027 10:00 | RFC 3339",
         "2027-1-1T10:00Z | RFC 3339",
         "1798797600000 | milliseconds since 1970: give seconds, 1798797600",
