@@ -17,7 +17,8 @@ public final class ManualTable {
         .split("\n## " + section + "\n", -1)[1]
         .split("\n## ", 2)[0]
         .lines()
-        .filter(line -> line.startsWith("|"))
+        .dropWhile(line -> !line.startsWith("|"))
+        .takeWhile(line -> line.startsWith("|"))
         .skip(2)
         .map(line -> line.substring(1, line.length() - 1).split("\\|", -1))
         .map(cells -> Arrays.stream(cells).skip(1).map(ManualTable::cell).toList())
