@@ -9,11 +9,12 @@ import io.scheduleddb.scheduler.coordination.Inbox;
 import io.scheduleddb.scheduler.policy.RetryRules;
 import java.time.Duration;
 
-/// Says what an ended call was, and what follows from it.
+/// Turns a finished call into an attempt and decides whether it is retried.
 ///
-/// @param node the name of this one
+/// @param node the name of this node
 public record AttemptEvaluator(String node, RetryRules retries, Telemetry.Deliveries telemetry) {
-  /// The attempt that a call has been, also when nobody waits for it any more.
+  /// Returns the attempt for a finished call and updates the metrics, even if the call belongs to
+  /// an earlier epoch.
   Attempt attempt(Inbox.Message.Ended call, DeliveryState state) {
     InFlightAttempt flight = call.flight();
     Attempt.Result result = call.result();
@@ -33,7 +34,7 @@ public record AttemptEvaluator(String node, RetryRules retries, Telemetry.Delive
     return attempt;
   }
 
-  /// What follows unless the call was broken off for another occurrence.
+  /// Returns the verdict that applies unless a newer occurrence has aborted the call.
   Verdict verdict(Inbox.Message.Ended call) {
     InFlightAttempt flight = call.flight();
     return retries.verdict(flight.job().spec(), flight.entry(), call.result(), call.sent());

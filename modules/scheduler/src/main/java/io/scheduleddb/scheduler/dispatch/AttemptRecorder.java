@@ -17,11 +17,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Tells the log of the calls that are made: that an occurrence of a recurring job has started, and
-/// what came of each attempt.
+/// Sends the log commands for a call: `AdvanceJob` when an occurrence of a recurring job starts,
+/// and `RecordAttempt` when an attempt ends.
 ///
-/// An attempt is recorded only after the log has the occurrence that follows: a crash in between
-/// would leave the job without one.
+/// An attempt is recorded only after the log has applied the advance. Otherwise a refused advance
+/// followed by a crash would leave the job without a next occurrence.
 public final class AttemptRecorder {
   private final CommandSender outbox;
   private final JobLocks holds;
@@ -70,7 +70,7 @@ public final class AttemptRecorder {
     }
   }
 
-  /// The log has the occurrence that follows `due`.
+  /// Notes that the job has advanced past `due`, and sends the records that waited for that.
   void advanced(long job, Instant due) {
     var waiting = advancing.remove(new Occurrence(job, due));
     if (waiting != null) {
@@ -100,7 +100,7 @@ public final class AttemptRecorder {
     return attempt.pauseJob() || (failed && job.spec().policies().pauseAfterFailures() > 0);
   }
 
-  /// The log has settled the entry of a call; true when its job was held for it.
+  /// Notes that the log has settled the entry of a call. Returns true if that unlocked its job.
   boolean settled(InFlightAttempt flight) {
     boolean held = gone.remove(flight.entry());
     if (held) {

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Entries that wait for an earlier occurrence of their job to be over: the oldest first, but those
-/// that make up for the past last, because they wait for all others.
+/// Entries that wait for an earlier occurrence of their job to end. The oldest comes first, but
+/// backfills and redeliveries come last, because they wait for all other occurrences.
 final class BlockedEntries {
   private static final Comparator<SlotEntry> ORDER =
       Comparator.comparing((SlotEntry entry) -> entry.cause().origin().isRepair())
@@ -21,8 +21,8 @@ final class BlockedEntries {
     byJob.computeIfAbsent(entry.job(), _ -> new TreeSet<>(ORDER)).add(entry);
   }
 
-  /// Takes the oldest that waits for the job of `over`, which itself waits no longer; null when
-  /// none does.
+  /// Drops `over`, then removes and returns the next waiting entry of its job, or null if there is
+  /// none.
   @Nullable SlotEntry next(SlotEntry over) {
     TreeSet<SlotEntry> waiting = byJob.get(over.job());
     if (waiting == null) {

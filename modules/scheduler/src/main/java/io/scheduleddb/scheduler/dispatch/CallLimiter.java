@@ -10,9 +10,10 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// The places for calls: how many may be under way at once, how many bytes of payload they may
-/// carry together, and how many go to one host or are of one namespace. Who finds no place there
-/// waits for one here.
+/// Issues permits for calls. It limits the number of calls in flight, their total payload size, and
+/// the number of calls per host and per namespace. Entries that get no permit wait here.
+///
+/// A *scope* is the host or namespace that a permit belongs to.
 final class CallLimiter {
   private final int maxInFlight;
   private final long maxInFlightBytes;
@@ -29,7 +30,7 @@ final class CallLimiter {
     this.namespaces = namespaces;
   }
 
-  /// Whether any call may start at all.
+  /// Returns whether the global limits allow another call.
   boolean isFree() {
     return inFlight < maxInFlight && bytesInFlight < maxInFlightBytes;
   }
@@ -38,7 +39,7 @@ final class CallLimiter {
     return maxInFlight - inFlight;
   }
 
-  /// Of a namespace only its own limits count.
+  /// Returns the number of free global permits. They don't constrain a namespace.
   private int free(String place) {
     return NamespaceLimiter.isNamespace(place) ? Integer.MAX_VALUE : free();
   }
@@ -47,19 +48,18 @@ final class CallLimiter {
     return NamespaceLimiter.isNamespace(place) ? namespaces.places() : hosts;
   }
 
-  /// A host that could have another call under way, and for which entries wait; null: none is
-  /// known.
+  /// Returns a host that has waiting entries and a free permit, or null if none was found.
   @Nullable String next() {
     return hosts.next(free());
   }
 
-  /// A namespace for which the same holds.
+  /// Returns a namespace that has waiting entries and a free permit, or null if none was found.
   @Nullable String nextNamespace() {
     return namespaces.places().next(Integer.MAX_VALUE);
   }
 
-  /// Takes a place for the call that a flight is to make; returns the host or the namespace that
-  /// has none, null when it was taken.
+  /// Acquires the permits for a call. Returns null on success, or the scope that has no free
+  /// permit.
   @Nullable String enter(InFlightAttempt flight) {
     String namespace = namespaces.place(flight.job());
     if (namespace != null && !namespaces.enter(namespace, flight)) {
@@ -74,19 +74,19 @@ final class CallLimiter {
     return null;
   }
 
-  /// Where a job that waits is to be looked for: in its namespace when that is among `places`, else
-  /// at its host.
+  /// Returns the scope in which a job waits: its namespace if that is in `places`, and otherwise
+  /// its host.
   String place(Job job, String host, Map<String, ?> places) {
     String namespace = namespaces.place(job);
     return namespace != null && places.containsKey(namespace) ? namespace : host;
   }
 
-  /// Lets an entry wait for a place.
+  /// Queues an entry for a permit.
   void park(SlotEntry entry, String place) {
     at(place).park(place, entry);
   }
 
-  /// Gives back the place of a call; returns the namespace that has room because of it, if any.
+  /// Releases the permits of a call. Returns its namespace's scope if it held a permit there.
   @Nullable String leave(InFlightAttempt flight) {
     inFlight--;
     bytesInFlight -= flight.bytes();
@@ -94,9 +94,9 @@ final class CallLimiter {
     return namespaces.leave(flight);
   }
 
-  /// Offers a free place to the entry that has waited longest for it and is still `wanted`; null
-  /// when nobody takes it. Should that one make no call, whoever was [#admitted] passes the place
-  /// on: nobody waits for a host that has nothing to do.
+  /// Offers a free permit to the longest-waiting entry that is still `wanted`, and returns that
+  /// entry, or null if there is none. If the entry then makes no call, the caller must offer the
+  /// permit again (see [#admitted]), so that no entry waits for an idle host.
   @Nullable SlotEntry offer(String place, Predicate<SlotEntry> wanted) {
     SlotEntry next = at(place).unpark(place, free(place));
     while (next != null && !wanted.test(next)) {
@@ -108,12 +108,12 @@ final class CallLimiter {
     return next;
   }
 
-  /// Where an entry was offered a place, once; null for one that wasn't.
+  /// Returns and forgets the scope in which an entry was offered a permit, or null if it wasn't.
   @Nullable String admitted(SlotEntry entry) {
     return admitted.remove(entry);
   }
 
-  /// Forgets who waits; calls under way keep their places until they end.
+  /// Forgets the waiting entries. Calls in flight keep their permits until they end.
   void forgetWaiting() {
     admitted.clear();
     hosts.forgetWaiting();
@@ -129,12 +129,12 @@ final class CallLimiter {
     return hosts.oldestWaiting(host);
   }
 
-  /// How many entries wait for a place there.
+  /// Returns the number of entries that wait for a permit in one scope.
   int waiting(String place) {
     return at(place).waiting(place);
   }
 
-  /// How many entries wait for a place anywhere.
+  /// Returns the number of entries that wait for a permit in any scope.
   int waiting() {
     return hosts.waiting() + namespaces.places().waiting();
   }

@@ -9,22 +9,22 @@ import java.util.function.UnaryOperator;
 
 /// The secrets that go into the URL and the headers of one call. Each is read once.
 final class CallSecrets {
-  /// The limits of a job count only the names of its secrets, which it may repeat thousands of
-  /// times. Few servers take a request with a longer head.
+  /// A job's size limits count only the names of its secrets, which it may repeat thousands of
+  /// times. Few servers accept a request whose URL and headers are longer than this.
   private static final int MOST_CHARACTERS = 16_384;
 
   private final UnaryOperator<String> stored;
   private final Map<String, String> values = new HashMap<>();
   private int characters;
 
-  /// @param stored gives the value of a secret by its name
+  /// @param stored returns the value of a secret, given its name
   CallSecrets(UnaryOperator<String> stored) {
     this.stored = stored;
   }
 
-  /// The value for one more place in the call.
+  /// Returns the value for one reference to a secret, and counts it toward the size limit.
   ///
-  /// @throws ProblemException when there is no such secret, or no room for it
+  /// @throws ProblemException if the secret doesn't exist or the limit is exceeded
   String take(String name) {
     String value = values.computeIfAbsent(name, stored);
     characters += value.length();
@@ -38,7 +38,7 @@ final class CallSecrets {
     return value;
   }
 
-  /// The values that were taken, each once.
+  /// Returns the value of each secret that was used.
   List<String> taken() {
     return List.copyOf(values.values());
   }

@@ -27,7 +27,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The calls of this epoch, from their start until the log has settled what came of them.
+/// Tracks the calls of this epoch from their start until the log has applied their results.
 public final class CallTracker {
   private final JobLocks holds;
   private final AttemptRecorder reports;
@@ -38,10 +38,10 @@ public final class CallTracker {
   private final InstantSource clock;
   private final Map<SlotEntry, Started> unsettled = new HashMap<>();
 
-  /// Those that may have been made, by the jobs that they are of.
+  /// Calls with an unknown result, mapped to their job IDs.
   private final Map<SlotEntry, JobId> lost = new HashMap<>();
 
-  /// @param replaced why it was broken off; null for a call that wasn't
+  /// @param replaced the reason why the call was aborted, or null if it wasn't
   private record Started(InFlightAttempt flight, Courier.Ongoing call, @Nullable String replaced) {}
 
   public CallTracker(
@@ -61,7 +61,7 @@ public final class CallTracker {
     this.clock = clock;
   }
 
-  /// Forgets all calls; those under way end unheard.
+  /// Forgets all calls. The results of calls in flight will be ignored.
   void clear() {
     unsettled.clear();
     lost.clear();
@@ -69,13 +69,13 @@ public final class CallTracker {
     reports.clear();
   }
 
-  /// Makes the call; false, and no call, while its job is held.
+  /// Starts a call. Returns false, without starting it, if its job is locked.
   ///
-  /// @param trace the span of the grant; null when it has none
+  /// @param trace the span of the grant, or null if it has none
   boolean start(InFlightAttempt flight, Grant grant, @Nullable TraceContext trace) {
     Job job = flight.job();
     SlotEntry entry = flight.entry();
-    // First, because it may be deferred.
+    // This comes first because it can throw SearchDeferredException.
     List<Command> advance = reports.advance(flight);
     holds.aboutToStart(entry.at());
     if (!holds.start(job.id(), job.spec().placement().queue(), entry.due())) {
@@ -92,7 +92,8 @@ public final class CallTracker {
     return true;
   }
 
-  /// When it matters to the millisecond when a request is written, this node writes it.
+  /// Builds the delivery. A rate-limited call is never delegated, because the exact time of its
+  /// request matters.
   private static Courier.Delivery delivery(
       InFlightAttempt flight, Grant grant, @Nullable TraceContext trace) {
     Job job = flight.job();
@@ -112,23 +113,23 @@ public final class CallTracker {
         false);
   }
 
-  /// Whether a call for this entry was started, and isn't settled.
+  /// Returns whether a call for this entry has started and isn't settled yet.
   boolean isUnderWay(SlotEntry entry) {
     return unsettled.containsKey(entry);
   }
 
-  /// As [Courier#canDeliver].
+  /// See [Courier#canDeliver].
   boolean canDeliver(Job job) {
     return courier.canDeliver(job);
   }
 
-  /// Whether a call of another occurrence of its job is under way. One of its own that was lost
-  /// counts as under way, and is what it is to make anew.
+  /// Returns whether a call of another occurrence of the job is in flight. A lost call of this
+  /// occurrence is ignored: it still counts as in flight, but it is the call to be repeated.
   boolean isBusyBeside(SlotEntry entry, Job job) {
     return holds.isInFlightBeside(job.id(), entry.due());
   }
 
-  /// Breaks the call for this entry off, if there is one: its occurrence ends for this `reason`.
+  /// Aborts the call for this entry, if there is one. Its occurrence ends with `reason`.
   void replace(SlotEntry entry, String reason) {
     Started started = unsettled.get(entry);
     if (started != null && started.replaced == null) {
@@ -137,8 +138,8 @@ public final class CallTracker {
     }
   }
 
-  /// What follows from the end of a call, when it isn't broken off `verdict`: no further attempt
-  /// for one that is.
+  /// Returns `verdict`, or `CANCELLED` if a newer occurrence aborted the call before it reached a
+  /// final result of its own.
   Verdict verdict(InFlightAttempt flight, Attempt.Result result, Verdict verdict) {
     Started started = unsettled.get(flight.entry());
     String replaced = started == null ? null : started.replaced;
@@ -146,7 +147,7 @@ public final class CallTracker {
     return replaced != null && ends ? new Verdict.Final(Outcome.CANCELLED, replaced) : verdict;
   }
 
-  /// A call wasn't made after all; false when nobody waits for it any more.
+  /// Notes that a call was not made. Returns false if the call is no longer tracked.
   boolean withheld(InFlightAttempt flight) {
     boolean known = unsettled.remove(flight.entry()) != null;
     if (known) {
@@ -155,8 +156,9 @@ public final class CallTracker {
     return known;
   }
 
-  /// A call may have been made or not, and can't be started any more; false when nobody waits for
-  /// it any more. Until it starts anew or is settled, its occurrence counts as under way.
+  /// Notes that a call may or may not have been made, and can no longer start. Its occurrence
+  /// counts as in flight until it is repeated or settled. Returns false if the call is no longer
+  /// tracked.
   boolean lost(InFlightAttempt flight) {
     boolean known = unsettled.remove(flight.entry()) != null;
     if (known) {
@@ -165,7 +167,7 @@ public final class CallTracker {
     return known;
   }
 
-  /// A lost call isn't waited for any more.
+  /// Stops counting a lost call as in flight.
   private void found(SlotEntry entry) {
     JobId job = lost.remove(entry);
     if (job != null) {
@@ -173,8 +175,8 @@ public final class CallTracker {
     }
   }
 
-  /// Records what came of a call. Until the log has that, its payload isn't kept: others are called
-  /// meanwhile.
+  /// Records the result of a call. Drops its payload right away, because other calls use that
+  /// memory while the record is being logged.
   void record(InFlightAttempt flight, Command.RecordAttempt attempt) {
     Started started = unsettled.get(flight.entry());
     if (started != null) {
@@ -184,12 +186,12 @@ public final class CallTracker {
     }
   }
 
-  /// The log has the occurrence that follows `due`.
+  /// Notes that the job has advanced past `due`.
   void advanced(long job, Instant due) {
     reports.advanced(job, due);
   }
 
-  /// The log has settled an entry; true when a job is no longer held because of it.
+  /// Notes that the log has settled an entry. Returns true if that unlocked its job.
   boolean settled(SlotEntry entry) {
     found(entry);
     Started started = unsettled.remove(entry);
@@ -204,7 +206,7 @@ public final class CallTracker {
     return unsettled.isEmpty() && lost.isEmpty();
   }
 
-  /// What the log knows nothing of yet, by slot.
+  /// Returns the latest planned start of an unsettled call in each slot.
   List<Command.UnderWay> underWay() {
     SortedMap<Long, Instant> latest = new TreeMap<>();
     Stream.concat(unsettled.keySet().stream(), lost.keySet().stream())

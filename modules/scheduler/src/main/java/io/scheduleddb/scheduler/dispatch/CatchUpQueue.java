@@ -12,16 +12,16 @@ import java.util.SequencedMap;
 import java.util.SequencedSet;
 import org.jspecify.annotations.Nullable;
 
-/// Lets go, a few at a time, what an outage left behind: a recovery that started all of it at once
-/// would flood the receivers, and take every place from what is on time.
+/// Releases late entries a few at a time. Starting the whole backlog of an outage at once would
+/// flood the receivers and take every permit from on-time calls.
 ///
-/// In all, and for each host, these entries have no more than half of the places. Of those that an
-/// outage left behind, no more are let go in a second than the rate allows; the others are late
-/// because so many were due at once. An entry that is let go counts until its call has ended, or
-/// the log has settled it. Hosts take turns, so that a slow one costs its own entries time alone;
-/// within a host the oldest goes first. One that waits costs its key, some 100 bytes.
+/// Late entries use at most half of the permits, both in total and per host. The backlog from an
+/// outage is also limited to the catch-up rate; entries that are late because of a burst are not. A
+/// released entry counts against the limits until its call ends or the log settles it. Hosts are
+/// served round-robin, so a slow host delays only its own entries, and each host's oldest entry
+/// goes first. A waiting entry uses about 100 bytes.
 final class CatchUpQueue {
-  /// What the rate allows is saved up no longer than this: else a quiet minute would make a flood.
+  /// How long unused rate accumulates. Without this limit, a quiet minute would allow a flood.
   private static final Duration SAVED = Duration.ofMillis(20);
 
   private final double perMilli;
@@ -31,7 +31,7 @@ final class CatchUpQueue {
   private final Map<SlotEntry, Host> waiting = new HashMap<>();
   private final Map<SlotEntry, Host> letGo = new HashMap<>();
 
-  /// Those that have an entry waiting and a place for it, whoever's turn it is first.
+  /// The hosts that have both a waiting entry and a free permit, in round-robin order.
   private final SequencedSet<Host> inTurn = new LinkedHashSet<>();
 
   private double allowed;
@@ -40,7 +40,7 @@ final class CatchUpQueue {
   private static final class Host {
     private final String name;
 
-    /// In their order, and whether they are paced.
+    /// The waiting entries in order, each with whether the catch-up rate applies to it.
     private final SequencedMap<SlotEntry, Boolean> queue = new LinkedHashMap<>();
 
     private int letGo;
@@ -56,14 +56,14 @@ final class CatchUpQueue {
     this.mostPerHost = Math.max(1, options.maxInFlightPerHost() / 2);
   }
 
-  /// Whether an entry has had its turn and may start.
+  /// Returns whether an entry has been released and may start.
   boolean isLetGo(SlotEntry entry) {
     return letGo.containsKey(entry);
   }
 
-  /// Lets an entry wait for its turn.
+  /// Queues an entry.
   ///
-  /// @param isPaced whether the rate holds for it
+  /// @param isPaced whether the catch-up rate applies to it
   void park(SlotEntry entry, String name, boolean isPaced) {
     Host host = hosts.computeIfAbsent(name, Host::new);
     if (host.queue.putIfAbsent(entry, isPaced) == null) {
@@ -72,7 +72,7 @@ final class CatchUpQueue {
     }
   }
 
-  /// The entry whose turn it is at `now`, which is let go by that; null when nobody's is.
+  /// Releases and returns the next entry, or null if none can be released at `now`.
   @Nullable SlotEntry poll(Instant now) {
     if (!isDue(now)) {
       return null;
@@ -99,7 +99,7 @@ final class CatchUpQueue {
     }
   }
 
-  /// Whether it is somebody's turn at `now`.
+  /// Returns whether an entry can be released at `now`.
   boolean isDue(Instant now) {
     count(now);
     return canGo() && (allowed >= 1 || !inTurn.getFirst().queue.firstEntry().getValue());
@@ -109,20 +109,20 @@ final class CatchUpQueue {
     return !inTurn.isEmpty() && letGo.size() < most;
   }
 
-  /// When to ask again; null when not before an entry comes or a call ends.
+  /// Returns when to poll again, or null if nothing changes until an entry is added or a call ends.
   @Nullable Instant next(Instant now) {
     long millis = (long) Math.ceil((1 - allowed) / perMilli);
     return canGo() ? now.plusMillis(Math.max(1, millis)) : null;
   }
 
-  /// A clock that went back adds nothing.
+  /// Adds the allowance for the elapsed time. A clock that went back adds nothing.
   private void count(Instant now) {
     long passed = Math.clamp(Duration.between(counted, now).toMillis(), 0, 1_000_000);
     allowed = Math.min(Math.max(1, SAVED.toMillis() * perMilli), allowed + passed * perMilli);
     counted = now;
   }
 
-  /// The log has settled an entry, wherever it was.
+  /// Forgets an entry that the log has settled, whether it was waiting or released.
   void settled(SlotEntry entry) {
     Host host = waiting.remove(entry);
     if (host != null) {
@@ -132,8 +132,8 @@ final class CatchUpQueue {
     ended(entry);
   }
 
-  /// A call for an entry has ended. It may be one of an earlier epoch, and its entry may wait here
-  /// anew: that goes on.
+  /// Frees the permit of a released entry. The call may belong to an earlier epoch, so if the same
+  /// entry is waiting here again, it stays queued.
   void ended(SlotEntry entry) {
     Host host = letGo.remove(entry);
     if (host != null) {
@@ -150,13 +150,13 @@ final class CatchUpQueue {
     return first == null || first.getValue() ? null : first.getKey().at();
   }
 
-  /// How many of a host wait for their turn.
+  /// Returns the number of waiting entries of a host.
   int waiting(String host) {
     Host at = hosts.get(host);
     return at == null ? 0 : at.queue.size();
   }
 
-  /// How many wait for their turn.
+  /// Returns the total number of waiting entries.
   int waiting() {
     return waiting.size();
   }

@@ -8,7 +8,8 @@ import io.scheduleddb.scheduler.coordination.InFlightAttempt;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import java.time.InstantSource;
 
-/// What the courier is told of an attempt on its way, and what it asks.
+/// Connects one call to the dispatcher: checks the fence for the courier, and puts the call's
+/// result into the inbox.
 final class CourierCallback implements Courier.Caller {
   private final InFlightAttempt flight;
   private final Tracing.Sending sending;
@@ -16,8 +17,9 @@ final class CourierCallback implements Courier.Caller {
   private final Inbox inbox;
   private final InstantSource clock;
 
-  /// Whether the request may have begun to leave. The courier asks right before the first byte, so
-  /// nothing has reached the receiver as long as it hasn't asked.
+  /// Whether any byte of the request may have been sent. The courier calls [#mayStart] right before
+  /// the first byte, so until then nothing has reached the receiver. This lets an at-most-once job
+  /// be retried after a refused connection, a DNS failure, a failed handshake or a connect timeout.
   private volatile boolean sent;
 
   CourierCallback(

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Entries that are to be judged again, each at its instant.
+/// Entries that wait to be evaluated again, each at its own time.
 final class DelayedEntries {
   private final TreeMap<Instant, List<SlotEntry>> until = new TreeMap<>();
 
@@ -15,7 +15,7 @@ final class DelayedEntries {
     until.computeIfAbsent(at, _ -> new ArrayList<>(1)).add(entry);
   }
 
-  /// Takes those whose instant has come.
+  /// Removes and returns the entries whose time has come.
   List<SlotEntry> take(Instant now) {
     List<SlotEntry> due = new ArrayList<>();
     while (!until.isEmpty() && !until.firstKey().isAfter(now)) {
@@ -24,7 +24,7 @@ final class DelayedEntries {
     return due;
   }
 
-  /// The next instant; null when nothing waits.
+  /// Returns the earliest time that an entry waits for, or null if there are no entries.
   @Nullable Instant next() {
     return until.isEmpty() ? null : until.firstKey();
   }

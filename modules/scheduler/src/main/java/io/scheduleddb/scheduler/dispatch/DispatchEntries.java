@@ -20,20 +20,19 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// The entries of the granted slots that are in memory, from the moment they are taken until the
-/// log has settled them. Each is in one [EntryState], and waits in the index of that state.
+/// Holds the entries of granted slots in memory, from when they are read until the log has settled
+/// them. Each entry has one [EntryState] and waits in the index for that state.
 ///
-/// # What an outage left behind
+/// # Backlog
 ///
-/// It is read into the backlog, comes to be judged when nothing that is on time is due, and, if it
-/// is to be delivered, waits for its turn in [CatchUpQueue]. So what is on time never waits for it:
-/// neither to be read, nor for its turn.
+/// Entries that an outage made late are read into a separate backlog. They are evaluated only when
+/// no on-time entry is due, and those to be delivered then wait in the [CatchUpQueue]. On-time
+/// entries therefore never wait for the backlog, either to be read or to start.
 final class DispatchEntries {
-  /// How far ahead of their instant entries are read from the store.
+  /// How long before their start time entries are read from the store.
   private static final Duration READ_AHEAD = Duration.ofSeconds(1);
 
-  /// How long what is due may wait to be read before others are read ahead of it, and how often
-  /// those are looked for.
+  /// How far reading may lag before later entries are read ahead, and how often to look for them.
   private static final Duration LATE = Duration.ofMillis(20);
 
   private static final Duration PAUSE = Duration.ofMillis(5);
@@ -77,12 +76,12 @@ final class DispatchEntries {
     aheadAt = Instant.MIN;
   }
 
-  /// An entry was stored in a slot that has been read past it.
+  /// Adds an entry that was stored behind the read cursor of its slot.
   void take(SlotEntry entry, @Nullable Job job) {
     take(EntryState.SCHEDULED, scheduled.inOrder(), entry, job);
   }
 
-  /// An entry was read from the store.
+  /// Adds an entry that was read from the store.
   void take(DueJob due, Instant now) {
     if (due.entry().at().isBefore(now.minus(MisfireRules.GRACE))) {
       take(EntryState.BACKLOG, backlog, due.entry(), due.job());
@@ -107,21 +106,21 @@ final class DispatchEntries {
     return counts[state.ordinal()];
   }
 
-  /// Puts an entry into another state; false when the log has settled it meanwhile. The caller puts
-  /// it into the index of that state.
+  /// Changes the state of an entry. Returns false if the log has settled it in the meantime. The
+  /// caller adds the entry to the index for the new state.
   private boolean move(SlotEntry entry, EntryState to) {
     EntryState from = states.get(entry);
     if (from == null) {
       return false;
     }
     if (!from.leadsTo(to)) {
-      Invariant.check(to != EntryState.IN_FLIGHT, "a call for an entry that is " + from, entry);
+      Invariant.check(to != EntryState.IN_FLIGHT, "a call started for an entry in state " + from, entry);
       Event.of("entry-misplaced")
           .with("from", from.name())
           .with("to", to.name())
           .with("job", entry.job())
           .with("due", entry.due())
-          .warn("an entry was where it can't have been; it goes on as it should");
+          .warn("invalid entry state transition; recovered");
       forget(entry);
     }
     states.put(entry, to);
@@ -130,64 +129,64 @@ final class DispatchEntries {
     return true;
   }
 
-  /// Has an entry judged again, with its job as it is then.
+  /// Queues an entry to be evaluated again, with a fresh copy of its job.
   void schedule(SlotEntry entry) {
     if (move(entry, EntryState.SCHEDULED)) {
       scheduled.add(entry, null);
     }
   }
 
-  /// The same when it still waits as `from` says: an index may name one that has gone, and even
-  /// come back, since.
+  /// Schedules an entry if it is still in the state `from`. An index can be stale: the entry may
+  /// have been removed since, or even added again.
   private void wake(SlotEntry entry, EntryState from) {
     if (states.get(entry) == from) {
       schedule(entry);
     }
   }
 
-  /// Has an entry judged again at `at`.
+  /// Delays the next evaluation of an entry until `at`.
   void delay(SlotEntry entry, Instant at) {
     if (move(entry, EntryState.DELAYED)) {
       delayed.add(entry, at);
     }
   }
 
-  /// Has an entry judged again at once that was to wait for an instant.
+  /// Ends the delay of an entry early.
   void hasten(SlotEntry entry) {
     wake(entry, EntryState.DELAYED);
   }
 
-  /// Lets an entry wait for its turn to be caught up with.
+  /// Puts a late entry into the catch-up queue.
   void catchUp(SlotEntry entry, String host, boolean isPaced) {
     if (move(entry, EntryState.CATCHING_UP)) {
       catchUp.park(entry, host, isPaced);
     }
   }
 
-  /// Lets an entry wait until an earlier occurrence of its job has ended.
+  /// Blocks an entry until an earlier occurrence of its job has ended.
   void block(SlotEntry entry) {
     if (move(entry, EntryState.BLOCKED)) {
-      // It may have had its turn to be caught up with, which is another's meanwhile.
+      // Free its catch-up permit, if it has one, for another entry.
       catchUp.ended(entry);
       blocked.add(entry);
     }
   }
 
-  /// Lets an entry wait for a place at its host, or in its namespace.
+  /// Makes an entry wait for a permit of its host or namespace.
   void awaitPlace(SlotEntry entry, String place) {
     if (move(entry, EntryState.HOST_BUSY)) {
       places.park(entry, place);
     }
   }
 
-  /// Lets an entry wait until the log has done with its job.
+  /// Makes an entry wait until the log has applied a pending command on its job.
   void lock(SlotEntry entry) {
     if (move(entry, EntryState.LOCKED)) {
       locked.add(entry);
     }
   }
 
-  /// Lets an entry wait for a background search in the schedule of its job.
+  /// Makes an entry wait for a background search in the schedule of its job.
   void awaitSearch(SlotEntry entry, SearchDeferredException cause) {
     if (move(entry, EntryState.SEARCHING)) {
       catchUp.ended(entry);
@@ -195,24 +194,24 @@ final class DispatchEntries {
     }
   }
 
-  /// The call for an entry starts.
+  /// Marks an entry as in flight.
   void start(SlotEntry entry) {
     move(entry, EntryState.IN_FLIGHT);
   }
 
-  /// What becomes of an entry was sent to the log.
+  /// Notes that the command that settles an entry has been sent to the log.
   void settle(SlotEntry entry) {
     move(entry, EntryState.SETTLING);
   }
 
-  /// Some job is no longer locked.
+  /// Schedules all locked entries again, because some job has been unlocked.
   void unlock() {
     List<SlotEntry> all = List.copyOf(locked);
     locked.clear();
     all.forEach(entry -> wake(entry, EntryState.LOCKED));
   }
 
-  /// A place is free, at a host or in a namespace: whoever has waited longest for it gets it.
+  /// Offers a free permit of a host or namespace to the entry that has waited longest for it.
   void passOn(@Nullable String place) {
     SlotEntry next =
         place == null
@@ -223,14 +222,14 @@ final class DispatchEntries {
     }
   }
 
-  /// The job of an entry has another state.
+  /// Discards the cached job of an entry, because the job has changed.
   void changed(SlotEntry entry) {
     scheduled.refresh(entry);
     backlog.refresh(entry);
   }
 
-  /// The log has settled an entry, or it is left to the store: whoever waited for it goes on. False
-  /// when it wasn't here.
+  /// Removes an entry that the log has settled or that is spilled to the store. Returns false if it
+  /// wasn't in memory.
   boolean remove(SlotEntry entry) {
     EntryState state = states.remove(entry);
     if (state != null) {
@@ -243,14 +242,13 @@ final class DispatchEntries {
     return state != null;
   }
 
-  /// Takes an entry out of the indexes. In those that aren't named it is passed over when its turn
-  /// comes.
+  /// Removes an entry from the time-ordered indexes. The other indexes skip it when they reach it.
   private void forget(SlotEntry entry) {
     scheduled.remove(entry);
     backlog.remove(entry);
   }
 
-  /// An occurrence is over: the next one of its job that waits for that goes on.
+  /// Wakes the next blocked entry of the job whose occurrence `over` has ended.
   void unblock(SlotEntry over) {
     SlotEntry next = blocked.next(over);
     if (next != null) {
@@ -258,15 +256,15 @@ final class DispatchEntries {
     }
   }
 
-  /// Those that wait for their turn to be caught up with.
   CatchUpQueue catchUp() {
     return catchUp;
   }
 
-  /// Reads what is due soon; of what is left behind, no more than is needed to go on with it.
+  /// Reads the entries that are due soon, and just enough of the backlog to keep it moving.
   ///
-  /// What waits for its instant, or for an earlier occurrence of its job, doesn't keep others from
-  /// being read: what it waits for may be among those.
+  /// Entries that wait for their start time, or for an earlier occurrence of their job, don't count
+  /// against the read limit. They may be waiting for an entry that hasn't been read yet, such as a
+  /// retry, so counting them could deadlock.
   void refill(Instant now) {
     searches.poll(now);
     delayed.take(now).forEach(entry -> wake(entry, EntryState.DELAYED));
@@ -285,7 +283,7 @@ final class DispatchEntries {
     }
   }
 
-  /// Takes what is due about now when a burst is still being read.
+  /// Reads the entries that are due about now while an earlier burst is still being read.
   private void readAhead(Instant now) {
     Instant since = now.minus(LATE);
     List<DueJob> page =
@@ -301,12 +299,13 @@ final class DispatchEntries {
     aheadAt = page.size() < SlotReader.PAGE ? now.plus(PAUSE) : now;
   }
 
-  /// Whether a job may go before others that were due earlier. Those with a key keep their order.
+  /// Returns whether a job may start before others that were due earlier. Jobs with a concurrency
+  /// key keep their order.
   static boolean mayOvertake(Job job) {
     return job.spec().placement().key() == null;
   }
 
-  /// How many keep others from being read.
+  /// Returns the number of entries that count against the read limit.
   private int crowding() {
     return states.size()
         - in(EntryState.SCHEDULED)
@@ -324,7 +323,8 @@ final class DispatchEntries {
     return streams.read(first, last, options.maxInFlightBytes());
   }
 
-  /// The slots that begin up to then are read: with enough at hand only those that come before it.
+  /// Returns the time up to which slots are read. If a full page is already in memory, only slots
+  /// before its first entry are read.
   private Instant readUntil(Instant now) {
     Instant first = scheduled.inOrder().first();
     return first == null || scheduled.inOrder().size() < SlotReader.PAGE
@@ -332,7 +332,7 @@ final class DispatchEntries {
         : options.slots().start(options.slots().of(first)).minusMillis(1);
   }
 
-  /// Whether something is due that no outage has left behind.
+  /// Returns whether an entry is due that isn't part of the backlog.
   boolean isPunctual(Instant now) {
     return scheduled.isDue(now);
   }
@@ -341,13 +341,13 @@ final class DispatchEntries {
     return scheduled.isDue(now) || backlog.isDue(now) || catchUp.isDue(now);
   }
 
-  /// Whether so `many` that are on time are due.
+  /// Returns whether at least `many` on-time entries are due.
   boolean hasDue(int many, Instant now) {
     return scheduled.hasDue(many, now);
   }
 
-  /// Takes what is to be judged next: what is on time, then what isn't judged yet, then whoever's
-  /// turn it is. Something must be due.
+  /// Returns the next entry to evaluate: an on-time entry, a backlog entry or an entry from the
+  /// catch-up queue, in that order. Requires that [#isDue] is true.
   DueQueue.Waiting next(Instant now) {
     DueQueue.Waiting next = scheduled.poll(now);
     next = next == null ? backlog.poll(now) : next;
@@ -359,7 +359,7 @@ final class DispatchEntries {
     return next;
   }
 
-  /// When something is due next, as nothing is now; null when nobody knows yet.
+  /// Returns when the next entry is due, given that none is due now, or null if that isn't known.
   @Nullable Instant nextAt(Instant now) {
     return earliest(earliest(scheduled.first(), catchUp.next(now)), delayed.next());
   }
@@ -372,7 +372,7 @@ final class DispatchEntries {
     return scheduled.first();
   }
 
-  /// How many haven't been started.
+  /// Returns the number of entries that haven't started.
   int waiting() {
     return states.size() - in(EntryState.IN_FLIGHT) - in(EntryState.SETTLING);
   }

@@ -29,22 +29,22 @@ import java.time.temporal.ChronoUnit;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// Delivers what is due while this node leads.
+/// Delivers due occurrences while this node is the leader.
 ///
-/// One [#step] after another, by one thread, at the latest at the instant that the last one
-/// returned and whenever the inbox has a message. A step reads messages, asks for grants, starts
-/// what is due, and never waits: neither for the log nor for a receiver.
+/// One thread calls [#step] whenever the inbox has a message, and no later than the time that the
+/// previous step returned. A step handles messages, requests grants and starts due calls. It never
+/// waits for the log or for a receiver.
 public final class Dispatcher {
   private static final Duration PURGE_EVERY = Duration.ofMinutes(1);
   private static final int PURGE_LIMIT = 1_000;
 
-  /// Refused until all members understand it, so it is sent every now and then.
+  /// The log refuses this command until all members support it, so it is sent periodically.
   private static final Command ZONE_DATA = new Command.NoteZoneData(ZoneData.VERSION);
 
-  /// How long an idempotency key is honoured.
+  /// How long an idempotency key is honored.
   private static final Duration KEY_RETENTION = Duration.ofHours(24);
 
-  /// The longest time between two steps, in case a clock is set.
+  /// The longest time between two steps, in case the system clock is changed.
   public static final Duration IDLE = Duration.ofSeconds(1);
 
   private final SchedulerOptions options;
@@ -99,11 +99,10 @@ public final class Dispatcher {
     this.vitals = look();
   }
 
-  /// Does what can be done at the instant `clock`; returns when to call again if no message comes
-  /// before.
+  /// Does the work that is due at `clock`. Returns when to call again if no message arrives first.
   public Instant step(Instant clock) {
     stepStartedAt = clock;
-    // What is stored is in whole milliseconds, and whatever is due is due by the cut clock too.
+    // Stored times are whole milliseconds, so truncating doesn't change which entries are due.
     Instant now = clock.truncatedTo(ChronoUnit.MILLIS);
     for (Inbox.Message message = inbox.poll(); message != null; message = inbox.poll()) {
       receive(message, now);
@@ -143,9 +142,9 @@ public final class Dispatcher {
     return first == null || deliveryPause.state().heldBack(first) ? null : first;
   }
 
-  /// When, after the last step, something is to be done that changes what users see, as far as this
-  /// node has read ahead; [Instant#MAX] when there is nothing. What is done every so often whatever
-  /// is due, as the granting of slots, doesn't count. On the thread of the steps.
+  /// Returns the time of the next user-visible action as of the last step, or [Instant#MAX] if none
+  /// is known. It covers only entries that have been read, and ignores periodic work such as
+  /// granting slots. Dispatcher thread only.
   public Instant next() {
     return next;
   }
@@ -216,7 +215,7 @@ public final class Dispatcher {
       case Inbox.Message.NoticesWait _ -> notices.look();
       case Inbox.Message.Unsent(Command command, long sentIn) -> unsent(command, sentIn, now);
       case Inbox.Message.Broken(Command command, Throwable failure) ->
-          throw new IllegalStateException("can't be logged: " + command, failure);
+          throw new IllegalStateException("cannot append the command to the log: " + command, failure);
       case Inbox.Message.Purged(int rows, boolean all) -> purged(rows, all, now);
       case Inbox.Message.NamespacesChanged _ -> departures.namespacesChanged();
       case Inbox.Message.CalendarsChanged _, Inbox.Message.JobsBehind _ -> rescheduler.look();
@@ -260,7 +259,7 @@ public final class Dispatcher {
   }
 
   private void added(Inbox.Message.Added added, Instant now) {
-    // What came before the granting begins is found then.
+    // Entries that are added before granting begins are read from the store when it does.
     if (!granting || stopping) {
       return;
     }
@@ -278,7 +277,7 @@ public final class Dispatcher {
         && DispatchEntries.mayOvertake(added.job());
   }
 
-  /// Every node applies what pauses a job; one tells of it.
+  /// Logs that a job was paused. Every node applies the command, but only the leader logs it.
   private void paused(JobId job, @Nullable String reason, Instant now) {
     if (leading) {
       failures.paused(job, reason, now);
@@ -336,12 +335,12 @@ public final class Dispatcher {
     return purgeAt;
   }
 
-  /// Told once it is done, however many commands it took.
+  /// Logs a purge once, when it is complete, however many commands it took.
   private void purged(int rows, boolean all, Instant now) {
     purgeAt = all ? now : now.plus(PURGE_EVERY);
     purgedRows += rows;
     if (!all && purgedRows > 0) {
-      Event.of("purged").with("rows", purgedRows).info("what was kept long enough was removed");
+      Event.of("purged").with("rows", purgedRows).info("purged expired data");
       purgedRows = 0;
     }
   }
@@ -352,9 +351,9 @@ public final class Dispatcher {
     outbox.grantNoMore();
   }
 
-  /// When the last call under way is settled, or isn't to be waited for any longer: give the grants
-  /// back, so that nothing else is uncertain for whoever comes next. A node that doesn't lead has
-  /// nothing to give, and can't record anything; but the leader may wait for its calls.
+  /// Releases the grants once the last call is settled or the grace period has ended, so that as
+  /// little as possible is uncertain for the next leader. A follower has no grants, but waits until
+  /// it has reported its delegated calls to the leader.
   private void finishStop() {
     if (!stopping || releasing) {
       return;
@@ -369,13 +368,12 @@ public final class Dispatcher {
     }
   }
 
-  /// Completes when, after [Inbox.Message.Stop], nothing is left to record.
+  /// Returns a future that completes when nothing is left to record after [Inbox.Message.Stop].
   public CompletableFuture<Void> stopped() {
     return stopped;
   }
 
-  /// Whether the log had settled, at the end of the last step, every call that was made. Any
-  /// thread.
+  /// Returns whether the log had settled every call at the end of the last step. Thread-safe.
   public boolean isSettled() {
     return settled;
   }

@@ -28,18 +28,17 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Takes the entries of the granted slots and starts each when it is due, within the limits. Where
-/// each of them is meanwhile, and what it waits for, says its [EntryState].
+/// Starts each entry of the granted slots when it is due, within the limits. [EntryState] records
+/// what each entry is waiting for.
 public final class DueEntryProcessor {
-  /// How many are judged before the clock and the inbox are looked at again.
+  /// How many entries are evaluated before the clock and the inbox are checked again.
   private static final int AT_ONCE = 256;
 
-  /// How soon to look again at a fence that was closed: it opens when a majority answers, which
-  /// nobody tells.
+  /// How often a closed fence is polled. It opens when a majority responds, which sends no message.
   private static final Duration FENCED = Duration.ofMillis(20);
 
-  /// The same for a log that has enough to do. What an outage left behind may be for the log alone,
-  /// to be recorded as missed, so that no limit of calls holds it back.
+  /// How often a busy log is polled. Backlog that is only recorded as missed makes no calls, so no
+  /// call limit slows it down.
   private static final Duration BUSY = Duration.ofMillis(10);
 
   /// How long a call waits when this node lacks the key for one of its secrets.
@@ -62,8 +61,9 @@ public final class DueEntryProcessor {
   private final QueueGate gate;
   private final FastHosts fastHosts = new FastHosts();
 
-  /// The entries for which a command is on its way in the place of a call. The log may remove one
-  /// and store an equal one before that command, as a pause and its end do: it then hits that one.
+  /// The entries for which a command is in flight instead of a call. They aren't evaluated again
+  /// until it is applied. A pause and a resume can remove such an entry and store an equal one
+  /// first, and the command then applies to the new entry.
   private final Set<SlotEntry> deciding = new HashSet<>();
 
   public DueEntryProcessor(
@@ -93,17 +93,17 @@ public final class DueEntryProcessor {
     this.gate = new QueueGate(reader.queues());
   }
 
-  /// A new epoch: jobs that were stored after `since` are of this one.
+  /// Starts a new epoch. Jobs that were stored after `since` are unknown to earlier leaders.
   void lead(Instant since) {
     judge.lead(since);
   }
 
-  /// Calls are made from now on.
+  /// Notes that calls can start from `now` on.
   void begin(Instant now) {
     judge.begin(now);
   }
 
-  /// Forgets all entries; calls under way still count against the limits until they end.
+  /// Forgets all entries. Calls in flight count against the limits until they end.
   void clear() {
     entries.clear();
     leftovers.clear();
@@ -113,12 +113,12 @@ public final class DueEntryProcessor {
     deciding.clear();
   }
 
-  /// An entry was stored in a slot that has been read past it.
+  /// Adds an entry that was stored behind the read cursor of its slot.
   void take(SlotEntry entry, @Nullable Job job) {
     entries.take(entry, job);
   }
 
-  /// The log has settled an entry, or it is no longer wanted.
+  /// Forgets an entry that the log has settled or removed.
   void settled(SlotEntry entry) {
     gate.settled(entry);
     entries.passOn(namespaces.settled(entry));
@@ -132,7 +132,8 @@ public final class DueEntryProcessor {
     }
   }
 
-  /// A call ended: its place is free. Hosts that got few places when there were few get more.
+  /// Releases the permits of a call that has ended. They are also offered to other hosts, whose
+  /// share grows with the number of free permits.
   void ended(InFlightAttempt flight) {
     String namespace = places.leave(flight);
     entries.catchUp().ended(flight.entry());
@@ -142,13 +143,13 @@ public final class DueEntryProcessor {
     entries.passOn(places.nextNamespace());
   }
 
-  /// The request of a call was written at `at`.
+  /// Notes that the request of a call was written at `at`.
   void sent(InFlightAttempt flight, Instant at) {
     gate.sent(flight, at);
   }
 
-  /// A call of this epoch was not made: its entry waits as if it had never been taken up, and is
-  /// started when the fence opens again, whatever its job asked for: nothing was sent.
+  /// Requeues the entry of a call of this epoch that was not made. It starts when the fence
+  /// reopens, even for an at-most-once job, because nothing was sent.
   void withheld(InFlightAttempt flight) {
     fastHosts.abandoned(flight.entry());
     gate.ended(flight.entry());
@@ -158,7 +159,7 @@ public final class DueEntryProcessor {
     }
   }
 
-  /// A call of this epoch may have been made by a node that isn't heard of any more.
+  /// Requeues, as uncertain, the entry of a call of this epoch whose delegate was lost.
   void lost(InFlightAttempt flight, Instant now) {
     fastHosts.abandoned(flight.entry());
     gate.ended(flight.entry());
@@ -169,7 +170,7 @@ public final class DueEntryProcessor {
     }
   }
 
-  /// What came of a call goes to the log.
+  /// Sends the result of a call to the log.
   void record(InFlightAttempt flight, Command.RecordAttempt attempt) {
     fastHosts.completed(flight.entry(), attempt.attempt().result().responseTime());
     gate.ended(flight.entry());
@@ -179,38 +180,37 @@ public final class DueEntryProcessor {
     }
   }
 
-  /// The calls that were started.
   CallTracker calls() {
     return calls;
   }
 
-  /// The job of an entry has another state.
+  /// Called when the job of an entry changes.
   void changed(SlotEntry entry) {
     entries.changed(entry);
     leftovers.changed(entry);
   }
 
-  /// Something else is set for namespaces.
+  /// Called when namespace limits change.
   void namespacesChanged() {
     namespaces.refresh().forEach(entries::hasten);
     entries.passOn(places.nextNamespace());
   }
 
-  /// The log has settled a command that held a job.
+  /// Releases the lock of a command that the log has settled.
   void released(Command command) {
     holds.release(command);
     entries.unlock();
   }
 
-  /// The log has applied the command that was sent for an entry in the place of a call.
+  /// Called when the log has applied the command that was sent for an entry instead of a call.
   void decided(SlotEntry entry) {
     if (deciding.remove(entry) && entries.isHeld(entry)) {
       entries.unlock();
     }
   }
 
-  /// Starts what is due while the fence is open; returns when to call again: the instant of the
-  /// next entry, null when none waits or a limit is reached: then the end of a call goes on.
+  /// Starts due entries while the fence is open. Returns when to call again, or null if no entry is
+  /// waiting or a limit is reached. In the latter case, the end of a call triggers the next step.
   @Nullable Instant start(Instant now, long epoch) {
     fastHosts.step(now);
     for (int judged = 0; places.isFree(); judged++) {
@@ -247,8 +247,9 @@ public final class DueEntryProcessor {
     }
   }
 
-  /// Returns the host that is called, which is another than the one where the entry waited for a
-  /// place when its job was replaced meanwhile; null when no call comes of it now.
+  /// Evaluates an entry and acts on the decision. Returns the host that is called, or null if no
+  /// call starts. If the job was replaced while it waited for a permit, this can be a different
+  /// host.
   private @Nullable String starts(DueQueue.Waiting due, Instant now, long epoch) {
     SlotEntry entry = due.entry();
     Job job = due.job() != null ? due.job() : reader.job(entry.job());
@@ -258,7 +259,7 @@ public final class DueEntryProcessor {
       return null;
     }
     if (now.isBefore(entry.at())) {
-      // The clock was set back while it waited for its turn to be caught up with.
+      // The clock was set back while the entry waited in the catch-up queue.
       entries.catchUp().ended(entry);
       entries.schedule(entry);
       return null;
@@ -274,7 +275,8 @@ public final class DueEntryProcessor {
     if (intent instanceof DispatchDecision.Wait
         && ticket != null
         && ticket.stage() == QueueTicket.Stage.UP) {
-      // It has a place that those before it may be waiting for, so it waits for calls alone.
+      // Earlier occurrences may be waiting for the queue capacity that this one holds, so it waits
+      // only for calls in flight.
       intent = calls.isBusyBeside(entry, job) ? intent : new DispatchDecision.Deliver();
     }
     boolean goes =
@@ -314,7 +316,7 @@ public final class DueEntryProcessor {
 
   private void lineUp(SlotEntry entry, Job job, Grant grant, long index) {
     if (holds.isHeld(job.id())) {
-      // Its overlap policy isn't asked again, and must know what is being triggered.
+      // The overlap policy isn't checked again later, so it must see a pending trigger.
       entries.lock(entry);
       return;
     }
@@ -322,7 +324,7 @@ public final class DueEntryProcessor {
     decide(entry, job, index, new Command.LineUp(entry, grant.fence(), next), next);
   }
 
-  /// The job calls nobody: its occurrence is over now that its time has come.
+  /// Completes the occurrence of a job without a URL, which makes no call.
   private void complete(SlotEntry entry, Job job, Grant grant, long index) {
     Instant next = judge.next(job, entry);
     Command end =
@@ -330,9 +332,9 @@ public final class DueEntryProcessor {
     decide(entry, job, index, end, next);
   }
 
-  /// Does what comes in the place of a call.
+  /// Carries out a decision other than a call.
   ///
-  /// @param index as it was before `intent` was made: see [DueTimes#reckoned]
+  /// @param index the log index from before `intent` was computed; see [DueTimes#reckoned]
   private void put(DispatchDecision intent, SlotEntry entry, Job job, Grant grant, long index) {
     long fence = grant.fence();
     switch (intent) {
@@ -356,11 +358,11 @@ public final class DueEntryProcessor {
       }
       case DispatchDecision.Later(Instant at) -> entries.delay(entry, at);
       case DispatchDecision.Wait _ -> entries.block(entry);
-      case DispatchDecision.Deliver _ -> Invariant.check(false, "a call has no substitute", entry);
+      case DispatchDecision.Deliver _ -> Invariant.check(false, "unexpected decision to deliver", entry);
     }
   }
 
-  /// Sends the command that takes the place of a call, after which the job goes on at `next`.
+  /// Sends the command that replaces a call. The job continues at `next`.
   private void decide(
       SlotEntry entry, Job job, long index, Command command, @Nullable Instant next) {
     entries.settle(entry);
@@ -371,8 +373,8 @@ public final class DueEntryProcessor {
     }
   }
 
-  /// Breaks off the calls of the job's earlier occurrences, and has the log end those that have
-  /// none.
+  /// Aborts the calls of the job's earlier occurrences, and ends those without a call through the
+  /// log. An aborted call is ended by its own record, so its attempt appears in the ledger.
   private void endEarlier(SlotEntry entry, Job job, long fence, String reason) {
     List<SlotEntry> earlier = judge.replacedBy(entry, job);
     earlier.forEach(each -> calls.replace(each, reason));
@@ -383,7 +385,7 @@ public final class DueEntryProcessor {
 
   private @Nullable String deliver(InFlightAttempt flight, Grant grant, Instant now) {
     SlotEntry entry = flight.entry();
-    Invariant.check(!now.isBefore(entry.at()), "start before its instant", entry);
+    Invariant.check(!now.isBefore(entry.at()), "a call started before its scheduled time", entry);
     String full = places.enter(flight);
     if (full != null) {
       if (leftovers.keeps(entry, full)) {
@@ -432,12 +434,12 @@ public final class DueEntryProcessor {
     return places.inFlight();
   }
 
-  /// Whether so `many` entries that are on time wait to be judged.
+  /// Returns whether at least `many` on-time entries are due.
   boolean hasDue(int many, Instant now) {
     return entries.hasDue(many, now);
   }
 
-  /// Entries held in memory that haven't been started.
+  /// Returns the number of entries in memory that haven't started.
   int buffered() {
     return entries.waiting();
   }

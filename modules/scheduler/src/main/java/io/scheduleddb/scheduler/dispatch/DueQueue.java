@@ -7,25 +7,24 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Entries that were taken from their slots and wait for their instant, in due order. Jobs are kept
-/// with them as long as what is long of them fits into a budget; beyond it they are read again when
-/// due.
+/// Entries that wait for their start time, in due order. Their jobs are cached within a byte
+/// budget; other jobs are read again when they are due.
 final class DueQueue {
-  /// An address and a few short fields.
+  /// The size of a typical job: a URL and a few short fields.
   private static final int USUAL = 256;
 
   private final long maxBytes;
   private final TreeMap<SlotEntry, Waiting> waiting = new TreeMap<>();
   private long bytes;
 
-  /// An entry, with its job unless that must be read again.
+  /// An entry with its job, or with null if the job must be read again.
   record Waiting(SlotEntry entry, @Nullable Job job) {}
 
   DueQueue(long maxBytes) {
     this.maxBytes = maxBytes;
   }
 
-  /// What a job takes more than any other.
+  /// Returns by how much a job exceeds the typical size.
   static int bytes(Job job) {
     return Math.max(0, job.spec().length() - USUAL);
   }
@@ -38,7 +37,7 @@ final class DueQueue {
     }
   }
 
-  /// Takes the first entry, whose instant isn't after `now`; null when there is none.
+  /// Removes and returns the first entry if it is due at `now`; otherwise returns null.
   @Nullable Waiting poll(Instant now) {
     if (!isDue(now)) {
       return null;
@@ -48,13 +47,13 @@ final class DueQueue {
     return first.getValue();
   }
 
-  /// Whether so `many` can be taken at `now`.
+  /// Returns whether at least `many` entries are due at `now`.
   boolean hasDue(int many, Instant now) {
     return waiting.size() >= many
         && waiting.keySet().stream().skip(many - 1L).limit(1).noneMatch(it -> it.at().isAfter(now));
   }
 
-  /// Whether the first entry can be taken at `now`.
+  /// Returns whether the first entry is due at `now`.
   boolean isDue(Instant now) {
     return !waiting.isEmpty() && !waiting.firstKey().at().isAfter(now);
   }
@@ -73,14 +72,14 @@ final class DueQueue {
     }
   }
 
-  /// Lets the job of an entry be read again when it is due: its state has changed.
+  /// Discards the cached job of an entry, so that it is read again when the entry is due.
   void refresh(SlotEntry entry) {
     if (remove(entry)) {
       waiting.put(entry, new Waiting(entry, null));
     }
   }
 
-  /// The earliest instant waited for; null when nothing waits.
+  /// Returns the earliest start time, or null if the queue is empty.
   @Nullable Instant first() {
     return waiting.isEmpty() ? null : waiting.firstKey().at();
   }

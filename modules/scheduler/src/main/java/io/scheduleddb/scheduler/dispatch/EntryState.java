@@ -3,22 +3,21 @@ package io.scheduleddb.scheduler.dispatch;
 import java.util.EnumSet;
 import java.util.Set;
 
-/// Where an entry in memory is on its way from the store to the log: always in exactly one of these
-/// states. [DispatchEntries] alone changes it.
+/// The state of an entry in the dispatcher's memory. Only [DispatchEntries] changes it.
 ///
-/// | state | waits for |
+/// | State | Waits for |
 /// |---|---|
-/// | `SCHEDULED` | its instant |
-/// | `BACKLOG` | a moment at which nothing that is on time is due |
-/// | `CATCHING_UP` | its turn among what an outage left behind |
-/// | `DELAYED` | the instant up to which the rate of its queue holds it back |
+/// | `SCHEDULED` | its start time |
+/// | `BACKLOG` | a moment when no on-time entry is due |
+/// | `CATCHING_UP` | its turn in the [CatchUpQueue] |
+/// | `DELAYED` | a later time, for example because of a rate limit |
 /// | `BLOCKED` | the end of an earlier occurrence of its job |
-/// | `HOST_BUSY` | a free call at its host, or in its namespace |
-/// | `LOCKED` | the log, which has a command on its job |
+/// | `HOST_BUSY` | a permit of its host or namespace |
+/// | `LOCKED` | the log to apply a pending command on its job |
 /// | `SEARCHING` | a background search in the schedule of its job |
-/// | `JUDGED` | nothing: it is being decided what becomes of it |
+/// | `JUDGED` | nothing: it is being evaluated |
 /// | `IN_FLIGHT` | the end of its call |
-/// | `SETTLING` | the log, which then removes it |
+/// | `SETTLING` | the log to remove it |
 enum EntryState {
   SCHEDULED,
   BACKLOG,
@@ -35,7 +34,7 @@ enum EntryState {
   private static final Set<EntryState> DECISIONS =
       EnumSet.complementOf(EnumSet.of(BACKLOG, JUDGED));
 
-  /// Whether an entry may go from this state to `next`. Out of memory it may go from each.
+  /// Returns whether `next` may follow this state. An entry can be removed in any state.
   boolean leadsTo(EntryState next) {
     return switch (this) {
       case SCHEDULED, BACKLOG, CATCHING_UP -> next == JUDGED;

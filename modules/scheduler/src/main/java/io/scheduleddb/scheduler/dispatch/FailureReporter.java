@@ -13,49 +13,50 @@ import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// Tells of occurrences that failed for good or are put off for longer, and of jobs that the server
-/// pauses because their receiver is gone, or nobody can tell when they are due. A receiver that is
-/// down has thousands of them: of each kind the first few in a window are told one by one, and of
-/// the others how many there were. The executions of the jobs have them all.
+/// Logs occurrences that failed permanently or keep failing, and jobs that the server pauses
+/// because their receiver is gone or their time zone is unknown.
+///
+/// A receiver that is down causes thousands of these events. For each kind, the first few in a time
+/// window are logged individually, and the rest as a count. The history of each job has them all.
 final class FailureReporter {
   private final Window failures =
-      new Window("deliveries-failed", "more occurrences failed for good than were told one by one");
+      new Window("deliveries-failed", "further failed executions were not logged individually");
   private final Window delays =
-      new Window("deliveries-failing", "more occurrences go on failing than were told one by one");
+      new Window("deliveries-failing", "further failing executions were not logged individually");
   private final Window pauses =
-      new Window("jobs-paused", "more jobs were paused than were told one by one");
+      new Window("jobs-paused", "further paused jobs were not logged individually");
 
-  /// An attempt has ended.
+  /// Logs a finished attempt if it is a final or persistent failure.
   void ended(InFlightAttempt flight, Attempt attempt, Verdict verdict, Instant now) {
     if (verdict instanceof Verdict.Retry(Instant at) && isLasting(flight) && delays.takes(now)) {
       about("delivery-failing", flight, attempt, null)
           .with("next_attempt", at)
-          .warn("an occurrence goes on failing and is tried again later");
+          .warn("an execution keeps failing and will be retried later");
     }
     if (verdict instanceof Verdict.Final(Outcome outcome, String reason) && isFailure(outcome)) {
       if (failures.takes(now)) {
         about("delivery-failed", flight, attempt, outcome)
             .with("reason", reason)
-            .warn("an occurrence failed for good");
+            .warn("an execution failed permanently");
       }
     }
   }
 
-  /// The server has paused a job.
+  /// Logs that the server has paused a job.
   void paused(JobId job, @Nullable String reason, Instant now) {
     if (pauses.takes(now)) {
       Event.of("job-paused")
           .with("job", job.value())
-          .warn(reason + ": no further occurrence starts");
+          .warn(reason + ": the job is paused");
     }
   }
 
-  /// One that another took the place of didn't fail.
+  /// Returns whether an outcome is a failure. An occurrence that was replaced didn't fail.
   private static boolean isFailure(Outcome outcome) {
     return outcome != Outcome.COMPLETED && outcome != Outcome.CANCELLED;
   }
 
-  /// Whether the attempts that follow each other at once are used up, and more are to come.
+  /// Returns whether this is the last quick attempt of a job that keeps retrying for longer.
   private static boolean isLasting(InFlightAttempt flight) {
     SlotEntry entry = flight.entry();
     return flight.job().spec().retry().isPatient()
@@ -75,14 +76,14 @@ final class FailureReporter {
         .with("http_status", status == 0 ? null : status);
   }
 
-  /// To be called often: ends windows that are over.
+  /// Closes the windows that have ended. Must be called regularly.
   void step(Instant now) {
     failures.step(now);
     delays.step(now);
     pauses.step(now);
   }
 
-  /// What is told of one kind.
+  /// The rate limit for one kind of event.
   private static final class Window {
     private static final int LINES = 20;
     private static final Duration LENGTH = Duration.ofSeconds(10);
@@ -98,7 +99,7 @@ final class FailureReporter {
       this.message = message;
     }
 
-    /// Whether one more is to be told by itself.
+    /// Returns whether another event may be logged individually; if not, counts it.
     boolean takes(Instant now) {
       step(now);
       if (told == 0) {
@@ -112,7 +113,7 @@ final class FailureReporter {
       return false;
     }
 
-    /// A window that begins later than now comes from a clock that went back.
+    /// Closes the window if it has ended, or if the clock went back to before its start.
     void step(Instant now) {
       if (!begun.isAfter(now) && now.isBefore(begun.plus(LENGTH))) {
         return;

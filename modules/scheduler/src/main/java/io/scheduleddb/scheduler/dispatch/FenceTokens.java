@@ -14,7 +14,7 @@ import io.scheduleddb.scheduler.leader.CommandSender;
 /// are strictly higher. Release 1.0 sends the index of the slot's grant, which is on the same
 /// scale, so values don't decrease when leaders of the two versions alternate.
 ///
-/// Only the repetition of a call whose helper was lost needs no log entry. If the log was idle
+/// Only the repetition of a call whose delegate was lost needs no log entry. If the log was idle
 /// since that call, calls wait for an entry that is written for this purpose.
 final class FenceTokens {
   /// Closing a slot that was never granted has no effect, and every log format can express it.

@@ -13,23 +13,24 @@ import java.util.SequencedSet;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
-/// Bounds the calls under way to one host, and keeps the entries that wait for it, by key only: a
-/// receiver that hangs costs neither threads nor much memory, and nobody else's time.
+/// Limits the calls in flight to each host, and queues the entries that wait for it. Only their
+/// keys are kept, so a receiver that hangs uses no threads and little memory, and delays no other
+/// host.
 ///
-/// However many hosts are slow, others find places: with many of them, none has more calls under
-/// way than there are places free (the dynamic threshold of Choudhury and Hahne, 1998). So few use
-/// four places of five together, and many use more.
+/// Slow hosts can never take all permits. With many active hosts, no host may have more calls in
+/// flight than there are free permits (the dynamic threshold of Choudhury and Hahne, 1998). A few
+/// hosts can together use four fifths of the permits, and many hosts can use more.
 final class HostLimiter {
-  /// From so many hosts on, they are many.
+  /// With fewer active hosts than this, each gets a multiple of the free permits.
   private static final int MANY = 4;
 
-  /// How many hosts are looked at for one that can have a place.
+  /// How many hosts [#next] checks for a free permit.
   private static final int LOOKS = 8;
 
   private final ToIntFunction<String> limits;
   private final Map<String, Host> hosts = new HashMap<>();
 
-  /// The hosts for which entries wait, in turn.
+  /// The hosts that have waiting entries, in round-robin order.
   private final SequencedSet<String> wanted = new LinkedHashSet<>();
 
   private int waiting;
@@ -39,20 +40,20 @@ final class HostLimiter {
     private final Deque<SlotEntry> queue = new ArrayDeque<>();
   }
 
-  /// @param limits how many calls each host may have under way
+  /// @param limits returns the maximum number of calls in flight for a host
   HostLimiter(ToIntFunction<String> limits) {
     this.limits = limits;
   }
 
-  /// What counts as one host: scheme, name and port, however they are written.
+  /// Returns the normalized scheme, name and port that identify the host of a URL.
   static String host(String url) {
     HttpUrl at = HttpUrl.of(url);
     return (at.tls() ? "https://" : "http://") + at.host() + ":" + at.port();
   }
 
-  /// Takes a place at `host`; false when it has as many as it can have now.
+  /// Acquires a permit for `host`. Returns false if the host is at its current limit.
   ///
-  /// @param free how many places there are for all hosts
+  /// @param free the number of free permits for all hosts together
   boolean enter(String host, int free) {
     Host at = hosts.computeIfAbsent(host, _ -> new Host());
     if (!hasRoom(host, at, free)) {
@@ -68,8 +69,8 @@ final class HostLimiter {
     return at.inFlight < Math.min(limits.applyAsInt(host), (long) share * free);
   }
 
-  /// A host that could have another call under way, and for which entries wait; null when there is
-  /// none among the next few.
+  /// Returns a host that has waiting entries and a free permit, or null if there is none among the
+  /// next few.
   @Nullable String next(int free) {
     for (int looks = Math.min(LOOKS, wanted.size()); looks > 0; looks--) {
       String host = wanted.removeFirst();
@@ -81,14 +82,14 @@ final class HostLimiter {
     return null;
   }
 
-  /// Lets an entry wait for a place at `host`.
+  /// Queues an entry for a permit of `host`.
   void park(String host, SlotEntry entry) {
     hosts.computeIfAbsent(host, _ -> new Host()).queue.add(entry);
     wanted.add(host);
     waiting++;
   }
 
-  /// Gives a place back.
+  /// Releases a permit.
   void leave(String host) {
     Host at = hosts.get(host);
     if (at != null) {
@@ -103,8 +104,8 @@ final class HostLimiter {
     }
   }
 
-  /// The entry that has waited longest for a place at `host`, no longer parked; null when none
-  /// waits, or no place is free.
+  /// Removes and returns the entry that has waited longest for `host`, or null if no entry is
+  /// waiting or no permit is free.
   @Nullable SlotEntry unpark(String host, int free) {
     Host at = hosts.get(host);
     SlotEntry next = at == null || !hasRoom(host, at, free) ? null : at.queue.poll();
@@ -124,18 +125,18 @@ final class HostLimiter {
     return at == null || at.queue.isEmpty() ? null : at.queue.getFirst().at();
   }
 
-  /// How many entries wait for `host`.
+  /// Returns the number of entries that wait for `host`.
   int waiting(String host) {
     Host at = hosts.get(host);
     return at == null ? 0 : at.queue.size();
   }
 
-  /// How many entries wait.
+  /// Returns the total number of waiting entries.
   int waiting() {
     return waiting;
   }
 
-  /// Forgets the entries that wait, not the calls under way.
+  /// Forgets the waiting entries, but not the calls in flight.
   void forgetWaiting() {
     hosts.values().forEach(host -> host.queue.clear());
     hosts.values().removeIf(host -> host.inFlight == 0);

@@ -14,16 +14,17 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Bounds the calls of those namespaces that have limits for them: how many are under way, and how
-/// many start in a span of time.
+/// Enforces the concurrency and rate quotas of namespaces. The leader starts all calls, so it can
+/// enforce them alone. A new leader counts from zero, so calls of its predecessor can briefly
+/// exceed a quota.
 ///
-/// Of those that wait for their instant so many are known as will go next. The others wait for a
-/// place, as do those that wait because too many calls are under way.
+/// Under a rate limit, only the entries that will start next are given a start time. The others
+/// wait for a permit, like the entries that exceed the concurrency limit.
 final class NamespaceLimiter {
-  /// How many wait for an instant of their own.
+  /// The maximum number of entries per namespace that are given a start time.
   private static final int NEXT = 256;
 
-  /// No host is written like this.
+  /// Distinguishes a namespace from a host, which never contains a space.
   private static final String PREFIX = "namespace ";
 
   private static final int PAGE = 1_000;
@@ -33,14 +34,13 @@ final class NamespaceLimiter {
   private final RateLimiter rates = new RateLimiter();
   private final Map<Call, String> underWay = new HashMap<>();
 
-  /// Those that wait for an instant of their own, each with its place, and how many there are for
-  /// each place.
+  /// The entries that have a start time, with their scopes, and their number per scope.
   private final Map<SlotEntry, String> next = new HashMap<>();
 
   private final Map<String, Integer> crowds = new HashMap<>();
   private Map<String, Quota> quotas = Map.of();
 
-  /// One of an earlier epoch may be under way beside one for the same entry.
+  /// Identifies a call. Two calls of different epochs can be in flight for the same entry.
   private record Call(SlotEntry entry, long epoch) {
     Call(InFlightAttempt flight) {
       this(flight.entry(), flight.epoch());
@@ -51,7 +51,7 @@ final class NamespaceLimiter {
     this.store = store;
   }
 
-  /// Reads again what is set; returns those whose instants count no more.
+  /// Reloads the quotas. Returns the entries whose start times are no longer valid.
   List<SlotEntry> refresh() {
     Map<String, Quota> all = new HashMap<>();
     List<Namespace> page = store.namespaces("", PAGE);
@@ -75,7 +75,7 @@ final class NamespaceLimiter {
     return place.startsWith(PREFIX);
   }
 
-  /// Where the calls of a job need a place; null: its namespace has no limit for calls.
+  /// Returns the scope of a job's namespace, or null if the namespace doesn't limit calls.
   @Nullable String place(Job job) {
     if (quotas.isEmpty()) {
       return null;
@@ -84,7 +84,7 @@ final class NamespaceLimiter {
     return quotas.containsKey(place) ? place : null;
   }
 
-  /// Who waits for a place, by the rules for hosts.
+  /// Returns the permits and waiting entries, which work as they do for hosts.
   HostLimiter places() {
     return places;
   }
@@ -99,8 +99,8 @@ final class NamespaceLimiter {
     return crowds.getOrDefault(place, 0) >= NEXT;
   }
 
-  /// When a call may start as far as the rate of its namespace is concerned. Now, too, when so many
-  /// wait that it is to wait for a place.
+  /// Returns when the rate limit of its namespace allows a call to start. If too many entries
+  /// already have a start time, returns `now`, and the entry then waits for a permit.
   Instant start(Job job, SlotEntry entry, Instant now) {
     String place = place(job);
     Quota quota = place == null ? null : quotas.get(place);
@@ -120,7 +120,7 @@ final class NamespaceLimiter {
     return start;
   }
 
-  /// An entry waits for no instant any more; returns where it did, null when it didn't.
+  /// Drops the start time of an entry. Returns its scope, or null if it had no start time.
   private @Nullable String forget(SlotEntry entry) {
     String place = next.remove(entry);
     if (place != null) {
@@ -129,7 +129,7 @@ final class NamespaceLimiter {
     return place;
   }
 
-  /// Takes a place for a call; false when there is none.
+  /// Acquires a permit for a call. Returns false if none is free.
   boolean enter(String place, InFlightAttempt flight) {
     boolean entered = places.enter(place, Integer.MAX_VALUE);
     if (entered) {
@@ -138,12 +138,12 @@ final class NamespaceLimiter {
     return entered;
   }
 
-  /// The call for an entry starts.
+  /// Counts the start of a call against the rate limit.
   void started(String place, SlotEntry entry, Instant now) {
     rates.started(place, entry, now);
   }
 
-  /// Gives back the place of a call; returns where that was, null when it needed none.
+  /// Releases the permit of a call. Returns its scope, or null if it held none.
   @Nullable String leave(InFlightAttempt flight) {
     rates.ended(flight.entry());
     String place = underWay.remove(new Call(flight));
@@ -153,13 +153,13 @@ final class NamespaceLimiter {
     return place;
   }
 
-  /// An entry is settled; returns the place that somebody else may have because of it.
+  /// Forgets a settled entry. Returns the scope that now has room for another entry, if any.
   @Nullable String settled(SlotEntry entry) {
     rates.settled(entry);
     return forget(entry);
   }
 
-  /// Forgets who waits; calls under way keep their places until they end.
+  /// Forgets the waiting entries. Calls in flight keep their permits until they end.
   void forgetWaiting() {
     places.forgetWaiting();
     var _ = refresh();

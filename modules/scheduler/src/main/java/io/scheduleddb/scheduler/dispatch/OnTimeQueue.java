@@ -5,9 +5,9 @@ import io.scheduleddb.api.job.Job;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// What is on time, and waits for its instant or to be judged. After a burst, what is due behind it
-/// is read ahead, and goes in turns with the burst: thousands that are due at one instant hold up
-/// nobody else.
+/// On-time entries that wait for their start time or for evaluation. During a burst, later entries
+/// are read ahead and alternate with those of the burst, so thousands of jobs that are due at one
+/// instant don't delay other jobs.
 final class OnTimeQueue {
   private final DueQueue inOrder;
   private final DueQueue ahead;
@@ -18,12 +18,12 @@ final class OnTimeQueue {
     ahead = new DueQueue(maxBytes);
   }
 
-  /// Those that were read in the order in which they are due.
+  /// Returns the entries that were read in due order.
   DueQueue inOrder() {
     return inOrder;
   }
 
-  /// Those that were read ahead.
+  /// Returns the entries that were read ahead.
   DueQueue ahead() {
     return ahead;
   }
@@ -56,7 +56,7 @@ final class OnTimeQueue {
     ahead.refresh(entry);
   }
 
-  /// The earliest instant waited for; null when nothing waits.
+  /// Returns the earliest start time, or null if the queue is empty.
   @Nullable Instant first() {
     return DispatchEntries.earliest(inOrder.first(), ahead.first());
   }

@@ -11,7 +11,7 @@ import io.scheduleddb.scheduler.coordination.RateLimiter;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// Whether a call may start as far as its queue and its concurrency key are concerned.
+/// Decides whether a job's queue and concurrency key allow a call to start.
 final class QueueGate {
   private final QueueStore.Reader queues;
   private final RateLimiter rates = new RateLimiter();
@@ -20,13 +20,14 @@ final class QueueGate {
     this.queues = queues;
   }
 
-  /// Where an occurrence stands in line; null for one that has nothing to do with other jobs.
+  /// Returns the queue position of an occurrence, or null if its job has no queue or key to wait
+  /// for.
   @Nullable Standing standing(SlotEntry entry, Job job) {
     QueuePlacement placement = job.spec().placement();
     return placement.waits() ? queues.standing(placement, job.number(), entry.due()) : null;
   }
 
-  /// Whether it is its turn.
+  /// Returns whether it is the occurrence's turn.
   static boolean isUp(Standing standing, Job job, Instant now) {
     if (standing.isHeld(now)) {
       return false;
@@ -42,42 +43,41 @@ final class QueueGate {
             && !standing.crowded());
   }
 
-  /// Whether its queue has a rate.
+  /// Returns whether the queue has a rate limit.
   static boolean isPaced(@Nullable Standing standing) {
     return standing != null && standing.queue().rate() != null;
   }
 
-  /// When the call may start whose turn it is: now, or later, so that its receiver sees no more of
-  /// them than the rate allows.
+  /// Returns when a call whose turn has come may start, so that the receiver sees no more calls
+  /// than the rate limit allows.
   Instant start(@Nullable Standing standing, SlotEntry entry, Instant now) {
     return standing == null || standing.queue().rate() == null
         ? now
         : rates.start(standing.queue().name(), standing.queue().rate(), entry, now);
   }
 
-  /// A call starts.
+  /// Counts the start of a call against the rate limit.
   void started(InFlightAttempt flight, Instant now) {
     if (flight.paced()) {
       rates.started(flight.job().spec().placement().name(), flight.entry(), now);
     }
   }
 
-  /// The request of a call was written at `at`.
+  /// Notes that the request of a call was written at `at`.
   void sent(InFlightAttempt flight, Instant at) {
     rates.sent(flight.entry(), at);
   }
 
-  /// An entry is settled.
   void settled(SlotEntry entry) {
     rates.settled(entry);
   }
 
-  /// A call of this epoch has ended, or wasn't made.
+  /// Notes that a call of this epoch has ended or was not made.
   void ended(SlotEntry entry) {
     rates.ended(entry);
   }
 
-  /// Another epoch begins.
+  /// Resets the rate limits for a new epoch.
   void clear() {
     rates.clear();
   }

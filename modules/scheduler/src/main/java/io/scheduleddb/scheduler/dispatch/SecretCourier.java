@@ -24,12 +24,12 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// Puts secrets into calls, at the last moment: whatever else knows a job knows their names alone.
-/// What a receiver says of them is taken out of its answer again.
+/// Inserts secrets into a call just before it is made, so that all other code sees only their
+/// names. Masks the secrets in the response.
 ///
 /// @param courier makes the calls
-/// @param signing the name of the secret that signs calls when neither their job nor its queue
-///   names one; null: none
+/// @param signing the name of the secret that signs calls if neither the job nor its queue
+///   specifies one, or null for none
 public record SecretCourier(
     Courier courier,
     JobStore.Reader store,
@@ -56,8 +56,8 @@ public record SecretCourier(
     }
   }
 
-  /// A secret that doesn't exist is the job's fault, and fails the call; a missing key is the
-  /// node's.
+  /// Returns false if this node lacks the key for one of the job's secrets. A secret that doesn't
+  /// exist is an error in the job, and fails the call instead.
   @Override
   public boolean canDeliver(Job job) {
     Target target = job.spec().target();
@@ -81,8 +81,8 @@ public record SecretCourier(
         .allMatch(secret -> secret == null || cipher.canOpen(secret, clock.instant()));
   }
 
-  /// What its job names goes before what its queue names, and that before what the node does. The
-  /// first two are secrets of their namespace.
+  /// Returns the name of the signing secret: the job's, the queue's or the node's, in that order.
+  /// The first two belong to the job's namespace.
   private @Nullable String signedBy(JobId job, Target target, @Nullable String queueName) {
     String own = target.proof().secret();
     Queue queue = own == null && queueName != null ? store.queues().queue(queueName) : null;
@@ -131,7 +131,7 @@ public record SecretCourier(
     caller.ended(new Attempt.Result(now, now, 0, null, ErrorType.UNKNOWN, why, null));
   }
 
-  /// @param secrets that were sent
+  /// @param secrets the values that were sent
   private record Hiding(Caller caller, List<String> secrets) implements Caller {
     @Override
     public void ended(Attempt.Result result) {

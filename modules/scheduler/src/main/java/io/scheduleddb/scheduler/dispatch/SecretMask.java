@@ -5,19 +5,19 @@ import java.util.BitSet;
 import java.util.HexFormat;
 import java.util.List;
 
-/// Takes secrets out of what a receiver or an error says of a call. It finds them as they were
-/// sent, as a URL or JSON escapes them, and when the text was cut off in the middle of one.
+/// Masks secrets in a response or an error message. It finds them verbatim, URL-encoded or
+/// JSON-escaped, and when the text was truncated in the middle of one.
 final class SecretMask {
   private static final String HIDDEN = "***";
 
-  /// Shorter ones would tear answers to pieces; nobody guesses from them what they stand for.
+  /// Masking shorter matches would garble responses, and they reveal too little to guess a secret.
   private static final int LEAST_HIDDEN = 4;
 
   private static final HexFormat PERCENT_ENCODED = HexFormat.of().withPrefix("%");
 
   private SecretMask() {}
 
-  /// `text` with `***` wherever it had one of the secrets, or several that overlap.
+  /// Returns `text` with `***` in place of each secret, or of each group of overlapping secrets.
   static String hide(String text, List<String> secrets) {
     BitSet hidden = new BitSet();
     for (String secret : secrets) {
@@ -36,7 +36,7 @@ final class SecretMask {
     return shown.append(text, from, text.length()).toString();
   }
 
-  /// Where the secret ends that begins at `start`; `start` when it doesn't begin there.
+  /// Returns the end of the secret that begins at `start`, or `start` if it doesn't begin there.
   private static int end(String text, int start, int[] secret, boolean escaped) {
     int at = start;
     int found = 0;
@@ -50,8 +50,8 @@ final class SecretMask {
     return found < LEAST_HIDDEN ? start : at;
   }
 
-  /// How long the escape of `character` is that stands at `at`, as far as the text goes; 0 when
-  /// none does.
+  /// Returns the length of the possibly truncated escape of `character` at `at`, or 0 if there is
+  /// none.
   private static int escapeLength(String text, int at, int character) {
     String escape =
         switch (text.charAt(at)) {

@@ -16,18 +16,18 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Entries that are due and lie in the store alone, because too many wait for their host already.
-/// They are read once more when some of those have gone.
+/// Tracks due entries that are left in the store because too many entries already wait for their
+/// host. They are read again when the host has room, and their slots stay open until then.
 ///
-/// For one host as many may wait as there is room left for all others (the dynamic threshold of
-/// Choudhury and Hahne, 1998). So one that hangs never takes all of the memory, and the rest is
-/// read on.
+/// A host may have as many waiting entries as there is free room in the buffer (the dynamic
+/// threshold of Choudhury and Hahne, 1998). A host that hangs therefore never fills the buffer, and
+/// the entries of other hosts are still read.
 final class SpilledEntries {
-  /// How soon hosts are looked at again; later after a long reading, which so takes half of the
-  /// time at most.
+  /// The minimum delay between two scans. After a longer scan, the delay equals its duration, so
+  /// scanning takes at most half of the time.
   private static final Duration PAUSE = Duration.ofMillis(100);
 
-  /// Entries that wait for a background search count like those of a host, by namespace.
+  /// Entries that wait for a background search are limited per namespace, like those of a host.
   private static final String SEARCHES = "searches ";
 
   private final DeferredSearches searches;
@@ -36,10 +36,10 @@ final class SpilledEntries {
   private final DispatchEntries entries;
   private final CallLimiter places;
 
-  /// By host, the first entry that was left: any behind it may have been.
+  /// The first spilled entry of each host. Any later entry may have been spilled, too.
   private final Map<String, SlotEntry> first = new HashMap<>();
 
-  /// The hosts whose entries are being read, and how many more each may have.
+  /// The hosts whose entries are being read, and how many more entries each may have.
   private final Map<String, Integer> wanted = new HashMap<>();
 
   private @Nullable SlotEntry cursor;
@@ -59,7 +59,7 @@ final class SpilledEntries {
     this.places = places;
   }
 
-  /// Whether an active entry may wait for `host` in memory; if not, it is left in the store.
+  /// Returns whether an entry may wait for `host` in memory. If not, spills it to the store.
   boolean keeps(SlotEntry entry, String host) {
     if (room(host) > 0) {
       return true;
@@ -90,16 +90,15 @@ final class SpilledEntries {
     return places.waiting(host) + entries.catchUp().waiting(host);
   }
 
-  /// The job of an entry has another state, and maybe another host: if it was left, it is looked
-  /// at.
+  /// Takes back a spilled entry whose job has changed, because it may have a different host now.
   void changed(SlotEntry entry) {
     if (!first.isEmpty() && !entries.isHeld(entry) && streams.passed(entry)) {
       entries.take(entry, null);
     }
   }
 
-  /// Reads a page for the hosts that have room again; returns when to call again, null when nothing
-  /// is left.
+  /// Reads a page for the hosts that have room again. Returns when to call again, or null if no
+  /// entries are spilled.
   @Nullable Instant step(Instant now) {
     if (first.isEmpty()) {
       return null;
@@ -121,7 +120,7 @@ final class SpilledEntries {
     for (String host : first.keySet()) {
       int room = room(host);
       if (room > waiting(host)) {
-        // Each that comes takes one from the room, and is one more to wait.
+        // Each new entry both reduces the free room and adds to the waiting entries.
         wanted.put(host, Math.max(1, room / 2));
       }
     }
@@ -161,7 +160,7 @@ final class SpilledEntries {
     keepSlots();
   }
 
-  /// Returns what the entries of a job were left for, among the things that are being read.
+  /// Returns the scope under which a job's entries were spilled, among the scopes being read.
   private String place(Job job) {
     String search = SEARCHES + job.id().namespace();
     Target target = job.spec().target();

@@ -1,2 +1,2 @@
-/// Takes a due entry to a recorded call, on the leader.
+/// Starts the call for each due entry and records its result. Runs on the leader.
 package io.scheduleddb.scheduler.dispatch;

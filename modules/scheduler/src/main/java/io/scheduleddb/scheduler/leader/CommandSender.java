@@ -16,16 +16,16 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/// Sends the dispatcher's own commands, and sends again what could not be logged. All of them may
-/// be applied twice: the second time they are stale.
+/// Sends the dispatcher's commands to the log, and resends those that could not be logged. Each
+/// command may be applied twice; the second time, it is stale and has no effect.
 public final class CommandSender {
-  /// How long to wait before sending again: the log is most likely electing.
+  /// The delay before resending. The most likely cause of a failure is an election in progress.
   private static final Duration PAUSE = Duration.ofMillis(100);
 
-  /// How long the log is left alone with more of the same.
+  /// The minimum time between two warnings about resent commands.
   private static final Duration SILENCE = Duration.ofSeconds(10);
 
-  /// About an entry of the log.
+  /// Roughly the number of commands in one log entry.
   private static final int MANY = 1_024;
 
   private final Replicator replicator;
@@ -37,7 +37,7 @@ public final class CommandSender {
   private long term;
   private boolean granting = true;
 
-  /// Why the last command wasn't logged. There may be thousands at once, for one reason.
+  /// Why the last command wasn't logged. Thousands can fail at once for the same reason.
   private volatile @Nullable String trouble;
 
   private int untold;
@@ -48,9 +48,8 @@ public final class CommandSender {
     this.inbox = inbox;
   }
 
-  /// Whether so many commands are on their way that what isn't urgent should wait. More of them
-  /// would only wait in the log; and once that takes longer than it may, all are sent again, and
-  /// keep it busier still.
+  /// Returns whether so many commands are in flight that non-urgent work should wait. More commands
+  /// would only queue up in the log, time out and be resent, which adds to the load.
   public boolean isBusy() {
     return unanswered.get() >= MANY;
   }
@@ -58,7 +57,7 @@ public final class CommandSender {
   public void send(Command command) {
     long sentIn = term;
     unanswered.incrementAndGet();
-    // The answer comes back through the inbox.
+    // The reply arrives through the inbox.
     var _ =
         PinnedCommands.submit(replicator, command)
             .whenComplete((reply, failure) -> {
@@ -79,7 +78,7 @@ public final class CommandSender {
     return refusedNotices.poll();
   }
 
-  /// Sends something that may as well get lost: it will be sent again.
+  /// Sends a command without resending it on failure. The caller repeats it or can do without it.
   public void mention(Command command) {
     var _ = replicator.submit(command);
   }
@@ -109,8 +108,8 @@ public final class CommandSender {
     }
   }
 
-  /// Keeps a command to be sent again, unless it is of an earlier term: whatever it was to do, the
-  /// present one finds and decides anew.
+  /// Queues a command for resending, unless it is from an earlier term. The current term finds that
+  /// work in the store and decides again.
   public void unsent(Command command, long sentIn, Instant now) {
     if (sentIn == term && (granting || !(command instanceof Command.GrantSlot))) {
       unsent.add(command);
@@ -118,9 +117,10 @@ public final class CommandSender {
     }
   }
 
-  /// Sends again what waits for it; returns when to call again, null when nothing waits.
+  /// Resends the queued commands if it is time. Returns when to call again, or null if none are
+  /// queued.
   ///
-  /// A moment that is farther away than it was when it was set comes from a clock that went back.
+  /// A resend time that is further away than the delay means that the clock went back.
   public @Nullable Instant sendAgain(Instant now) {
     boolean waits = sendAgainAt != null;
     if (waits && (!now.isBefore(sendAgainAt) || now.plus(PAUSE).isBefore(sendAgainAt))) {
@@ -141,19 +141,19 @@ public final class CommandSender {
       Event.of("commands-sent-again")
           .with("count", untold)
           .with("reason", trouble)
-          .warn("the log didn't take what the scheduler had decided");
+          .warn("the log did not accept the scheduler's commands; resending them");
       toldAt = now;
       untold = 0;
     }
   }
 
-  /// Everything sent from here on is sent in `term`.
+  /// Sets the term of the commands that are sent from now on.
   public void begin(long term) {
     this.term = term;
   }
 
-  /// From here on no grant is sent again: this node stops, and one that came into the log after all
-  /// were given back would stay there.
+  /// Stops resending grants because this node is shutting down. A grant that was logged after
+  /// `ReleaseGrants` would never be released.
   public void grantNoMore() {
     granting = false;
     unsent.removeIf(Command.GrantSlot.class::isInstance);

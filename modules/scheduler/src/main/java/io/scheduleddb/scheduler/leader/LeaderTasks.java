@@ -6,7 +6,7 @@ import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.scheduler.policy.DueTimes;
 import io.scheduleddb.scheduler.search.DeferredSearches;
 
-/// What a leader does now and then, beside granting slots and starting calls.
+/// The leader's background tasks, in addition to granting slots and starting calls.
 public record LeaderTasks(
     CalendarRescheduler rescheduler,
     QueueReleaser queues,

@@ -35,26 +35,26 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Makes jobs whose calls are notices: CloudEvents 1.0 in the binary mode of HTTP, so that the body
-/// is plain JSON, whose `text` a person can read.
+/// Creates the jobs that deliver notifications. A notification is a CloudEvents 1.0 event in HTTP
+/// binary mode, so the body is plain JSON with a human-readable `text` field.
 ///
-/// @param publicUrl where people reach the dashboard; null: nobody knows
+/// @param publicUrl the public base URL of the dashboard, or null if it isn't configured
 /// @param overflow whether it makes overflow jobs, which have one id per namespace
 record NoticeJobFactory(JobStore.Reader reader, @Nullable String publicUrl, boolean overflow) {
-  /// The label by which the notices of a job are found.
+  /// The label that links a notification job to the job that it reports on.
   static final String LABEL = "notice_of";
 
   private static final String TYPE = "io.scheduleddb.job.";
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-  /// An alarm that comes days later is of no use to anybody.
+  /// Retries end after two hours, because a failure notification is useless days later.
   private static final RetryPolicy RETRIES =
       new RetryPolicy(
           20, Duration.ofSeconds(1), 2, Duration.ofMinutes(10), true, Duration.ofHours(2));
 
   private static final int NAMED = 10;
 
-  /// Null when the job is gone: there is nothing left to tell.
+  /// Returns the job for one notification, or null if the job that it reports on no longer exists.
   Command.@Nullable CreateJob create(Notice notice, Instant now) {
     Job job = reader.job(notice.place().job());
     if (job == null) {
@@ -94,9 +94,9 @@ record NoticeJobFactory(JobStore.Reader reader, @Nullable String publicUrl, bool
     return job(notice, notice.kind().text(), job.id(), proof, text, body, now);
   }
 
-  /// One for all that wait.
+  /// Returns one job that summarizes all pending notifications of a recipient.
   ///
-  /// @param first the oldest of them
+  /// @param first the oldest of the pending notifications
   Command.CreateJob digest(List<Notice> first, Waiting all, Instant now) {
     Set<String> ids = new LinkedHashSet<>();
     for (Notice notice : first) {
@@ -175,7 +175,7 @@ record NoticeJobFactory(JobStore.Reader reader, @Nullable String publicUrl, bool
     return new Command.CreateJob(spec, now, null, null);
   }
 
-  /// The same for the same notice, whoever leads.
+  /// Returns the ID of a notification, which is the same on every leader.
   private static String id(Notice notice) {
     Notice.Place place = notice.place();
     String id = "notice-" + place.index() + "-" + place.job() + "-" + place.due().toEpochMilli();

@@ -21,20 +21,21 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Has the log make jobs of notices, whose calls tell them.
+/// Turns pending notifications into jobs that deliver them.
 ///
-/// A receiver that is down makes thousands of jobs fail. Of such alarms each address gets the first
-/// [#ONE_BY_ONE] of a minute by themselves, and what came after them as one at its end. That a job
-/// was completed is told by itself, unless its namespace is at a limit: then all of its
-/// notifications go through one overflow job, as a digest per recipient ([NoticeLimits]).
+/// A receiver that is down makes thousands of jobs fail. Each URL therefore gets the first
+/// [#ONE_BY_ONE] failure notifications of a minute individually, and the rest as one digest at the
+/// end of that minute. Completion notifications are always sent individually. The exception is a
+/// namespace that is at a limit: all of its notifications go through one overflow job, as a digest
+/// per recipient ([NoticeLimits]).
 public final class NoticeSender {
   static final int ONE_BY_ONE = 10;
   static final Duration WINDOW = Duration.ofMinutes(1);
 
-  /// How many recipients are looked after at once, and how many notices one command takes.
+  /// The number of recipients per step, and the maximum number of notifications per command.
   private static final int AT_ONCE = 100;
 
-  /// How soon to look for more while the log is still to apply what was sent.
+  /// How soon to check again while the log hasn't applied the last command.
   private static final Duration BUSY = Duration.ofMillis(50);
 
   /// How soon to look again at notifications that are held at a limit.
@@ -50,7 +51,7 @@ public final class NoticeSender {
   private final NoticeLimits limits;
   private final Map<Recipient, Window> windows = new HashMap<>();
 
-  /// Where the last command for a recipient ends that may not be applied yet.
+  /// For each recipient, the last notification of a command that may not be applied yet.
   private final Map<Recipient, Notice.Place> sent = new HashMap<>();
 
   /// The state of the current pass over all recipients.
@@ -62,7 +63,7 @@ public final class NoticeSender {
   /// When to start the next pass.
   private Instant next = Instant.MIN;
 
-  /// How many alarms an address has got one by one since `begun`.
+  /// The number of failure notifications that a URL has received individually since `begun`.
   private record Window(Instant begun, int told) {
     boolean isOver(Instant now) {
       return now.isBefore(begun) || !now.isBefore(begun.plus(WINDOW));
@@ -79,7 +80,7 @@ public final class NoticeSender {
     this.limits = new NoticeLimits(reader, capacity, options.jobLimit());
   }
 
-  /// A new epoch: whatever was sent may be lost.
+  /// Starts a new epoch. Commands that were sent earlier may have been lost.
   public void lead() {
     windows.clear();
     sent.clear();
@@ -88,13 +89,13 @@ public final class NoticeSender {
     next = Instant.MIN;
   }
 
-  /// Something is to be told.
+  /// Notes that the store may have new notifications.
   public void look() {
     next = Instant.MIN;
   }
 
-  /// The nodes are to go by what this one is set to. Refused while some node doesn't know of
-  /// notices, so it is to be called every now and then.
+  /// Replicates this node's default notification settings. The log refuses the command until all
+  /// nodes support notifications, so this must be called periodically.
   public void mentionDefaults() {
     if (!reader.notices().defaults().equals(options.defaults())) {
       outbox.mention(new Command.SetDefaultNotices(options.defaults()));
@@ -111,8 +112,8 @@ public final class NoticeSender {
     }
   }
 
-  /// Sends what can be sent at `now`, for one page of recipients; returns when to call again, null
-  /// when nothing waits.
+  /// Sends the notifications that are ready at `now`, for one page of recipients. Returns when to
+  /// call again, or null if none are pending.
   public @Nullable Instant step(Instant now) {
     takeRefusals(now);
     if (cursor.equals(Recipient.BEFORE_ALL)) {
@@ -190,7 +191,7 @@ public final class NoticeSender {
     return inFlight ? List.of() : notices;
   }
 
-  /// Returns when to look at this recipient again.
+  /// Sends a recipient's pending notifications, and returns when to check it again.
   private Instant tell(Recipient recipient, NamespaceName owner, Instant now) {
     long jobRoom = limits.room(owner);
     if (jobRoom <= 0) {

@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// What a notice says to people.
+/// The human-readable text of a notification.
 ///
-/// @param title a few words, for lists
-/// @param text a sentence or two
+/// @param title a few words, shown in lists
+/// @param text one or two sentences
 record NoticeText(String title, String text) {
   private static final int LONGEST_TITLE = 200;
 
@@ -51,7 +51,7 @@ record NoticeText(String title, String text) {
     };
   }
 
-  /// Of many at once.
+  /// Returns the text for a digest of `count` notifications.
   static NoticeText digest(int count, Instant from, Collection<String> ids) {
     return new NoticeText(
         count + " more notices",

@@ -10,15 +10,16 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Lets paused jobs go on when their time has come.
+/// Resumes jobs when their timed pauses end.
 ///
-/// When that is stands in the store alone. Here is only known when to look there again: at the end
-/// that comes first, or sooner once a job is paused for a shorter time. What was sent and isn't
-/// applied yet is found again, and not sent again; the log takes no notice of it a second time.
+/// The end times are kept only in the store. This class knows only when to read them again: at the
+/// earliest end, or sooner if a job is paused for a shorter time. A pause whose `EndPause` isn't
+/// applied yet is read again but not sent again. The command names the end time that was read, so
+/// neither a late command nor a second leader can end a different pause.
 public final class PauseTimer {
   private static final int AT_ONCE = 1_000;
 
-  /// How soon to look for more while the log is still to apply what was sent.
+  /// How soon to check again while the log hasn't applied the last commands.
   private static final Duration BUSY = Duration.ofMillis(50);
 
   private final JobStore.Reader reader;
@@ -31,18 +32,19 @@ public final class PauseTimer {
     this.outbox = outbox;
   }
 
-  /// A new epoch: whatever was sent may be lost.
+  /// Starts a new epoch. Commands that were sent earlier may have been lost.
   public void lead() {
     sent.clear();
     next = Instant.MIN;
   }
 
-  /// A job was paused until then.
+  /// Notes that a job was paused until `until`.
   public void paused(Instant until) {
     next = until.isBefore(next) ? until : next;
   }
 
-  /// Ends the pauses that are over at `now`; returns when to call again, null when none ends.
+  /// Ends the pauses that have expired at `now`. Returns when to call again, or null if no timed
+  /// pause remains.
   public @Nullable Instant step(Instant now) {
     if (now.isBefore(next)) {
       return next;

@@ -13,16 +13,16 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Has the log let go those who wait for a queue that has room for them: one after the other when a
-/// rate allows it, and after a change of its limits as fast as their calls can be made.
+/// Asks the log to release the waiting occurrences of queues that have capacity: one at a time
+/// under a rate limit, and as fast as their calls can start after a queue's limits change.
 public final class QueueReleaser {
-  /// As many that are due, or that came out of one queue, may wait for their calls: more would only
-  /// lie there, and the order in which they stand in line would be lost.
+  /// The maximum number of due entries, or of entries released from one queue, that may wait for
+  /// their calls. Releasing more would gain nothing, and would lose their order in the queue.
   public static final int ENOUGH = 2 * QueuePromoter.MOST;
 
   private static final Duration PAUSE = Duration.ofMillis(50);
 
-  /// No receiver can put a queue off for longer by `Retry-After`.
+  /// The longest time for which a receiver can throttle a queue with `Retry-After`.
   private static final Duration LONGEST_HOLD = Duration.ofHours(1);
 
   private static final int TOO_MANY_REQUESTS = 429;
@@ -37,7 +37,7 @@ public final class QueueReleaser {
     this.outbox = outbox;
   }
 
-  /// What an earlier leader was told is forgotten: each queue is asked about once.
+  /// Checks each queue once, because this node hasn't seen the messages to earlier leaders.
   public void begin(Instant now) {
     next.clear();
     reader.queues().waiting().forEach(queue -> next.put(queue, now));
@@ -47,24 +47,25 @@ public final class QueueReleaser {
     next.merge(queue, at, (one, other) -> one.isBefore(other) ? one : other);
   }
 
-  /// A call ended. A receiver that asks for time gets it from the whole queue: whatever else of it
-  /// came before then would be refused as well.
+  /// Throttles the job's whole queue if the receiver responded with `Retry-After`, because it would
+  /// reject the queue's other calls, too.
   public void ended(JobSpec spec, Attempt.Result result) {
     String queue = spec.placement().isNamed() ? spec.placement().queue() : null;
     Duration asked = result.retryAfter();
     boolean asks = result.httpStatus() == TOO_MANY_REQUESTS || result.httpStatus() == UNAVAILABLE;
     if (queue != null && asked != null && asked.isPositive() && asks) {
       Duration hold = asked.compareTo(LONGEST_HOLD) < 0 ? asked : LONGEST_HOLD;
-      // Refused while some node can't read it: then the attempt alone is put off, as ever.
+      // The log refuses this until all nodes support it. Then only the attempt is postponed.
       outbox.mention(new Command.HoldQueue(queue, result.endedAt().plus(hold)));
     }
   }
 
-  /// What waits for a host counts against its own queue alone: a host that hangs holds up no other.
+  /// Releases occurrences from the queues that are ready. Entries that wait for a host count only
+  /// against their own queue, so a host that hangs delays no other queue.
   ///
-  /// @param crowded whether [#ENOUGH] entries are due that nobody has come to yet
-  /// @param inFlight calls under way: as many of a queue need not wait
-  /// @return when to call again; null when nobody waits for a moment
+  /// @param crowded whether [#ENOUGH] due entries are still waiting to be evaluated
+  /// @param inFlight the number of calls in flight, which don't count as waiting
+  /// @return when to call again, or null if no queue is waiting
   public @Nullable Instant step(Instant now, BooleanSupplier crowded, int inFlight) {
     Instant wake = null;
     for (Iterator<Map.Entry<String, Instant>> it = next.entrySet().iterator(); it.hasNext(); ) {

@@ -15,17 +15,17 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 
-/// Asks for the grants of the slots that are to be delivered: each slot shortly before it begins,
-/// and after a change of the leader, or when time has jumped, every slot up to now that still has
-/// entries. Leader only.
+/// Requests the grants for slots. It requests each slot shortly before the slot begins and, after a
+/// failover or a clock jump, every past slot that still has entries. Leader only.
 public final class SlotGranter {
-  /// How long before its beginning a slot is granted: time for the log to do it.
+  /// How long before its start a slot is requested, to give the log time to grant it.
   private static final Duration LEAD = Duration.ofSeconds(2);
 
-  /// How long after its end a slot is closed: time for commands that were under way.
+  /// How long after its end a slot is closed, to let commands in flight arrive.
   private static final Duration LAG = Duration.ofSeconds(2);
 
-  /// Slots open at once. A long outage leaves thousands behind, and they are worked off in order.
+  /// The maximum number of open slots. A long outage leaves thousands, which are processed in
+  /// order.
   private static final int MAX_OPEN = 64;
 
   private final Supplier<List<String>> owners;
@@ -41,7 +41,7 @@ public final class SlotGranter {
   private long readBehindUpTo;
   private boolean moreBehind;
 
-  /// @param owners the names of the nodes that may make calls, this one first
+  /// @param owners the names of the nodes that may make calls, starting with this node
   public SlotGranter(
       SchedulerOptions options,
       JobStore.Reader reader,
@@ -57,14 +57,14 @@ public final class SlotGranter {
     this.tracing = tracing;
   }
 
-  /// A new epoch: no grant of an earlier one counts.
+  /// Starts a new epoch, in which earlier grants don't count.
   public void lead(long epoch) {
     this.epoch = epoch;
     asked.clear();
     behind.clear();
   }
 
-  /// From now on this epoch's slots are granted.
+  /// Starts granting slots in this epoch.
   public void begin(Instant now) {
     reader.grants().forEach(grant -> behind.add(grant.slot()));
     readBehindUpTo = Long.MIN_VALUE;
@@ -81,7 +81,7 @@ public final class SlotGranter {
         .forEach(grant -> ask(grant.slot()));
   }
 
-  /// What the log has granted, to whomever.
+  /// Returns all grants in the store, whichever nodes own them.
   public List<Grant> grants() {
     return reader.grants();
   }
@@ -90,27 +90,27 @@ public final class SlotGranter {
     return epoch;
   }
 
-  /// The slots that are open.
+  /// Returns the open slots.
   public List<Long> slots() {
     return streams.slots();
   }
 
-  /// As [SlotReader#passed].
+  /// See [SlotReader#passed].
   public boolean hasPassed(SlotEntry entry) {
     return streams.passed(entry);
   }
 
-  /// As [SlotReader#isAhead].
+  /// See [SlotReader#isAhead].
   public boolean isAhead(SlotEntry entry) {
     return streams.isAhead(entry);
   }
 
-  /// This node doesn't lead any more.
+  /// Forgets the open slots because this node is no longer the leader.
   public void follow() {
     streams.clear();
   }
 
-  /// The log has granted a slot.
+  /// Opens a slot that the log has granted.
   public void granted(Grant grant) {
     if (grant.epoch() == epoch) {
       Tracing.Granting granting = asked.remove(grant.slot());
@@ -121,14 +121,14 @@ public final class SlotGranter {
     }
   }
 
-  /// An entry was stored in a slot.
+  /// Requests the slot of a newly stored entry, if it is due and not granted yet.
   public void added(long slot, Instant now) {
     if (slot <= slots.of(now.plus(LEAD)) && streams.grant(slot) == null) {
       ask(slot);
     }
   }
 
-  /// Asks for what is due to be granted and closes what is over; returns when to call again.
+  /// Requests upcoming slots and closes finished ones. Returns when to call again.
   public Instant step(Instant now) {
     long current = slots.of(now);
     long last = slots.of(now.plus(LEAD));
@@ -158,7 +158,7 @@ public final class SlotGranter {
     return opening.isBefore(closing) ? opening : closing;
   }
 
-  /// The process stood still, or the clock was set: slots came and went that were never asked for.
+  /// Rescans for slots that were never requested because the process stalled or the clock jumped.
   private void jumped() {
     readBehindUpTo = moreBehind ? Math.min(readBehindUpTo, reached + 1) : reached + 1;
     moreBehind = true;

@@ -13,13 +13,13 @@ import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// The granted slots, each read from the store in due order, a page at a time.
+/// Reads the granted slots from the store in due order, one page at a time.
 ///
-/// A slot's `cursor` is the last entry that was read. An entry that is stored later either comes
-/// after the cursor, then the next page holds it, or before, then the caller must take it as it
-/// comes.
+/// A slot's `cursor` is the last entry that was read. Entries that are stored later are announced
+/// through the inbox. An entry after the cursor appears in a later page; the caller must take an
+/// entry before the cursor from its announcement.
 public final class SlotReader {
-  /// Entries read at once: big enough that reading costs little, small enough that a page takes a
+  /// The page size: large enough to make reading cheap, and small enough that a page takes only a
   /// few milliseconds.
   public static final int PAGE = 256;
 
@@ -34,7 +34,7 @@ public final class SlotReader {
     private final @Nullable TraceContext trace;
     private @Nullable SlotEntry cursor;
 
-    /// What was read ahead of the cursor; null: nothing.
+    /// The range that was read ahead of the cursor, or null if there is none.
     private @Nullable Stretch ahead;
 
     private boolean exhausted;
@@ -45,13 +45,13 @@ public final class SlotReader {
       this.trace = trace;
     }
 
-    /// Whether the cursor has reached `instant`, or there is nothing before it.
+    /// Returns whether the cursor has reached `instant`, or the slot has no unread entries.
     boolean isUpTo(Instant instant) {
       return exhausted || (cursor != null && !cursor.at().isBefore(instant));
     }
   }
 
-  /// A part of a slot: everything behind `from`, up to `to`.
+  /// A range of a slot, from `from` (exclusive) to `to` (inclusive).
   private record Stretch(SlotEntry from, SlotEntry to) {
     boolean has(SlotEntry entry) {
       return entry.compareTo(from) > 0 && entry.compareTo(to) <= 0;
@@ -62,7 +62,7 @@ public final class SlotReader {
     this.reader = reader;
   }
 
-  /// @param trace the span of the grant; null when it has none
+  /// @param trace the span of the grant, or null if it has none
   void open(Grant grant, @Nullable TraceContext trace) {
     streams.putIfAbsent(grant.slot(), new Stream(grant, trace));
   }
@@ -84,13 +84,13 @@ public final class SlotReader {
     return stream == null ? null : stream.grant;
   }
 
-  /// The span of the slot's grant.
+  /// Returns the span of the slot's grant.
   public @Nullable TraceContext trace(long slot) {
     Stream stream = streams.get(slot);
     return stream == null ? null : stream.trace;
   }
 
-  /// Notes a new entry; true when no page will hold it, so that the caller must take it.
+  /// Notes a new entry. Returns true if the cursor has passed it, so that the caller must take it.
   public boolean passed(SlotEntry entry) {
     Stream stream = streams.get(entry.slot());
     if (stream == null) {
@@ -103,8 +103,8 @@ public final class SlotReader {
     return false;
   }
 
-  /// The next page of the earliest of the slots from `first` to `last` that has unread entries;
-  /// empty when there is none.
+  /// Returns the next page of the earliest slot from `first` to `last` that has unread entries, or
+  /// an empty list if there is none.
   public List<DueJob> read(long first, long last, long maxBytes) {
     for (Stream stream : streams.tailMap(first).values()) {
       if (stream.grant.slot() > last) {
@@ -123,9 +123,9 @@ public final class SlotReader {
     return List.of();
   }
 
-  /// A page of what is due behind the instant that is being read, when that takes so long that the
-  /// cursor hasn't come to `since` yet; empty when it has, or when there is no more up to `until`.
-  /// All of it comes once more when the cursor gets there.
+  /// Returns a page of the entries after a burst, if the burst has kept the cursor from reaching
+  /// `since`. Returns an empty list if the cursor has reached it, or if nothing more is due by
+  /// `until`. These entries are read again when the cursor reaches them.
   public List<DueJob> readAhead(long slot, Instant since, Instant until, long maxBytes) {
     Stream stream = streams.get(slot);
     if (stream == null) {
@@ -141,7 +141,7 @@ public final class SlotReader {
           beginning(slot, stream.cursor == null ? since : stream.cursor.at().plusMillis(1));
       ahead = new Stretch(from, from);
     } else if (ahead.to.at().isBefore(since.minus(LATE))) {
-      // There is so much that reading ahead is late, too.
+      // Reading ahead has fallen behind as well, so skip to the present.
       ahead = new Stretch(ahead.from, beginning(slot, since));
     }
     List<DueJob> page =
@@ -154,18 +154,18 @@ public final class SlotReader {
     return new SlotEntry(slot, at, 0, at, 1);
   }
 
-  /// Whether [#readAhead] has passed a new entry that the cursor hasn't.
+  /// Returns whether [#readAhead] has passed a new entry that the cursor hasn't.
   public boolean isAhead(SlotEntry entry) {
     Stream stream = streams.get(entry.slot());
     return stream != null && stream.ahead != null && stream.ahead.has(entry);
   }
 
-  /// Some of what was read from the slots from `slot` on is wanted once more: none of them is over.
+  /// Keeps `slot` and all later slots open, because some of their entries must be read again.
   public void keep(long slot) {
     kept = slot;
   }
 
-  /// The next page behind `after` of what was read already; empty when there is no more.
+  /// Returns the next page between `after` and the cursor, or an empty list if there is none.
   public List<DueJob> reread(SlotEntry after, long maxBytes) {
     for (Stream stream : streams.tailMap(after.slot()).values()) {
       long slot = stream.grant.slot();
@@ -183,7 +183,7 @@ public final class SlotReader {
     return List.of();
   }
 
-  /// Counts the entries of a slot that were taken and aren't settled.
+  /// Adjusts the number of a slot's entries that are in memory and not settled.
   public void count(long slot, int change) {
     Stream stream = streams.get(slot);
     if (stream != null) {
@@ -191,7 +191,7 @@ public final class SlotReader {
     }
   }
 
-  /// Removes and returns the slots that ended before `end` and have nothing left.
+  /// Removes and returns the slots that ended before `end` and have no entries left.
   List<Grant> over(Instant end, Slots slots) {
     List<Grant> over = new ArrayList<>();
     for (Stream stream : streams.headMap(Math.min(kept, slots.of(end))).values()) {

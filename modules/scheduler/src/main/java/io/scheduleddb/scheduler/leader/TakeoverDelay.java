@@ -7,34 +7,32 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/// The wait of a new leader before it grants or starts anything, while an earlier holder of grants
-/// may still start calls.
+/// Delays a new leader's first grant and call while an earlier grant holder may still start calls.
 ///
-/// # Why
+/// # Length
 ///
-/// A deposed leader that doesn't know it yet starts calls until its fence closes, at most a fence
-/// window after the election of its successor. What a grant leaves uncertain is told by its time
-/// alone ([Grant#uncertainUntil]), so that time must come after the last such start: by the clock
-/// of the old leader, which may be ahead of ours by as much as clocks are allowed to be apart.
-/// Hence the window and that difference on top. To count what lies ahead as uncertain instead would
-/// drop, for jobs that asked for at most once, calls that were never made.
+/// A deposed leader keeps starting calls until its fence closes, at most one fence window after its
+/// successor's election. A new grant marks entries as uncertain by time alone
+/// ([Grant#uncertainUntil]), so the time of the grant must be later than the old leader's last
+/// start. That start was timed by the old leader's clock, which may be ahead of this node's. The
+/// delay is therefore the fence window plus the maximum clock skew. Treating the near future as
+/// uncertain instead would drop at-most-once calls that were never made.
 ///
-/// Grants that this node held alone need no such wait: the process that held them is dead, or is
-/// this one, whose calls of earlier epochs are held back by [DeliveryFence]. Nor do those that were
-/// given back. Where other nodes made calls for this one, this process knows how long they may
-/// still start some; after a restart nobody does.
+/// Released grants need no delay. Neither do grants that this node held alone: their process is
+/// either dead or this one, in which [DeliveryFence] blocks the calls of earlier epochs. If this
+/// process delegated calls, it knows how long the delegates may still start them. After a restart
+/// that is unknown, and the full delay applies.
 ///
 /// # A clock that was set back
 ///
-/// What this process started in an earlier epoch may lie ahead of its clock since then, and has to
-/// lie behind it as well. So after all else it waits until its clock shows more than it did, though
-/// not for longer than clocks are allowed to be apart.
+/// If the clock was set back, calls that this process started in an earlier epoch can appear to be
+/// in the future. After the main delay, it therefore waits until the clock passes its latest start,
+/// but no longer than the maximum clock skew.
 ///
-/// # Which clock
+/// # Measuring the delay
 ///
-/// The wait is counted by the steps' clock in short pieces, so that a clock that is set shortens or
-/// lengthens it by one piece at most: the sleep between two steps doesn't depend on what the clock
-/// shows.
+/// The delay is counted in short increments of the dispatcher's clock, so a clock change alters it
+/// by at most one increment. The sleep between two steps doesn't depend on that clock.
 public final class TakeoverDelay {
   private static final Duration PIECE = Duration.ofMillis(20);
 
@@ -45,7 +43,7 @@ public final class TakeoverDelay {
   private Duration leftForClock = Duration.ZERO;
   private Instant counted = Instant.MIN;
 
-  /// The latest instant at which this process was about to start calls.
+  /// The latest time at which this process was about to start calls.
   private Instant latest = Instant.EPOCH;
 
   public TakeoverDelay(SchedulerOptions options) {
@@ -53,9 +51,10 @@ public final class TakeoverDelay {
     this.wait = options.fenceWindow().plus(DeliveryFence.CLOCKS_APART);
   }
 
-  /// This node leads in `next`; `grants` are those that it finds.
+  /// Starts the delay for the epoch `next`.
   ///
-  /// @param helping for how long other nodes may still start calls that this process gave them
+  /// @param grants the grants in the store
+  /// @param helping how long delegates may still start calls that this process gave them
   public void begin(long next, List<Grant> grants, Duration helping, Instant now) {
     left = grants.stream().anyMatch(this::isOthers) ? wait : helping;
     leftForClock = DeliveryFence.CLOCKS_APART;
@@ -63,19 +62,19 @@ public final class TakeoverDelay {
     epoch = next;
   }
 
-  /// Calls may start at `now`.
+  /// Notes that calls may start at `now`.
   public void calling(Instant now) {
     latest = now.isAfter(latest) ? now : latest;
   }
 
-  /// Whether a process that isn't this one may still start calls under a grant.
+  /// Returns whether another process may still start calls under a grant.
   private boolean isOthers(Grant grant) {
     List<String> owners = grant.owners();
     boolean own = owners.equals(List.of(node)) || grant.epoch() == epoch;
     return !owners.isEmpty() && !own;
   }
 
-  /// Whether the wait is over at `now`; to be asked again after [#next] at the latest.
+  /// Returns whether the delay has ended. If not, call this again no later than [#next].
   public boolean isOver(Instant now) {
     Duration passed =
         now.isBefore(counted) ? Duration.ZERO : shorter(PIECE, Duration.between(counted, now));

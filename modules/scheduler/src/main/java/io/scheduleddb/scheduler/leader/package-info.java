@@ -1,2 +1,2 @@
-/// What else the leader does: it takes over, grants slots, and proposes what time brings about.
+/// The leader's other work: takeover, granting and reading slots, and periodic tasks.
 package io.scheduleddb.scheduler.leader;
