@@ -3,21 +3,20 @@ package io.scheduleddb.scheduler.coordination;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
-/// Whether a call may start: asked by the dispatcher before each, and by the courier once more when
-/// the connection stands, for connecting can take as long as the call may.
+/// Determines whether a call may start. The dispatcher checks it before each call. The courier
+/// checks it again once it has connected, because connecting can take as long as the call's
+/// timeout.
 ///
-/// # Why by epoch
-///
-/// That this node leads and a majority has said so lately is not enough for the second question.
-/// Between the two it may have lost the leadership and won it again, and in between another leader
-/// may have made the call, or answered `cancelled` for it. So a call may start only in the epoch
-/// under whose grant it was taken up.
+/// For the second check, it isn't enough that a majority has recently confirmed this node as the
+/// leader. Between the two checks, the node may have lost and regained the leadership, and another
+/// leader may have made the call or responded `cancelled` for it. A call may therefore start only
+/// in the epoch in which it was dispatched.
 public final class DeliveryFence {
-  /// How far the clocks of two successive leaders may be apart: each up to 500 ms from most
-  /// members, to the one side and to the other, and the half of a round trip in measuring it.
+  /// The maximum clock skew between two successive leaders. Each may differ from most members by
+  /// 500 ms, in opposite directions, and measuring that adds an error of half a round trip.
   public static final Duration CLOCKS_APART = Duration.ofMillis(1_250);
 
-  /// No epoch: this node doesn't lead.
+  /// The epoch while this node isn't the leader.
   private static final long NONE = -1;
 
   private final AppliedLog log = new AppliedLog();
@@ -30,13 +29,13 @@ public final class DeliveryFence {
     return log;
   }
 
-  /// Sets who knows whether a majority has confirmed the leadership lately.
+  /// Sets the check for whether a majority has recently confirmed the leadership.
   public void connect(BooleanSupplier confirmed) {
     this.confirmed = confirmed;
   }
 
-  /// As [io.scheduleddb.api.log.StateMachine#leading]: on the thread that tells it, not when the
-  /// dispatcher gets round to it.
+  /// Sets the epoch. Called directly from [io.scheduleddb.api.log.StateMachine#leading], without
+  /// waiting for the dispatcher.
   public void leading(long epoch) {
     this.epoch = epoch;
   }
@@ -45,13 +44,13 @@ public final class DeliveryFence {
     epoch = NONE;
   }
 
-  /// Nothing starts any more: this node stops.
+  /// Closes the fence permanently because this node is shutting down.
   public void shut() {
     shut = true;
   }
 
-  /// Whether a call of `epoch` may start now. The log is asked first: it says yes for an epoch only
-  /// after [#leading] was told of it. Any thread.
+  /// Returns whether a call of `epoch` may start now. The confirmation is checked first, because
+  /// the log confirms an epoch only after [#leading] was called for it. Thread-safe.
   public boolean isOpen(long epoch) {
     return !shut && confirmed.getAsBoolean() && this.epoch == epoch;
   }

@@ -4,15 +4,15 @@ import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import java.time.Duration;
 
-/// An attempt on its way.
+/// An attempt in flight.
 ///
-/// @param host what counts against the limit per host
+/// @param host the key for the per-host limit
 /// @param bytes the size of the payload
 /// @param fence the value of the `Scheduled-Fence` header
 /// @param recordedFence the value in the attempt's record; it differs only before log format 18
-/// @param epoch the epoch in which it was started; what comes back in a later one is of no use
-/// @param waited how long it stood in line
-/// @param paced whether its queue has a rate, so that it matters when its request is written
+/// @param epoch the epoch in which it started; a result that arrives in a later epoch is discarded
+/// @param waited how long it waited in its queue
+/// @param paced whether its queue has a rate limit, so that the time of its request matters
 public record InFlightAttempt(
     SlotEntry entry,
     Job job,
@@ -24,7 +24,7 @@ public record InFlightAttempt(
     Duration waited,
     boolean paced) {
 
-  /// The same once its call is over: without what that carried.
+  /// Returns a copy without the payload, for use after the call has ended.
   public InFlightAttempt over() {
     return new InFlightAttempt(
         entry, job.bare(), host, bytes, fence, recordedFence, epoch, waited, paced);

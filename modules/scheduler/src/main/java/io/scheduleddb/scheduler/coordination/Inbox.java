@@ -12,20 +12,20 @@ import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
-/// What has happened that the dispatcher must know, in order. Any thread puts, the dispatcher's
-/// takes.
+/// The dispatcher's ordered queue of events. Any thread can add a message; only the dispatcher's
+/// thread takes them.
 ///
-/// Messages that applying the log causes are put after the commit and in log order: the dispatcher
-/// relies on it to tell an entry that it knows already from a new one.
+/// Messages from the state machine are added after the commit and in log order. The dispatcher
+/// relies on this to distinguish a new entry from one that it has already read.
 public final class Inbox {
 
-  /// One thing that has happened.
+  /// An event for the dispatcher.
   public sealed interface Message {
-    /// This node leads, and has applied all of earlier terms. `since` is the time of the last of
-    /// it: what was logged later isn't known to any earlier leader.
+    /// This node is the leader and has applied all entries of earlier terms. `since` is the time of
+    /// the last such entry; no earlier leader has seen anything that was logged later.
     record Leading(long term, Instant since) implements Message {}
 
-    /// This node doesn't lead (any more).
+    /// This node is not, or is no longer, the leader.
     record Following() implements Message {}
 
     /// A slot was granted.
@@ -33,8 +33,8 @@ public final class Inbox {
 
     /// A slot entry was stored.
     ///
-    /// @param job of the entry; null when it is to be read again: of large ones, the thousands that
-    ///   a transaction may advance would fill the memory
+    /// @param job the entry's job, or null if it must be read again. Large jobs are omitted,
+    ///   because one transaction can advance thousands of them
     record Added(SlotEntry entry, @Nullable Job job) implements Message {
       private static final int MOST_CHARACTERS = 4_096;
 
@@ -46,28 +46,27 @@ public final class Inbox {
     /// A slot entry was removed: its attempt is settled, or no longer wanted.
     record Removed(SlotEntry entry) implements Message {}
 
-    /// The state or the spec of the job of a slot entry has changed, and the entry stays.
+    /// The state or spec of an entry's job has changed, and the entry remains.
     record Changed(SlotEntry entry) implements Message {}
 
-    /// A command that took a hold was applied, or never will be: the hold can go. Comes after the
-    /// effects of the command, so that an entry which it removed isn't started in between.
+    /// A command that took a lock was applied or never will be, so the lock can be released. This
+    /// follows the command's effects, so that an entry that it removed can't start in between.
     record Settled(Command command) implements Message {}
 
-    /// The log has applied what was to become of an entry in the place of a call. Comes after the
-    /// effects of that command.
+    /// The log has applied the command that was sent for an entry instead of a call. This follows
+    /// the command's effects.
     record Decided(SlotEntry entry) implements Message {}
 
-    /// A command of the dispatcher's own could not be logged; `term` is the one it was sent in.
+    /// A dispatcher command that was sent in `term` could not be logged.
     record Unsent(Command command, long term) implements Message {}
 
-    /// A command of the dispatcher's own can't be logged at all: a bug.
+    /// A dispatcher command can never be logged, which indicates a bug.
     record Broken(Command command, Throwable failure) implements Message {}
 
-    /// So many rows were purged: `all` when that was as many as were asked for, so that more may be
-    /// left.
+    /// Rows were purged. `all` is true if the purge reached its limit, so more rows may remain.
     record Purged(int rows, boolean all) implements Message {}
 
-    /// Something else is set for namespaces.
+    /// The settings of a namespace have changed.
     record NamespacesChanged() implements Message {}
 
     /// Deliveries were paused or resumed.
@@ -76,59 +75,57 @@ public final class Inbox {
     /// A calendar was stored or deleted.
     record CalendarsChanged(String name) implements Message {}
 
-    /// Single jobs may not stand where their calendars have them.
+    /// Individual jobs may need rescheduling because of a calendar change.
     record JobsBehind() implements Message {}
 
     /// The log has settled a command of the `CalendarRescheduler`.
     record Rescheduled(Command command, Reply reply) implements Message {}
 
-    /// Somebody waits for a queue that has room for him from `at` on.
+    /// A queue has waiting occurrences, and has capacity for them from `at` on.
     record Waiting(String queue, Instant at) implements Message {}
 
-    /// A job was paused, and goes on by itself at this instant.
+    /// A job was paused and resumes automatically at `until`.
     record Paused(Instant until) implements Message {}
 
-    /// The dispatcher has had a job paused, for this reason.
+    /// The dispatcher has paused a job for `reason`.
     record PausedFor(JobId job, @Nullable String reason) implements Message {}
 
-    /// Somebody is to be told something.
+    /// Notifications are waiting to be sent.
     record NoticesWait() implements Message {}
 
-    /// An occurrence that started has its successor, or needs none.
+    /// The job has advanced past an occurrence that started, or has no further occurrence.
     record Advanced(long job, Instant due) implements Message {}
 
     /// A call ended.
     ///
-    /// @param sent whether a byte of its request may have left
-    /// @param node the other node that made it; null: this one did
+    /// @param sent whether a byte of the request may have been sent
+    /// @param node the delegate that made the call, or null if this node did
     record Ended(InFlightAttempt flight, Attempt.Result result, boolean sent, @Nullable String node)
         implements Message {}
 
-    /// Another node was to make a call, and isn't heard of any more: it may have done so, and can't
-    /// start it any more.
+    /// The delegate of a call was lost. It may have made the call, but can no longer start it.
     record Lost(InFlightAttempt flight) implements Message {}
 
-    /// The connection of a call stood at `at`, and its request was written. Told of those alone
-    /// whose queue has a rate.
+    /// The request of a call was written at `at`. Only calls of rate-limited queues report this.
     record Sent(InFlightAttempt flight, Instant at) implements Message {}
 
-    /// A call was not made, because the fence was closed when its connection stood.
+    /// A call was not made, for example because the fence was closed once it had connected.
     record Withheld(InFlightAttempt flight) implements Message {}
 
-    /// The grants were given back.
+    /// The grants were released.
     record GrantsReleased() implements Message {}
 
     /// No new call may start.
     record Stop() implements Message {}
 
-    /// The grants are to be given back, whatever is under way.
+    /// The grants must be released, even if calls are in flight.
     record GiveBack() implements Message {}
   }
 
   private final ConcurrentLinkedQueue<Message> messages = new ConcurrentLinkedQueue<>();
   private volatile Runnable wake = () -> {};
 
-  /// Sets what to call when a message has come; it must be quick and callable from any thread.
+  /// Sets the callback for new messages, which must be fast and thread-safe.
   public void onMessage(Runnable wake) {
     this.wake = wake;
   }

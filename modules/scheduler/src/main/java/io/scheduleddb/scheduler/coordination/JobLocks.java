@@ -14,28 +14,24 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Which occurrences have an attempt on its way, and which jobs must not start another.
+/// Tracks which occurrences have an attempt in flight, and which jobs must not start another.
 ///
-/// # Why
+/// After the API responds with `cancelled`, no call of the job may start. After a replacement, no
+/// call may start with the old spec. But the dispatcher could start one between the proposal of the
+/// command and its application. So before the command is logged, the leader locks the job and
+/// writes the attempts in flight into the command. It does both atomically, so every start is
+/// either recorded or prevented. The dispatcher releases the lock after it has seen the command's
+/// effects.
 ///
-/// Cancel promises: when it answers "cancelled", no delivery starts afterwards; a replacement, that
-/// none starts as the old spec had it. Between the moment the leader proposes the cancel and the
-/// moment it is applied, the dispatcher could still start one. So the leader, before the command is
-/// logged, takes a hold on the job, and writes into the command what is on its way at that moment;
-/// both under one lock, so that a start is either seen or prevented. The dispatcher gives the hold
-/// back when it has seen what the command did.
-///
-/// # Locks
-///
-/// One, held for a few map operations. The proposer's thread takes holds, the dispatcher's thread
-/// starts and ends, any thread may ask.
+/// One monitor guards all state, and is held only for a few map operations. The proposer's thread
+/// locks jobs, the dispatcher's thread starts and ends attempts, and any thread may query.
 public final class JobLocks {
   /// The subject of a lock on all jobs.
   private static final Object ALL_JOBS = new Object();
 
-  /// Who holds a job (by its id) or a queue (by its name, a string): each hold belongs to the very
-  /// object that took it, so that one that is settled twice (given up, and applied after all)
-  /// doesn't give back the hold of another.
+  /// The holders of the lock on a job (by ID) or a queue (by name). Holders are compared by
+  /// identity, so a command that is settled twice (abandoned, then applied after all) can't release
+  /// the lock of an equal command.
   private final Map<Object, Set<Object>> held = new HashMap<>();
 
   private final Map<JobId, List<Instant>> inFlight = new HashMap<>();
@@ -43,12 +39,13 @@ public final class JobLocks {
   /// The latest planned start time of any attempt that was started.
   private Instant startedUntil = Instant.EPOCH;
 
-  /// Whether a command needs a hold while it is under way.
+  /// Returns whether a command needs a lock while it is in flight.
   public static boolean takes(Command command) {
     return subject(command) != null;
   }
 
-  /// Takes the hold that a command needs; returns the command with what is in flight filled in.
+  /// Takes the lock that a command needs. Returns the command with the attempts in flight filled
+  /// in.
   public synchronized Command prepare(Command command) {
     Command prepared = withInFlight(command);
     Object id = subject(prepared);
@@ -139,12 +136,12 @@ public final class JobLocks {
     return List.copyOf(inFlight.getOrDefault(id, List.of()));
   }
 
-  /// Takes a hold for `holder`.
+  /// Locks a job or queue for `holder`.
   public synchronized void hold(Object id, Object holder) {
     held.computeIfAbsent(id, _ -> Collections.newSetFromMap(new IdentityHashMap<>())).add(holder);
   }
 
-  /// Gives back the hold that a command took, if it still has it.
+  /// Releases the lock of a command, if it still holds it.
   public void release(Command command) {
     Object id = subject(command);
     if (id != null) {
@@ -152,7 +149,7 @@ public final class JobLocks {
     }
   }
 
-  /// Gives back the hold of `holder`, if it still has it.
+  /// Releases the lock of `holder`, if it still holds it.
   public synchronized void release(Object id, Object holder) {
     held.computeIfPresent(
         id,
@@ -162,7 +159,7 @@ public final class JobLocks {
         });
   }
 
-  /// Whether a command that concerns a job is under way.
+  /// Returns whether a job is locked.
   public synchronized boolean isHeld(JobId id) {
     return held.containsKey(id);
   }
@@ -172,7 +169,8 @@ public final class JobLocks {
     startedUntil = at.isAfter(startedUntil) ? at : startedUntil;
   }
 
-  /// Notes that an attempt starts; false, and no note, while the job is held, or its queue.
+  /// Marks an attempt as in flight. Returns false, and does nothing, if the job or its queue is
+  /// locked.
   public synchronized boolean start(JobId id, @Nullable String queue, Instant due) {
     if (held.containsKey(id) || (queue != null && held.containsKey(queue))) {
       return false;
@@ -202,12 +200,12 @@ public final class JobLocks {
     return inFlight.getOrDefault(id, List.of()).contains(due);
   }
 
-  /// Whether an attempt of another occurrence of the job is on its way.
+  /// Returns whether an attempt of another occurrence of the job is in flight.
   public synchronized boolean isInFlightBeside(JobId id, Instant due) {
     return inFlight.getOrDefault(id, List.of()).stream().anyMatch(other -> !other.equals(due));
   }
 
-  /// Forgets everything: this node delivers nothing any more, or starts anew.
+  /// Forgets all locks and attempts when the leadership changes.
   public synchronized void clear() {
     held.clear();
     inFlight.clear();

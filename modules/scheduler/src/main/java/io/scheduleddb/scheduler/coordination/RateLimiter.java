@@ -9,37 +9,34 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Has the calls of queues with a rate reach their receivers at that rate: in no span of its period
-/// do more of them arrive than it allows.
+/// Enforces a rate limit as the receiver sees it: no span of one period contains more arrivals than
+/// the rate allows.
 ///
-/// # Why instants that are as far apart as the rate says aren't enough
+/// Evenly spaced start times aren't enough. At 5 calls per second, the first and sixth calls are
+/// planned exactly one second apart. Each leaves a little late, because the log had to be written,
+/// the machine was busy or a connection had to be opened, and each then spends time on the network.
+/// If the first loses more time than the sixth, all six arrive within one second.
 ///
-/// With 5 calls in a second, the first and the sixth are to start exactly a second apart. Each sets
-/// out a little later than that: the log had to be written, the machine was busy, or a connection
-/// had to be made. And each is under way for another while. When the first loses more time than the
-/// sixth, all six arrive within a second.
-///
-/// So the log puts the instants a little farther apart than the rate says ([#gap]), and this node
-/// holds a call back as long as the one that is so many before it hasn't set out a period ago, and
-/// a little more for the network. When a call has set out is told twice: when it starts, and when
-/// its request is written, for the connection may take long in between.
+/// So the log spaces start times slightly further apart than the rate requires ([#gap]). In
+/// addition, at a rate of N calls per period, this class delays a call until one period, plus a
+/// margin for the network, after the Nth previous call was sent. A call's send time is noted when
+/// it starts and corrected when its request is written, because connecting can be slow.
 public final class RateLimiter {
-  /// By how much the log lengthens a period. A half is for networks, whose delay may vary by that
-  /// much; the other half is what a call may lose on its node without holding up others. Of a short
-  /// period it is a tenth.
+  /// How much the log lengthens a period, but at most a tenth of it. Half covers variation in
+  /// network delay, and half is the time that a call may lose on its node without delaying others.
   private static final Duration MARGIN = Duration.ofMillis(80);
 
   private static final int SHARE = 10;
 
-  /// So many calls are remembered of a queue. A rate of more is held by parts: 5 000 in a minute as
-  /// 1 000 in twelve seconds.
+  /// The maximum number of calls remembered per queue. A higher rate is enforced in parts: 5,000
+  /// per minute becomes 1,000 per 12 seconds.
   private static final int MOST = 1_000;
 
   private final Map<String, Course> queues = new HashMap<>();
   private final Map<SlotEntry, Start> starts = new HashMap<>();
   private final Map<SlotEntry, Course> waiting = new HashMap<>();
 
-  /// A call of a queue, and when it set out as far as is known.
+  /// A call and its best known send time.
   private static final class Start {
     private final Course course;
     private Instant at;
@@ -50,12 +47,13 @@ public final class RateLimiter {
     }
   }
 
-  /// The last calls of a queue, in the order of their starts. That needn't be the order of their
-  /// instants: one may have taken longer to connect than the next.
+  /// The latest calls of a queue, in the order in which they started. Their send times can be in a
+  /// different order, because one call may take longer to connect than the next.
   private static final class Course {
     private final Queue.Rate rate;
 
-    /// So many may fall into a period; one of them, and the one so many behind it, are `apart`.
+    /// At most this many calls fit into a period. Calls that many positions apart must be separated
+    /// by `apart`.
     private final int most;
 
     private final Duration apart;
@@ -77,7 +75,7 @@ public final class RateLimiter {
       newest.add(start);
     }
 
-    /// When the call may start that is the next, or has so many others before it.
+    /// Returns when a call may start if `before` other calls are waiting ahead of it.
     private Instant start(int before, Instant now) {
       int behind = newest.size() + before - most;
       return behind < 0 ? now : newest.get(Math.min(behind, newest.size() - 1)).at.plus(apart);
@@ -97,14 +95,14 @@ public final class RateLimiter {
     return share.compareTo(MARGIN) < 0 ? share : MARGIN;
   }
 
-  /// From one start to the next, as the log hands them out.
+  /// Returns the interval between the start times that the log assigns.
   public static Duration gap(Queue.Rate rate) {
     int parts = parts(rate);
     Duration period = rate.period().dividedBy(parts);
     return period.plus(margin(period)).dividedBy(rate.starts() / parts);
   }
 
-  /// When the call for an entry may start, which its queue has let go: now, or later.
+  /// Returns when the call for an entry that its queue has released may start: now or later.
   public Instant start(String queue, Queue.Rate rate, SlotEntry entry, Instant now) {
     Course course = queues.get(queue);
     if (course == null || !course.rate.equals(rate)) {
@@ -117,7 +115,7 @@ public final class RateLimiter {
     if (!next.isAfter(now)) {
       return now;
     }
-    // Each at its own instant, so that not all of them are looked at for one that may go.
+    // Give each entry its own time, so that they don't all wake up when only one may start.
     Instant start = waited ? next : course.start(course.waiting, now);
     course.waiting++;
     waiting.put(entry, course);
@@ -132,7 +130,7 @@ public final class RateLimiter {
     return course != null;
   }
 
-  /// The call for an entry starts.
+  /// Notes that the call for an entry starts.
   public void started(String queue, SlotEntry entry, Instant now) {
     Course course = queues.get(queue);
     if (course != null) {
@@ -142,8 +140,8 @@ public final class RateLimiter {
     }
   }
 
-  /// The request of a call was written at `at`. When so many others have started since that nobody
-  /// remembers it, it counts once more.
+  /// Notes that the request of a call was written at `at`. If later calls have already pushed it
+  /// out of the window, it is counted again.
   public void sent(SlotEntry entry, Instant at) {
     Start start = starts.remove(entry);
     if (start != null) {
@@ -154,17 +152,17 @@ public final class RateLimiter {
     }
   }
 
-  /// An entry is settled. Its call may be under way all the same, for a job that was deleted.
+  /// Notes that an entry is settled. Its call can still be in flight if the job was deleted.
   public void settled(SlotEntry entry) {
     stopsWaiting(entry);
   }
 
-  /// A call has ended, or wasn't made.
+  /// Notes that a call has ended or was not made.
   public void ended(SlotEntry entry) {
     starts.remove(entry);
   }
 
-  /// Another epoch begins.
+  /// Resets all rate limits for a new epoch.
   public void clear() {
     queues.clear();
     starts.clear();

@@ -15,20 +15,21 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// What the calls of the last hour came to. Each node learns it from the log, so each can tell what
-/// all have done. Any thread.
+/// Statistics on the calls of the last hour. Each node collects them from the log, so they cover
+/// the whole cluster. Thread-safe.
 public final class RecentDeliveries {
   private static final int MINUTES = 60;
 
-  /// Of a minute; the others are counted together with no name.
+  /// The maximum number of hosts per minute. Further hosts are counted together under an empty
+  /// name.
   private static final int HOSTS = 100;
 
-  /// Those that are told.
+  /// The number of hosts that are reported.
   private static final int SHOWN = 20;
 
   private final TreeMap<Long, Count> minutes = new TreeMap<>();
 
-  /// The last URL and its host: most calls go where the one before went.
+  /// Caches the host of the last URL, because consecutive calls usually have the same URL.
   private String lastUrl = "";
 
   private String lastHost = "";
@@ -38,7 +39,7 @@ public final class RecentDeliveries {
     private int calls;
     private int failed;
 
-    /// By the binary digits of the milliseconds that they were late.
+    /// A histogram of lateness, indexed by the bit length of the milliseconds.
     private final int[] late = new int[Long.SIZE + 1];
 
     private final Map<String, HostCount> hosts = new HashMap<>();
@@ -58,7 +59,7 @@ public final class RecentDeliveries {
     }
   }
 
-  /// A call to `url` has ended.
+  /// Counts a finished call to `url`.
   public synchronized void ended(String url, Attempt attempt) {
     Attempt.Result result = attempt.result();
     long minute = minute(result.endedAt());
@@ -108,7 +109,9 @@ public final class RecentDeliveries {
     }
   }
 
-  /// @param started when this node began to learn of calls
+  /// Returns the activity of the last hour.
+  ///
+  /// @param started when this node began collecting
   public synchronized Activity since(Instant started, Instant now) {
     long first = minute(now) - MINUTES + 1;
     List<Minute> told = new ArrayList<>();
@@ -144,7 +147,7 @@ public final class RecentDeliveries {
     return new Host(name, count.calls, count.failed, mean, count.error);
   }
 
-  /// The least power of two, in milliseconds, below which this share of the calls was late.
+  /// Returns a lateness percentile, rounded up to a power of two milliseconds.
   private static Duration late(Count count, double share) {
     long rest = (long) Math.ceil(count.calls * share);
     int digits = 0;

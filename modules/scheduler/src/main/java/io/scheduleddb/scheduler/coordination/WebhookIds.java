@@ -3,9 +3,10 @@ package io.scheduleddb.scheduler.coordination;
 import io.scheduleddb.api.job.JobId;
 import java.time.Instant;
 
-/// The id under which every attempt of an occurrence is sent: `<job id>@<due instant, epoch ms>`.
-/// Full stops of the job id are written `%2E`, because a webhook-id mustn't hold one (Standard
-/// Webhooks, "webhook-id"), and so is the slash behind a namespace, for whoever has it in a path.
+/// Builds the ID that all attempts of an occurrence share: `<job id>@<due instant, epoch ms>`.
+/// Periods in the job ID are encoded as `%2E`, because Standard Webhooks forbids them in a
+/// `webhook-id`. The slash after a namespace is encoded as `%2F`, so that the ID can be used in a
+/// path.
 public final class WebhookIds {
   private WebhookIds() {}
 

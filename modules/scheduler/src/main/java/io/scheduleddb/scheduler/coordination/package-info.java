@@ -1,2 +1,2 @@
-/// What the threads of log, services and dispatcher share.
+/// State that the state machine, the services and the dispatcher share across threads.
 package io.scheduleddb.scheduler.coordination;

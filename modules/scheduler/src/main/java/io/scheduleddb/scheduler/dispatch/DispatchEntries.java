@@ -114,7 +114,8 @@ final class DispatchEntries {
       return false;
     }
     if (!from.leadsTo(to)) {
-      Invariant.check(to != EntryState.IN_FLIGHT, "a call started for an entry in state " + from, entry);
+      Invariant.check(
+          to != EntryState.IN_FLIGHT, "a call started for an entry in state " + from, entry);
       Event.of("entry-misplaced")
           .with("from", from.name())
           .with("to", to.name())

@@ -215,7 +215,8 @@ public final class Dispatcher {
       case Inbox.Message.NoticesWait _ -> notices.look();
       case Inbox.Message.Unsent(Command command, long sentIn) -> unsent(command, sentIn, now);
       case Inbox.Message.Broken(Command command, Throwable failure) ->
-          throw new IllegalStateException("cannot append the command to the log: " + command, failure);
+          throw new IllegalStateException(
+              "cannot append the command to the log: " + command, failure);
       case Inbox.Message.Purged(int rows, boolean all) -> purged(rows, all, now);
       case Inbox.Message.NamespacesChanged _ -> departures.namespacesChanged();
       case Inbox.Message.CalendarsChanged _, Inbox.Message.JobsBehind _ -> rescheduler.look();

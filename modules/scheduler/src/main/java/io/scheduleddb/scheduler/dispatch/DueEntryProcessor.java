@@ -358,7 +358,8 @@ public final class DueEntryProcessor {
       }
       case DispatchDecision.Later(Instant at) -> entries.delay(entry, at);
       case DispatchDecision.Wait _ -> entries.block(entry);
-      case DispatchDecision.Deliver _ -> Invariant.check(false, "unexpected decision to deliver", entry);
+      case DispatchDecision.Deliver _ ->
+          Invariant.check(false, "unexpected decision to deliver", entry);
     }
   }
 

@@ -45,9 +45,7 @@ final class FailureReporter {
   /// Logs that the server has paused a job.
   void paused(JobId job, @Nullable String reason, Instant now) {
     if (pauses.takes(now)) {
-      Event.of("job-paused")
-          .with("job", job.value())
-          .warn(reason + ": the job is paused");
+      Event.of("job-paused").with("job", job.value()).warn(reason + ": the job is paused");
     }
   }
 

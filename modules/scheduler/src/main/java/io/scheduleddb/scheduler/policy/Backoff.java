@@ -7,13 +7,13 @@ import java.time.Instant;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// How long to pause after a failed attempt.
+/// Computes the delay after a failed attempt.
 public final class Backoff {
-  /// No receiver can put an attempt off for longer by `Retry-After`, unless the job's own
-  /// `max_backoff` allows it.
+  /// The longest delay that a receiver can request with `Retry-After`, unless the job's
+  /// `max_backoff` is longer.
   static final Duration MAX_RETRY_AFTER = Duration.ofHours(1);
 
-  /// A pause is shortened to no less than this part of it: else there would be ever shorter ones.
+  /// A delay is never divided by more than this. Otherwise the delays would keep getting shorter.
   private static final int LEAST_PART = 16;
 
   private final RandomGenerator random;
@@ -22,15 +22,15 @@ public final class Backoff {
     this.random = random;
   }
 
-  /// When the next attempt is to start, after so many failures; null when there is none.
+  /// Returns when the next attempt starts after `failures` failures, or null if no attempts remain.
   @Nullable Instant next(RetryPolicy policy, int failures, Attempt.Result result) {
-    // Who wants one attempt wants no other, also when the receiver only asks for patience.
+    // max_attempts = 1 means no retry, even after a 429 with Retry-After.
     return failures >= policy.maxAttempts() || policy.maxAttempts() == 1
         ? null
         : result.endedAt().plus(after(policy, Math.max(failures, 1), result));
   }
 
-  /// The pause after the attempt with this number, at least what the receiver asked for.
+  /// Returns the delay after the given attempt, extended to the receiver's `Retry-After`.
   Duration after(RetryPolicy policy, int attempt, Attempt.Result result) {
     long millis = jittered(policy, millis(policy, attempt));
     Duration asked = result.retryAfter();
@@ -41,15 +41,15 @@ public final class Backoff {
     return Duration.ofMillis(Math.max(millis, Math.min(asked.toMillis(), most)));
   }
 
-  /// A patient policy keeps half of each pause: else some short draws would use up the attempts
-  /// while the receiver is still away.
+  /// Applies jitter. A patient policy keeps at least half of each delay, so that a few short delays
+  /// can't use up the attempts while the receiver is still down.
   private long jittered(RetryPolicy policy, long millis) {
     long least = policy.isPatient() ? millis / 2 : 0;
     return policy.jitter() ? least + random.nextLong(millis - least + 1) : millis;
   }
 
-  /// A moment for one more attempt in the last quarter of the time up to `latest`, in place of a
-  /// pause that would end later; null when too little of that pause is left.
+  /// Returns a time for one more attempt in the last quarter of the period up to `latest`, to
+  /// replace a delay that would end later. Returns null if too little of that delay would remain.
   @Nullable Instant shortened(Duration pause, Instant now, Instant latest) {
     long left = Duration.between(now, latest).toMillis();
     return left * LEAST_PART < pause.toMillis()

@@ -5,40 +5,39 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What to do with an entry that is due.
+/// The action to take for a due entry.
 public sealed interface DispatchDecision {
   /// Make the call.
   record Deliver() implements DispatchDecision {}
 
-  /// Make the call when its turn comes: it is late.
+  /// Make the call through the catch-up queue, because it is late.
   ///
-  /// @param isPaced whether so many are to start in a second: an outage, a pause, a queue or a user
-  ///   left it behind. Otherwise more was due at once than could be started in time
+  /// @param isPaced whether the catch-up rate applies. It does if an outage, a pause, a queue or a
+  ///   user's request made the entry late, but not if a burst did
   record CatchUp(boolean isPaced) implements DispatchDecision {
-    /// Of one that is late; [DispatchRules] finds out why before anybody acts on it.
+    /// Creates a provisional decision. [DispatchRules] sets `isPaced` before returning it.
     CatchUp() {
       this(true);
     }
   }
 
-  /// Make the call when the occurrence before it is over, and schedule none until then.
+  /// Make the call after the previous occurrence has ended, and schedule no occurrence until then.
   record Wait() implements DispatchDecision {}
 
-  /// Look at it again at `at`: only then is a call surely over that an earlier holder may have
-  /// made.
+  /// Evaluate the entry again at `at`, for example when a call of an earlier leader has timed out.
   record Later(Instant at) implements DispatchDecision {}
 
-  /// Let it wait, in the log, for the earlier one to end; should another wait already, record it as
-  /// skipped for this `reason`. Go on at `nextDue`.
+  /// Park the entry in the log until the earlier occurrence ends. If a recurring job already has a
+  /// parked occurrence, record this one as skipped with `reason`. The job continues at `nextDue`.
   record Defer(String reason, @Nullable Instant nextDue) implements DispatchDecision {}
 
-  /// End the earlier ones for this `reason`, and make the call then.
+  /// End the earlier occurrences with `reason`, then make the call.
   record Replace(String reason) implements DispatchDecision {}
 
-  /// Record `outcome` for its occurrence and `others`, and go on at `nextDue`.
+  /// Record `outcome` for this occurrence and for `others`. The job continues at `nextDue`.
   record Skip(List<Instant> others, Outcome outcome, String reason, @Nullable Instant nextDue)
       implements DispatchDecision {
-    /// Of the entry's occurrence alone.
+    /// Returns a decision that affects only the entry's own occurrence.
     static Skip one(Outcome outcome, @Nullable String reason, @Nullable Instant nextDue) {
       return new Skip(List.of(), outcome, reason == null ? "" : reason, nextDue);
     }

@@ -23,7 +23,10 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Decides what to do with an entry that is due: deliver it, or record why not.
+/// Decides whether a due entry is delivered, waits, or ends without a call.
+///
+/// It reads the store, and remembers the lost and withheld calls of the current epoch. Dispatcher
+/// thread only.
 public final class DispatchRules {
   private final JobStore.Reader reader;
   private final DueTimes dues;
@@ -43,33 +46,32 @@ public final class DispatchRules {
     this.oneTimeOverlaps = new OneTimeOverlapRules(reader, holds, log);
   }
 
-  /// A new epoch: no earlier leader knows a job that was created after `since`, so none has started
-  /// it, although it may have been due before the slot was granted anew.
+  /// Starts a new epoch. Earlier leaders never saw a job that was created after `since`, so its
+  /// entries are certain even if they were due before their slot was granted again.
   public void lead(Instant since) {
     this.since = since;
     lost.clear();
     withheld.clear();
   }
 
-  /// Another node was to deliver an entry, and isn't heard of any more at `now`.
+  /// Marks an entry as uncertain because its delegate was lost at `now`.
   public void lost(SlotEntry entry, Instant now) {
     lost.put(entry, now);
   }
 
-  /// A call wasn't made after all. The job moves on to its next occurrence all the same, so this
-  /// one can't be missed any more.
+  /// Notes that a call was not made. Its job advances anyway, so the misfire policy no longer
+  /// applies to this occurrence.
   public void withheld(SlotEntry entry) {
     withheld.add(entry);
   }
 
-  /// The log has settled an entry.
+  /// Forgets an entry that the log has settled.
   public void settled(SlotEntry entry) {
     lost.remove(entry);
     withheld.remove(entry);
   }
 
-  /// From `now` on calls are made in this epoch; whatever an earlier leader started was started
-  /// before.
+  /// Notes that this epoch makes calls from `now` on. All calls of earlier leaders started before.
   public void begin(Instant now) {
     this.begun = now;
   }
@@ -79,7 +81,9 @@ public final class DispatchRules {
         || (grant.leavesUncertain(entry) && !job.createdAt().isAfter(since));
   }
 
-  /// @param ticket the place of the occurrence in line; null when it has none
+  /// Returns the decision for a due entry.
+  ///
+  /// @param ticket the occurrence's queue ticket, or null if it has none
   public DispatchDecision judge(
       SlotEntry entry, Job job, Grant grant, @Nullable QueueTicket ticket, Instant now) {
     DispatchDecision decision = decide(entry, job, grant, ticket, now);
@@ -91,9 +95,9 @@ public final class DispatchRules {
         : decision;
   }
 
-  /// Whether something else than a burst made an occurrence late: it became due before this epoch
-  /// made calls, and longer before than a failover takes; or it fell into a pause, or is made up
-  /// for.
+  /// Returns whether an occurrence is late for a reason other than a burst: it was already a
+  /// misfire when this epoch began making calls, it fell into a pause, or it is a backfill or
+  /// redelivery.
   private boolean isLeftBehind(SlotEntry entry, Job job) {
     return entry.at().isBefore(begun.minus(MisfireRules.GRACE))
         || entry.cause().origin().isRepair()
@@ -104,7 +108,7 @@ public final class DispatchRules {
       SlotEntry entry, Job job, Grant grant, @Nullable QueueTicket ticket, Instant now) {
     boolean isUp = ticket != null && ticket.stage() == QueueTicket.Stage.UP;
     boolean uncertain = isUncertain(entry, job, grant);
-    // One that calls nobody can be done once more, whatever became of it.
+    // An occurrence without a call is safe to repeat.
     if (uncertain && (job.spec().target().isCalled() || mayBeCalledTwice(job))) {
       boolean hasKey = isUp && job.spec().placement().key() != null;
       Instant over = hasKey ? callIsOver(entry, job) : now;
@@ -124,7 +128,7 @@ public final class DispatchRules {
     if (job.nextDue() != null && OverlapRules.isReplaced(entry, job, now)) {
       return skip(job, entry, Outcome.CANCELLED, OverlapRules.replacedBy(job.nextDue()));
     }
-    // One that lined up once more has another instant, but may have been delivered before.
+    // An entry that was queued again has a new start time, but may have been delivered before.
     boolean tried = uncertain || (ticket != null && ticket.tried());
     String exclusion = tried ? null : exclusion(entry, job);
     if (exclusion != null) {
@@ -139,7 +143,7 @@ public final class DispatchRules {
         && entry.cause().origin() == Origin.TRIGGERED
         && intent instanceof DispatchDecision.Skip(_, var outcome, _, _)
         && outcome == Outcome.SKIPPED) {
-      // Its receiver may have been called, before an earlier one went on after a pause.
+      // It may have been delivered before an earlier occurrence was resumed, so don't skip it.
       return oneTimeOverlaps.applyTo(job)
           ? new DispatchDecision.Defer(OverlapRules.STILL_OPEN, null)
           : new DispatchDecision.Wait();
@@ -152,35 +156,36 @@ public final class DispatchRules {
         : intent;
   }
 
-  /// Whether a job that calls nobody has to give up an uncertain occurrence all the same. It may
-  /// have had a URL before, and may get one again while the occurrence waits in the log, where
-  /// nothing says that it is uncertain.
+  /// Returns whether an uncertain occurrence must end as unknown even though its job has no URL.
+  /// The job may have had a URL before, and may get one again while the occurrence waits in the
+  /// log, which doesn't remember the uncertainty.
   private static boolean mayBeCalledTwice(Job job) {
     Policies policies = job.spec().policies();
     return policies.delivery() == Guarantee.AT_MOST_ONCE
         && (job.spec().placement().waits() || policies.overlap() == Policies.Overlap.QUEUE);
   }
 
-  /// What excludes an occurrence that was planned: a calendar has changed, and the job hasn't
-  /// followed it in time.
+  /// Returns what excludes a scheduled occurrence, or null if nothing does. This happens when a
+  /// calendar has changed and the job wasn't rescheduled in time.
   private @Nullable String exclusion(SlotEntry entry, Job job) {
     boolean planned = entry.isFirst() && entry.cause().origin() == Origin.SCHEDULED;
     if (!planned || job.spec().exclude().isNothing()) {
       return null;
     }
-    // What can't be told here was right where it was planned.
+    // If this node doesn't know the time zone, trust the node that scheduled the occurrence.
     return UnknownZones.known(() -> dues.exclusion(job.spec(), entry.due()));
   }
 
-  /// Others with its key mustn't start beside a call that an earlier holder has made, so that call
-  /// has to have ended first: at its timeout.
+  /// Returns when a possible earlier call for this entry has certainly timed out. Its concurrency
+  /// key must not pass to another occurrence before then.
   private Instant callIsOver(SlotEntry entry, Job job) {
     return lost.getOrDefault(entry, begun)
         .plus(job.spec().target().timeout())
         .plus(DeliveryFence.CLOCKS_APART);
   }
 
-  /// Policies were asked when it lined up. What is late goes behind what is on time.
+  /// Decides on an entry whose turn in its queue has come. The policies were applied when it was
+  /// queued, but a late entry still yields to on-time entries.
   private DispatchDecision waited(SlotEntry entry, Job job, Instant now) {
     if (entry.cause().origin().isRepair()) {
       return overlap(entry, job, now);
@@ -188,7 +193,7 @@ public final class DispatchRules {
     if (entry.cause().origin() == Origin.TRIGGERED
         && !oneTimeOverlaps.applyTo(job)
         && !(overlaps.judge(entry, job, now) instanceof DispatchDecision.Deliver)) {
-      // An earlier one has come since, at the end of a pause.
+      // A resumed job has produced an earlier occurrence in the meantime.
       return new DispatchDecision.Wait();
     }
     Duration late = Duration.between(job.spec().startOf(entry.due()), now);
@@ -196,13 +201,13 @@ public final class DispatchRules {
     return behind ? new DispatchDecision.CatchUp() : new DispatchDecision.Deliver();
   }
 
-  /// An occurrence that isn't dropped may still have to wait for an earlier one, or make way.
+  /// Decides on a first attempt by applying the misfire policy and then the overlap policy.
   private DispatchDecision first(SlotEntry entry, Job job, Instant now) {
     Outcome settled = outcome(entry, job);
     if (settled != null) {
       return skip(job, entry, settled, "it had its outcome already");
     }
-    // By a clock that lags behind by the job's offset nothing is late because of its jitter.
+    // Subtract the job's offset, so that jitter doesn't count as lateness.
     Instant nominal = now.minus(job.spec().offset());
     Duration late = Duration.between(entry.due(), nominal);
     boolean scheduled = entry.cause().origin() == Origin.SCHEDULED;
@@ -240,13 +245,13 @@ public final class DispatchRules {
         .toList();
   }
 
-  /// An occurrence that was cancelled before it was due has its outcome, and a job that was
-  /// replaced afterwards may come to the same instant.
+  /// Returns the recorded outcome of an occurrence, or null. An occurrence that was cancelled
+  /// before it was due has one, and a replacement of the job can produce the same instant again.
   private @Nullable Outcome outcome(SlotEntry entry, Job job) {
     return job.spec().schedule().recurring() ? reader.outcome(job.number(), entry.due()) : null;
   }
 
-  /// Where the job of an entry goes on.
+  /// Returns the due instant that follows an entry's occurrence, or null if there is none.
   public @Nullable Instant next(Job job, SlotEntry entry) {
     return job.spec().schedule().recurring() ? dues.after(job, entry.due(), 0) : null;
   }

@@ -18,8 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// When jobs are due, as this node reckons it: by whatever a schedule depends on. For the clock's
-/// side and for services; the log's side is told instants, and never asks.
+/// Computes when jobs are due, using this node's calendars and time zone data. The dispatcher and
+/// the services use it. The state machine never does: commands carry the computed instants.
 public final class DueTimes {
   private final CalendarCache calendars;
   private final DueSource source;
@@ -34,10 +34,10 @@ public final class DueTimes {
     this.source = source;
   }
 
-  /// Occurrences that one log entry records as missed; a longer outage takes several.
+  /// The maximum number of missed occurrences in one log entry. A longer outage takes several.
   public static final int MAX_AT_ONCE = 1_000;
 
-  /// The first due instant of a job after `after`; null when there is none.
+  /// Returns the first due instant after `after`, or null if there is none.
   public @Nullable Instant next(JobSpec spec, Instant after) {
     return source.search(spec, null).next(after);
   }
@@ -47,7 +47,7 @@ public final class DueTimes {
     return source.search(spec, null);
   }
 
-  /// The first `count` due instants of a job after `after`, fewer when it ends before.
+  /// Returns the first `count` due instants after `after`, or fewer if the schedule ends.
   public List<Instant> next(JobSpec spec, Instant after, int count) {
     List<Instant> all = new ArrayList<>(count);
     DueSource.Search search = source.search(spec, null);
@@ -58,18 +58,18 @@ public final class DueTimes {
     return all;
   }
 
-  /// Whether the schedule has an occurrence at this instant.
+  /// Returns whether the job has an occurrence at this instant.
   public boolean isDue(JobSpec spec, Instant at) {
     return isNamed(spec, at) && exclusion(spec, at) == null;
   }
 
-  /// Whether the schedule names this instant, excluded or not.
+  /// Returns whether the schedule matches this instant, ignoring exclusions.
   public boolean isNamed(JobSpec spec, Instant at) {
     return at.equals(ScheduleCalculator.next(spec, at.minusMillis(1)));
   }
 
-  /// Whether it is the first run of a job, which its user named, and not its schedule: it stays
-  /// where it is, whatever changes in what the schedule depends on.
+  /// Returns whether `at` is a first run that the user specified and the schedule doesn't match.
+  /// Rescheduling never moves such a run.
   public boolean isFirstRun(JobSpec spec, @Nullable Instant at) {
     return at != null
         && spec.schedule() instanceof Schedule.Cron
@@ -77,42 +77,42 @@ public final class DueTimes {
         && !isNamed(spec, at);
   }
 
-  /// What excludes an instant, as a user knows it; null when nothing does.
+  /// Returns what excludes an instant, in words for the user, or null if nothing does.
   public @Nullable String exclusion(JobSpec spec, Instant at) {
     return source.exclusion(spec, at);
   }
 
-  /// Whether a calendar excludes an instant, for jobs in this zone.
+  /// Returns whether a calendar excludes an instant for jobs in `zone`.
   public boolean excludes(String calendar, String zone, Instant at) {
     return calendars.excludes(calendar, zone, at);
   }
 
-  /// What [#reckoned] is to be given for what is reckoned from now on.
+  /// Returns the index for [#reckoned]. Read it before computing a due instant.
   public long index() {
     return calendars.index();
   }
 
-  /// The command as the log takes it when it says when a job with this spec is due.
+  /// Wraps a command that sets a job's next due instant, so that the log can detect a calendar
+  /// change since the instant was computed. A job without calendars needs no wrapper.
   ///
-  /// @param index as it was before that was reckoned
+  /// @param index the value of [#index] before the instant was computed
   public Command reckoned(long index, JobSpec spec, Command command) {
     return spec.exclude().calendars().isEmpty() ? command : new Command.Reckoned(index, command);
   }
 
-  /// The command that puts `next` in the place of a job's pending occurrence. It counts while the
-  /// job is as it was when that was reckoned: another schedule may be due at the same instant, and
-  /// go on elsewhere.
+  /// Returns the command that moves a job's pending occurrence to `next`. It applies only to the
+  /// revision that `next` was computed from, because another schedule could have the same pending
+  /// instant but a different successor.
   ///
-  /// @param index as for [#reckoned]
+  /// @param index see [#reckoned]
   public Command move(long index, Job job, @Nullable Instant next) {
     Command.Client move = new Command.RescheduleJob(job.id(), job.nextDue(), next, List.of());
     Precondition same = new Precondition.Revision(job.revision()).pinnedTo(job);
     return reckoned(index, job.spec(), new Command.Conditional(job.id(), same, move));
   }
 
-  /// Where a job goes on after `after` whose next occurrence is reckoned anew: at the first due
-  /// instant that isn't taken. An occurrence that was cancelled may have had it, or one that a user
-  /// triggered.
+  /// Returns the first due instant after `after` that no other occurrence has taken, for a job that
+  /// is being rescheduled. A cancelled or triggered occurrence may have taken an instant.
   public @Nullable Instant free(Job job, Instant after, JobStore.Reader reader) {
     DueSource.Search search = source.search(job.spec(), after);
     Instant next = search.next(after);
@@ -127,12 +127,12 @@ public final class DueTimes {
         || reader.entries(job.number()).stream().anyMatch(entry -> entry.due().equals(due));
   }
 
-  /// Whether there is a calendar of this name, as far as this node knows.
+  /// Returns whether this node has a calendar with this name.
   public boolean knows(String calendar) {
     return calendars.has(calendar);
   }
 
-  /// What has a job due at an instant, or stands against that.
+  /// Returns the reasons why a job is or isn't due at an instant.
   public List<Reason> grounds(JobSpec spec, Instant at) {
     List<Reason> grounds = new ArrayList<>(ScheduleCalculator.grounds(spec, at));
     Instant start = spec.bounds().start();
@@ -151,10 +151,10 @@ public final class DueTimes {
     return grounds;
   }
 
-  /// The occurrence after `due`; null when there is none, or the job has one already; `due` itself
-  /// when nobody here can tell ([UnknownZones]).
+  /// Returns the due instant after `due`, or null if the job has no further occurrence. Returns
+  /// `due` itself if this node doesn't know the job's time zone ([UnknownZones]).
   ///
-  /// @param passed occurrences since the job's newest that got no entry
+  /// @param passed the number of occurrences since the job's newest that have no entry
   public @Nullable Instant after(Job job, Instant due, int passed) {
     boolean recurring = job.spec().schedule().recurring();
     long most = job.spec().bounds().maxOccurrences();
@@ -162,7 +162,7 @@ public final class DueTimes {
     return !recurring || used ? null : UnknownZones.nextOr(due, () -> next(job.spec(), due));
   }
 
-  /// The due instants after the job's newest up to `now`, as many as one log entry takes.
+  /// Returns the due instants after `newest` up to `now`, at most [#MAX_AT_ONCE].
   List<Instant> since(Job job, Instant newest, Instant now) {
     List<Instant> passed = new ArrayList<>();
     Instant next = after(job, newest, 0);
@@ -176,9 +176,9 @@ public final class DueTimes {
     return passed;
   }
 
-  /// The due instants from `first` up to `until`, as many as one log entry takes, and the one that
-  /// follows: null when there is none, the last of them when nobody here can tell ([UnknownZones]).
-  /// However many occurrences the job may still have: what falls into a pause isn't counted.
+  /// Returns the due instants from `first` up to `until`, at most [#MAX_AT_ONCE], and their
+  /// successor. It ignores `max_occurrences`, because occurrences that fall into a pause don't
+  /// count.
   public Span span(JobSpec spec, Instant first, Instant until) {
     List<Instant> all = new ArrayList<>();
     DueSource.Search search = source.search(spec, until);
@@ -195,10 +195,13 @@ public final class DueTimes {
     return new Span(all, next);
   }
 
-  /// What [#span] finds.
+  /// The result of [#span].
+  ///
+  /// @param next the instant after `dues`; null if there is none, or the last of `dues` if this
+  ///   node doesn't know the job's time zone ([UnknownZones])
   public record Span(List<Instant> dues, @Nullable Instant next) {}
 
-  /// The due instants up to `now` that a job hasn't come to: nobody has delivered since its newest.
+  /// Returns the due instants up to `now` that a job hasn't reached because deliveries are behind.
   public List<Instant> passed(Job job, Instant now) {
     Instant newest = job.nextDue();
     boolean behind = newest != null && !newest.isAfter(now);

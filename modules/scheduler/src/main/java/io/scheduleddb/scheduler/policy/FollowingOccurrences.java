@@ -7,9 +7,9 @@ import io.scheduleddb.api.store.JobStore;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// What of a recurring job comes after one of its occurrences.
+/// Looks up the occurrences of a recurring job that follow a given one.
 public record FollowingOccurrences(JobStore.Reader reader, DueTimes dues) {
-  /// Whether a later occurrence is due at `now`, and waits for this one to be over.
+  /// Returns whether a later occurrence is due at `now` and is waiting for this one to end.
   boolean areWaiting(SlotEntry entry, Instant now) {
     return reader.entries(entry.job()).stream()
         .filter(other -> other.due().isAfter(entry.due()))
@@ -17,15 +17,15 @@ public record FollowingOccurrences(JobStore.Reader reader, DueTimes dues) {
         .anyMatch(other -> other.isParked() || (other.isFirst() && !other.at().isAfter(now)));
   }
 
-  /// When the next occurrence starts that hasn't started at `now`; null when none is to come, or
-  /// none before somebody resumes the job.
+  /// Returns the start time of the first occurrence after `now`, or null if there is none or the
+  /// job is paused.
   @Nullable Instant start(SlotEntry entry, Instant now) {
     Job job = reader.job(entry.job());
     Instant newest = job == null || job.status() == JobStatus.PAUSED ? null : job.nextDue();
     if (job == null || newest == null) {
       return null;
     }
-    // By a clock that lags behind by the job's offset an occurrence is due when it starts.
+    // Subtract the job's offset to compare with due instants, which don't include jitter.
     Instant nominal = now.minus(job.spec().offset());
     Instant next = newest.isAfter(nominal) ? newest : dues.after(job, nominal, 0);
     return next != null && next.isAfter(nominal) ? job.spec().startOf(next) : null;

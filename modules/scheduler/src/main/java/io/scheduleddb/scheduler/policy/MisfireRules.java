@@ -14,10 +14,10 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// What becomes of an occurrence that an outage left behind.
+/// Applies the misfire policy to occurrences that are overdue after an outage or a pause.
 public record MisfireRules(DueTimes dues) {
-  /// Up to this late an occurrence is late; beyond, an outage left it behind and the misfire policy
-  /// decides. Longer than a failover takes, so that one costs lateness only.
+  /// An occurrence that is later than this is a misfire. The value exceeds the duration of a
+  /// failover, so a failover only delays calls.
   public static final Duration GRACE = Duration.ofSeconds(10);
 
   public static final String LEFT_BEHIND = "left behind by an outage";
@@ -26,20 +26,20 @@ public record MisfireRules(DueTimes dues) {
     return late.compareTo(GRACE) > 0;
   }
 
-  /// Whether an occurrence that is late by `late` isn't to be delivered by any policy.
+  /// Returns whether an occurrence exceeds `misfire_max_age`, so that no policy delivers it.
   public static boolean isTooOld(Policies policies, Duration late) {
     Duration most = policies.misfireMaxAge();
     return most != null && isLeftBehind(late) && late.compareTo(most) > 0;
   }
 
-  /// Of a first attempt whose occurrence is left behind.
+  /// Decides on the first attempt of a misfired occurrence.
   ///
-  /// @param now without the job's offset
+  /// @param now the current time minus the job's offset
   DispatchDecision judge(SlotEntry entry, Job job, Instant now) {
     boolean recurring = job.spec().schedule().recurring();
     if (recurring && !entry.due().equals(job.nextDue())) {
-      // It had been started when the outage came, or has waited for an earlier one: the job has
-      // moved on.
+      // The job has already advanced: this occurrence had started before the outage, or has waited
+      // for an earlier one.
       return new DispatchDecision.Deliver();
     }
     if (isTooOld(job.spec().policies(), Duration.between(entry.due(), now))) {
@@ -48,15 +48,16 @@ public record MisfireRules(DueTimes dues) {
     return recurring ? recurring(entry, job, now) : once(job);
   }
 
-  /// Of the first occurrence that fell into a pause, which is over now: `misfire` is what its user
-  /// wants of all of them.
+  /// Decides on the first occurrence that fell into a pause that has ended.
+  ///
+  /// @param misfire the policy that the user chose for the occurrences of this pause
   DispatchDecision afterPause(SlotEntry entry, Job job, Misfire misfire) {
     return misfire == Misfire.FIRE_ALL || !entry.due().equals(job.nextDue())
         ? new DispatchDecision.CatchUp()
         : missed(entry, job, misfire, Objects.requireNonNull(job.pause()).until(), Pause.REASON);
   }
 
-  /// All that are too old end at once; the policy decides of the others.
+  /// Ends all occurrences that are too old at once. The policy decides on the others later.
   private DispatchDecision tooOld(SlotEntry entry, Job job, Instant now) {
     Policies policies = job.spec().policies();
     String reason = "older than misfire_max_age " + policies.misfireMaxAge();
@@ -82,8 +83,8 @@ public record MisfireRules(DueTimes dues) {
         : missed(entry, job, policy, now, LEFT_BEHIND);
   }
 
-  /// Drops what was due up to `until`: all of it, or all but the last. However many occurrences the
-  /// job may still have: what is missed isn't counted.
+  /// Drops the occurrences up to `until`: all of them, or all but the last. It ignores
+  /// `max_occurrences`, because missed occurrences don't count.
   private DispatchDecision missed(
       SlotEntry entry, Job job, Misfire policy, Instant until, String reason) {
     DueTimes.Span span = dues.span(job.spec(), entry.due(), until);
@@ -97,16 +98,16 @@ public record MisfireRules(DueTimes dues) {
             others.subList(0, others.size() - 1), Outcome.MISSED, reason, others.getLast());
   }
 
-  /// What is due of a job that is about to get another schedule.
+  /// The overdue occurrences of a job whose schedule is about to be replaced.
   ///
-  /// @param due instants that are to be delivered
-  /// @param missed those that the misfire policy drops
+  /// @param due the instants to deliver
+  /// @param missed the instants that the misfire policy drops
   public record Overdue(List<Instant> due, List<Instant> missed) {
     public static final Overdue NOTHING = new Overdue(List.of(), List.of());
   }
 
-  /// What a recurring job has to be brought to before it gets another schedule, by the rules of
-  /// [#judge]; null when it is further behind than one log entry takes.
+  /// Returns the occurrences that a recurring job must catch up on before its schedule is replaced,
+  /// by the rules of [#judge]. Returns null if they don't fit into one log entry.
   public @Nullable Overdue overdue(Job job, Instant now) {
     Instant newest = job.nextDue();
     boolean running = !job.status().isFinal() && job.status() != JobStatus.PAUSED;
@@ -126,14 +127,14 @@ public record MisfireRules(DueTimes dues) {
     return new Overdue(due.subList(0, left(job, due.size())), all.subList(0, dropped));
   }
 
-  /// How many of so many occurrences a job may have, its pending one included.
+  /// Returns how many of `wanted` occurrences `max_occurrences` allows, including the pending one.
   private static int left(Job job, int wanted) {
     long most = job.spec().bounds().maxOccurrences();
     return most == 0 ? wanted : Math.clamp(most - job.occurrences() + 1, 0, wanted);
   }
 
-  /// The due instants up to `now` that a job hasn't come to, because nobody has delivered since its
-  /// newest; as many as one log entry takes.
+  /// Returns the due instants up to `now` that a job hasn't reached because deliveries are behind,
+  /// as many as fit into one log entry.
   public List<Instant> passed(Job job, Instant now) {
     Overdue overdue = overdue(job, now);
     Instant newest = Objects.requireNonNullElse(job.nextDue(), now);
@@ -144,7 +145,7 @@ public record MisfireRules(DueTimes dues) {
             .toList();
   }
 
-  /// How many of `paused` instants that fell into a pause its user doesn't want.
+  /// Returns how many of the `paused` instants that fell into a pause the policy drops.
   private static int dropped(Misfire misfire, int paused) {
     return switch (misfire) {
       case SKIP -> paused;
@@ -153,7 +154,7 @@ public record MisfireRules(DueTimes dues) {
     };
   }
 
-  /// How many of these, the oldest first, the policies drop.
+  /// Returns how many of the instants in `all` the policies drop, starting with the oldest.
   private static int dropped(Policies policies, List<Instant> all, Instant now) {
     if (!isLeftBehind(Duration.between(all.getFirst(), now))) {
       return 0;

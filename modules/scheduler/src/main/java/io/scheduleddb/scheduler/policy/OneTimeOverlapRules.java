@@ -100,7 +100,7 @@ public record OneTimeOverlapRules(JobStore.Reader reader, JobLocks jobLocks, App
 
   /// Postpones a call while another call of the job is in flight. This covers the attempts that
   /// [#judge] lets through or never sees: retries, redeliveries, and attempts that waited in a
-  /// queue. A call whose helper was lost still counts as in flight, and its repetition doesn't
+  /// queue. A call whose delegate was lost still counts as in flight, and its repetition doesn't
   /// wait.
   DispatchDecision withoutOverlap(
       DispatchDecision decision, SlotEntry entry, Job job, Instant now) {

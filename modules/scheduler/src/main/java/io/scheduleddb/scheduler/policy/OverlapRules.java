@@ -14,32 +14,32 @@ import io.scheduleddb.scheduler.coordination.JobLocks;
 import java.time.Duration;
 import java.time.Instant;
 
-/// What becomes of an occurrence that is due while an earlier one of its job is open, that is, has
-/// an entry: started or not, or waiting for its next attempt.
+/// Applies the overlap policy to an occurrence that is due while an earlier one of its job is open.
+/// An occurrence is open while it has an entry: before its call, during it, or between attempts.
 ///
-/// # What makes up for the past
+/// # Backfills and redeliveries
 ///
-/// Occurrences that were backfilled or are redelivered wait for everything of their job that is
-/// due, and for each other, the oldest first, unless overlapping is allowed. The schedule doesn't
-/// look at them: none of its occurrences is lost because of one.
+/// Unless overlap is allowed, these wait for every due occurrence of their job, and run oldest
+/// first. Scheduled occurrences ignore them, so a backfill never causes one to be skipped.
 ///
-/// # Retries over hours
+/// # Long-running retries
 ///
-/// Under a patient policy ([RetryPolicy#isPatient]) an occurrence that waits for one of its later
-/// attempts is in nobody's way: it ends when another one is due, be it of the schedule or
+/// Under a patient policy ([RetryPolicy#isPatient]), an occurrence that is waiting for one of its
+/// later attempts blocks nothing. It ends when another occurrence is due, whether scheduled or
 /// triggered.
 ///
-/// # What an outage left behind
+/// # Backlog
 ///
-/// Such occurrences are all due at once. Under `fire_all` none of them is skipped, queued or
-/// replaced because of another: each waits for the one before it. For `replace` an occurrence
-/// counts as left behind when the misfire policy says so, because a call that hangs over a failover
-/// is to be replaced; for the others as soon as it is clear that we are late, and not the call
-/// before it. What fell into a pause and is to be delivered waits in the same way.
+/// After an outage, many occurrences are due at once. Under `fire_all`, each waits for the previous
+/// one instead of being skipped, queued or replaced. Under `replace`, only misfires count as
+/// backlog, so that a call that hangs across a failover is still replaced. Under the other
+/// policies, an occurrence counts as backlog as soon as the scheduler itself is clearly late.
+/// Occurrences that fell into a pause wait in the same way.
 public final class OverlapRules {
   public static final String STILL_OPEN = "an earlier occurrence was still open";
 
-  /// An occurrence that is judged later than this wasn't held up by the one before it, but by us.
+  /// An occurrence that is evaluated later than this was delayed by the scheduler, not by its
+  /// predecessor.
   private static final Duration PUNCTUAL = Duration.ofSeconds(1);
 
   private final JobStore.Reader reader;
@@ -52,7 +52,7 @@ public final class OverlapRules {
     this.holds = holds;
   }
 
-  /// Of a first attempt that is due at `now` at the latest.
+  /// Decides on the first attempt of an occurrence that is due.
   DispatchDecision judge(SlotEntry entry, Job job, Instant now) {
     Policies policies = job.spec().policies();
     Overlap wanted = entry.cause().requestedOverlap();
@@ -66,7 +66,7 @@ public final class OverlapRules {
           ? new DispatchDecision.Wait()
           : new DispatchDecision.Deliver();
     }
-    // By a clock that lags behind by the job's offset nothing is late because of its jitter.
+    // Subtract the job's offset, so that jitter doesn't count as lateness.
     Instant nominal = now.minus(job.spec().offset());
     return overlapping(entry, job, overlap, Duration.between(entry.due(), nominal), now);
   }
@@ -79,7 +79,7 @@ public final class OverlapRules {
     if (job.spec().retry().isPatient() && areResting(entry, job, now)) {
       return new DispatchDecision.Replace(replacedBy(entry.due()));
     }
-    // What a user wants to queue needs no place in the log: it doesn't hold up the schedule.
+    // A trigger that asks for `queue` waits in memory, because it doesn't hold up the schedule.
     boolean waits = overlap == Overlap.QUEUE && entry.cause().requestedOverlap() != null;
     boolean all = job.spec().policies().misfire() == Misfire.FIRE_ALL;
     boolean paused =
@@ -101,8 +101,8 @@ public final class OverlapRules {
     };
   }
 
-  /// Whether all that is open before an occurrence only waits for one more attempt of many, hours
-  /// later perhaps. Of the first few, which follow at once, it counts as under way.
+  /// Returns whether every earlier open occurrence is only waiting for a later retry, possibly
+  /// hours away. During its first few quick attempts, an occurrence still counts as running.
   private boolean areResting(SlotEntry entry, Job job, Instant now) {
     return reader.entries(entry.job()).stream()
         .filter(open -> open.due().isBefore(entry.due()))
@@ -115,7 +115,7 @@ public final class OverlapRules {
     return !open.isFirst() && !open.isParked() && (isLate(open) || !soon);
   }
 
-  /// Whether the attempts that follow each other at once are used up.
+  /// Returns whether the quick attempts are used up.
   private static boolean isLate(SlotEntry entry) {
     return entry.attempt() - entry.cause().before() > RetryPolicy.DEFAULT.maxAttempts();
   }
@@ -136,8 +136,8 @@ public final class OverlapRules {
         : late.compareTo(PUNCTUAL) > 0;
   }
 
-  /// Whether the job's newest occurrence is due and takes the place of an earlier one, which then
-  /// makes no attempt any more.
+  /// Returns whether the job's newest occurrence is due and replaces this earlier one, which then
+  /// makes no further attempt.
   static boolean isReplaced(SlotEntry entry, Job job, Instant now) {
     Instant newest = job.nextDue();
     Instant nominal = now.minus(job.spec().offset());

@@ -10,16 +10,20 @@ import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// When recurring jobs under a patient policy are tried again ([RetryPolicy#isPatient]): over hours
-/// or days, but never so that an occurrence is skipped because of an earlier one that fails.
+/// Schedules the retries of recurring jobs under a patient policy ([RetryPolicy#isPatient]).
+/// Retries can continue for hours or days, but are timed to end before the next occurrence starts,
+/// so that it isn't skipped.
+///
+/// The policy is recognized by its values and needs no log format. An older leader treats it as an
+/// ordinary policy.
 record RecurringRetryRules(Backoff backoff, FollowingOccurrences followers) {
-  /// What is to follow a failure.
+  /// The decision after a failed attempt.
   ///
-  /// @param at when the next attempt is to start; null: there is none
-  /// @param reason why there is none, when it isn't for the number of attempts
+  /// @param at when the next attempt starts, or null if there is none
+  /// @param reason why there is no next attempt, or null if the attempts are simply used up
   record Next(@Nullable Instant at, @Nullable String reason) {}
 
-  /// What is to follow an attempt, after so many `failures`.
+  /// Returns the decision after an attempt, given the number of `failures` so far.
   Next next(JobSpec spec, SlotEntry entry, int failures, Attempt.Result result) {
     Instant now = result.endedAt();
     if (entry.cause().origin().isRepair() || followers.areWaiting(entry, now)) {
@@ -47,8 +51,8 @@ record RecurringRetryRules(Backoff backoff, FollowingOccurrences followers) {
     return new Next(backoff.next(RetryPolicy.DEFAULT, made, result), null);
   }
 
-  /// An attempt at `at`, or earlier, that is over before the next occurrence starts, however long
-  /// the receiver takes; null when there is no time for one.
+  /// Returns `at`, or an earlier time, so that the attempt times out before the next occurrence
+  /// starts. Returns null if there is no such time.
   private @Nullable Instant before(
       Instant following, Instant at, JobSpec spec, Attempt.Result result) {
     Instant now = result.endedAt();
@@ -56,13 +60,13 @@ record RecurringRetryRules(Backoff backoff, FollowingOccurrences followers) {
     if (!at.isAfter(latest)) {
       return at;
     }
-    // What a receiver asked for isn't shortened.
+    // A delay that the receiver requested is never shortened.
     return result.retryAfter() == null && latest.isAfter(now)
         ? backoff.shortened(Duration.between(now, at), now, latest)
         : null;
   }
 
-  /// One of the first five attempts, which needn't be over by then.
+  /// Returns the time for one of the first five attempts, which may run past `following`.
   private @Nullable Instant soon(
       Instant following, int failures, JobSpec spec, Attempt.Result result) {
     Instant at = backoff.next(RetryPolicy.DEFAULT, failures, result);

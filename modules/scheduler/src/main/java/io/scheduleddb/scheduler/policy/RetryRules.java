@@ -11,11 +11,10 @@ import io.scheduleddb.api.log.Command.Verdict;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// What follows from the result of an attempt.
+/// Decides whether an attempt ends its occurrence or is retried.
 ///
-/// Which failures are retried is said by the job ([io.scheduleddb.api.job.RetryOn]); any other one
-/// ends the occurrence. A job that asked for at most once is only called again when no byte of the
-/// request was sent, whatever kept it from being sent.
+/// The job specifies which failures are retried ([io.scheduleddb.api.job.RetryOn]); any other
+/// failure is final. An at-most-once job is retried only if no byte of the request was sent.
 public final class RetryRules {
   private static final int GONE = 410;
 
@@ -30,7 +29,7 @@ public final class RetryRules {
     this.throttling = throttling;
   }
 
-  /// What follows from `result`.
+  /// Returns the verdict for `result`.
   ///
   /// @param sent whether a byte of the request may have reached the receiver
   public Verdict verdict(JobSpec spec, SlotEntry entry, Attempt.Result result, boolean sent) {
@@ -40,8 +39,8 @@ public final class RetryRules {
     }
     boolean spent = sent && spec.policies().delivery() == Guarantee.AT_MOST_ONCE;
     if (error == ErrorType.CANCELLED) {
-      // The server stopped: not the receiver's fault, so it is repeated even after the last
-      // attempt.
+      // The server shut down. That isn't the receiver's fault, so even the last attempt is
+      // repeated.
       return spent ? new Verdict.Final(Outcome.UNKNOWN) : new Verdict.Retry(result.endedAt());
     }
     if (spent || !spec.retry().on().includes(error, result.httpStatus())) {
@@ -58,8 +57,8 @@ public final class RetryRules {
         : new Verdict.Retry(at);
   }
 
-  /// Whether an attempt at `at` would come too late. One that makes up for the past would be too
-  /// old from the beginning.
+  /// Returns whether an attempt at `at` exceeds the policy's maximum age. Backfills and
+  /// redeliveries are exempt, because they would be too old from the start.
   private static boolean isTooOld(Instant at, RetryPolicy policy, SlotEntry entry) {
     return policy.maxAge() != null
         && !entry.cause().origin().isRepair()
@@ -70,7 +69,7 @@ public final class RetryRules {
     return new Verdict.Final(error == ErrorType.TIMEOUT ? Outcome.TIMEOUT : Outcome.FAILED, reason);
   }
 
-  /// Whether the receiver said that it is gone for good, and isn't asked again all the same.
+  /// Returns whether the receiver responded with 410 Gone and the attempt isn't retried.
   public static boolean isGone(Attempt.Result result, Verdict verdict) {
     return result.httpStatus() == GONE && verdict instanceof Verdict.Final;
   }

@@ -7,20 +7,20 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/// Receivers that ask for patience: they answer 429, and say for how long by `Retry-After`.
+/// Exempts attempts that got a 429 with `Retry-After` from the attempt limit. They are identified
+/// from the ledger, which stores `Retry-After` since log format 10.
 public record ThrottledReceivers(JobStore.Reader reader) {
   private static final int TOO_MANY_REQUESTS = 429;
 
-  /// For so long, from its first attempt on, an occurrence may be put off without losing an
-  /// attempt.
+  /// How long after an occurrence's first attempt the exemption applies.
   static final Duration LONGEST = Duration.ofDays(1);
 
-  /// Whether the receiver asked for patience.
+  /// Returns whether the receiver responded with 429 and `Retry-After`.
   static boolean isPutOff(Attempt.Result result) {
     return result.httpStatus() == TOO_MANY_REQUESTS && result.retryAfter() != null;
   }
 
-  /// How many attempts of an occurrence, up to the one that came to `result`, count as failures.
+  /// Returns how many attempts of an occurrence count as failures, including the one with `result`.
   int failures(SlotEntry entry, Attempt.Result result) {
     int before = entry.cause().before();
     int made = entry.attempt() - before;

@@ -12,17 +12,17 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Jobs whose time zone this node's data doesn't know, after a downgrade or because the node is the
-/// last to be upgraded.
+/// Handles jobs whose time zone is missing from this node's data, after a downgrade or because the
+/// node is the last to be upgraded.
 ///
-/// What such a job is due at is known, since it was reckoned elsewhere, but not what follows. So
-/// the occurrence takes its course, the job *stays* where it is (its next occurrence is given as
-/// the very same, which the log takes as that), and is paused for this reason: whoever looks at it
-/// finds out why, and resumes it once the leader knows the zone. Nothing else waits for it.
+/// The job's pending instant is known, because another node computed it, but its successor isn't.
+/// The occurrence therefore runs normally, and the job *stays*: the command gives the same instant
+/// as the next one, which the log accepts as a marker. The job is then paused with a reason, and a
+/// user resumes it once the leader knows the zone. Other jobs aren't affected.
 public final class UnknownZones {
   private UnknownZones() {}
 
-  /// What follows `due` as `reckoning` says; `due` itself when nobody here can tell.
+  /// Returns the result of `reckoning`, or `due` itself if the time zone is unknown.
   public static @Nullable Instant nextOr(Instant due, Supplier<@Nullable Instant> reckoning) {
     try {
       return reckoning.get();
@@ -31,7 +31,7 @@ public final class UnknownZones {
     }
   }
 
-  /// What `reckoning` says; null when nobody here can tell.
+  /// Returns the result of `reckoning`, or null if the time zone is unknown.
   static <T> @Nullable T known(Supplier<@Nullable T> reckoning) {
     try {
       return reckoning.get();
@@ -40,7 +40,7 @@ public final class UnknownZones {
     }
   }
 
-  /// Whether a job whose occurrence at `due` is followed by `next` stays where it is.
+  /// Returns whether `next` is the marker for a job that stays at `due`.
   public static boolean stays(Instant due, @Nullable Instant next) {
     return due.equals(next);
   }
@@ -54,9 +54,9 @@ public final class UnknownZones {
     return "the time-zone data of the node that delivers doesn't know " + zone(spec);
   }
 
-  /// What a user asked for, which needs the zone of `spec`.
+  /// Runs a computation for a user's request that needs the time zone of `spec`.
   ///
-  /// @throws ProblemException when this node's data doesn't know it
+  /// @throws ProblemException if this node doesn't know the zone
   public static <T extends @Nullable Object> T asked(JobSpec spec, Supplier<T> reckoning) {
     try {
       return reckoning.get();

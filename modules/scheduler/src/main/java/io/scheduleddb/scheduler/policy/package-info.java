@@ -1,2 +1,3 @@
-/// Decisions without side effects: misfires, overlaps, retries and due times.
+/// Decisions about misfires, overlap, retries and due times. These classes may read the store, but
+/// never write to it or send commands.
 package io.scheduleddb.scheduler.policy;

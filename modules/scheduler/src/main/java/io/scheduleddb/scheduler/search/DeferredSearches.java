@@ -23,10 +23,10 @@ import org.jspecify.annotations.Nullable;
 /// A search runs inline within an [InlineBudget]. Beyond that it throws [SearchDeferredException].
 /// The caller, which must not have changed anything yet, passes the exception to [#defer] and sets
 /// its work aside. The search then runs in the background, and the caller is resumed and repeats
-/// its decision, now with the answer at hand. Results accumulate per job until all its callers have
-/// called [#release], so each repetition gets further than the previous one.
+/// its decision, now with the result available. Results accumulate per job until all its callers
+/// have called [#release], so each repetition gets further than the previous one.
 ///
-/// Only the time at which an answer is available depends on the budget, never the answer.
+/// Only the time at which a result is available depends on the budget, never the result.
 public final class DeferredSearches implements DueSource {
   /// How long a finished search may wait for the dispatcher without falling behind the present.
   private static final Duration MARGIN = Duration.ofSeconds(1);

@@ -18,8 +18,8 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// What background searches have found out about one job. Valid until its schedule or one of its
-/// calendars changes. Immutable once [#of] has returned it.
+/// The results of background searches for one job. Valid until its schedule or one of its calendars
+/// changes. Immutable once [#of] has returned it.
 final class SearchResults {
   /// As many instants as one decision of the dispatcher needs.
   private static final int MAX_SERIES = 1_000;

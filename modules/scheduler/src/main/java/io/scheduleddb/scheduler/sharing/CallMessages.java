@@ -13,19 +13,19 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// What a helper and the leader tell each other: `Help` and `Work` of `link.proto`, and their
-/// bytes.
+/// The messages between a delegate and the leader, encoded as `Help` and `Work` of `link.proto`.
 final class CallMessages {
   private CallMessages() {}
 
-  /// A helper asks for calls.
+  /// A delegate's request for calls.
   ///
-  /// @param node its name
-  /// @param process a number that is drawn when it starts
-  /// @param places how many calls it makes at once
-  /// @param soon whether to answer at once, and not only when there is something to do
-  /// @param round higher each time that an answer was lost: those to earlier rounds don't count
-  /// @param kept the numbers of all calls that it has, told first in a round; else null
+  /// @param node the delegate's name
+  /// @param process a random number that the delegate generates at startup
+  /// @param places how many calls it can make concurrently
+  /// @param soon whether to respond immediately instead of waiting until there is work
+  /// @param round increases whenever a response is lost; responses to earlier rounds are ignored
+  /// @param kept in the first request of a round, the numbers of all calls that the delegate has;
+  ///   otherwise null
   record Ask(
       String node,
       long process,
@@ -35,18 +35,18 @@ final class CallMessages {
       @Nullable Set<Long> kept,
       List<Report> reports) {}
 
-  /// What came of a call.
+  /// The result of a delegated call.
   ///
-  /// @param result null: it wasn't made
-  /// @param sent whether a byte of its request may have left
+  /// @param result null if the call was not made
+  /// @param sent whether a byte of the request may have been sent
   record Report(long number, Attempt.@Nullable Result result, boolean sent) {}
 
-  /// The leader answers.
+  /// The leader's response.
   ///
-  /// @param lease for how many nanoseconds, counted from the asking, calls may be started
-  /// @param time what the leader's clock shows
-  /// @param orders calls to be made
-  /// @param aborted the numbers of calls to be broken off
+  /// @param lease how long calls may be started, in nanoseconds from when the request was sent
+  /// @param time the leader's current time
+  /// @param orders the calls to make
+  /// @param aborted the numbers of the calls to abort
   record Answer(
       DelegationSession session,
       long lease,
@@ -120,7 +120,7 @@ final class CallMessages {
     return new Report(number, result, sent);
   }
 
-  /// @param cipher seals calls with secrets in them
+  /// @param cipher encrypts calls that contain secrets
   static byte[] write(Answer answer, SecretCipher cipher) {
     ProtoWriter out = new ProtoWriter();
     out.number(1, answer.session.epoch());

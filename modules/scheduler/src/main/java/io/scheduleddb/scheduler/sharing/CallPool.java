@@ -24,15 +24,16 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// The calls that a leader lets other nodes make: helpers ask for them. Any thread.
+/// The calls that the leader offers to delegates, which poll for them. Thread-safe.
 final class CallPool {
-  /// How long a call waits for a helper before the leader makes it.
+  /// How long a call waits for a delegate before the leader makes it.
   private static final long PATIENCE = 250_000_000;
 
-  /// A helper takes so many at least, however many helpers there are.
+  /// The smallest share of the waiting calls that a delegate gets, however many delegates there
+  /// are.
   private static final int FEW = 8;
 
-  /// What one answer carries at most, unless a single call is larger.
+  /// The maximum payload size of one response, unless a single call is larger.
   private static final int MAX_LENGTH = 1 << 20;
 
   private final CallExchange exchange;
@@ -43,7 +44,7 @@ final class CallPool {
   private long epoch = CallExchange.NOBODY;
   private boolean stopping;
 
-  /// Until when helpers may start what they were given before this node ceased to lead.
+  /// Until when delegates may start the calls that they got before this node lost the leadership.
   private long startingUntil;
 
   private long numbers;
@@ -54,17 +55,17 @@ final class CallPool {
     this.clock = clock;
   }
 
-  /// This node leads.
+  /// Starts accepting calls as the leader of `epoch`.
   synchronized void lead(long epoch) {
     this.epoch = epoch;
   }
 
-  /// Lets helpers start no more calls.
+  /// Stops renewing the delegates' leases.
   synchronized void stop() {
     stopping = true;
   }
 
-  /// Whether a helper may still start a call that it has.
+  /// Returns whether a delegate may still start one of its calls.
   synchronized boolean isStarting() {
     long now = exchange.nanos();
     return helpers.all().anyMatch(helper -> helper.mayStart(now));
@@ -74,8 +75,8 @@ final class CallPool {
     return Math.max(0, startingUntil - exchange.nanos());
   }
 
-  /// This node doesn't lead any more, or shares nothing any more. What helpers do now, nobody hears
-  /// of.
+  /// Ends all delegation, for example because this node lost the leadership. The results of
+  /// delegated calls are no longer received.
   void end() {
     FollowUps next = new FollowUps();
     synchronized (this) {
@@ -93,8 +94,8 @@ final class CallPool {
     next.run();
   }
 
-  /// Offers a call to the helpers; null when none of them has room for it, or when fewer than
-  /// `busy` calls are with them.
+  /// Offers a call to the delegates. Returns null if none has capacity for it, or if fewer than
+  /// `busy` calls are shared.
   synchronized @Nullable SharedCall offer(Delivery delivery, Caller caller, int busy) {
     if (epoch == CallExchange.NOBODY || stopping || delivery.others().isEmpty()) {
       return null;
@@ -114,7 +115,7 @@ final class CallPool {
     return call;
   }
 
-  /// Breaks a call off, if it is still to be made, or under way at a helper.
+  /// Aborts a call that is waiting here or in flight at a delegate.
   void abort(SharedCall call) {
     FollowUps next = new FollowUps();
     synchronized (this) {
@@ -137,7 +138,7 @@ final class CallPool {
     return new Attempt.Result(now, now, 0, null, ErrorType.CANCELLED, "broken off", null);
   }
 
-  /// A helper reports, and asks for calls.
+  /// Handles a delegate's request, which reports results and asks for calls.
   CompletableFuture<byte[]> answer(Ask ask) {
     FollowUps next = new FollowUps();
     CompletableFuture<byte[]> answer = new CompletableFuture<>();
@@ -149,7 +150,7 @@ final class CallPool {
       DelegateNode helper = helpers.of(ask, epoch, now, before -> dismiss(before, next));
       if (!helper.heard(ask, now)) {
         return CompletableFuture.failedFuture(
-            new ProblemException(Problem.Kind.CONFLICT, "asked before an answer was lost"));
+            new ProblemException(Problem.Kind.CONFLICT, "the request belongs to an earlier round"));
       }
       ask.reports().forEach(report -> take(report, helper, next));
       if (ask.kept() != null) {
@@ -170,8 +171,8 @@ final class CallPool {
     return answer;
   }
 
-  /// Whether some call that waits can go to a helper now. It would ask again at once after an
-  /// answer that has none for it.
+  /// Returns whether a waiting call can go to this delegate now. An empty response would only make
+  /// it poll again immediately.
   private boolean isWorthAnswering(DelegateNode helper, long now) {
     return !waiting.isEmpty()
         && !stopping
@@ -191,7 +192,7 @@ final class CallPool {
     }
   }
 
-  /// What a helper doesn't have was in an answer that got lost.
+  /// Withdraws the calls that a delegate doesn't have, which were in a response that was lost.
   private static void recount(DelegateNode helper, Set<Long> kept, FollowUps next) {
     dismiss(helper, next);
     List<SharedCall> missing =
@@ -202,18 +203,17 @@ final class CallPool {
     }
   }
 
-  /// Ends the question that waits, if there is one, without giving it any calls: nobody hears the
-  /// answer any more.
+  /// Fails the delegate's pending request, if any, because it no longer waits for the response.
   private static void dismiss(DelegateNode helper, FollowUps next) {
     CompletableFuture<byte[]> held = helper.release();
     if (held != null) {
       next.add(() ->
           held.completeExceptionally(
-              new ProblemException(Problem.Kind.UNAVAILABLE, "nobody waits for this answer")));
+              new ProblemException(Problem.Kind.UNAVAILABLE, "the request was superseded")));
     }
   }
 
-  /// Gives the answer that waits, if there is one.
+  /// Responds to the delegate's pending request, if any.
   private void release(DelegateNode helper, FollowUps next) {
     CompletableFuture<byte[]> held = helper.release();
     if (held != null) {
@@ -223,7 +223,7 @@ final class CallPool {
   }
 
   private byte[] message(DelegateNode helper, FollowUps next) {
-    // Before the calls are asked whether they may start: then it is none of a later epoch.
+    // Read the lease before checking the calls' fences, so that it can't be from a later epoch.
     long lease = stopping ? 0 : exchange.confirmedFor();
     long now = exchange.nanos();
     List<Order> orders = lease > 0 ? orders(helper, now, next) : List.of();
@@ -260,9 +260,9 @@ final class CallPool {
     return orders;
   }
 
-  /// Hands out what waits, and gives up helpers that are gone.
+  /// Hands out waiting calls, and removes lost delegates.
   ///
-  /// @return what no helper has taken, and the leader has to make
+  /// @return the calls that no delegate took, which the leader must make
   List<SharedCall> step() {
     FollowUps next = new FollowUps();
     List<SharedCall> left = new ArrayList<>();
@@ -288,7 +288,7 @@ final class CallPool {
     helper.calls.clear();
   }
 
-  /// For how many nanoseconds there is nothing to do unless something happens.
+  /// Returns the time until the next step is needed, in nanoseconds, unless an event occurs first.
   synchronized long quiet() {
     if (!waiting.isEmpty()) {
       return PATIENCE;
@@ -297,6 +297,6 @@ final class CallPool {
   }
 
   private static ProblemException notLeading() {
-    return new ProblemException(Problem.Kind.UNAVAILABLE, "this node doesn't lead");
+    return new ProblemException(Problem.Kind.UNAVAILABLE, "this node is not the leader");
   }
 }

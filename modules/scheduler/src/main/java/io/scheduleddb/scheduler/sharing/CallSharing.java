@@ -15,10 +15,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 
-/// Has the nodes of a cluster make calls together: the leader decides of each when it starts, and
-/// records what came of it; who makes it is open.
+/// Distributes calls across the nodes of a cluster. The leader decides when each call starts and
+/// records its result, but any node can make it.
 public final class CallSharing {
-  /// Of all places for calls, the part that a leader uses before others help it.
+  /// The leader starts delegating when its calls in flight reach the maximum divided by this.
   private static final int FEW = 64;
 
   private final CallExchange exchange;
@@ -28,8 +28,8 @@ public final class CallSharing {
   private final DelegatedCallRunner helping;
   private boolean leads;
 
-  /// @param own makes the calls of this node
-  /// @param cipher seals what is secret on its way to another node
+  /// @param own makes this node's calls
+  /// @param cipher encrypts secrets that are sent to another node
   public CallSharing(
       SchedulerOptions options,
       CallExchange exchange,
@@ -51,12 +51,12 @@ public final class CallSharing {
             new DelegatedCallRunner.Self(node, process, options.maxInFlight()));
   }
 
-  /// Has each call made by this node or by another one. Any thread.
+  /// Returns the thread-safe courier that makes each call on this node or on a delegate.
   public Courier courier() {
     return courier;
   }
 
-  /// Who may make calls while this node leads: itself first.
+  /// Returns the nodes that may make calls while this node is the leader, starting with this node.
   public List<String> owners() {
     List<String> owners = new ArrayList<>();
     owners.add(node);
@@ -64,7 +64,7 @@ public final class CallSharing {
     return owners;
   }
 
-  /// For how long other nodes may still start calls that this one gave them when it led last.
+  /// Returns how long delegates may still start calls from this node's previous term as leader.
   public Duration stillStarting() {
     return Duration.ofNanos(pool.stillStarting());
   }
@@ -79,28 +79,28 @@ public final class CallSharing {
     pool.end();
   }
 
-  /// This node starts no more calls, neither its own nor those of others, and has none started.
+  /// Stops starting calls for the leader, and stops delegates from starting this node's calls.
   public void stop() {
     pool.stop();
     helping.stop();
   }
 
-  /// Whether another node may still start a call that it was given before.
+  /// Returns whether a delegate may still start a call that it already has.
   public boolean isStarting() {
     return pool.isStarting();
   }
 
-  /// Whether this node has told the leader what came of all that it was to do for it.
+  /// Returns whether this node has reported the results of all its delegated calls to the leader.
   public boolean isDone() {
     return helping.isDone();
   }
 
-  /// How many calls this node makes for the leader.
+  /// Returns the number of calls that this node is making for the leader.
   public int forLeader() {
     return helping.calls();
   }
 
-  /// Does what can be done now; returns when to call again at the latest.
+  /// Does the work that is ready, and returns the latest time to call again.
   public Instant step(Instant now) {
     long quiet;
     if (leads) {
@@ -113,13 +113,14 @@ public final class CallSharing {
     return quiet == Long.MAX_VALUE ? Instant.MAX : now.plusNanos(quiet);
   }
 
-  /// Answers another node that makes calls for this one. Any thread.
+  /// Handles a delegate's request. Thread-safe.
   public CompletableFuture<byte[]> answer(byte[] message) {
     try {
       return pool.answer(CallMessages.readAsk(message));
     } catch (UnreadableMessageException e) {
       return CompletableFuture.failedFuture(
-          new ProblemException(Problem.Kind.INVALID_REQUEST, "not understood: " + e.getMessage()));
+          new ProblemException(
+              Problem.Kind.INVALID_REQUEST, "malformed request: " + e.getMessage()));
     }
   }
 }

@@ -8,26 +8,26 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// A node that makes calls for this one, as this one knows it. Not thread-safe.
+/// The leader's view of a node that makes calls for it. Times are in nanoseconds. Not thread-safe.
 final class DelegateNode {
-  /// How long a helper that has nothing to do waits for an answer.
+  /// How long the request of an idle delegate waits for a response.
   private static final long IDLE = 10_000_000_000L;
 
-  /// The same for one that needs to be told that it may still start calls.
+  /// How long a request waits if the delegate has calls and needs its lease renewed.
   static final long RENEWAL = 500_000_000L;
 
-  /// Whoever hasn't been heard for so long isn't there.
+  /// A delegate that has been silent for this long gets no new calls.
   private static final long SILENCE = 1_000_000_000L;
 
-  /// Whoever hasn't been heard for so long won't be. A node that is short of processor time may be
-  /// silent for longer than it may start calls, and still report all that it has made.
+  /// A delegate that has been silent for this long is lost. This is longer than a lease, because a
+  /// node that is short of CPU can be silent past its lease and still report its results.
   private static final long GONE = 4_000_000_000L;
 
   final String node;
   final long process;
   final DelegationSession session;
 
-  /// The calls that it has.
+  /// Its calls, by number.
   final Map<Long, SharedCall> calls = new HashMap<>();
 
   private List<Long> aborted = new ArrayList<>();
@@ -35,10 +35,10 @@ final class DelegateNode {
   private int places;
   private long heard;
 
-  /// Until when it may start calls.
+  /// The end of its lease.
   private long leased;
 
-  /// An answer that waits for something to say.
+  /// The response to a request that is waiting for work.
   private @Nullable CompletableFuture<byte[]> held;
 
   private long heldSince;
@@ -50,7 +50,7 @@ final class DelegateNode {
     this.leased = now;
   }
 
-  /// Notes that it has asked; false when it doesn't wait for the answer any more.
+  /// Notes a request. Returns false if the request is from an earlier round.
   boolean heard(Ask ask, long now) {
     if (ask.round() < round) {
       return false;
@@ -61,32 +61,32 @@ final class DelegateNode {
     return true;
   }
 
-  /// How many more calls it takes.
+  /// Returns how many more calls it can take.
   int free(long now) {
     return held != null || now - heard < SILENCE ? places - calls.size() : 0;
   }
 
-  /// An answer goes out.
+  /// Extends its lease when a response is sent.
   void leased(long until) {
     leased = Math.max(leased, until);
   }
 
-  /// Whether the same process asks as before.
+  /// Returns whether a request comes from this delegate's process.
   boolean is(Ask ask) {
     return node.equals(ask.node()) && process == ask.process();
   }
 
-  /// Whether it may start a call that it has.
+  /// Returns whether it may still start one of its calls.
   boolean mayStart(long now) {
     return !calls.isEmpty() && now - leased < 0;
   }
 
-  /// Until when it may start a call that it has.
+  /// Returns until when it may start one of its calls, or 0 if it has none.
   long startsUntil() {
     return calls.isEmpty() ? 0 : leased;
   }
 
-  /// Whether it can't start any call that it has, and says nothing.
+  /// Returns whether its lease has expired and it has been silent for too long.
   boolean isGone(long now) {
     return held == null && now - leased >= 0 && now - heard >= GONE;
   }
@@ -96,7 +96,8 @@ final class DelegateNode {
     heldSince = now;
   }
 
-  /// The answer that waits, which is the caller's to give from now on; null when there is none.
+  /// Removes and returns the pending response, which the caller must complete; null if there is
+  /// none.
   @Nullable CompletableFuture<byte[]> release() {
     CompletableFuture<byte[]> answer = held;
     held = null;
@@ -107,7 +108,7 @@ final class DelegateNode {
     return held != null;
   }
 
-  /// When the answer that waits is due at the latest.
+  /// Returns the deadline of the pending response.
   long heldUntil() {
     return heldSince + (calls.isEmpty() ? IDLE : RENEWAL);
   }
@@ -116,7 +117,7 @@ final class DelegateNode {
     aborted.add(number);
   }
 
-  /// What it is still to be told to break off.
+  /// Removes and returns the numbers of the calls that it must be told to abort.
   List<Long> takeAborted() {
     List<Long> all = aborted;
     aborted = new ArrayList<>();

@@ -9,22 +9,22 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// The nodes that make calls for this one. Not thread-safe.
+/// The leader's delegates. Not thread-safe.
 ///
-/// A node that has started anew knows nothing of the calls of the process before. Which of two
-/// processes is the newer one can't be told: a question can come late, from one that has ended. So
-/// the calls of both are kept until they can't be started any more.
+/// A restarted node knows nothing about the calls of its previous process. The leader can't
+/// determine which of two processes is newer, because a request from a dead process can arrive
+/// late. It therefore keeps the calls of both until their leases expire.
 final class DelegateNodes {
   private final Map<String, DelegateNode> asking = new HashMap<>();
 
-  /// Those from whose nodes another process has asked since.
+  /// The delegates whose node has since sent a request from another process.
   private final List<DelegateNode> replaced = new ArrayList<>();
 
   private long sessions;
 
-  /// Who asks.
+  /// Returns the delegate that sent a request.
   ///
-  /// @param dismiss ends the question of another process of the same node
+  /// @param dismiss fails the pending request of another process of the same node
   DelegateNode of(Ask ask, long epoch, long now, Consumer<DelegateNode> dismiss) {
     DelegateNode known = asking.get(ask.node());
     if (known != null && known.is(ask)) {
@@ -46,18 +46,18 @@ final class DelegateNodes {
     return helper;
   }
 
-  /// One for each node.
+  /// Returns the current delegate of each node.
   Collection<DelegateNode> asking() {
     return asking.values();
   }
 
-  /// All that may have calls.
+  /// Returns all delegates that may have calls.
   Stream<DelegateNode> all() {
     return Stream.concat(asking.values().stream(), replaced.stream());
   }
 
-  /// Whether any of them has a call. Like [#removeGone] it runs in every step of the dispatcher,
-  /// where a stream would cost more than the work.
+  /// Returns whether any delegate has a call. Like [#removeGone], this runs in every dispatcher
+  /// step, where a stream would cost more than the work itself.
   boolean haveCalls() {
     return haveCalls(asking.values()) || haveCalls(replaced);
   }
@@ -71,7 +71,7 @@ final class DelegateNodes {
     return false;
   }
 
-  /// Removes those that won't be heard of any more, and returns them.
+  /// Removes and returns the lost delegates.
   List<DelegateNode> removeGone(long now) {
     List<DelegateNode> gone = new ArrayList<>();
     for (DelegateNode helper : asking.values()) {

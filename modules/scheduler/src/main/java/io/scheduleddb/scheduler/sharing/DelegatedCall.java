@@ -6,14 +6,14 @@ import io.scheduleddb.scheduler.sharing.CallMessages.Order;
 import io.scheduleddb.scheduler.sharing.CallMessages.Report;
 import java.time.Duration;
 
-/// A call that this node makes for the leader. Any thread.
+/// A call that this node makes for the leader. Thread-safe.
 final class DelegatedCall implements Courier.Caller {
   private final DelegatedCallRunner helping;
   private final DelegationSession session;
   private final Order order;
 
-  /// By how much the clock of the leader is ahead. As little as it can be: the answer with the
-  /// order took some time. So no call seems to start before it was handed over.
+  /// How far the leader's clock is ahead. This is a lower bound, because the response took time to
+  /// arrive. Even so, no call appears to start before it was delegated.
   private final Duration ahead;
 
   private final EarlyAbort early = new EarlyAbort();

@@ -25,26 +25,26 @@ import java.util.Set;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
-/// Makes calls for the leader while this node follows one: asks it for them, and tells it what came
-/// of them.
+/// Makes calls for the leader while this node is a follower: polls for calls and reports their
+/// results. Thread-safe.
 ///
-/// One question waits at the leader until there is something to do; another, which is answered at
-/// once, brings what has ended meanwhile. So results go in batches, the larger the busier both are.
-/// Any thread.
+/// One request is a long poll that waits at the leader until there is work. A second request, which
+/// gets an immediate response, carries the results collected since the last one. Results therefore
+/// travel in batches that grow with the load.
 final class DelegatedCallRunner {
-  /// Longer than a leader lets a helper wait.
+  /// Longer than the leader holds a long poll.
   private static final Duration IDLE_PATIENCE = Duration.ofSeconds(15);
 
   private static final Duration PATIENCE = Duration.ofSeconds(2);
 
-  /// How long not to ask: when the leader lets nobody start calls just now, after a failure, and
-  /// when the two don't understand each other.
+  /// The delays before the next request, in nanoseconds: when the leader gave no lease, after a
+  /// failure, and when the two nodes are incompatible.
   private static final long MOMENT = 20_000_000;
 
   private static final long PAUSE = 250_000_000;
   private static final long LONG_PAUSE = 10_000_000_000L;
 
-  /// What one question tells of at most.
+  /// The maximum number of results per request.
   private static final int MAX_REPORTS = 1_000;
 
   private final CallExchange exchange;
@@ -55,7 +55,7 @@ final class DelegatedCallRunner {
   private final Map<Long, DelegatedCall> calls = new HashMap<>();
   private List<DelegatedCall> unstarted = new ArrayList<>();
 
-  /// What came of calls: what the leader is told by the question under way, and the rest.
+  /// The results in the request that is in flight, and those that haven't been sent yet.
   private final List<Report> told = new ArrayList<>();
 
   private final List<Report> untold = new ArrayList<>();
@@ -65,20 +65,20 @@ final class DelegatedCallRunner {
   private boolean idleAsked;
   private boolean soonAsked;
 
-  /// Higher after each lost answer.
+  /// Increases after each lost response.
   private long round;
 
-  /// Whether the leader is still to be told which calls this node has, in this round.
+  /// Whether the list of this node's calls still has to be sent in this round.
   private boolean uncounted;
 
   private long pausedUntil;
   private boolean stopping;
   private volatile @Nullable RuntimeException broken;
 
-  /// Who helps.
+  /// The identity of this delegate.
   ///
-  /// @param process a number that no other process of this node has
-  /// @param places how many calls it makes at once
+  /// @param process a number that is unique among the processes of this node
+  /// @param places how many calls it can make concurrently
   record Self(String node, long process, int places) {}
 
   private record Question(long leader, long asked, Ask ask) {
@@ -96,12 +96,12 @@ final class DelegatedCallRunner {
     this.self = self;
   }
 
-  /// Takes no more calls, and starts none that it has.
+  /// Stops accepting calls, and starts none of those that it already has.
   synchronized void stop() {
     stopping = true;
   }
 
-  /// Whether the leader knows what came of all calls.
+  /// Returns whether the leader has the results of all calls.
   synchronized boolean isDone() {
     return calls.isEmpty() && untold.isEmpty() && told.isEmpty();
   }
@@ -110,16 +110,16 @@ final class DelegatedCallRunner {
     return calls.size();
   }
 
-  /// For how many nanoseconds there is nothing to do unless something happens.
+  /// Returns the time until the next step is needed, in nanoseconds, unless an event occurs first.
   synchronized long quiet() {
     return leader == CallExchange.NOBODY || !isUrgent()
         ? Long.MAX_VALUE
         : Math.max(MOMENT, pausedUntil - exchange.nanos());
   }
 
-  /// Asks what is to be asked now.
+  /// Sends the requests that are due.
   ///
-  /// @throws RuntimeException what went wrong on another thread
+  /// @throws RuntimeException if an unexpected failure occurred on another thread
   void step() {
     RuntimeException failure = broken;
     if (failure != null) {
@@ -146,7 +146,7 @@ final class DelegatedCallRunner {
       leader = term;
       pausedUntil = now;
       if (term != CallExchange.NOBODY && session.epoch() != term) {
-        // Not when the same leader is found again, or was the first to tell of its term.
+        // Keep the session if the same leader is back, or if its response announced the term first.
         begin(new DelegationSession(CallExchange.NOBODY, 0), now);
       }
       endRound();
@@ -169,7 +169,7 @@ final class DelegatedCallRunner {
     return !untold.isEmpty() || !unstarted.isEmpty() || uncounted;
   }
 
-  /// Nobody waits any more for what was done before.
+  /// Starts a new session. The leader no longer waits for the calls of the previous one.
   private void begin(DelegationSession next, long now) {
     session = next;
     mayStartUntil = now;
@@ -179,7 +179,7 @@ final class DelegatedCallRunner {
     untold.clear();
   }
 
-  /// The answers that are still to come don't count.
+  /// Starts a new round, in which outstanding responses are ignored.
   private void endRound() {
     round++;
     uncounted = true;
@@ -226,7 +226,8 @@ final class DelegatedCallRunner {
       } catch (UnreadableMessageException | IllegalArgumentException | ProblemException e) {
         Event.of("calls-not-understood")
             .with("reason", String.valueOf(e.getMessage()))
-            .warn("this node makes no calls for the leader: they don't understand each other");
+            .warn(
+                "cannot read the leader's response; this node is not making calls for the leader");
         fail(LONG_PAUSE);
       }
     }
@@ -235,7 +236,7 @@ final class DelegatedCallRunner {
     work();
   }
 
-  /// An answer that wasn't there is none of these: something is wrong with this process.
+  /// Saves an unexpected failure for [#step] to throw. A failed request is expected and is ignored.
   private byte[] breakDown(Throwable thrown) {
     Throwable cause = thrown instanceof CompletionException ? thrown.getCause() : thrown;
     if (!(cause instanceof PeerLinkException || cause instanceof ProblemException)) {
@@ -254,7 +255,7 @@ final class DelegatedCallRunner {
     }
   }
 
-  /// An answer was lost, or there was none.
+  /// Starts a new round after a request failed or its response was lost.
   private void fail(long pause) {
     endRound();
     pausedUntil = later(pause);
@@ -264,7 +265,7 @@ final class DelegatedCallRunner {
     return exchange.nanos() + pause;
   }
 
-  /// A leader of an older version has no such calls.
+  /// Returns the delay after a failure. A 404 means that the leader's version has no delegation.
   private static long pause(@Nullable Throwable failure) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     boolean older =
@@ -273,7 +274,7 @@ final class DelegatedCallRunner {
     return older ? LONG_PAUSE : PAUSE;
   }
 
-  /// Returns the calls that are to be broken off.
+  /// Accepts the calls and the lease in a response. Returns the calls to abort.
   private List<DelegatedCall> take(Question question, Answer answer) {
     int order = answer.session().compareTo(session);
     if (order > 0) {
@@ -292,7 +293,7 @@ final class DelegatedCallRunner {
     return answer.aborted().stream().map(calls::get).filter(Objects::nonNull).toList();
   }
 
-  /// The calls that wait for leave to start, when there is.
+  /// Removes and returns the calls that wait for a lease, if the lease is valid.
   private List<DelegatedCall> startable() {
     long now = exchange.nanos();
     if (unstarted.isEmpty() || now < mayStartUntil) {

@@ -2,11 +2,11 @@ package io.scheduleddb.scheduler.sharing;
 
 import java.util.Comparator;
 
-/// For how long a leader and a helper go by the same list of calls. It ends with the term, when the
-/// helper starts anew, and when the leader hasn't heard of it for too long.
+/// A period in which the leader and a delegate share one list of calls. It ends when the term ends,
+/// when the delegate restarts, or when the delegate has been silent for too long.
 ///
-/// @param epoch the term of the leader
-/// @param number higher for each that this leader has begun
+/// @param epoch the leader's term
+/// @param number increases with each session that this leader starts
 record DelegationSession(long epoch, long number) implements Comparable<DelegationSession> {
   private static final Comparator<DelegationSession> ORDER =
       Comparator.comparingLong(DelegationSession::epoch)

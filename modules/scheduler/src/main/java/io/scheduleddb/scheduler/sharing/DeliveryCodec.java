@@ -16,10 +16,10 @@ import java.util.Base64;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The bytes of a call on its way to the node that makes it: `Delivery` of `link.proto`. One with
-/// secrets in it is sealed by the key that all nodes have.
+/// Encodes a delegated call as `Delivery` of `link.proto`. A call that contains secrets is
+/// encrypted with the key that all nodes share.
 final class DeliveryCodec {
-  /// What the cipher is told that it seals.
+  /// The name under which the cipher encrypts a call.
   private static final String NAME = "delivery";
 
   private static final int OPEN = 2;
@@ -27,7 +27,7 @@ final class DeliveryCodec {
 
   private DeliveryCodec() {}
 
-  /// Writes the one field or the other.
+  /// Writes a call as either the plain or the encrypted field.
   static void write(ProtoWriter out, Delivery delivery, SecretCipher cipher) {
     if (delivery.confidential()) {
       ProtoWriter inner = new ProtoWriter();
@@ -39,7 +39,7 @@ final class DeliveryCodec {
     }
   }
 
-  /// Reads the field that `in` stands at; null when it is another.
+  /// Reads the current field of `in`. Skips it and returns null if it isn't a call.
   static @Nullable Delivery read(ProtoReader in, SecretCipher cipher) {
     return switch (in.field()) {
       case OPEN -> in.message(DeliveryCodec::read);

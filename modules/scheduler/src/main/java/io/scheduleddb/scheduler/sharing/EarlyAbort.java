@@ -3,12 +3,12 @@ package io.scheduleddb.scheduler.sharing;
 import io.scheduleddb.api.delivery.Courier.Ongoing;
 import org.jspecify.annotations.Nullable;
 
-/// Breaks off a call that may not have begun yet. Any thread.
+/// Aborts a call that may not have started yet. Thread-safe.
 final class EarlyAbort {
   private @Nullable Ongoing call;
   private boolean aborted;
 
-  /// The call has begun; it ends at once when it was broken off before.
+  /// Registers the started call, and aborts it immediately if an abort was already requested.
   void begun(Ongoing ongoing) {
     boolean late;
     synchronized (this) {
@@ -20,7 +20,7 @@ final class EarlyAbort {
     }
   }
 
-  /// Breaks it off, now or when it begins; whether it had begun.
+  /// Aborts the call now or when it starts. Returns whether it had started.
   boolean abort() {
     Ongoing begun;
     synchronized (this) {

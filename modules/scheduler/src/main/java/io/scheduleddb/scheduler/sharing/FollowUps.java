@@ -3,7 +3,7 @@ package io.scheduleddb.scheduler.sharing;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What is to be done when a lock has been given back, because it calls others.
+/// Callbacks that are collected under a lock and run after it is released.
 final class FollowUps {
   private final List<Runnable> tasks = new ArrayList<>();
 

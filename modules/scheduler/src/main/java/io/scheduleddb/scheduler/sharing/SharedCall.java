@@ -2,10 +2,10 @@ package io.scheduleddb.scheduler.sharing;
 
 import io.scheduleddb.api.delivery.Courier;
 
-/// A call that is offered to other nodes, and made here when none of them takes it. Any thread.
+/// A call that is offered to delegates, and made locally if none takes it. Thread-safe.
 ///
-/// @param since when it was offered, by the time of the exchange
-/// @param here for when it is made here
+/// @param since when it was offered, by the exchange's monotonic clock
+/// @param here aborts the call if it is made locally
 record SharedCall(
     CallPool pool,
     long number,
@@ -15,7 +15,7 @@ record SharedCall(
     EarlyAbort here)
     implements Courier.Ongoing {
 
-  /// Roughly how many bytes it takes.
+  /// Returns its approximate size in bytes.
   int length() {
     String payload = delivery.target().payload();
     return payload == null ? 0 : payload.length();

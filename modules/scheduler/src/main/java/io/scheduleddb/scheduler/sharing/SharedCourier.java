@@ -6,15 +6,15 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/// Makes calls itself as long as few are under way, and offers them to other nodes when there are
-/// more: then the leader has enough to do without. Any thread.
+/// Makes calls locally while few are in flight, and offers them to delegates when the leader is
+/// busy. Thread-safe.
 final class SharedCourier implements Courier {
   private final Courier own;
   private final CallPool pool;
   private final int few;
   private final AtomicInteger here = new AtomicInteger();
 
-  /// @param few so few calls at once are no work worth sharing
+  /// @param few the number of calls in flight below which delegating isn't worthwhile
   SharedCourier(Courier own, CallPool pool, int few) {
     this.few = few;
     this.own = own;
@@ -32,12 +32,12 @@ final class SharedCourier implements Courier {
     return own.deliver(delivery, new Counted(caller));
   }
 
-  /// Makes a call that no other node has taken.
+  /// Makes a call that no delegate has taken.
   void takeBack(SharedCall call) {
     call.here().begun(make(call.delivery(), call.caller()));
   }
 
-  /// Tells when a call that is made here is over.
+  /// Counts down the local calls as they end.
   private final class Counted implements Caller {
     private final Caller caller;
 

@@ -1,2 +1,2 @@
-/// Calls that other nodes make for the leader.
+/// Delegation of calls from the leader to other nodes.
 package io.scheduleddb.scheduler.sharing;
