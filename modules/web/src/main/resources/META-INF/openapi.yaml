@@ -3,19 +3,25 @@ info:
   title: Scheduled-DB
   version: 1.0.0
   description: |
-    A replicated scheduler of HTTP calls.
+    A replicated scheduler for HTTP calls.
 
-    Any node answers any request; what changes something is passed on to the leader. A request with the header
-    `Scheduled-Db-Index: N` is answered by a node that has applied the log up to N, the value of that header in an earlier
-    reply of any node; 503 when that takes longer than 5 s. JSON is compact and in UTF-8. Instants are RFC 3339 with milliseconds and `Z` on
-    output; on input any offset, or seconds since 1970 as a number or a string; finer than a millisecond is rounded up.
-    Durations are ISO 8601 on output; on input also `30s`, `5m`, `1h30m`, `2d`.
-    A field of a request that is null is as good as left out, but for `payload`, and in a merge patch. Other usual ways of writing times,
-    durations and numbers are read, too, where they can mean one thing only.
-    What isn't understood is refused as a whole: unknown fields and parameters, names that appear twice, wrong types,
-    more than 32 levels of nesting, parameters without a value. Only `dry_run` and `atomic` may stand alone, which means true. Bodies may be
-    compressed, with `Content-Encoding: gzip`. `Location` and `Link` are paths, or whole addresses behind a proxy that tells its own. Every reply carries `Scheduled-Db-Index`.
-    Later releases may answer with further fields, and with further values in fields that list theirs here: clients pass over what they don't know.
+    **Routing and consistency.** Any node accepts any request, and forwards writes to the leader. Every response has the
+    header `Scheduled-Db-Index`. If you send that value back in the same header, the node waits until it has applied the
+    log up to that index, and responds with 503 if that takes more than 5 s.
+
+    **Formats.** JSON is compact and in UTF-8. Responses give times in RFC 3339 with milliseconds and `Z`, and durations
+    in ISO 8601. Requests can also use any UTC offset, Unix time in seconds (as a number or a string), and durations
+    such as `30s`, `5m`, `1h30m` and `2d`. Times are rounded up to whole milliseconds. Other common notations for times,
+    durations and numbers are accepted if they are unambiguous. A null field counts as omitted, except for `payload` and
+    in a merge patch. Request bodies can be compressed with `Content-Encoding: gzip`. `Location` and `Link` contain
+    paths, or absolute URLs behind a proxy that forwards its own address.
+
+    **Validation.** The whole request is rejected if it has an unknown field or parameter, a duplicate name, a wrong
+    type, more than 32 levels of nesting, or a parameter without a value. Only `dry_run` and `atomic` can appear without
+    a value, which means true.
+
+    **Compatibility.** Later releases may add response fields, and add values to fields whose values are listed here.
+    Clients must ignore what they don't recognize.
   license:
     name: Apache-2.0
     url: https://www.apache.org/licenses/LICENSE-2.0
@@ -23,8 +29,8 @@ servers:
   - url: /
   - url: /namespaces/{namespace}
     description: |
-      Everything about jobs, queues, calendars, secrets and keys, in one namespace; 404 when there is none of this name. Without, it is about `default`.
-      Lists can be asked for in all namespaces at once: that is `-`
+      The jobs, queues, calendars, secrets and keys of one namespace. Returns 404 if the namespace doesn't exist.
+      Requests without this prefix use `default`. In list requests, the namespace `-` selects all namespaces
     variables:
       namespace: {default: default}
 security: [{}, {apiKey: []}]
@@ -48,18 +54,20 @@ paths:
         - name: dry_run
           in: query
           description: |
-            Store nothing, and answer with a `Preview` of what would be stored. Generated clients expect a `Job` here: they ask `createJobs`
-            or `simulateJob` instead
+            Return a `Preview` of the job without storing it. Generated clients expect a `Job` here, so they should use
+            `createJobs` or `simulateJob` instead
           schema: {type: boolean, default: false}
         - name: Idempotency-Key
           in: header
-          description: A structured-field string or the same without quotes; kept for 24 hours, over failovers
+          description: |
+            Makes the request safe to retry. A structured-field string, with or without its quotes. Valid for 24 hours,
+            across failovers
           schema: {type: string, minLength: 1, maxLength: 255}
         - name: traceparent
           in: header
           description: |
-            W3C Trace Context, on every request of a client. Of use when the node has traces: the request goes on with the caller's, and the
-            job's deliveries are linked to it. What can't be understood is passed over
+            W3C Trace Context, accepted on every client request. If tracing is enabled, the request continues the
+            caller's trace, and the job's deliveries link to it. An invalid value is ignored
           schema: {type: string}
       requestBody:
         required: true
@@ -74,13 +82,13 @@ paths:
               interval:
                 value: {interval: PT15M, webhook_url: 'https://example.com/poll', webhook_method: GET}
               mark:
-                summary: Calls nobody; completed at its instant
+                summary: A job without a receiver, which completes at its scheduled time
                 value: {timestamp: '2030-01-01T00:00:00Z', payload: {reminder: renew}}
               rule:
                 value: {rrule: 'FREQ=MONTHLY;BYDAY=MO,TU,WE,TH,FR;BYSETPOS=-1;BYHOUR=18;BYMINUTE=0;BYSECOND=0', time_zone: Europe/Madrid, webhook_url: 'https://example.com/close'}
       responses:
         '200':
-          description: The same request has been answered before (the job as it stands now), or it was a dry run
+          description: The request is a repeat (returns the job's current state) or a dry run
           headers:
             Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
           content:
@@ -88,7 +96,7 @@ paths:
               schema: {$ref: '#/components/schemas/Job'}
               x-dry-run: Preview
         '201':
-          description: The job is stored
+          description: The job was created
           headers:
             Location: {schema: {type: string}, example: /jobs/report}
             ETag: {$ref: '#/components/headers/ETag'}
@@ -109,45 +117,46 @@ paths:
     get:
       tags: [jobs]
       operationId: listJobs
-      summary: List jobs in the order of their creation
+      summary: List jobs
       parameters:
         - name: status
           in: query
-          description: Any of these; repeated, or separated by commas
+          description: Only jobs with one of these statuses. Repeat the parameter, or separate values with commas
           schema: {type: array, items: {$ref: '#/components/schemas/Status'}}
         - name: type
           in: query
           schema: {type: string, enum: [one_time, recurring, unico, recurrente]}
         - name: label
           in: query
-          description: '`key:value`; repeated: all of them'
+          description: Only jobs with this label, as `key:value`. If repeated, a job must have all the labels
           schema: {type: array, items: {type: string}}
         - name: queue
           in: query
           schema: {type: string}
-        - {name: q, in: query, description: 'Text in the id, the name or the URL, in capitals or not', schema: {type: string}}
+        - {name: q, in: query, description: 'Only jobs whose ID, name or URL contains this text, ignoring case', schema: {type: string}}
         - name: last_outcome
           in: query
           description: |
-            How their last occurrence ended, of those that were neither skipped nor cancelled: any of `completed`, `failed`, `timeout`, `missed`
-            and `unknown`, repeated or separated by commas. Of a one-time job its status tells it
+            Only jobs whose latest execution, ignoring skipped and cancelled ones, had one of these outcomes:
+            `completed`, `failed`, `timeout`, `missed` or `unknown`. Repeat the parameter, or separate values with
+            commas. For a one-time job, the outcome follows from its status
           schema: {type: array, items: {type: string}}
-        - {name: retrying, in: query, description: 'Whether an execution of the job has a failed attempt and will be retried', schema: {type: boolean}}
+        - {name: retrying, in: query, description: Filter by whether an execution of the job has a failed attempt and will be retried, schema: {type: boolean}}
         - name: sort
           in: query
           description: |
-            By creation, the oldest first; `-created`: the newest first; `next_due`: only jobs that are due some time, the first first. A page
-            in that order may have fewer jobs than asked for, or none, and a `next_cursor` all the same
+            `created`: oldest first. `-created`: newest first. `next_due`: earliest first, omitting jobs that have no
+            next scheduled time. With `next_due`, a page can be short or empty and still have a `next_cursor`
           schema: {type: string, enum: [created, -created, next_due], default: created}
-        - {name: due_from, in: query, description: Only jobs that are due next at this instant or later; they come as with `sort=next_due`, schema: {type: string, format: date-time}}
-        - {name: due_to, in: query, description: Only jobs that are due next before this instant, schema: {type: string, format: date-time}}
-        - {name: count, in: query, description: 'Answer how many jobs match, as `matches`. Dates aside; counted to 10000', schema: {type: boolean, default: false}}
+        - {name: due_from, in: query, description: Only jobs whose next scheduled time is at or after this time. Implies `sort=next_due`, schema: {type: string, format: date-time}}
+        - {name: due_to, in: query, description: Only jobs whose next scheduled time is before this time, schema: {type: string, format: date-time}}
+        - {name: count, in: query, description: 'Return the number of matching jobs as `matches`, up to 10000. The count ignores `due_from` and `due_to`', schema: {type: boolean, default: false}}
         - {$ref: '#/components/parameters/cursor'}
         - {$ref: '#/components/parameters/limit'}
         - {$ref: '#/components/parameters/consistency'}
       responses:
         '200':
-          description: One page
+          description: One page of results
           headers:
             Link: {$ref: '#/components/headers/Link'}
             Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
@@ -162,27 +171,27 @@ paths:
     post:
       tags: [jobs]
       operationId: createJobs
-      summary: Create up to 10 000 jobs
+      summary: Create up to 10,000 jobs
       description: |
-        One by one unless `atomic`: then a refused job leaves the others alone. The body is read whole first; one that is no array, or too large, is
-        refused as a whole. It may have 32 times the bytes of an ordinary body (32 MB), and each job as many as an ordinary body.
-        Pointers in problems begin with the index of the job, from 0; lines that are blank aren't counted.
-        With an Idempotency-Key the same batch is answered with the same jobs: those that were stored before aren't stored again, those that were
-        refused left no trace and are tried again.
+        Unless `atomic` is set, each job is processed independently, and a rejected job doesn't affect the others. The
+        whole body is read first, and is rejected if it isn't an array or is too large. It can be 32 times as large as a
+        regular request body (32 MB by default), and each job as large as a regular body. Pointers in problems start
+        with the zero-based index of the job; blank lines aren't counted. With an `Idempotency-Key`, repeating the batch
+        returns the same jobs: stored jobs aren't created again, and rejected jobs are processed again.
       parameters:
         - name: atomic
           in: query
           description: |
-            All or nothing, in one entry of the log: refused with 413 when that would have more than 3080192 bytes, some 250 for a small job and its
-            payload
+            Store all jobs or none, in one log entry. Returns 413 if the entry would exceed 3080192 bytes; a small job
+            takes about 250 with its payload
           schema: {type: boolean, default: false}
         - name: dry_run
           in: query
-          description: Answer for each job whether its fields are right and when it would be due first, and store nothing
+          description: Validate each job and return its first scheduled time, without storing anything
           schema: {type: boolean, default: false}
         - name: Idempotency-Key
           in: header
-          description: For the batch as a whole, as for a single job
+          description: Makes the whole batch safe to retry, as for a single job
           schema: {type: string, minLength: 1, maxLength: 255}
       requestBody:
         required: true
@@ -190,17 +199,17 @@ paths:
           application/json:
             schema: {type: array, minItems: 1, maxItems: 10000, items: {$ref: '#/components/schemas/JobRequest'}}
           application/x-ndjson:
-            schema: {type: string, description: 'One job a line; also as `application/ndjson` or `application/jsonl`'}
+            schema: {type: string, description: One job per line. Also accepted as `application/ndjson` or `application/jsonl`}
       responses:
         '200':
-          description: A result for each job, in order; atomic, it has been answered before
+          description: A result for each job, in order. With `atomic`, this status means that the request is a repeat
           headers:
             Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/BatchResult'}
         '201':
-          description: Atomic, all jobs are stored
+          description: All jobs of an atomic batch were created
           headers:
             Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
           content:
@@ -245,7 +254,7 @@ paths:
         - {name: last_outcome, in: query, schema: {type: array, items: {type: string}}}
         - {name: retrying, in: query, schema: {type: boolean}}
         - {$ref: '#/components/parameters/cursor'}
-        - {name: limit, in: query, description: How many jobs at most, schema: {type: integer, format: int32, minimum: 1, maximum: 1000, default: 1000}}
+        - {name: limit, in: query, description: The maximum number of jobs to change, schema: {type: integer, format: int32, minimum: 1, maximum: 1000, default: 1000}}
       requestBody:
         required: true
         content:
@@ -253,7 +262,7 @@ paths:
             schema: {$ref: '#/components/schemas/BulkRequest'}
       responses:
         '200':
-          description: What was done
+          description: The result of the action
           headers:
             Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
           content:
@@ -271,19 +280,19 @@ paths:
     get:
       tags: [jobs]
       operationId: getJob
-      summary: Show a job
+      summary: Get a job
       parameters:
         - {$ref: '#/components/parameters/consistency'}
         - name: If-None-Match
           in: header
           description: |
-            The `ETag` that the client has, one or several, or `*`. A job in progress, or paused, is always answered in full: its `status` and
-            `next_due` change within a revision
+            One or more `ETag` values that the client has, or `*`. A job that is in progress or paused is always
+            returned in full, because its `status` and `next_due` can change within a revision
           schema: {type: string}
           example: '"3"'
       responses:
         '200': {$ref: '#/components/responses/Job'}
-        '304': {description: The job has a revision that the client has}
+        '304': {description: The client already has the job's current revision}
         '400': {$ref: '#/components/responses/Problem'}
         '401': {$ref: '#/components/responses/Unauthorized'}
         '403': {$ref: '#/components/responses/Problem'}
@@ -292,22 +301,24 @@ paths:
     put:
       tags: [jobs]
       operationId: replaceJob
-      summary: Create a job with this id, or replace it
+      summary: Create or replace a job
       description: |
-        A replaced job keeps its number, its history and its count of occurrences. With the schedule and bounds that it had, it goes on as
-        before and only its calls are other ones; a job that is over stays over. With others, the new schedule holds from now on: what was
-        due already is still delivered, as the new job has it; the pending occurrence makes room; a job that is over is pending again; a
-        paused one stays paused. No call starts as the old job had it once this is answered; calls under way end as they began. The
-        content that is stored already is no change. The fields that only answers have are passed over, so that it takes what `GET` answered.
+        A replaced job keeps its position in the creation order, its history and its execution count. If the schedule
+        and its bounds are unchanged, the schedule continues and only the calls change; a finished job stays finished.
+        Otherwise the new schedule applies from now on: executions that were already due are still delivered with the
+        new definition, the pending execution is replaced, a finished job becomes pending again, and a paused job stays
+        paused. After the response, no call starts with the old definition, but calls in flight finish. Sending the
+        stored content again changes nothing. Read-only fields are ignored, so you can send back the response of a
+        `GET`.
       parameters:
         - name: dry_run
           in: query
-          description: Store nothing, and answer with a `Preview` of what would be stored, as `POST /jobs` does
+          description: Return a `Preview` of the job without storing it, as for `POST /jobs`
           schema: {type: boolean, default: false}
         - {$ref: '#/components/parameters/ifMatch'}
         - name: If-None-Match
           in: header
-          description: '`*`: only create'
+          description: With `*`, create the job only if it doesn't exist
           schema: {type: string, enum: ['*']}
       requestBody:
         required: true
@@ -316,7 +327,7 @@ paths:
             schema: {$ref: '#/components/schemas/JobRequest'}
       responses:
         '200':
-          description: The job, or what it would be when it was a dry run
+          description: The job, or its preview in a dry run
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
             Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
@@ -325,7 +336,7 @@ paths:
               schema: {$ref: '#/components/schemas/Job'}
               x-dry-run: Preview
         '201':
-          description: The job is stored; there was none
+          description: The job didn't exist and was created
           headers:
             Location: {schema: {type: string}, example: /jobs/report}
             ETag: {$ref: '#/components/headers/ETag'}
@@ -347,12 +358,13 @@ paths:
     patch:
       tags: [jobs]
       operationId: patchJob
-      summary: Change some fields of a job
+      summary: Update fields of a job
       description: |
-        RFC 7396 over the job as it is shown, without what can't be set and without `type`, which follows from the schedule. The result is
-        taken as `PUT` takes a body. `payload` is merged, too; `PUT` replaces it as a whole. A patch that names another schedule
-        (`delay` of a job with a `timestamp`, `interval` of one with a `cron_expression`) puts it in the place of the old one.
-        `application/json` is taken for the same.
+        Applies a JSON merge patch (RFC 7396) to the job as `GET` returns it, without its read-only fields and without
+        `type`, which is inferred from the schedule. The result is processed like the body of a `PUT`. `payload` is also
+        merged; use `PUT` to replace it. A patch with a different kind of schedule, such as `interval` for a job with a
+        `cron_expression` or `delay` for a job with a `timestamp`, replaces the old schedule. `application/json` is also
+        treated as a merge patch.
       parameters:
         - {$ref: '#/components/parameters/ifMatch'}
       requestBody:
@@ -379,12 +391,12 @@ paths:
     delete:
       tags: [jobs]
       operationId: deleteJob
-      summary: Remove a job and its history
+      summary: Delete a job and its history
       parameters:
         - {$ref: '#/components/parameters/ifMatch'}
       responses:
         '204':
-          description: The job is gone
+          description: The job was deleted
           headers:
             Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
         '400': {$ref: '#/components/responses/Problem'}
@@ -399,13 +411,13 @@ paths:
     post:
       tags: [jobs]
       operationId: cancelJob
-      summary: End a job and keep its history
+      summary: Cancel a job and keep its history
       parameters:
         - {$ref: '#/components/parameters/ifMatch'}
       requestBody: {$ref: '#/components/requestBodies/Reason'}
       responses:
         '200':
-          description: No call begins after this
+          description: The job was cancelled. No call starts after this response
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
             Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
@@ -427,8 +439,8 @@ paths:
     post:
       tags: [jobs]
       operationId: pauseJob
-      summary: Make no calls until the job goes on
-      description: Of a paused job, this changes when and how it goes on.
+      summary: Pause a job
+      description: No execution starts until the job is resumed. Pausing a paused job changes when and how it resumes.
       parameters:
         - {$ref: '#/components/parameters/ifMatch'}
       requestBody:
@@ -454,7 +466,7 @@ paths:
     post:
       tags: [jobs]
       operationId: resumeJob
-      summary: Let a paused job go on
+      summary: Resume a paused job
       parameters:
         - {$ref: '#/components/parameters/ifMatch'}
       requestBody:
@@ -480,11 +492,12 @@ paths:
     post:
       tags: [jobs]
       operationId: triggerJob
-      summary: Deliver a job now, beside its schedule
+      summary: Run a job now
       description: |
-        The occurrence is one of its own, due at the moment of the request; the schedule goes on as before. A one-time job that still waits
-        is delivered now instead; one that is over, again; a paused job stays paused. A cancelled one is refused. A one-time job that is
-        waiting for a retry gets a second execution with another `webhook-id`; use `/jobs/{id}/retry` to start the retry instead.
+        Starts an extra execution whose scheduled time is the time of the request, without changing the schedule. A
+        pending one-time job runs now instead of at its scheduled time, and a finished one runs again. A paused job
+        stays paused, and a cancelled job can't be triggered. A one-time job that is waiting for a retry gets a second
+        execution with another `webhook-id`; use `/jobs/{id}/retry` to start the retry instead.
       parameters:
         - {$ref: '#/components/parameters/ifMatch'}
         - {$ref: '#/components/parameters/idempotencyKey'}
@@ -496,7 +509,7 @@ paths:
             example: {reason: 'rerun after the fix', overlap_policy: allow}
       responses:
         '202':
-          description: The occurrence. It starts at once, unless the overlap policy or a limit has it wait
+          description: The execution. It starts immediately, unless the overlap policy or a limit delays it
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
             Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
@@ -544,16 +557,17 @@ paths:
     post:
       tags: [executions]
       operationId: backfillJob
-      summary: Deliver the instants that the schedule of a job has in a past span
+      summary: Run a job's scheduled times in a past period
       description: |
-        The oldest first, one after the other unless `overlap_policy` is `allow`, at the rate at which an outage is caught up with. Left
-        alone are instants that were delivered before, those that are open, and those that the schedule is still to come to by itself.
-        Asking again takes nothing twice. One request takes 10 000 instants, and `next_from` says where the next one goes on.
+        Delivers the scheduled times oldest first at `CATCH_UP_RATE`, one at a time unless `overlap_policy` is `allow`.
+        Skips executions that have completed or are open, and times that the schedule has yet to reach. Repeating the
+        request creates no duplicates. One request covers up to 10,000 scheduled times, and `next_from` is the `from`
+        for the next request.
       parameters:
         - {$ref: '#/components/parameters/ifMatch'}
         - name: dry_run
           in: query
-          description: Answer what would be delivered, and deliver nothing
+          description: Return the times that would be delivered, without delivering them
           schema: {type: boolean, default: false}
       requestBody:
         required: true
@@ -563,14 +577,14 @@ paths:
             example: {from: '2026-06-01T00:00:00Z', to: '2026-06-08T00:00:00Z', reason: 'the report was wrong'}
       responses:
         '200':
-          description: It was a dry run
+          description: The result of a dry run
           headers:
             Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Backfilled'}
         '202':
-          description: The instants are taken; the executions of the job show how far it has come
+          description: The backfill was accepted. The job's executions show its progress
           headers:
             Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
           content:
@@ -593,15 +607,15 @@ paths:
       - name: occurrence
         in: path
         required: true
-        description: Its `scheduled_at`, or its `webhook_id`
+        description: The execution's `scheduled_at` or `webhook_id`
         schema: {type: string}
     post:
       tags: [executions]
       operationId: redeliverExecution
-      summary: Try an execution that is over once more
+      summary: Redeliver a finished execution
       description: |
-        Under the same webhook-id; its attempts are numbered on, and its outcome is recorded anew. It waits for whatever of its job is due,
-        and while the job is paused.
+        The execution keeps its `webhook-id`, its attempt numbers continue, and it gets a new outcome. It waits for the
+        job's due executions, and while the job is paused.
       parameters:
         - {$ref: '#/components/parameters/ifMatch'}
         - {$ref: '#/components/parameters/idempotencyKey'}
@@ -629,10 +643,10 @@ paths:
     get:
       tags: [executions]
       operationId: listAllExecutions
-      summary: List what is over, over all jobs; what failed, unless another outcome is asked for
+      summary: List finished executions of all jobs
       description: |
-        The newest record first. `from` and `to` are about `recorded_at`. A page may have fewer executions than its limit, or none, and be
-        followed by others: the list ends where there is no `next_cursor`.
+        Lists failed and timed-out executions unless other outcomes are requested, most recently recorded first. `from`
+        and `to` refer to `recorded_at`. A page can be short or empty; the list ends when there is no `next_cursor`.
       parameters:
         - {$ref: '#/components/parameters/outcomes'}
         - {$ref: '#/components/parameters/ofJob'}
@@ -644,7 +658,7 @@ paths:
         - {$ref: '#/components/parameters/consistency'}
       responses:
         '200':
-          description: One page
+          description: One page of results
           headers:
             Link: {$ref: '#/components/headers/Link'}
             Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
@@ -660,10 +674,11 @@ paths:
     post:
       tags: [executions]
       operationId: redeliverAllExecutions
-      summary: Try what such a list shows once more, a page at a time
+      summary: Redeliver one page of finished executions
       description: |
-        Each as if it were asked for by itself. Going on with `next_cursor` comes to nothing that failed anew meanwhile. Asking again with
-        the same parameters is safe: what is open isn't taken twice. The node logs a `bulk-action` event.
+        Takes the filters of `GET /executions`, and redelivers each execution independently. Continuing with
+        `next_cursor` skips executions that have failed again in the meantime. Repeating a request is safe, because open
+        executions aren't redelivered twice. The node logs a `bulk-action` event.
       parameters:
         - name: dry_run
           in: query
@@ -690,7 +705,7 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Redelivered'}
         '202':
-          description: How many were taken
+          description: The number of executions that were accepted for redelivery
           headers:
             Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
           content:
@@ -709,12 +724,12 @@ paths:
     get:
       tags: [jobs]
       operationId: getJobStatus
-      summary: Show the state of a job and what its newest occurrence came to
+      summary: Get the status of a job and its latest execution
       parameters:
         - {$ref: '#/components/parameters/consistency'}
       responses:
         '200':
-          description: The state
+          description: The job's status
           headers:
             Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
           content:
@@ -730,14 +745,14 @@ paths:
     get:
       tags: [executions]
       operationId: listExecutions
-      summary: Show the ledger of a job, newest first
+      summary: List a job's executions, newest first
       parameters:
         - {$ref: '#/components/parameters/cursor'}
         - {$ref: '#/components/parameters/limit'}
         - {$ref: '#/components/parameters/consistency'}
       responses:
         '200':
-          description: One page
+          description: One page of results
           headers:
             Link: {$ref: '#/components/headers/Link'}
             Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
@@ -755,7 +770,7 @@ paths:
     get:
       tags: [jobs]
       operationId: listNext
-      summary: Show the coming due instants, from the pending one on
+      summary: List a job's upcoming scheduled times
       parameters:
         - name: count
           in: query
@@ -763,7 +778,7 @@ paths:
         - {$ref: '#/components/parameters/consistency'}
       responses:
         '200':
-          description: Due instants with the local time in the zone of the job
+          description: The scheduled times, starting with the pending one, each with the local time in the job's zone
           headers:
             Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
           content:
@@ -778,18 +793,18 @@ paths:
     get:
       tags: [jobs]
       operationId: explainJob
-      summary: Say why a job did, didn't, will or won't run at an instant
+      summary: Explain why a job does or doesn't run at a given time
       parameters:
         - {$ref: '#/components/parameters/id'}
         - name: at
           in: query
           required: true
-          description: The instant that the job was, or would be, due at
+          description: The scheduled time to explain, in the past or the future
           schema: {type: string, format: date-time}
         - {$ref: '#/components/parameters/consistency'}
       responses:
         '200':
-          description: The answer in a word, in a sentence, and in its reasons
+          description: The explanation, as a verdict, a summary and a list of reasons
           headers:
             Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
           content:
@@ -804,11 +819,12 @@ paths:
     post:
       tags: [jobs]
       operationId: simulateJob
-      summary: Play what a job would do, through outages, changes of the clock and a failing receiver
+      summary: Simulate a job, including outages and a failing receiver
       description: |
-        The scheduler that delivers plays it, with a clock of its own: nothing is stored and nobody is called. It ends before `to` after
-        1000 occurrences, 3000 calls or 5 seconds. One simulation at a time; others wait for 5 seconds. The limits of the job's queue hold;
-        other jobs aren't played: see `shared_with_others`.
+        Runs the real scheduler on a simulated clock, without storing anything or making calls. The simulation stops
+        before `to` after 1000 executions, 3000 calls or 5 seconds. A node runs one simulation at a time, and other
+        requests wait up to 5 seconds. The limits of the job's queue apply, but other jobs aren't simulated; see
+        `shared_with_others`.
       requestBody:
         required: true
         content:
@@ -816,7 +832,7 @@ paths:
             schema: {$ref: '#/components/schemas/SimulationRequest'}
       responses:
         '200':
-          description: Each occurrence, with its calls and its end
+          description: Each execution, with its calls and its outcome
           headers:
             Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
           content:
@@ -833,7 +849,7 @@ paths:
     get:
       tags: [calendars]
       operationId: listCalendars
-      summary: List calendars by name
+      summary: List calendars, ordered by name
       parameters:
         - {$ref: '#/components/parameters/cursor'}
         - name: limit
@@ -842,7 +858,7 @@ paths:
         - {$ref: '#/components/parameters/consistency'}
       responses:
         '200':
-          description: One page
+          description: One page of results
           headers:
             Link: {$ref: '#/components/headers/Link'}
             Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
@@ -862,7 +878,7 @@ paths:
     get:
       tags: [calendars]
       operationId: getCalendar
-      summary: Show a calendar
+      summary: Get a calendar
       parameters:
         - {$ref: '#/components/parameters/consistency'}
       responses:
@@ -875,21 +891,22 @@ paths:
     put:
       tags: [calendars]
       operationId: putCalendar
-      summary: Create a calendar, or replace it
+      summary: Create or replace a calendar
       description: |
-        What a calendar names is left out of the schedule of every job that has it in `exclude_calendars`. After a change jobs follow
-        within moments, a million of them within minutes. An iCalendar file (RFC 5545) is read as exclusions too: its events, whatever
-        they are about, series with their exceptions and moved instances. What can't be understood is refused with its line.
+        The calendar's times are excluded from the schedule of every job that lists it in `exclude_calendars`. A change
+        reschedules those jobs almost immediately, or within minutes for a million jobs. The body can also be an
+        iCalendar file (RFC 5545). All its events are excluded, including recurring events with their exceptions and
+        moved instances. An invalid file is rejected with the number of the offending line.
       parameters:
         - name: dry_run
           in: query
-          description: Answer what would be stored, and store nothing
+          description: Return the calendar without storing it
           schema: {type: boolean, default: false}
         - name: time_zone
           in: query
           description: |
-            Where days and local times are when the body doesn't say it; `job`: in the zone of each job. An iCalendar file says it by
-            `X-WR-TIMEZONE`, which this overrides. Default: UTC, for an iCalendar file `job`
+            The time zone of dates and local times that the body gives no zone for; `job` uses each job's own zone.
+            Overrides an iCalendar file's `X-WR-TIMEZONE`. Default: UTC, or `job` for an iCalendar file
           schema: {type: string}
       requestBody:
         required: true
@@ -902,7 +919,7 @@ paths:
       responses:
         '200': {$ref: '#/components/responses/Calendar'}
         '201':
-          description: The calendar is stored; there was none
+          description: The calendar didn't exist and was created
           headers:
             Location: {schema: {type: string}, example: /calendars/holidays}
             Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
@@ -921,10 +938,10 @@ paths:
     delete:
       tags: [calendars]
       operationId: deleteCalendar
-      summary: Remove a calendar that no job uses
+      summary: Delete a calendar that no job uses
       responses:
         '204':
-          description: The calendar is gone
+          description: The calendar was deleted
           headers:
             Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
         '401': {$ref: '#/components/responses/Unauthorized'}
@@ -941,9 +958,9 @@ paths:
     get:
       tags: [calendars]
       operationId: listExcludedDays
-      summary: Show the days of a year at whose noon a calendar lets no job run
+      summary: List the days of a year on which a calendar excludes noon
       parameters:
-        - {name: year, in: query, description: 'Default: this one', schema: {type: integer, format: int32, minimum: 1, maximum: 9998}}
+        - {name: year, in: query, description: 'The year. Default: the current year', schema: {type: integer, format: int32, minimum: 1, maximum: 9998}}
         - {$ref: '#/components/parameters/consistency'}
       responses:
         '200':
@@ -960,14 +977,14 @@ paths:
     get:
       tags: [queues]
       operationId: listQueues
-      summary: List queues by name, those with settings and those that jobs are in
+      summary: List the queues that have settings or jobs, ordered by name
       parameters:
         - {$ref: '#/components/parameters/cursor'}
         - {$ref: '#/components/parameters/limit'}
         - {$ref: '#/components/parameters/consistency'}
       responses:
         '200':
-          description: One page
+          description: One page of results
           headers:
             Link: {$ref: '#/components/headers/Link'}
             Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
@@ -984,8 +1001,8 @@ paths:
     get:
       tags: [queues]
       operationId: getQueue
-      summary: Show what is set for a queue, and how full it is
-      description: Every name is that of a queue; one that nobody has set anything for has no limits.
+      summary: Get a queue's settings and backlog
+      description: Any valid name refers to a queue. A queue without settings has no limits.
       parameters:
         - {$ref: '#/components/parameters/consistency'}
       responses:
@@ -1003,11 +1020,11 @@ paths:
     put:
       tags: [queues]
       operationId: putQueue
-      summary: Set the limits of a queue, in place of those that it has
+      summary: Replace a queue's settings
       parameters:
         - name: dry_run
           in: query
-          description: Answer what would be set, and set nothing
+          description: Return the settings without storing them
           schema: {type: boolean, default: false}
       requestBody:
         required: true
@@ -1030,10 +1047,10 @@ paths:
     delete:
       tags: [queues]
       operationId: deleteQueue
-      summary: Forget what is set for a queue; its jobs stay in it, without limits
+      summary: Delete a queue's settings
       responses:
         '204':
-          description: It has no limits any more
+          description: The settings were deleted. The queue's jobs stay in it, without limits
           headers:
             Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
         '401': {$ref: '#/components/responses/Unauthorized'}
@@ -1046,7 +1063,7 @@ paths:
     post:
       tags: [queues]
       operationId: pauseQueue
-      summary: Start nothing of a queue until it is resumed
+      summary: Pause a queue
       requestBody: {$ref: '#/components/requestBodies/Reason'}
       responses:
         '200': {$ref: '#/components/responses/Queue'}
@@ -1064,7 +1081,7 @@ paths:
     post:
       tags: [queues]
       operationId: resumeQueue
-      summary: Go on with a queue
+      summary: Resume a queue
       responses:
         '200': {$ref: '#/components/responses/Queue'}
         '400': {$ref: '#/components/responses/Problem'}
@@ -1079,7 +1096,7 @@ paths:
     get:
       tags: [cluster]
       operationId: getDeliveries
-      summary: Show whether all deliveries are paused
+      summary: Get the status of the cluster-wide delivery pause
       parameters:
         - {$ref: '#/components/parameters/consistency'}
       responses:
@@ -1123,14 +1140,14 @@ paths:
     get:
       tags: [namespaces]
       operationId: listNamespaces
-      summary: List the namespaces that the key may enter
+      summary: List the namespaces that the caller can access
       parameters:
         - {$ref: '#/components/parameters/cursor'}
         - {$ref: '#/components/parameters/limit'}
         - {$ref: '#/components/parameters/consistency'}
       responses:
         '200':
-          description: One page
+          description: One page of results
           headers:
             Link: {$ref: '#/components/headers/Link'}
             Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
@@ -1147,7 +1164,7 @@ paths:
     get:
       tags: [namespaces]
       operationId: getNamespace
-      summary: Show a namespace, its limits, and how many jobs it has
+      summary: Get a namespace with its quotas and usage
       parameters:
         - {$ref: '#/components/parameters/consistency'}
       responses:
@@ -1165,8 +1182,8 @@ paths:
     put:
       tags: [namespaces]
       operationId: putNamespace
-      summary: Make a namespace, or set other limits for it
-      description: What the body doesn't name has no limit.
+      summary: Create a namespace or replace its quotas
+      description: A quota that the body omits is unlimited.
       requestBody:
         required: false
         content:
@@ -1188,22 +1205,23 @@ paths:
     delete:
       tags: [namespaces]
       operationId: deleteNamespace
-      summary: Remove a namespace
+      summary: Delete a namespace
       parameters:
         - name: force
           in: query
-          description: Also when it has jobs; they go, and its queues, calendars, secrets and keys
+          description: |
+            Delete the namespace even if it has jobs. Its jobs, queues, calendars, secrets and keys are deleted with it
           schema: {type: boolean, default: false}
       responses:
         '202':
-          description: It has much, and is being removed
+          description: The namespace is large, and its deletion continues in the background
           headers:
             Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Deletion'}
         '204':
-          description: It is gone
+          description: The resource was deleted
           headers:
             Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
         '400': {$ref: '#/components/responses/Problem'}
@@ -1216,7 +1234,7 @@ paths:
     get:
       tags: [keys]
       operationId: listKeys
-      summary: List API keys, without what clients send
+      summary: List API keys, without their secret values
       security: [{apiKey: []}]
       parameters:
         - {$ref: '#/components/parameters/cursor'}
@@ -1224,7 +1242,7 @@ paths:
         - {$ref: '#/components/parameters/consistency'}
       responses:
         '200':
-          description: One page
+          description: One page of results
           headers:
             Link: {$ref: '#/components/headers/Link'}
             Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
@@ -1239,7 +1257,7 @@ paths:
       tags: [keys]
       operationId: createKey
       summary: Create an API key
-      description: The answer has what clients send, in `key`. It isn't shown again.
+      description: The response contains the secret value in `key`. It can't be retrieved later.
       security: [{apiKey: []}]
       requestBody:
         required: true
@@ -1263,7 +1281,7 @@ paths:
     get:
       tags: [keys]
       operationId: getKey
-      summary: Show an API key
+      summary: Get an API key
       security: [{apiKey: []}]
       parameters:
         - {$ref: '#/components/parameters/consistency'}
@@ -1282,11 +1300,11 @@ paths:
     delete:
       tags: [keys]
       operationId: deleteKey
-      summary: Delete an API key; it is refused from then on
+      summary: Revoke and delete an API key
       security: [{apiKey: []}]
       responses:
         '204':
-          description: It is gone
+          description: The resource was deleted
           headers:
             Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
         '401': {$ref: '#/components/responses/Unauthorized'}
@@ -1299,8 +1317,10 @@ paths:
     post:
       tags: [keys]
       operationId: rotateKey
-      summary: Replace what clients send for an API key
-      description: What they sent before is taken for a while, so that they can change over one after the other.
+      summary: Rotate an API key
+      description: |
+        Replaces the key's secret value. The previous value stays valid during the `overlap` period, so that clients can
+        switch one at a time.
       security: [{apiKey: []}]
       requestBody:
         required: false
@@ -1320,14 +1340,14 @@ paths:
     get:
       tags: [secrets]
       operationId: listSecrets
-      summary: List secrets by name, without their values
+      summary: List secrets, without their values
       parameters:
         - {$ref: '#/components/parameters/cursor'}
         - {$ref: '#/components/parameters/limit'}
         - {$ref: '#/components/parameters/consistency'}
       responses:
         '200':
-          description: One page
+          description: One page of results
           headers:
             Link: {$ref: '#/components/headers/Link'}
             Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
@@ -1344,7 +1364,7 @@ paths:
     get:
       tags: [secrets]
       operationId: getSecret
-      summary: Show when a secret was changed; its value is shown to nobody
+      summary: Get a secret's metadata, without its value
       parameters:
         - {$ref: '#/components/parameters/consistency'}
       responses:
@@ -1356,8 +1376,10 @@ paths:
     put:
       tags: [secrets]
       operationId: putSecret
-      summary: Store a secret, or give it another value
-      description: Jobs use it as `{secret:name}` in `webhook_headers` and behind the host of `webhook_url`, or by `signing_secret`.
+      summary: Create or update a secret
+      description: |
+        Jobs reference a secret as `{secret:name}` in `webhook_headers` or after the host in `webhook_url`, or by name
+        in `signing_secret`.
       requestBody:
         required: true
         content:
@@ -1380,10 +1402,10 @@ paths:
     delete:
       tags: [secrets]
       operationId: deleteSecret
-      summary: Remove a secret; calls that need it fail from then on
+      summary: Delete a secret, which fails later calls that need it
       responses:
         '204':
-          description: It is gone
+          description: The resource was deleted
           headers:
             Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
         '401': {$ref: '#/components/responses/Unauthorized'}
@@ -1394,23 +1416,25 @@ paths:
     get:
       tags: [keys]
       operationId: listAuditRecords
-      summary: Show who changed what, and who was refused, the newest first
-      description: Kept as soon as there are API keys. A page may have fewer records than asked for, or none, and a `next_cursor` all the same.
+      summary: List audit records, newest first
+      description: |
+        The audit log records changes and denied requests once API keys exist. A page can be short or empty and still
+        have a `next_cursor`.
       security: [{apiKey: []}]
       parameters:
-        - {name: actor, in: query, description: The name or the id of a key, schema: {type: string}}
+        - {name: actor, in: query, description: The name or ID of a key, schema: {type: string}}
         - {name: address, in: query, schema: {type: string}}
-        - {name: action, in: query, description: 'As records have it: `DELETE /jobs/{id}`', schema: {type: string}}
-        - {name: subject, in: query, description: 'The id of a job or key, or the name of a queue, calendar or secret', schema: {type: string}}
+        - {name: action, in: query, description: 'The action as it appears in records, such as `DELETE /jobs/{id}`', schema: {type: string}}
+        - {name: subject, in: query, description: 'The ID of a job or key, or the name of a queue, calendar or secret', schema: {type: string}}
         - {name: result, in: query, schema: {$ref: '#/components/schemas/AuditResult'}}
-        - {name: from, in: query, description: The first instant, schema: {type: string, format: date-time}}
-        - {name: to, in: query, description: The first instant behind the last one, schema: {type: string, format: date-time}}
+        - {name: from, in: query, description: The start of the time range (inclusive), schema: {type: string, format: date-time}}
+        - {name: to, in: query, description: The end of the time range (exclusive), schema: {type: string, format: date-time}}
         - {$ref: '#/components/parameters/cursor'}
         - {$ref: '#/components/parameters/limit'}
         - {$ref: '#/components/parameters/consistency'}
       responses:
         '200':
-          description: One page
+          description: One page of results
           headers:
             Link: {$ref: '#/components/headers/Link'}
             Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
@@ -1425,10 +1449,10 @@ paths:
     get:
       tags: [node]
       operationId: getActivity
-      summary: Show what the calls of the last hour came to, on all nodes
+      summary: Get the cluster's call statistics for the last hour
       responses:
         '200':
-          description: As this node has seen it
+          description: The statistics, as observed by this node
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Activity'}
@@ -1439,15 +1463,15 @@ paths:
     get:
       tags: [node]
       operationId: getTimeline
-      summary: Show how many runs there will be, over all jobs
+      summary: Count the upcoming executions of all jobs over time
       parameters:
         - {name: from, in: query, required: true, schema: {type: string, format: date-time}}
-        - {name: to, in: query, required: true, description: At most 62 days later, schema: {type: string, format: date-time}}
-        - {name: parts, in: query, description: Into how many the time is divided, schema: {type: integer, format: int32, minimum: 1, maximum: 500, default: 96}}
+        - {name: to, in: query, required: true, description: 'The end of the time range, at most 62 days after `from`', schema: {type: string, format: date-time}}
+        - {name: parts, in: query, description: The number of equal intervals to divide the time range into, schema: {type: integer, format: int32, minimum: 1, maximum: 500, default: 96}}
         - {$ref: '#/components/parameters/consistency'}
       responses:
         '200':
-          description: The number of runs in each part
+          description: The number of executions in each interval
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Timeline'}
@@ -1459,14 +1483,16 @@ paths:
     get:
       tags: [keys]
       operationId: getSession
-      summary: Show who asks, and what they may do
+      summary: Get the caller's identity and permissions
       responses:
         '200': {$ref: '#/components/responses/Session'}
     post:
       tags: [keys]
       operationId: openSession
       summary: Sign in to the dashboard
-      description: The reply has a cookie with the key, which scripts can't read. Programs send `Authorization` and need none.
+      description: |
+        The response sets an `HttpOnly` cookie with the key. API clients don't need a session; they send `Authorization`
+        instead.
       requestBody:
         required: true
         content:
@@ -1484,15 +1510,15 @@ paths:
       operationId: closeSession
       summary: Sign out
       responses:
-        '204': {description: The cookie is gone}
+        '204': {description: The session cookie was cleared}
   /session/sign-in:
     post:
       tags: [keys]
       operationId: beginSignIn
-      summary: Begin to sign in with the identity provider
-      description: >-
-        For the dashboard. The browser goes to `url` and comes back to `return_url` with `code` and `state`, which are sent to
-        `POST /session` with `memory` and the same `return_url`.
+      summary: Start signing in with the identity provider
+      description: |
+        Used by the dashboard. The browser navigates to `url` and returns to `return_url` with `code` and `state`. Send
+        those to `POST /session`, together with `memory` and the same `return_url`.
       requestBody:
         required: true
         content:
@@ -1500,7 +1526,7 @@ paths:
             schema: {$ref: '#/components/schemas/BeginSignInRequest'}
       responses:
         '200':
-          description: Where the browser has to go
+          description: The URL to redirect the browser to
           content:
             application/json:
               schema: {$ref: '#/components/schemas/BegunSignIn'}
@@ -1513,10 +1539,10 @@ paths:
     get:
       tags: [secrets]
       operationId: listSigningKeys
-      summary: Show the public keys by which receivers check calls and tokens
+      summary: Get the public keys for verifying calls and tokens
       responses:
         '200':
-          description: A JSON Web Key Set; empty when the nodes have no keys
+          description: A JSON Web Key Set, which is empty if the cluster has no signing keys
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SigningKeys'}
@@ -1524,10 +1550,10 @@ paths:
     get:
       tags: [secrets]
       operationId: getOpenIdConfiguration
-      summary: Tell libraries for OpenID Connect where the keys are
+      summary: Get the OpenID Connect discovery document
       responses:
         '200':
-          description: What tokens are checked by
+          description: The metadata for verifying tokens
           content:
             application/json:
               schema: {$ref: '#/components/schemas/OpenIdConfiguration'}
@@ -1536,7 +1562,7 @@ paths:
     get:
       tags: [node]
       operationId: listSlots
-      summary: Show the load ahead
+      summary: Get the upcoming load per time slot
       parameters:
         - name: from
           in: query
@@ -1545,12 +1571,12 @@ paths:
         - name: to
           in: query
           required: true
-          description: At most 7 days after `from`
+          description: The end of the time range, at most 7 days after `from`
           schema: {type: string, format: date-time}
         - {$ref: '#/components/parameters/consistency'}
       responses:
         '200':
-          description: The slots that have entries
+          description: The non-empty slots. A slot is an interval of length `SLOT_GAP` that groups scheduled executions
           headers:
             Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
           content:
@@ -1564,7 +1590,7 @@ paths:
     get:
       tags: [node]
       operationId: getHealth
-      summary: Show how this node does
+      summary: Get this node's health
       responses:
         '200': {$ref: '#/components/responses/Health'}
         '503': {$ref: '#/components/responses/Health'}
@@ -1572,8 +1598,8 @@ paths:
     get:
       tags: [node]
       operationId: getLive
-      summary: Can the process work?
-      description: Fails when the dispatcher has been stalled for two minutes.
+      summary: Check liveness
+      description: Checks that the process can do its work. Fails if the dispatcher has been stalled for two minutes.
       responses:
         '200': {$ref: '#/components/responses/Probe'}
         '503': {$ref: '#/components/responses/Probe'}
@@ -1581,7 +1607,8 @@ paths:
     get:
       tags: [node]
       operationId: getReady
-      summary: Member of a cluster, with a leader, caught up, able to work, and not about to stop?
+      summary: Check readiness to serve requests
+      description: Succeeds if the node is a cluster member, has a leader, has caught up, can do its work, and isn't shutting down.
       responses:
         '200': {$ref: '#/components/responses/Probe'}
         '503': {$ref: '#/components/responses/Probe'}
@@ -1589,7 +1616,7 @@ paths:
     get:
       tags: [node]
       operationId: getStarted
-      summary: Store open?
+      summary: Check that the store is open
       responses:
         '200': {$ref: '#/components/responses/Probe'}
         '503': {$ref: '#/components/responses/Probe'}
@@ -1597,10 +1624,11 @@ paths:
     get:
       tags: [node]
       operationId: getMetrics
-      summary: Show what is counted
+      summary: Get Prometheus metrics
       responses:
         '200':
-          description: Prometheus text; OpenMetrics when `Accept` asks for it. docs/metrics.md has the names
+          description: |
+            The Prometheus text format, or OpenMetrics if `Accept` requests it. See docs/metrics.md for the metric names
           content:
             text/plain: {schema: {type: string}}
             application/openmetrics-text: {schema: {type: string}}
@@ -1610,7 +1638,7 @@ paths:
     get:
       tags: [node]
       operationId: getCluster
-      summary: Show the cluster as this node sees it
+      summary: Get this node's view of the cluster
       responses:
         '200':
           description: The cluster
@@ -1626,7 +1654,7 @@ paths:
     get:
       tags: [cluster]
       operationId: getSelf
-      summary: Show who this node is; also before it belongs to a cluster
+      summary: Get this node's identity, even before it has joined a cluster
       responses:
         '200':
           description: This node
@@ -1638,8 +1666,10 @@ paths:
     post:
       tags: [cluster]
       operationId: join
-      summary: Add a node to the cluster; what nodes ask by themselves
-      description: Any member passes it on to the leader. Answers when the node takes part, as a voter or, beyond five voters, as a listener.
+      summary: Add a node to the cluster (internal)
+      description: |
+        Nodes send this request automatically, and any member forwards it to the leader. The response is sent once the
+        node participates, as a voter or, if there are already five voters, as a listener.
       security: [{apiKey: []}]
       requestBody:
         required: true
@@ -1663,17 +1693,19 @@ paths:
     delete:
       tags: [cluster]
       operationId: removeNode
-      summary: Remove a member for good
-      description: It stays up, says so, and takes no part. With an empty data directory it can join as a new node.
+      summary: Remove a member permanently
+      description: |
+        The removed node keeps running and reports that it was removed, but no longer participates. With an empty data
+        directory, it can join as a new node.
       security: [{apiKey: []}]
       parameters:
         - name: id
           in: path
           required: true
-          description: The name of the node, or its peer id
+          description: The node's name or peer ID
           schema: {type: string}
       responses:
-        '204': {description: It is no member any more}
+        '204': {description: The node was removed}
         '401': {$ref: '#/components/responses/Unauthorized'}
         '403': {$ref: '#/components/responses/Problem'}
         '404': {$ref: '#/components/responses/Problem'}
@@ -1683,7 +1715,7 @@ paths:
     post:
       tags: [cluster]
       operationId: handOver
-      summary: Hand the leadership over
+      summary: Transfer leadership
       security: [{apiKey: []}]
       requestBody:
         required: false
@@ -1692,7 +1724,7 @@ paths:
             schema: {$ref: '#/components/schemas/LeaderRequest'}
       responses:
         '200':
-          description: It has been handed over
+          description: Leadership was transferred
           content:
             application/json:
               schema: {$ref: '#/components/schemas/HandedOver'}
@@ -1707,12 +1739,14 @@ paths:
     post:
       tags: [cluster]
       operationId: checkContent
-      summary: Have all nodes work out a digest of their content, at one index of the log
-      description: The digest is in `content` of `/debug/cluster` of each node when it is done. A node whose digest differs from that of most ends its process.
+      summary: Start a consistency check of all replicas
+      description: |
+        Every node computes a digest of its content at the same log index, and then shows it as `content` in
+        `/debug/cluster`. A node whose digest differs from the majority's exits; see docs/integrity.md.
       security: [{apiKey: []}]
       responses:
         '202':
-          description: It will be done
+          description: The check was started
           content:
             application/json: {schema: {type: object}}
         '401': {$ref: '#/components/responses/Unauthorized'}
@@ -1722,7 +1756,7 @@ paths:
     post:
       tags: [cluster]
       operationId: link
-      summary: The protocol between the nodes' logs
+      summary: Exchange replication messages between nodes (internal)
       security: [{apiKey: []}]
       parameters:
         - name: topic
@@ -1735,7 +1769,7 @@ paths:
           application/octet-stream: {schema: {type: string, format: binary, maxLength: 8388608}}
       responses:
         '200':
-          description: The answer
+          description: The peer's response
           content:
             application/octet-stream: {schema: {type: string, format: binary}}
         '400': {$ref: '#/components/responses/Problem'}
@@ -1756,8 +1790,8 @@ paths:
         '200':
           description: A SQLite database
           headers:
-            Scheduled-Db-Position: {description: Term and index of the log that it holds, schema: {type: string}, example: 3/4711}
-            Scheduled-Db-Sha256: {description: 'Of the body, in hexadecimal', schema: {type: string}}
+            Scheduled-Db-Position: {description: The term and index of the last log entry in the snapshot, schema: {type: string}, example: 3/4711}
+            Scheduled-Db-Sha256: {description: 'The SHA-256 of the body, in hexadecimal', schema: {type: string}}
           content:
             application/octet-stream: {schema: {type: string, format: binary}}
         '401': {$ref: '#/components/responses/Unauthorized'}
@@ -1768,23 +1802,24 @@ paths:
     get:
       tags: [cluster]
       operationId: getBackup
-      summary: Download a backup, one consistent SQLite file
+      summary: Download a backup as one consistent SQLite file
       description: |
-        Any node makes it, beside its work. By default it holds everything that was acknowledged before the request.
-        It has the jobs with all their secrets, so it needs the cluster's token. It says itself where it comes from
-        (table `backup_label`), and has a digest of its content. `scheduled-db restore FILE` makes a new cluster from it.
-        One at a time. A `HEAD` makes none, and says only whether one could be asked for.
+        Any node can create a backup while it keeps serving, one backup at a time. By default, the backup contains every
+        write that was acknowledged before the request. It includes all jobs and their secrets, so the request needs the
+        cluster token. The file records its origin (in the table `backup_label`) and a digest of its content.
+        `scheduled-db restore FILE` creates a new cluster from it. A `HEAD` request only checks whether a backup could
+        be requested.
       security: [{apiKey: []}]
       parameters:
         - {$ref: '#/components/parameters/consistency'}
       responses:
         '200':
-          description: The backup; shorter than `Content-Length` when it was cut off
+          description: The backup. A body shorter than `Content-Length` is truncated
           headers:
-            Scheduled-Db-Index: {description: The index of the last log entry that it holds, schema: {type: integer, format: int64}}
-            Scheduled-Db-Position: {description: The same with its term before it, schema: {type: string}, example: 3/4711}
-            Repr-Digest: {description: SHA-256 of the file (RFC 9530), schema: {type: string}, example: 'sha-256=:X48E9qOokqqrvdts8nOJRJN3OWDUoyWxBf7kbu9DBPE=:'}
-            Content-Disposition: {description: 'A name for it: cluster, index, time', schema: {type: string}, example: 'attachment; filename="scheduled-db-4711-20260601T120000Z.db"'}
+            Scheduled-Db-Index: {description: The index of the last log entry in the backup, schema: {type: integer, format: int64}}
+            Scheduled-Db-Position: {description: The term and index of the last log entry in the backup, schema: {type: string}, example: 3/4711}
+            Repr-Digest: {description: The SHA-256 of the file (RFC 9530), schema: {type: string}, example: 'sha-256=:X48E9qOokqqrvdts8nOJRJN3OWDUoyWxBf7kbu9DBPE=:'}
+            Content-Disposition: {description: 'A suggested file name, made of the cluster, the index and the time', schema: {type: string}, example: 'attachment; filename="scheduled-db-4711-20260601T120000Z.db"'}
           content:
             application/vnd.sqlite3: {schema: {type: string, format: binary}}
         '400': {$ref: '#/components/responses/Problem'}
@@ -1796,9 +1831,10 @@ paths:
     get:
       tags: [cluster]
       operationId: getZoneImpact
-      summary: List jobs that this node's time-zone data has due at another instant than is stored
+      summary: List jobs whose next scheduled time differs under this node's time zone data
       description: |
-        Also those whose time zone it doesn't know. A page may hold fewer jobs than `limit`, or none, while others follow: it is looked for a second.
+        Also lists jobs whose time zone this node doesn't know. Each request searches for at most one second, so a page
+        can be short or empty even if more pages follow.
       security: [{apiKey: []}]
       parameters:
         - {$ref: '#/components/parameters/cursor'}
@@ -1806,7 +1842,7 @@ paths:
         - {$ref: '#/components/parameters/consistency'}
       responses:
         '200':
-          description: One page
+          description: One page of results
           headers:
             Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
           content:
@@ -1820,14 +1856,14 @@ paths:
     post:
       tags: [cluster]
       operationId: applyZoneImpact
-      summary: Reschedule the jobs of one page of `/admin/tz-impact` as this node reckons
+      summary: Reschedule one page of `/admin/tz-impact` with this node's time zone data
       security: [{apiKey: []}]
       parameters:
         - {$ref: '#/components/parameters/cursor'}
         - {$ref: '#/components/parameters/limit'}
       responses:
         '200':
-          description: The page, each job with `rescheduled`
+          description: The page, with `rescheduled` set for each job
           headers:
             Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
           content:
@@ -1841,10 +1877,10 @@ paths:
     get:
       tags: [node]
       operationId: getContract
-      summary: Show this file
+      summary: Get this OpenAPI description
       responses:
         '200':
-          description: This file
+          description: The OpenAPI description
           content:
             application/yaml: {schema: {type: string}}
 components:
@@ -1853,18 +1889,19 @@ components:
       type: http
       scheme: bearer
       description: |
-        An API key, `sdb_…`; asked for where the operator has set `AUTH`. What is about the cluster takes `CLUSTER_TOKEN` as well, and asks
-        for nothing where neither is set
+        An API key (`sdb_…`), required if the operator has set `AUTH`. Cluster operations also accept `CLUSTER_TOKEN`,
+        and need no credentials if neither is set
   headers:
     Index:
-      description: The index of the last log entry that this node had applied; -1 before there is one
+      description: The index of the last log entry that this node had applied, or -1 if there is none
       schema: {type: integer, format: int64}
     ETag:
-      description: The revision of the job; behind a full stop, how many occurrences in a row have failed, if any
+      description: |
+        The job's revision. If its latest executions failed, a period and the number of consecutive failures follow
       schema: {type: string}
       example: '"3"'
     Link:
-      description: Where the next page is, with `rel="next"`; absent on the last
+      description: The link to the next page, with `rel="next"`. Absent on the last page
       schema: {type: string}
   parameters:
     secret:
@@ -1876,7 +1913,7 @@ components:
       name: id
       in: path
       required: true
-      description: The id of an API key, which is no secret
+      description: The ID of an API key. The ID isn't secret
       schema: {type: string}
     namespace:
       name: name
@@ -1896,44 +1933,47 @@ components:
     ifMatch:
       name: If-Match
       in: header
-      description: The `ETag` of the job, or `*` for any; 412 when the job isn't so at the moment of the change
+      description: The job's `ETag`, or `*` for any revision. Returns 412 if it doesn't match when the change is applied
       schema: {type: string}
       example: '"3"'
     idempotencyKey:
       name: Idempotency-Key
       in: header
       description: |
-        The same request with the same key is done once, and answered alike; kept for 24 hours, over failovers
+        Repeating a request with the same key has no further effect and returns the same result. Valid for 24 hours,
+        across failovers
       schema: {type: string, minLength: 1, maxLength: 255}
     outcomes:
       name: status
       in: query
-      description: 'Any of these; repeated, or separated by commas; default: `failed,timeout`'
+      description: |
+        Only executions with one of these outcomes. Repeat the parameter, or separate values with commas. Default:
+        `failed,timeout`
       schema: {type: array, items: {$ref: '#/components/schemas/Outcome'}}
     ofJob:
       name: job
       in: query
-      description: The id of the job
+      description: Only executions of the job with this ID
       schema: {$ref: '#/components/schemas/JobId'}
     ofLabel:
       name: label
       in: query
-      description: '`key:value` of the job; repeated: all of them'
+      description: Only executions of jobs with this label, as `key:value`. If repeated, a job must have all the labels
       schema: {type: array, items: {type: string}}
     recordedFrom:
       name: from
       in: query
-      description: Recorded at this instant or later
+      description: Only executions recorded at or after this time
       schema: {type: string, format: date-time}
     recordedTo:
       name: to
       in: query
-      description: Recorded before this instant
+      description: Only executions recorded before this time
       schema: {type: string, format: date-time}
     cursor:
       name: cursor
       in: query
-      description: The `next_cursor` of the page before
+      description: The `next_cursor` of the previous page
       schema: {type: string}
     limit:
       name: limit
@@ -1959,14 +1999,14 @@ components:
         application/json:
           schema: {$ref: '#/components/schemas/Deliveries'}
     Session:
-      description: Who asks
+      description: The caller's identity and permissions
       headers:
         Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
       content:
         application/json:
           schema: {$ref: '#/components/schemas/Session'}
     Namespace:
-      description: What is set for the namespace
+      description: The namespace's settings
       headers:
         Location: {description: The path of the namespace, schema: {type: string}}
         Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
@@ -1974,7 +2014,7 @@ components:
         application/json:
           schema: {$ref: '#/components/schemas/NamespaceSettings'}
     Limited:
-      description: A limit of the namespace is reached, which `detail` names
+      description: The namespace has reached the quota named in `detail`
       headers:
         Retry-After: {schema: {type: integer, format: int32}}
         Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
@@ -1990,7 +2030,7 @@ components:
         application/json:
           schema: {$ref: '#/components/schemas/Secret'}
     IssuedKey:
-      description: The key, with what clients send
+      description: The key, including its secret value
       headers:
         Location: {description: The path of the key, schema: {type: string}}
         Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
@@ -1998,14 +2038,14 @@ components:
         application/json:
           schema: {$ref: '#/components/schemas/IssuedKey'}
     Queue:
-      description: What is set for the queue
+      description: The queue's settings
       headers:
         Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
       content:
         application/json:
           schema: {$ref: '#/components/schemas/QueueSettings'}
     Unauthorized:
-      description: The cluster's token is missing or wrong
+      description: The API key or token is missing or invalid
       headers:
         WWW-Authenticate: {schema: {type: string}}
       content:
@@ -2020,7 +2060,7 @@ components:
         application/json:
           schema: {$ref: '#/components/schemas/Job'}
     Problem:
-      description: The request is refused and changed nothing
+      description: The request was rejected, and nothing changed
       headers:
         Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
       content:
@@ -2034,7 +2074,9 @@ components:
         application/json:
           schema: {$ref: '#/components/schemas/Calendar'}
     Unavailable:
-      description: Not now. A change may have taken effect; asking again with the same id or Idempotency-Key is safe
+      description: |
+        The service is temporarily unavailable. The change may have been applied; retrying with the same job ID or
+        `Idempotency-Key` is safe
       headers:
         Retry-After: {schema: {type: integer, format: int32}}
         Scheduled-Db-Index: {$ref: '#/components/headers/Index'}
@@ -2042,12 +2084,12 @@ components:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
     Health:
-      description: The health of this node; 503 when it can't do its work
+      description: This node's health. The status is 503 if the node is unhealthy
       content:
         application/json:
           schema: {$ref: '#/components/schemas/Health'}
     Probe:
-      description: Whether each check holds; 503 when one doesn't
+      description: The result of each check. The status is 503 if any check fails
       content:
         application/json:
           schema: {$ref: '#/components/schemas/Probe'}
@@ -2236,23 +2278,26 @@ components:
       type: object
       additionalProperties: true
       description: |
-        Times at which jobs don't run. A job may have 100 times and rules of its own; their `time_zone` is the job's unless it is said
+        Times at which a job doesn't run. A job's own exclusions can have up to 100 entries, and their `time_zone`
+        defaults to the job's
       properties:
-        time_zone: {type: string, description: 'Whose clock says the days and local times; `job`: that of each job. Default: `UTC`'}
+        time_zone: {type: string, description: 'The time zone of the dates and local times; `job` uses each job''s own zone. Default: `UTC`'}
         dates: {type: array, items: {type: string, format: date}}
         yearly: {type: array, items: {type: string, example: '12-25'}}
         weekdays: {type: array, items: {type: string}, example: [saturday, sunday]}
         hours:
           type: array
-          description: A part of each day, over midnight when `to` isn't later than `from`
+          description: Time ranges to exclude every day. A range spans midnight if `to` isn't later than `from`
           items: {$ref: '#/components/schemas/ExcludedHours'}
         periods:
           type: array
-          description: Between two instants, or two local times; `to` is free again. A date alone is that whole day
+          description: |
+            Periods between two absolute or two local times. `to` is exclusive, but a date without a time includes that
+            whole day
           items: {$ref: '#/components/schemas/ExcludedPeriod'}
         rules:
           type: array
-          description: At most 200 spans that begin where a recurrence rule of RFC 5545 is due
+          description: Up to 200 recurring periods, each defined by an RFC 5545 recurrence rule
           items: {$ref: '#/components/schemas/ExclusionRule'}
     ExcludedHours:
       type: object
@@ -2273,55 +2318,59 @@ components:
       additionalProperties: true
       required: [rrule]
       properties:
-        rrule: {type: string, description: '`FREQ` from `HOURLY` on'}
-        start: {type: string, description: 'A date or a local time; default: 2001-01-01'}
-        duration: {type: string, description: 'By the clock on the wall; default: `PT24H`'}
-        time_zone: {type: string, description: In place of that of the others}
-        except: {type: array, items: {type: string}, description: Beginnings that there are not}
+        rrule: {type: string, description: A recurrence rule whose `FREQ` is `HOURLY` or longer}
+        start: {type: string, description: 'The start of the rule, as a date or a local time. Default: 2001-01-01'}
+        duration: {type: string, description: 'The length of each period, in wall-clock time. Default: `PT24H`'}
+        time_zone: {type: string, description: Overrides the time zone for this rule}
+        except: {type: array, items: {type: string}, description: The start times of instances that are not excluded}
     CalendarRequest:
       type: object
       properties:
-        time_zone: {type: string, description: 'Whose clock says the days and local times; `job`: that of each job. Default: `UTC`'}
+        time_zone: {type: string, description: 'The time zone of the dates and local times; `job` uses each job''s own zone. Default: `UTC`'}
         dates: {type: array, items: {type: string, format: date}}
         yearly: {type: array, items: {type: string, example: '12-25'}}
         weekdays: {type: array, items: {type: string}, example: [saturday, sunday]}
         hours:
           type: array
-          description: A part of each day, over midnight when `to` isn't later than `from`
+          description: Time ranges to exclude every day. A range spans midnight if `to` isn't later than `from`
           items: {$ref: '#/components/schemas/ExcludedHours'}
         periods:
           type: array
-          description: Between two instants, or two local times; `to` is free again. A date alone is that whole day
+          description: |
+            Periods between two absolute or two local times. `to` is exclusive, but a date without a time includes that
+            whole day
           items: {$ref: '#/components/schemas/ExcludedPeriod'}
         rules:
           type: array
-          description: At most 200 spans that begin where a recurrence rule of RFC 5545 is due
+          description: Up to 200 recurring periods, each defined by an RFC 5545 recurrence rule
           items: {$ref: '#/components/schemas/ExclusionRule'}
         description: {type: string, maxLength: 1024}
-        name: {type: string, description: That in the path}
+        name: {type: string, description: 'If set, it must match the name in the path'}
     Calendar:
       type: object
       additionalProperties: true
       required: [name, time_zone, created_at, updated_at]
       properties:
-        time_zone: {type: string, description: 'Whose clock says the days and local times; `job`: that of each job. Default: `UTC`'}
+        time_zone: {type: string, description: 'The time zone of the dates and local times; `job` uses each job''s own zone. Default: `UTC`'}
         dates: {type: array, items: {type: string, format: date}}
         yearly: {type: array, items: {type: string, example: '12-25'}}
         weekdays: {type: array, items: {type: string}, example: [saturday, sunday]}
         hours:
           type: array
-          description: A part of each day, over midnight when `to` isn't later than `from`
+          description: Time ranges to exclude every day. A range spans midnight if `to` isn't later than `from`
           items: {$ref: '#/components/schemas/ExcludedHours'}
         periods:
           type: array
-          description: Between two instants, or two local times; `to` is free again. A date alone is that whole day
+          description: |
+            Periods between two absolute or two local times. `to` is exclusive, but a date without a time includes that
+            whole day
           items: {$ref: '#/components/schemas/ExcludedPeriod'}
         rules:
           type: array
-          description: At most 200 spans that begin where a recurrence rule of RFC 5545 is due
+          description: Up to 200 recurring periods, each defined by an RFC 5545 recurrence rule
           items: {$ref: '#/components/schemas/ExclusionRule'}
         name: {type: string}
-        namespace: {type: string, description: Left out in the default namespace}
+        namespace: {type: string, description: Omitted in the default namespace}
         description: {type: string}
         created_at: {type: string, format: date-time}
         updated_at: {type: string, format: date-time}
@@ -2343,9 +2392,10 @@ components:
         days: {type: array, items: {type: string, format: date}}
     RetryRequest:
       description: |
-        Without any of these fields: 14 attempts in three days, after 1 s, 3 s, 9 s and so on up to a day, half of each pause at random; those of a recurring
-        job end when its next occurrence is due. Five attempts within seconds for a job with a `concurrency_key`. As soon as one of the fields is named, the
-        others are as they say here
+        If no field is set, the default policy applies: 14 attempts over up to three days, with backoffs of 1 s, 3 s, 9
+        s and so on up to one day, each shortened at random by up to half. A recurring job's retries then stop at its
+        next scheduled time, and a job with a `concurrency_key` gets five attempts within seconds. If any field other
+        than `on` is set, the others take the defaults listed here
       type: object
       additionalProperties: false
       properties:
@@ -2427,27 +2477,28 @@ components:
         pause_after_failures: {type: integer, format: int32}
         labels: {type: object, additionalProperties: {type: string}}
         description: {type: string}
-        cron_normalized: {type: string, description: 'The expression in canonical form, in its dialect: numbers only. Not in lists'}
+        cron_normalized: {type: string, description: 'The cron expression in canonical form: the same dialect, with numbers only. Omitted in lists'}
         next:
-          description: The next due instants of a recurring job, five at most; when it was created or replaced
+          description: |
+            Up to five upcoming scheduled times of a recurring job. Returned when the job is created or replaced
           type: array
           items: {$ref: '#/components/schemas/DueInstant'}
-        jitter_offset: {type: string, example: PT30S, description: By how much its occurrences start later than they are due}
+        jitter_offset: {type: string, example: PT30S, description: How long after its scheduled time each execution starts}
         status: {$ref: '#/components/schemas/Status'}
-        namespace: {type: string, description: Left out in the default namespace}
+        namespace: {type: string, description: Omitted in the default namespace}
         next_due: {type: string, format: date-time}
-        last_outcome: {type: string, x-extensible-enum: [completed, failed, timeout, missed, unknown], description: '`completed`, `failed`, `timeout`, `missed` or `unknown`: how its last occurrence ended, of those that were neither skipped nor cancelled'}
+        last_outcome: {type: string, x-extensible-enum: [completed, failed, timeout, missed, unknown], description: 'The outcome of the latest execution, ignoring skipped and cancelled ones: `completed`, `failed`, `timeout`, `missed` or `unknown`'}
         retrying: {type: boolean, description: 'Present and true if an execution of the job has a failed attempt and will be retried'}
         next_attempt_at: {type: string, format: date-time, description: 'While `retrying`: when the backoff ends. In the past while the attempt is in flight or held back'}
         attempts_made: {type: integer, format: int32, description: 'While `retrying`: the failed attempts of that execution'}
         attempts_limit: {type: integer, format: int32, description: 'While `retrying`: `max_attempts`, or more if 429 responses have added attempts'}
-        consecutive_failures: {type: integer, format: int32, description: 'How many occurrences in a row have failed; left out when the last one hasn''t'}
+        consecutive_failures: {type: integer, format: int32, description: The number of consecutive failed executions. Omitted if the latest one didn't fail}
         created_at: {type: string, format: date-time}
         updated_at: {type: string, format: date-time}
         revision: {type: integer, format: int64}
         paused: {type: boolean}
-        paused_until: {type: string, format: date-time, description: When it goes on by itself}
-        resume_policy: {type: string, x-extensible-enum: [fire_all, fire_last, skip], description: '`fire_all`, `fire_last` or `skip`. What becomes of what is due meanwhile, if the pause named it'}
+        paused_until: {type: string, format: date-time, description: When the job resumes automatically}
+        resume_policy: {type: string, x-extensible-enum: [fire_all, fire_last, skip], description: 'How scheduled times during the pause are handled, if the pause request set it: `fire_all`, `fire_last` or `skip`'}
         reason: {type: string}
     DueInstants:
       type: object
@@ -2455,7 +2506,7 @@ components:
       required: [job_id, time_zone, next]
       properties:
         job_id: {type: string}
-        namespace: {type: string, description: Left out in the default namespace}
+        namespace: {type: string, description: Omitted in the default namespace}
         time_zone: {type: string, example: Europe/Berlin}
         next:
           type: array
@@ -2472,7 +2523,7 @@ components:
       additionalProperties: true
       required: [job, next]
       properties:
-        job: {type: object, description: The fields of a job that don't depend on its being stored}
+        job: {type: object, description: 'The job, without the fields that only a stored job has'}
         next: {type: array, items: {type: string, format: date-time}}
     JobResult:
       type: object
@@ -2480,7 +2531,7 @@ components:
       required: [index, status]
       properties:
         index: {type: integer, format: int32}
-        status: {type: integer, format: int32, description: '201 created, 200 answered before or a dry run, else that of the problem'}
+        status: {type: integer, format: int32, description: '201 if the job was created, 200 for a repeated request or a dry run, and otherwise the status of the problem'}
         id: {type: string}
         next_due: {type: string, format: date-time}
         revision: {type: integer, format: int64}
@@ -2502,8 +2553,8 @@ components:
       required: [jobs]
       properties:
         jobs: {type: array, items: {$ref: '#/components/schemas/Job'}}
-        total: {type: integer, format: int64, description: 'Only when nothing, or the status alone, is asked for'}
-        matches: {type: integer, format: int64, description: 'With `count`: how many jobs match, dates aside; 10000 stands for more, too'}
+        total: {type: integer, format: int64, description: The total number of jobs. Present only if there is no filter other than `status`}
+        matches: {type: integer, format: int64, description: 'With `count`: the number of matching jobs, ignoring `due_from` and `due_to`. 10000 means 10000 or more'}
         next_cursor: {type: string}
     Cancelled:
       type: object
@@ -2511,14 +2562,14 @@ components:
       required: [job_id, status, created_at, updated_at, revision, paused]
       properties:
         job_id: {type: string}
-        namespace: {type: string, description: Left out in the default namespace}
-        status: {type: string, x-extensible-enum: [cancelled, in_flight], description: '`cancelled` or `in_flight`. in_flight: a call had begun, and its outcome will be recorded'}
+        namespace: {type: string, description: Omitted in the default namespace}
+        status: {type: string, x-extensible-enum: [cancelled, in_flight], description: '`cancelled`, or `in_flight` if a call had already started. That call''s outcome will be recorded'}
         created_at: {type: string, format: date-time}
         updated_at: {type: string, format: date-time}
         revision: {type: integer, format: int64}
         paused: {type: boolean}
-        paused_until: {type: string, format: date-time, description: When it goes on by itself}
-        resume_policy: {type: string, x-extensible-enum: [fire_all, fire_last, skip], description: '`fire_all`, `fire_last` or `skip`. What becomes of what is due meanwhile, if the pause named it'}
+        paused_until: {type: string, format: date-time, description: When the job resumes automatically}
+        resume_policy: {type: string, x-extensible-enum: [fire_all, fire_last, skip], description: 'How scheduled times during the pause are handled, if the pause request set it: `fire_all`, `fire_last` or `skip`'}
         reason: {type: string}
     JobState:
       type: object
@@ -2526,15 +2577,15 @@ components:
       required: [job_id, status, created_at, updated_at, revision, paused, attempts]
       properties:
         job_id: {type: string}
-        namespace: {type: string, description: Left out in the default namespace}
+        namespace: {type: string, description: Omitted in the default namespace}
         status: {$ref: '#/components/schemas/Status'}
         next_due: {type: string, format: date-time}
         created_at: {type: string, format: date-time}
         updated_at: {type: string, format: date-time}
         revision: {type: integer, format: int64}
         paused: {type: boolean}
-        paused_until: {type: string, format: date-time, description: When it goes on by itself}
-        resume_policy: {type: string, x-extensible-enum: [fire_all, fire_last, skip], description: '`fire_all`, `fire_last` or `skip`. What becomes of what is due meanwhile, if the pause named it'}
+        paused_until: {type: string, format: date-time, description: When the job resumes automatically}
+        resume_policy: {type: string, x-extensible-enum: [fire_all, fire_last, skip], description: 'How scheduled times during the pause are handled, if the pause request set it: `fire_all`, `fire_last` or `skip`'}
         reason: {type: string}
         retrying: {type: boolean, description: 'Present and true if an execution of the job has a failed attempt and will be retried'}
         next_attempt_at: {type: string, format: date-time, description: 'While `retrying`: when the backoff ends. In the past while the attempt is in flight or held back'}
@@ -2544,7 +2595,8 @@ components:
           type: integer
           format: int32
           description: |
-            Attempts of the newest occurrence, which the next fields are about, too. One that a cancel ended says nothing of a job that has gone on since
+            The number of attempts of the latest execution, which the following fields also describe. A cancelled
+            execution is ignored if the job has continued since
         scheduled_at: {type: string, format: date-time}
         last_started_at: {type: string, format: date-time}
         last_ended_at: {type: string, format: date-time}
@@ -2556,7 +2608,7 @@ components:
       required: [job_id, executions]
       properties:
         job_id: {type: string}
-        namespace: {type: string, description: Left out in the default namespace}
+        namespace: {type: string, description: Omitted in the default namespace}
         executions: {type: array, items: {$ref: '#/components/schemas/Execution'}}
         next_cursor: {type: string}
     SettledExecution:
@@ -2565,7 +2617,7 @@ components:
       required: [job_id, scheduled_at, webhook_id, origin, attempts]
       properties:
         job_id: {type: string}
-        namespace: {type: string, description: Left out in the default namespace}
+        namespace: {type: string, description: Omitted in the default namespace}
         scheduled_at: {type: string, format: date-time}
         webhook_id: {type: string}
         origin: {$ref: '#/components/schemas/Origin'}
@@ -2587,27 +2639,27 @@ components:
       additionalProperties: true
       required: [taken, left]
       properties:
-        taken: {type: integer, format: int64, description: How many are tried again}
-        left: {type: integer, format: int64, description: 'How many aren''t, because of what has become of them or of their job meanwhile'}
+        taken: {type: integer, format: int64, description: The number of executions accepted for redelivery}
+        left: {type: integer, format: int64, description: The number of executions skipped because their state or their job's state has changed}
         dry_run: {type: boolean, description: Present and true if nothing was redelivered because the request was a dry run}
-        next_cursor: {type: string, description: Where the next request goes on; missing at the end of the list}
+        next_cursor: {type: string, description: The `cursor` for the next request. Absent at the end of the list}
     Backfilled:
       type: object
       additionalProperties: true
       required: [job_id, taken, left]
       properties:
         job_id: {type: string}
-        namespace: {type: string, description: Left out in the default namespace}
-        taken: {type: integer, format: int64, description: How many instants are delivered}
-        left: {type: integer, format: int64, description: How many instants of the schedule are left alone}
-        next_from: {type: string, format: date-time, description: The first instant that was too many for one request}
-        first: {type: array, items: {type: string, format: date-time}, description: 'Of a dry run: the first 100 instants that would be delivered'}
+        namespace: {type: string, description: Omitted in the default namespace}
+        taken: {type: integer, format: int64, description: The number of scheduled times accepted for delivery}
+        left: {type: integer, format: int64, description: The number of scheduled times skipped}
+        next_from: {type: string, format: date-time, description: The first scheduled time that didn't fit into this request. Use it as the next `from`}
+        first: {type: array, items: {type: string, format: date-time}, description: 'In a dry run: the first 100 scheduled times that would be delivered'}
     Origin:
       type: string
       x-extensible-enum: [scheduled, triggered, backfilled, redelivered]
       description: |
-        Where an occurrence comes from: `scheduled`, `triggered` or `backfilled`; `redelivered` once it had an outcome and was to be tried
-        again
+        What started the execution: `scheduled`, `triggered` or `backfilled`, or `redelivered` if it was repeated after
+        it had an outcome
     PauseRequest:
       type: object
       additionalProperties: false
@@ -2615,8 +2667,9 @@ components:
         until:
           type: string
           x-also-accepts: {type: number}
-          description: 'An instant, or a duration from now on, after which it goes on by itself; default: it doesn''t'
-        misfire_policy: {type: string, enum: [fire_all, fire_last, skip], description: 'As in `/resume`, which may still name another'}
+          description: |
+            When to resume automatically, as a time or as a duration from now. By default, the job stays paused
+        misfire_policy: {type: string, enum: [fire_all, fire_last, skip], description: 'As for `/resume`, which can override it'}
         reason: {type: string, maxLength: 500}
     ResumeRequest:
       type: object
@@ -2626,8 +2679,8 @@ components:
           type: string
           enum: [fire_all, fire_last, skip]
           description: |
-            What becomes of what was due during the pause: all of it is delivered, or the last, or all of it is recorded as missed. Default: what the
-            pause named; else `skip`, and `fire_all` for a one-time job
+            How to handle scheduled times during the pause: deliver all, deliver the newest, or record all as missed.
+            Defaults to the policy of the pause request, and otherwise to `skip`, or `fire_all` for a one-time job
         reason: {type: string, maxLength: 500}
     TriggerRequest:
       type: object
@@ -2636,18 +2689,18 @@ components:
         overlap_policy:
           type: string
           enum: [skip, allow, queue, replace]
-          description: For this occurrence, in place of the job's
-        reason: {type: string, maxLength: 500, description: Kept with the execution}
+          description: Overrides the job's policy for this execution
+        reason: {type: string, maxLength: 500, description: Stored with the execution}
     BackfillRequest:
       type: object
       additionalProperties: false
       required: [from]
       properties:
         from: {type: string, format: date-time}
-        to: {type: string, format: date-time, description: 'Up to this instant, without it; default: now'}
-        overlap_policy: {type: string, enum: [queue, allow], description: 'One after the other, or many at once; default: as the job has it'}
-        include_completed: {type: boolean, description: Also what was delivered before}
-        reason: {type: string, maxLength: 500, description: Kept with the executions}
+        to: {type: string, format: date-time, description: 'The end of the period (exclusive). Default: now'}
+        overlap_policy: {type: string, enum: [queue, allow], description: 'Whether the executions run one at a time or concurrently. Default: the job''s policy'}
+        include_completed: {type: boolean, description: Also repeat executions that have already completed}
+        reason: {type: string, maxLength: 500, description: Stored with the executions}
     Deliveries:
       type: object
       additionalProperties: true
@@ -2668,43 +2721,43 @@ components:
       properties:
         retry_pending: {type: boolean, description: 'Present and true if a one-time job was triggered while it waits for a retry, which will be delivered as well'}
         job_id: {type: string}
-        namespace: {type: string, description: Left out in the default namespace}
+        namespace: {type: string, description: Omitted in the default namespace}
         scheduled_at: {type: string, format: date-time}
         webhook_id: {type: string}
         origin: {$ref: '#/components/schemas/Origin'}
     QueueRate:
       type: object
       additionalProperties: true
-      description: So many starts in a time, spread evenly over it; without it as fast as can be
+      description: The maximum number of calls that start per period, spaced evenly. If omitted, the rate is unlimited
       required: [starts, per]
       properties:
-        starts: {type: integer, format: int32, description: 1 to 1000000}
-        per: {type: string, description: 1 s to 7 days, example: 1m}
+        starts: {type: integer, format: int32, description: 'The number of calls, from 1 to 1000000'}
+        per: {type: string, description: 'The period, from 1 s to 7 days', example: 1m}
     NoticeRule:
       type: object
       additionalProperties: true
-      description: Who is told how jobs end. A request may also have the address alone, as a string
+      description: Where to send notifications. A request can also give just the URL, as a string
       properties:
-        url: {type: string, description: 'Gets the notices. `none`: nobody is told, whatever the queue or the installation says. Left out: as these have it'}
-        after: {type: integer, format: int32, description: 'Only in `on_failure`: how many occurrences of a recurring job fail in a row before somebody is told, 1 to 1000; default: 1'}
+        url: {type: string, description: 'The URL to notify. `none` turns notifications off, overriding the queue and the server. If omitted, it is inherited from them'}
+        after: {type: integer, format: int32, description: 'Only in `on_failure`: the number of consecutive failed executions of a recurring job that triggers a notification, from 1 to 1000. Default: 1'}
     QueueRequest:
       type: object
       properties:
         rate: {$ref: '#/components/schemas/QueueRate'}
-        concurrency: {type: integer, format: int32, minimum: 1, maximum: 1000, description: Calls under way at once; without it there is no limit}
-        key_concurrency: {type: integer, format: int32, minimum: 1, maximum: 1000, description: 'Jobs with the same concurrency_key that run at once; default: 1'}
-        signing_secret: {type: string, pattern: '^[A-Za-z0-9._~-]{1,128}$', description: 'The name of the secret that signs the calls of its jobs that name none'}
+        concurrency: {type: integer, format: int32, minimum: 1, maximum: 1000, description: The maximum number of concurrent calls. Unlimited if omitted}
+        key_concurrency: {type: integer, format: int32, minimum: 1, maximum: 1000, description: 'The maximum number of concurrent jobs with the same `concurrency_key`. Default: 1'}
+        signing_secret: {type: string, pattern: '^[A-Za-z0-9._~-]{1,128}$', description: The name of the secret that signs the calls of jobs that don't set their own}
         on_failure: {$ref: '#/components/schemas/NoticeRule'}
         on_success: {$ref: '#/components/schemas/NoticeRule'}
-        paused: {type: boolean, description: 'Left out, it stays as it is'}
-        name: {type: string, description: That in the path}
+        paused: {type: boolean, description: Whether the queue is paused. Unchanged if omitted}
+        name: {type: string, description: 'If set, it must match the name in the path'}
     QueueSettings:
       type: object
       additionalProperties: true
       required: [name, key_concurrency, paused]
       properties:
         name: {type: string}
-        namespace: {type: string, description: Left out in the default namespace}
+        namespace: {type: string, description: Omitted in the default namespace}
         rate: {$ref: '#/components/schemas/QueueRate'}
         concurrency: {type: integer, format: int32}
         key_concurrency: {type: integer, format: int32}
@@ -2719,7 +2772,7 @@ components:
       required: [name, key_concurrency, paused, waiting]
       properties:
         name: {type: string}
-        namespace: {type: string, description: Left out in the default namespace}
+        namespace: {type: string, description: Omitted in the default namespace}
         rate: {$ref: '#/components/schemas/QueueRate'}
         concurrency: {type: integer, format: int32}
         key_concurrency: {type: integer, format: int32}
@@ -2728,17 +2781,19 @@ components:
         on_success: {$ref: '#/components/schemas/NoticeRule'}
         paused: {type: boolean}
         reason: {type: string}
-        waiting: {type: integer, format: int64, description: 'Occurrences that are due and wait for the queue or their key; counted up to 100 000'}
+        waiting: {type: integer, format: int64, description: 'The number of due executions that are waiting for the queue or for a concurrency key, counted up to 100,000'}
         waiting_since:
           type: string
           format: date-time
           description: |
-            Since when the first of them has been waiting; left out when nobody waits. With priorities, another may have waited for up to 90 s longer
+            When the execution at the head of the queue started waiting. Omitted if none is waiting. With priorities,
+            another execution may have waited up to 90 s longer
         held_until:
           type: string
           format: date-time
-          description: Nothing of the queue starts before, because a receiver asked for it by `Retry-After`; resuming the queue ends it
-        in_flight: {type: integer, format: int64, description: 'Attempts that have their turn; left out for a queue without limits, whose calls nobody counts'}
+          description: |
+            No call starts before this time, because a receiver sent `Retry-After`. Resuming the queue clears it
+        in_flight: {type: integer, format: int64, description: 'The number of attempts that the queue has admitted. Omitted for a queue without limits, whose calls aren''t counted'}
     SecretRequest:
       type: object
       additionalProperties: false
@@ -2752,10 +2807,10 @@ components:
       required: [name, created_at, updated_at]
       properties:
         name: {type: string}
-        namespace: {type: string, description: Left out in the default namespace}
+        namespace: {type: string, description: Omitted in the default namespace}
         created_at: {type: string, format: date-time}
         updated_at: {type: string, format: date-time}
-        previous_valid_until: {type: string, format: date-time, description: Until then the value before signs calls as well}
+        previous_valid_until: {type: string, format: date-time, description: 'Until this time, calls are also signed with the previous value'}
     AuditResult: {type: string, x-extensible-enum: [done, unauthorized, forbidden], description: '`done`, `unauthorized` or `forbidden`'}
     AuditRecord:
       type: object
@@ -2765,13 +2820,13 @@ components:
         number: {type: integer, format: int64}
         at: {type: string, format: date-time}
         actor: {type: string, description: 'The name of a key, `administrator` or `anyone`'}
-        key: {type: string, description: The id of the key}
-        address: {type: string, description: Where the request came from}
+        key: {type: string, description: The ID of the key}
+        address: {type: string, description: The client's address}
         action: {type: string, example: 'DELETE /jobs/{id}'}
-        subject: {type: string, description: What the request was about}
+        subject: {type: string, description: The resource that the request targeted}
         result: {$ref: '#/components/schemas/AuditResult'}
-        count: {type: integer, format: int64, description: 'How many things were changed, or how many such requests were refused'}
-        hash: {type: string, description: 'SHA-256 over the hash of the record before and this one'}
+        count: {type: integer, format: int64, description: 'The number of items changed, or the number of similar requests that were denied'}
+        hash: {type: string, description: The SHA-256 of the previous record's hash and this record}
     AuditPage:
       type: object
       additionalProperties: true
@@ -2784,14 +2839,14 @@ components:
       additionalProperties: true
       required: [since, minutes, hosts]
       properties:
-        since: {type: string, format: date-time, description: 'An hour ago, or when the node was started'}
+        since: {type: string, format: date-time, description: 'The start of the period: an hour ago, or when the node started if that is later'}
         minutes:
           type: array
-          description: Those in which there were calls
+          description: The minutes in which there were calls
           items: {$ref: '#/components/schemas/ActivityMinute'}
         hosts:
           type: array
-          description: The 20 that were called most
+          description: The 20 most frequently called hosts
           items: {$ref: '#/components/schemas/ActivityHost'}
     ActivityMinute:
       type: object
@@ -2801,17 +2856,17 @@ components:
         at: {type: string, format: date-time}
         calls: {type: integer, format: int64}
         failed: {type: integer, format: int64}
-        lateness_p50_ms: {type: integer, format: int64, description: 'Half of the calls started less late than this; a power of two'}
-        lateness_p99_ms: {type: integer, format: int64, description: The same for 99 of 100}
+        lateness_p50_ms: {type: integer, format: int64, description: 'An upper bound on the median lateness, as a power of two'}
+        lateness_p99_ms: {type: integer, format: int64, description: 'An upper bound on the 99th percentile of lateness, as a power of two'}
     ActivityHost:
       type: object
       additionalProperties: true
       required: [host, calls, failed, response_time_ms]
       properties:
-        host: {type: string, description: 'Empty: all others'}
+        host: {type: string, description: The host. An empty value stands for all other hosts}
         calls: {type: integer, format: int64}
         failed: {type: integer, format: int64}
-        response_time_ms: {type: integer, format: int64, description: On average}
+        response_time_ms: {type: integer, format: int64, description: The mean response time}
         last_error: {type: string}
     SlotLoad:
       type: object
@@ -2836,9 +2891,9 @@ components:
       properties:
         from: {type: string, format: date-time}
         step_ms: {type: integer, format: int64}
-        runs: {type: array, items: {type: integer, format: int64}, description: Without those of frequent jobs}
-        frequent: {type: array, items: {type: integer, format: int64}, description: 'Those of jobs that are due in most of the parts'}
-        complete: {type: boolean, description: 'false: there are more recurring jobs than could be counted'}
+        runs: {type: array, items: {type: integer, format: int64}, description: 'The number of executions per interval, excluding those in `frequent`'}
+        frequent: {type: array, items: {type: integer, format: int64}, description: The number of executions per interval of jobs that are due in most intervals}
+        complete: {type: boolean, description: False if there were too many recurring jobs to count them all}
     BulkRequest:
       type: object
       additionalProperties: false
@@ -2846,7 +2901,7 @@ components:
       properties:
         action: {type: string, enum: [pause, resume, trigger, retry, cancel, delete, move]}
         reason: {type: string, maxLength: 500}
-        by: {type: string, description: 'With `move`, for one-time jobs: how much later, or earlier with a minus sign', example: 1h}
+        by: {type: string, description: 'With `move`: the duration by which to postpone one-time jobs. A negative value moves them earlier', example: 1h}
         ids:
           type: array
           maxItems: 1000
@@ -2858,7 +2913,7 @@ components:
       required: [job_id, detail]
       properties:
         job_id: {type: string}
-        namespace: {type: string, description: Left out in the default namespace}
+        namespace: {type: string, description: Omitted in the default namespace}
         detail: {type: string}
     BulkResult:
       type: object
@@ -2869,11 +2924,11 @@ components:
         refused: {type: integer, format: int64}
         refusals:
           type: array
-          description: The first 20
+          description: The first 20 jobs that couldn't be changed
           items: {$ref: '#/components/schemas/Refusal'}
         dry_run: {type: boolean, description: Present and true if no job was changed because the request was a dry run}
         job_ids: {type: array, items: {type: string}, description: 'In a dry run: the first 20 jobs that the action would apply to'}
-        next_cursor: {type: string, description: 'There are more: ask again with it'}
+        next_cursor: {type: string, description: Present if more jobs match. Repeat the request with it as `cursor`}
     SigningKey:
       type: object
       additionalProperties: true
@@ -2884,9 +2939,9 @@ components:
         kid: {type: string}
         alg: {type: string, example: EdDSA}
         use: {type: string, example: sig}
-        crv: {type: string, description: 'Of a key for EdDSA, as `x`', example: Ed25519}
+        crv: {type: string, description: The curve. Only EdDSA keys have `crv` and `x`, example: Ed25519}
         x: {type: string}
-        n: {type: string, description: 'Of an RSA key, as `e`'}
+        n: {type: string, description: The modulus. Only RSA keys have `n` and `e`}
         e: {type: string}
     SigningKeys:
       type: object
@@ -2906,22 +2961,22 @@ components:
       type: object
       additionalProperties: false
       properties:
-        max_jobs: {type: integer, format: int64, minimum: 1, description: How many jobs it may have}
-        max_bytes: {type: integer, format: int64, minimum: 1, maximum: 1125899906842624, description: 'The limit for the bytes of its jobs, history, calendars, secrets, queues and keys'}
+        max_jobs: {type: integer, format: int64, minimum: 1, description: The maximum number of jobs}
+        max_bytes: {type: integer, format: int64, minimum: 1, maximum: 1125899906842624, description: 'The maximum total size in bytes of the namespace''s jobs, history, calendars, secrets, queues and keys'}
         create_rate: {$ref: '#/components/schemas/QueueRate'}
         call_rate: {$ref: '#/components/schemas/QueueRate'}
-        concurrency: {type: integer, format: int32, minimum: 1, maximum: 1000, description: How many of its calls are under way at once}
+        concurrency: {type: integer, format: int32, minimum: 1, maximum: 1000, description: The maximum number of concurrent calls}
     NamespaceSettings:
       type: object
       additionalProperties: true
       required: [name, created_at, updated_at]
       properties:
         name: {type: string}
-        max_jobs: {type: integer, format: int64, description: How many jobs it may have}
-        max_bytes: {type: integer, format: int64, description: The limit for its stored bytes}
+        max_jobs: {type: integer, format: int64, description: The maximum number of jobs}
+        max_bytes: {type: integer, format: int64, description: The storage quota in bytes}
         create_rate: {$ref: '#/components/schemas/QueueRate'}
         call_rate: {$ref: '#/components/schemas/QueueRate'}
-        concurrency: {type: integer, format: int32, description: How many of its calls are under way at once}
+        concurrency: {type: integer, format: int32, description: The maximum number of concurrent calls}
         created_at: {type: string, format: date-time}
         updated_at: {type: string, format: date-time}
     Namespace:
@@ -2930,18 +2985,18 @@ components:
       required: [name, jobs]
       properties:
         name: {type: string}
-        max_jobs: {type: integer, format: int64, description: How many jobs it may have}
-        max_bytes: {type: integer, format: int64, description: The limit for its stored bytes}
+        max_jobs: {type: integer, format: int64, description: The maximum number of jobs}
+        max_bytes: {type: integer, format: int64, description: The storage quota in bytes}
         create_rate: {$ref: '#/components/schemas/QueueRate'}
         call_rate: {$ref: '#/components/schemas/QueueRate'}
-        concurrency: {type: integer, format: int32, description: How many of its calls are under way at once}
-        jobs: {type: integer, format: int64, description: How many jobs it has}
-        bytes: {type: integer, format: int64, description: The bytes that count toward max_bytes}
+        concurrency: {type: integer, format: int32, description: The maximum number of concurrent calls}
+        jobs: {type: integer, format: int64, description: The number of jobs}
+        bytes: {type: integer, format: int64, description: The number of bytes that count toward `max_bytes`}
         bytes_by_kind:
           type: object
-          description: The same for jobs, history, calendars, secrets, queues and keys
+          description: '`bytes`, broken down into jobs, history, calendars, secrets, queues and keys'
           additionalProperties: {type: integer, format: int64}
-        deleting: {type: boolean, description: 'True while it is being removed, else left out'}
+        deleting: {type: boolean, description: Present and true while the namespace is being deleted}
         created_at: {type: string, format: date-time}
         updated_at: {type: string, format: date-time}
     NamespacePage:
@@ -2970,23 +3025,24 @@ components:
       additionalProperties: false
       required: [name]
       properties:
-        name: {type: string, maxLength: 200, description: What the key is for}
+        name: {type: string, maxLength: 200, description: A name that describes the key's purpose}
         scopes:
           type: array
           minItems: 1
           maxItems: 4
           items: {$ref: '#/components/schemas/Scope'}
-        role: {type: string, enum: [admin, editor, operator, viewer], description: 'In place of `scopes`: a name for those that mostly go together'}
-        queues: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/JobId'}, description: 'It covers jobs in these queues only; without it, jobs in any queue or none'}
-        labels: {type: object, maxProperties: 32, additionalProperties: {type: string, maxLength: 256}, description: 'It covers jobs with all of these labels only'}
+        role: {type: string, enum: [admin, editor, operator, viewer], description: 'A predefined set of scopes, as an alternative to `scopes`'}
+        queues: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/JobId'}, description: 'Restricts the key to jobs in these queues. If omitted, it covers jobs with any queue or none'}
+        labels: {type: object, maxProperties: 32, additionalProperties: {type: string, maxLength: 256}, description: Restricts the key to jobs that have all of these labels}
         namespaces:
           type: array
           maxItems: 100
           items: {type: string}
           description: |
-            Where it counts; `*`: everywhere. Without: in `default`, and everywhere for `admin`. Of a key that is asked for in a namespace, that alone
-        expires_at: {type: string, format: date-time, description: 'From when on it is refused; without it never'}
-    Scope: {type: string, x-extensible-enum: [read, write, trigger, admin], description: '`read`, `write`, `trigger` or `admin`. `trigger` is for deliveries beside the schedule; `admin` for everything'}
+            The namespaces in which the key is valid, or `*` for all. If omitted, it is valid in `default`, or
+            everywhere with the scope `admin`. A key created within a namespace is valid only there
+        expires_at: {type: string, format: date-time, description: 'When the key expires. If omitted, it never expires'}
+    Scope: {type: string, x-extensible-enum: [read, write, trigger, admin], description: '`read`, `write`, `trigger` or `admin`. `trigger` allows starting calls outside the schedule, and `admin` allows everything'}
     Key:
       type: object
       additionalProperties: true
@@ -2994,68 +3050,68 @@ components:
       properties:
         id: {type: string}
         name: {type: string}
-        prefix: {type: string, description: 'With what clients send begins, to find it in their settings'}
+        prefix: {type: string, description: 'The first characters of the secret value, for identifying the key in a client''s configuration'}
         scopes: {type: array, items: {$ref: '#/components/schemas/Scope'}}
         queues: {type: array, items: {type: string}}
         labels: {type: object, additionalProperties: {type: string}}
-        namespaces: {type: array, items: {type: string}, description: 'Left out: it names none'}
+        namespaces: {type: array, items: {type: string}, description: Omitted if the key lists no namespaces}
         created_at: {type: string, format: date-time}
         expires_at: {type: string, format: date-time}
-        last_used_at: {type: string, format: date-time, description: 'To the hour, roughly; absent before the first use'}
-        previous_valid_until: {type: string, format: date-time, description: 'After a rotation: until then clients may send what they sent before'}
+        last_used_at: {type: string, format: date-time, description: 'When the key was last used, accurate to about an hour. Absent before its first use'}
+        previous_valid_until: {type: string, format: date-time, description: 'After a rotation: when the previous secret value expires'}
     IssuedKey:
       type: object
       additionalProperties: true
       required: [key, id, name, prefix, scopes, queues, labels, created_at]
       properties:
-        key: {type: string, description: 'What clients send: `Authorization: Bearer sdb_…`'}
+        key: {type: string, description: 'The secret value, which clients send as `Authorization: Bearer sdb_…`'}
         id: {type: string}
         name: {type: string}
-        prefix: {type: string, description: 'With what clients send begins, to find it in their settings'}
+        prefix: {type: string, description: 'The first characters of the secret value, for identifying the key in a client''s configuration'}
         scopes: {type: array, items: {$ref: '#/components/schemas/Scope'}}
         queues: {type: array, items: {type: string}}
         labels: {type: object, additionalProperties: {type: string}}
-        namespaces: {type: array, items: {type: string}, description: 'Left out: it names none'}
+        namespaces: {type: array, items: {type: string}, description: Omitted if the key lists no namespaces}
         created_at: {type: string, format: date-time}
         expires_at: {type: string, format: date-time}
-        last_used_at: {type: string, format: date-time, description: 'To the hour, roughly; absent before the first use'}
-        previous_valid_until: {type: string, format: date-time, description: 'After a rotation: until then clients may send what they sent before'}
+        last_used_at: {type: string, format: date-time, description: 'When the key was last used, accurate to about an hour. Absent before its first use'}
+        previous_valid_until: {type: string, format: date-time, description: 'After a rotation: when the previous secret value expires'}
     RotationRequest:
       type: object
       additionalProperties: false
       properties:
-        overlap: {type: string, description: 'For how long what was sent before is still taken, at most 30 days; `PT0S`: no longer. Default: `P1D`'}
+        overlap: {type: string, description: 'How long the previous secret value stays valid, at most 30 days. `PT0S` revokes it immediately. Default: `P1D`'}
     SignInRequest:
       type: object
-      description: 'Either `key`, or the other four: what the identity provider sent back with the browser'
+      description: Either `key`, or the other four fields, which complete a sign-in with the identity provider
       additionalProperties: false
       properties:
         key: {type: string, description: An API key}
         code: {type: string}
         state: {type: string}
-        memory: {type: string, description: What `POST /session/sign-in` answered}
-        return_url: {type: string, format: uri, description: The same as there}
+        memory: {type: string, description: The `memory` that `POST /session/sign-in` returned}
+        return_url: {type: string, format: uri, description: The `return_url` that was sent to `POST /session/sign-in`}
     BeginSignInRequest:
       type: object
       additionalProperties: false
       required: [return_url]
       properties:
-        return_url: {type: string, format: uri, description: 'The address of the dashboard, as the identity provider knows it'}
+        return_url: {type: string, format: uri, description: 'The dashboard''s URL, as registered with the identity provider'}
     BegunSignIn:
       type: object
       additionalProperties: true
       required: [url, memory]
       properties:
         url: {type: string, format: uri}
-        memory: {type: string, description: 'To be kept in the browser, and shown to nobody else'}
+        memory: {type: string, description: 'The sign-in state, which the browser must keep and not disclose'}
     IdentityProvider:
       type: object
-      description: Who signs people in. Programs send its tokens as they send API keys
+      description: The provider that signs users in. API clients can send its tokens in the same way as API keys
       additionalProperties: true
       required: [issuer, client_id]
       properties:
         issuer: {type: string, format: uri}
-        client_id: {type: string, description: By which it knows this cluster}
+        client_id: {type: string, description: This cluster's client ID at the provider}
     Session:
       type: object
       additionalProperties: true
@@ -3066,12 +3122,12 @@ components:
         auth: {type: string, x-extensible-enum: ['off', optional, required], description: '`off`, `optional` or `required`'}
         identity_provider: {$ref: '#/components/schemas/IdentityProvider'}
         signed_in: {type: boolean}
-        name: {type: string, description: The name of the key or of the person}
-        scopes: {type: array, items: {$ref: '#/components/schemas/Scope'}, description: 'Left out: sign in first'}
-        bound: {type: boolean, description: Whether the key covers some jobs only}
-        namespaces: {type: array, items: {type: string}, description: 'Where it counts; `*`: everywhere'}
-        sees_cluster: {type: boolean, description: 'Whether it allows what concerns all namespaces, such as `/activity` and `/timeline`'}
-        manages_cluster: {type: boolean, description: 'Whether it allows to change nodes and namespaces'}
+        name: {type: string, description: The name of the key or the user}
+        scopes: {type: array, items: {$ref: '#/components/schemas/Scope'}, description: The caller's scopes. Omitted if the caller must sign in first}
+        bound: {type: boolean, description: Whether the key is restricted to a subset of jobs}
+        namespaces: {type: array, items: {type: string}, description: 'The namespaces that the caller can access, or `*` for all'}
+        sees_cluster: {type: boolean, description: 'Whether the caller can read cluster-wide data, such as `/activity` and `/timeline`'}
+        manages_cluster: {type: boolean, description: Whether the caller can change nodes and namespaces}
     KeyPage:
       type: object
       additionalProperties: true
@@ -3100,25 +3156,25 @@ components:
         attempts: {type: array, items: {$ref: '#/components/schemas/Attempt'}}
     Explanation:
       type: object
-      description: When the job isn't due then, `before` and `after` are the due instants around it
+      description: If the job isn't due at the requested time, `before` and `after` are the nearest scheduled times
       additionalProperties: true
       required: [job_id, at, local_time, verdict, summary, reasons]
       properties:
         job_id: {type: string}
-        namespace: {type: string, description: Left out in the default namespace}
+        namespace: {type: string, description: Omitted in the default namespace}
         at: {type: string, format: date-time}
-        local_time: {type: string, description: The same in the time zone of the job}
+        local_time: {type: string, description: The requested time in the job's time zone}
         verdict:
           type: string
           x-extensible-enum: [ran, failed, open, will_run, will_not_run, did_not_run, not_due, unknown]
           description: |
-            `ran`, `failed`, `will_run`, `will_not_run`, `did_not_run`, `not_due`; `open`: its time has come, and it has no outcome yet;
-            `unknown`: nobody can tell, or not any more
-        summary: {type: string, description: All of it in a sentence}
-        due: {type: boolean, description: 'Whether the job, as it is now, is due then; absent when this node can''t tell'}
+            `ran`, `failed`, `will_run`, `will_not_run`, `did_not_run`, `not_due`, `open` (due, but without an outcome
+            yet) or `unknown` (the result can't be determined, or is no longer in the history)
+        summary: {type: string, description: The explanation in one sentence}
+        due: {type: boolean, description: Whether the job's current schedule includes the time. Absent if this node can't determine that}
         reasons:
           type: array
-          description: From the schedule to what became of the occurrence
+          description: The reasons in order, from the schedule to the execution's outcome
           items: {$ref: '#/components/schemas/ExplanationReason'}
         before: {$ref: '#/components/schemas/DueInstant'}
         after: {$ref: '#/components/schemas/DueInstant'}
@@ -3140,19 +3196,19 @@ components:
             `queue`, `concurrency_key`, `overlap`, `misfire`, `cancelled`, `paused`, `deliveries_paused`, `over`, `uncertain`,
             `retry`, `grant`, `under_way`, `scheduled`, `ahead`, `reckoned_otherwise`, `creation`, `no_record`
         text: {type: string}
-        parameters: {type: object, description: 'The same for programs: text, numbers, instants'}
+        parameters: {type: object, description: 'The values in `text` in machine-readable form: strings, numbers and times'}
     SimulationRequest:
       allOf:
         - {$ref: '#/components/schemas/JobRequest'}
         - type: object
           required: [to]
           properties:
-            from: {type: string, format: date-time, description: 'When the job is created; default: now'}
-            to: {type: string, format: date-time, description: At most 3660 days after `from`}
+            from: {type: string, format: date-time, description: 'When the job is created. Default: now'}
+            to: {type: string, format: date-time, description: 'When the simulation ends, at most 3660 days after `from`'}
             outages:
               type: array
               maxItems: 100
-              description: Spans in which no node works, in order
+              description: Periods in which the cluster is down, in order
               items: {$ref: '#/components/schemas/SimulatedOutage'}
             receiver: {$ref: '#/components/schemas/SimulatedReceiver'}
             queue_limits: {$ref: '#/components/schemas/QueueRequest'}
@@ -3165,9 +3221,9 @@ components:
     SimulatedReceiver:
       type: object
       properties:
-        response_time: {type: string, description: 'Default: 100ms'}
-        status: {type: integer, format: int32, minimum: 200, maximum: 599, description: 'Default: 200'}
-        failures: {type: integer, format: int32, minimum: 0, maximum: 10000, description: How many calls are answered with 503 first}
+        response_time: {type: string, description: 'How long the receiver takes to respond. Default: 100ms'}
+        status: {type: integer, format: int32, minimum: 200, maximum: 599, description: 'The status of its responses. Default: 200'}
+        failures: {type: integer, format: int32, minimum: 0, maximum: 10000, description: The number of initial calls that get a 503}
     Simulation:
       type: object
       additionalProperties: true
@@ -3175,16 +3231,19 @@ components:
       properties:
         job: {type: object, description: The job as it would be stored at the end}
         from: {type: string, format: date-time}
-        until: {type: string, format: date-time, description: Up to when it was played}
+        until: {type: string, format: date-time, description: The time that the simulation reached}
         end:
           type: string
           x-extensible-enum: [complete, over, most_occurrences, most_calls, time]
           description: |
-            `complete`, or `over`: the job has ended; or a limit was reached: `most_occurrences`, `most_calls` or `time`
+            Why the simulation stopped: `complete` (it reached `to`), `over` (the job finished), or one of the limits
+            `most_occurrences`, `most_calls` and `time`
         shared_with_others:
           type: array
           items: {type: string, x-extensible-enum: [queue, concurrency_key], description: '`queue` or `concurrency_key`'}
-          description: Where other jobs take places as well. They weren't played, so the job may start later than this says
+          description: |
+            The limits that the job shares with other jobs. Those jobs aren't simulated, so the real job may start later
+            than shown
         occurrences:
           type: array
           items: {$ref: '#/components/schemas/SimulatedOccurrence'}
@@ -3195,7 +3254,7 @@ components:
       properties:
         scheduled_at: {type: string, format: date-time}
         local_time: {type: string}
-        called_at: {type: array, items: {type: string, format: date-time}, description: Also calls of a node that stopped amid them}
+        called_at: {type: array, items: {type: string, format: date-time}, description: 'The start time of each call, including calls that an outage interrupted'}
         outcome: {$ref: '#/components/schemas/Outcome'}
         recorded_at: {type: string, format: date-time}
         reason: {type: string}
@@ -3204,7 +3263,7 @@ components:
       additionalProperties: true
       required: [zone_data, jobs]
       properties:
-        zone_data: {type: string, description: The version of this node's time-zone data, example: 2026a}
+        zone_data: {type: string, description: The version of this node's time zone data, example: 2026a}
         jobs:
           type: array
           items: {$ref: '#/components/schemas/ZoneImpactJob'}
@@ -3212,19 +3271,20 @@ components:
     ZoneImpactJob:
       type: object
       description: |
-        `next_due` is as it is stored, and `due_here` as this node reckons: absent when the job is never due again or the zone isn't known
+        `next_due` is the stored time, and `due_here` is the time that this node computes. `due_here` is absent if the
+        job is never due again or its zone is unknown
       additionalProperties: true
       required: [job_id, status, time_zone, zone_known]
       properties:
         job_id: {type: string}
-        namespace: {type: string, description: Left out in the default namespace}
+        namespace: {type: string, description: Omitted in the default namespace}
         status: {$ref: '#/components/schemas/Status'}
         time_zone: {type: string}
-        zone_known: {type: boolean, description: Whether this node's data has the zone}
-        reckoned_by: {type: string, description: The version of the data by which `next_due` was reckoned; absent when that wasn't noted}
+        zone_known: {type: boolean, description: Whether this node's time zone data includes the job's zone}
+        reckoned_by: {type: string, description: The version of the time zone data that was used to compute `next_due`. Absent if it wasn't recorded}
         next_due: {$ref: '#/components/schemas/DueInstant'}
         due_here: {$ref: '#/components/schemas/DueInstant'}
-        rescheduled: {type: boolean, description: 'Only after `apply`: false when its time had come, or the zone isn''t known'}
+        rescheduled: {type: boolean, description: 'Only in the response of `apply`. False if the job was already due, or its zone is unknown'}
     Attempt:
       type: object
       additionalProperties: true
@@ -3235,10 +3295,10 @@ components:
         fence: {type: integer, format: int64}
         started_at: {type: string, format: date-time}
         ended_at: {type: string, format: date-time}
-        lateness_ms: {type: integer, format: int64, description: From the instant at which it was to start until it did}
-        queued_ms: {type: integer, format: int64, description: How long it had waited before that instant for its queue or its concurrency_key}
+        lateness_ms: {type: integer, format: int64, description: The delay between the attempt's planned start and its actual start}
+        queued_ms: {type: integer, format: int64, description: How long the attempt waited for its queue or its `concurrency_key` before its planned start}
         http_status: {type: integer, format: int32}
-        retry_after_ms: {type: integer, format: int64, description: What the receiver asked for by `Retry-After`}
+        retry_after_ms: {type: integer, format: int64, description: The delay that the receiver requested with `Retry-After`}
         response_time_ms: {type: integer, format: int64}
         response_excerpt: {type: string}
         error_type: {type: string, x-extensible-enum: [timeout, connection_error, dns_error, tls_error, http_error, blocked, cancelled, unknown], description: '`timeout`, `connection_error`, `dns_error`, `tls_error`, `http_error`, `blocked`, `cancelled` or `unknown`'}
@@ -3258,11 +3318,11 @@ components:
         status: {type: string, x-extensible-enum: [ok, degraded, unhealthy], description: '`ok`, `degraded` or `unhealthy`'}
         node_id: {type: string}
         version: {type: string}
-        waiting_for: {type: string, description: What this node waits for before it belongs to a cluster}
+        waiting_for: {type: string, description: What this node is waiting for before it can join or form a cluster}
         role: {$ref: '#/components/schemas/Role'}
-        leader: {type: string, description: The name of the node that leads}
+        leader: {type: string, description: The leader's name}
         trouble: {type: string}
-        jobs: {type: object, description: How many have each status, additionalProperties: {type: integer, format: int64}}
+        jobs: {type: object, description: The number of jobs with each status, additionalProperties: {type: integer, format: int64}}
         executions: {$ref: '#/components/schemas/HealthExecutions'}
         storage: {$ref: '#/components/schemas/HealthStorage'}
     Role: {type: string, x-extensible-enum: [leader, follower, candidate, listener, none], description: '`leader`, `follower`, `candidate`, `listener` or `none`'}
@@ -3285,14 +3345,14 @@ components:
       additionalProperties: true
       required: [node_id, peer_id, is_leader, raft_state, term, commit_index, applied_index, servers, job_count, zone_data]
       properties:
-        zone_data: {type: string, description: The version of this node's time-zone data, example: 2026a}
+        zone_data: {type: string, description: The version of this node's time zone data, example: 2026a}
         node_id: {type: string}
-        peer_id: {type: string, description: Of this node and its disk}
+        peer_id: {type: string, description: The ID of this node and its data directory}
         is_leader: {type: boolean}
         leader: {type: string}
         raft_state: {$ref: '#/components/schemas/Role'}
         term: {type: integer, format: int64}
-        commit_index: {type: integer, format: int64, description: 'How far the log is committed, as the leader told this node last'}
+        commit_index: {type: integer, format: int64, description: The commit index that the leader last reported to this node}
         applied_index: {type: integer, format: int64}
         servers:
           type: array
@@ -3304,17 +3364,17 @@ components:
       additionalProperties: true
       required: [id, peer_id, address, role]
       properties:
-        id: {type: string, description: The name of the node}
+        id: {type: string, description: The node's name}
         peer_id: {type: string}
-        address: {type: string, description: Of its log}
-        http_address: {type: string, description: Of its API}
+        address: {type: string, description: The node's Raft address}
+        http_address: {type: string, description: The address of the node's HTTP API}
         role: {$ref: '#/components/schemas/Role'}
         match_index: {type: integer, format: int64}
         last_contact: {type: string, example: PT30S}
     ContentDigest:
       type: object
       additionalProperties: true
-      description: The newest digest of this node's content; the same on every node at the same index
+      description: The latest digest of this node's content. All nodes have the same digest at the same index
       required: [index, hash]
       properties:
         index: {type: integer, format: int64}
@@ -3323,12 +3383,12 @@ components:
       type: object
       additionalProperties: false
       properties:
-        node_id: {type: string, description: "Who is to lead, by name or peer id; left out: whoever is fit"}
+        node_id: {type: string, description: 'The name or peer ID of the node to make leader. Default: any healthy node'}
     HandedOver:
       type: object
       additionalProperties: true
       properties:
-        leader: {type: string, description: The name of the node that leads}
+        leader: {type: string, description: The leader's name}
     NodeIdentity:
       type: object
       additionalProperties: true
@@ -3339,14 +3399,14 @@ components:
         raft_address: {type: string}
         http_address: {type: string}
         cluster_name: {type: string}
-        cluster_id: {type: string, format: uuid, description: Absent while the node belongs to no cluster}
+        cluster_id: {type: string, format: uuid, description: Absent until the node belongs to a cluster}
         slot_gap: {type: string, example: PT30S}
         stage: {type: string, x-extensible-enum: [forming, member, removed], description: '`forming`, `member` or `removed`'}
-        endorses: {type: string, description: The peer id of the founder that this node supports}
+        endorses: {type: string, description: The peer ID of the node that this node supports as the cluster's founder}
         leader: {type: string, description: The HTTP address of the leader}
         members: {type: array, items: {type: string}}
         time: {type: string, format: date-time}
-        log_format: {type: integer, format: int32, description: The newest format of the log that the node reads; older versions don't tell it}
+        log_format: {type: integer, format: int32, description: The newest log format that the node can read. Older versions omit it}
     JoinRequest:
       type: object
       additionalProperties: false
@@ -3357,7 +3417,7 @@ components:
         http_address: {type: string}
         cluster_name: {type: string}
         cluster_id: {type: string, format: uuid}
-        slot_gap: {type: string, description: ISO 8601 or `1h30m`, example: 30s}
+        slot_gap: {type: string, description: 'The node''s `SLOT_GAP`, in ISO 8601 or a form such as `1h30m`', example: 30s}
     Joined:
       type: object
       additionalProperties: true
@@ -3411,5 +3471,5 @@ components:
       additionalProperties: true
       required: [pointer, detail]
       properties:
-        pointer: {type: string, description: 'JSON Pointer into the body, or `?name` of a parameter'}
+        pointer: {type: string, description: 'A JSON Pointer into the request body, or `?name` for a query parameter'}
         detail: {type: string}
