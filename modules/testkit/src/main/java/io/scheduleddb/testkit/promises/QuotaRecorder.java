@@ -2,6 +2,7 @@ package io.scheduleddb.testkit.promises;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobNotices;
 import io.scheduleddb.api.job.JobStatus;
@@ -15,11 +16,16 @@ import io.scheduleddb.testkit.simulation.SimulatedNode;
 import io.scheduleddb.testkit.simulation.SimulationObserver;
 import io.scheduleddb.testkit.simulation.SimulationTrace;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Observes a history with one namespace that has quotas, and has their promises check it. It also
 /// checks that quotas lose no notification.
@@ -32,6 +38,11 @@ public final class QuotaRecorder implements SimulationObserver {
   private final CallQuotasHold calls;
   private long newest = -1;
   private final Set<String> received = new HashSet<>();
+
+  /// The jobs that early purging could still remove, by number.
+  private final Map<Long, Job> unpurged = new HashMap<>();
+
+  private final List<Job> purged = new ArrayList<>();
   private long notified;
   private boolean deleted;
 
@@ -55,7 +66,28 @@ public final class QuotaRecorder implements SimulationObserver {
       Reply reply = replies.get(i);
       trace.note(cluster.now(), node, entry.position(), command, reply);
       stored.follow(command, reply, entry.time());
+      followPurging(node, command, reply);
       deleted |= command instanceof Command.DeleteNamespace;
+    }
+  }
+
+  /// A namespace near `max_bytes` loses its completed jobs early. The command names them by number.
+  private void followPurging(SimulatedNode node, Command command, Reply reply) {
+    if (reply instanceof Reply.Stored(Job job, boolean isNew) && isNew) {
+      unpurged.put(job.number(), job);
+    } else if (command instanceof Command.SendNotices send && reply instanceof Reply.Done) {
+      send.jobs().stream()
+          .map(create -> node.reader().job(create.spec().id()))
+          .filter(Objects::nonNull)
+          .forEach(job -> unpurged.put(job.number(), job));
+    } else if (command instanceof Command.PurgeSuccesses purge) {
+      for (Command.Recorded execution : purge.executions()) {
+        Job job = unpurged.remove(execution.job());
+        if (job != null) {
+          purged.add(job);
+          stored.purged(job.id());
+        }
+      }
     }
   }
 
@@ -101,10 +133,11 @@ public final class QuotaRecorder implements SimulationObserver {
   public void end(JobStore.Reader reader) {
     stored.check(reader.notices().recipients(1).isEmpty(), "notifications are still held");
     long completed =
-        reader.jobs(JobFilter.ALL, 0, Integer.MAX_VALUE).stream()
-            .filter(job ->
-                job.status() == JobStatus.COMPLETED
-                    && !job.spec().notices().equals(JobNotices.SILENT))
+        Stream.concat(
+                purged.stream(),
+                reader.jobs(JobFilter.ALL, 0, Integer.MAX_VALUE).stream()
+                    .filter(job -> job.status() == JobStatus.COMPLETED))
+            .filter(job -> !job.spec().notices().equals(JobNotices.SILENT))
             .count();
     stored.check(
         deleted || notified == completed, "notifications lost or repeated", notified, completed);

@@ -3,6 +3,7 @@ package io.scheduleddb.testkit.promises;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.job.JobFilter;
+import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Reply;
@@ -75,6 +76,11 @@ final class QuotasHold extends Promise {
       }
       default -> {}
     }
+  }
+
+  /// Removes a finished job that was purged early, which frees its share of the quotas.
+  void purged(JobId id) {
+    jobs.remove(id.value());
   }
 
   private void stored(List<Command.CreateJob> batch, Instant time) {
