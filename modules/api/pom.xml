@@ -10,7 +10,7 @@
   </parent>
   <artifactId>scheduled-db-api</artifactId>
   <name>Scheduled-DB :: api</name>
-  <description>The words and the ports; java.base only</description>
+  <description>The domain model and ports; depends only on java.base</description>
 
   <properties>
     <module.name>io.scheduleddb.api</module.name>

@@ -10,7 +10,7 @@
   </parent>
   <artifactId>scheduled-db-schedule</artifactId>
   <name>Scheduled-DB :: schedule</name>
-  <description>When a schedule is due: cron, intervals, zones</description>
+  <description>Computes scheduled times: cron, intervals, recurrence rules and time zones</description>
 
   <properties>
     <module.name>io.scheduleddb.schedule</module.name>
@@ -23,25 +23,25 @@
       <artifactId>scheduled-db-api</artifactId>
     </dependency>
     <dependency>
-      <!-- What our recurrence rules are compared with. -->
+      <!-- The reference implementation for tests of recurrence rules. -->
       <groupId>org.dmfs</groupId>
       <artifactId>lib-recur</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- In its signatures. -->
+      <!-- Appears in the API of lib-recur. -->
       <groupId>org.dmfs</groupId>
       <artifactId>rfc5545-datetime</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- What our reading of its dialect is compared with. -->
+      <!-- The reference implementation for tests of its cron dialect. -->
       <groupId>org.quartz-scheduler</groupId>
       <artifactId>quartz</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- What our reading of its dialect is compared with. -->
+      <!-- The reference implementation for tests of its cron dialect. -->
       <groupId>org.springframework</groupId>
       <artifactId>spring-context</artifactId>
       <scope>test</scope>

@@ -1,6 +1,6 @@
-/// When a schedule is due: cron expressions, intervals, zones and the changes of their clocks. A
-/// pure function of its arguments and of this machine's time-zone data: no thread, no clock, no
-/// file.
+/// Computes scheduled times from cron expressions, intervals and recurrence rules, including time
+/// zones and DST transitions. Results depend only on the arguments and this machine's time zone
+/// data; the module uses no threads, clock or files.
 @org.jspecify.annotations.NullMarked
 module io.scheduleddb.schedule {
   requires transitive io.scheduleddb.api;

@@ -33,7 +33,7 @@ class DurationParserTest {
         "1.06:00:00 | PT30H",
         "1 day, 6:00:00 | PT30H"
       })
-  void readsWhatCanMeanOneThing(String text, Duration duration) {
+  void parsesUnambiguousDurations(String text, Duration duration) {
     assertEquals(duration, DurationParser.parse(text));
   }
 
@@ -42,7 +42,7 @@ class DurationParserTest {
       strings = {
         "", "90", "5M", "10:30", "1 month", "P1M", "30m1h", "1h,", "-1h", "1,5h", "h", "P"
       })
-  void refusesWhatCouldMeanMoreOrNothing(String text) {
+  void rejectsAmbiguousOrInvalidDurations(String text) {
     assertNull(DurationParser.parse(text));
   }
 }

@@ -33,13 +33,12 @@ class HttpUrlTest {
     "http://bücher.example:81/ü?ü=€, xn--bcher-kva.example, 81, xn--bcher-kva.example:81,"
         + " /%C3%BC?%C3%BC=%E2%82%AC",
   })
-  void takesOrdinaryAddressesApart(
-      String url, String host, int port, String authority, String target) {
+  void parsesOrdinaryUrls(String url, String host, int port, String authority, String target) {
     assertEquals(new HttpUrl(false, host, port, authority, target), HttpUrl.of(url));
   }
 
   @Test
-  void knowsThePortOfHttps() {
+  void usesTheDefaultPortOfHttps() {
     HttpUrl url = HttpUrl.of("Https://h/a?b");
     assertTrue(url.tls());
     assertEquals(443, url.port());
@@ -78,7 +77,7 @@ class HttpUrlTest {
         "http://[1::2::3]/",
         "http://straße.example/",
       })
-  void refusesWhatNamesNoOnePlace(String url) {
+  void rejectsInvalidOrAmbiguousUrls(String url) {
     var refusal = assertThrows(IllegalArgumentException.class, () -> HttpUrl.of(url));
     assertFalse(url.length() > 4 && refusal.getMessage().contains(url), refusal.getMessage());
   }

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class ResourceNameTest {
   @Test
-  void isWhatThePatternSays() {
+  void agreesWithThePattern() {
     for (int c = 0; c <= Character.MAX_VALUE; c++) {
       String text = "a" + (char) c;
       assertEquals(text.matches(ResourceName.PATTERN), ResourceName.isValid(text), text);

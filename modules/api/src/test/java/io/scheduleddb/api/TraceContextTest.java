@@ -22,7 +22,7 @@ class TraceContextTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"00", "01", "02", "03", "ff"})
-  void comesBackAsItWasTold(String flags) {
+  void roundTripsThroughTheHeader(String flags) {
     String told = parent("00", TRACE, SPAN, flags);
     TraceContext context = TraceContext.parse(told);
     assertNotNull(context);
@@ -40,7 +40,7 @@ class TraceContextTest {
   }
 
   @Test
-  void passesOverWhatIsNone() {
+  void ignoresInvalidHeaders() {
     assertNull(TraceContext.parse(""));
     assertNull(TraceContext.parse(parent("00", TRACE, SPAN, "01") + "-more"));
     assertNull(TraceContext.parse(parent("ff", TRACE, SPAN, "01")));
@@ -54,13 +54,13 @@ class TraceContextTest {
   }
 
   @Test
-  void isNeverMadeOfWhatIsNone() {
+  void rejectsInvalidIds() {
     assertThrows(IllegalStateException.class, () -> new TraceContext("abc", SPAN, (byte) 0));
     assertThrows(IllegalStateException.class, () -> new TraceContext(TRACE, "xyz", (byte) 0));
   }
 
   @Test
-  void whatTellsNothingIsOneObject() {
+  void disabledTracingReturnsASingleObject() {
     Tracing none = Tracing.NONE;
     assertFalse(none.isOn());
     assertSame(Tracing.UNTOLD, none.granting(1, 2));

@@ -42,7 +42,7 @@ class ZoneParserTest {
     "PST, abbreviations are ambiguous",
     "W. Europe Standard Time, Windows"
   })
-  void saysWhatIsWrong(String text, String why) {
+  void explainsWhyAZoneIsRejected(String text, String why) {
     assertNull(ZoneParser.parse(text));
     assertTrue(ZoneParser.objection(text).contains(why));
   }

@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Finds the due instants of one job. Use one search for consecutive instants: it parses the
+/// Finds the scheduled times of one job. Reuse a search for consecutive times: it parses the
 /// schedule once and remembers which exclusion rules can't match yet. Not thread-safe.
 public final class DueSearch {
   /// After this many excluded spans in a row, the rest of the schedule counts as excluded. With one
@@ -33,7 +33,7 @@ public final class DueSearch {
     }
   }
 
-  /// Returns the first due instant after `after` that isn't excluded, or null if there is none
+  /// Returns the first scheduled time after `after` that isn't excluded, or null if there is none
   /// within 1,000 excluded spans.
   public @Nullable Instant next(Instant after) {
     Instant due = scheduled(after);

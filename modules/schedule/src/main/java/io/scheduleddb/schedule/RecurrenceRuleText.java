@@ -11,20 +11,21 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// A recurrence rule as calendars and libraries write it: the line `RRULE`, and above it the line
-/// `DTSTART` when they say where the rule starts.
+/// A recurrence rule as calendars and libraries write it: an `RRULE` line, optionally preceded by a
+/// `DTSTART` line.
 ///
-/// @param rule the text of the rule itself, still to be read
-/// @param start null: it doesn't say
-/// @param utc whether `start` is in UTC; else it is a local time
-/// @param zone the zone of `start`, when it names one
+/// @param rule the unparsed text of the rule
+/// @param start the `DTSTART`, or null if there is none
+/// @param utc whether `start` is in UTC rather than local time
+/// @param zone the time zone of `start`, if it has one
 public record RecurrenceRuleText(
     String rule, @Nullable LocalDateTime start, boolean utc, @Nullable String zone) {
 
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss").withResolverStyle(ResolverStyle.STRICT);
 
-  /// A property with its parameters, or a part of the rule, as older libraries have it.
+  /// Matches `DTSTART` as a property with parameters, or as a rule part as older libraries write
+  /// it.
   private static final Pattern START =
       Pattern.compile(
           "(?<![\\w-])DTSTART((?:;[^:\\s]+)?)[:=]([^:;\\s]+)", Pattern.CASE_INSENSITIVE);
@@ -34,12 +35,12 @@ public record RecurrenceRuleText(
 
   /// @throws IllegalArgumentException with a message for the user
   public static RecurrenceRuleText read(String text) {
-    // A long line goes on behind a line break and a blank.
+    // Unfold lines: in iCalendar, a line break followed by a space or tab continues the line.
     String lines = text.replaceAll("\\r?\\n[ \\t]", "");
     for (String other : List.of("EXDATE", "RDATE", "EXRULE")) {
       if (lines.toUpperCase(Locale.ROOT).contains(other)) {
         throw new IllegalArgumentException(
-            other + " can't stand in an rrule; exclude says what is left out");
+            other + " is not allowed in rrule; use the exclude field to omit times");
       }
     }
     Matcher start = START.matcher(lines);
@@ -63,7 +64,7 @@ public record RecurrenceRuleText(
           : LocalDateTime.parse(text, TIME);
     } catch (DateTimeException e) {
       throw new IllegalArgumentException(
-          "DTSTART:" + text + " is no time such as 20260101T090000Z", e);
+          "DTSTART:" + text + " is not a valid time; expected a value such as 20260101T090000Z", e);
     }
   }
 }

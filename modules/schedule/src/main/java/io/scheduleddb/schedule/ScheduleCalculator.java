@@ -21,62 +21,63 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// When a job is due. Reads the zone rules of this machine: only proposers may ask it, never the
-/// application of a log entry.
+/// Computes when a job is due. The results depend on this machine's time zone data, so only
+/// proposers may call it, never code that applies a log entry.
 public final class ScheduleCalculator {
-  /// Stands for a job that has no id yet.
+  /// A placeholder for a job that has no ID yet.
   private static final JobId ANY_JOB = new JobId("any");
 
   private ScheduleCalculator() {}
 
-  /// Checks that an expression can be read. It may be never due all the same.
+  /// Checks the syntax of an expression. A valid expression may still never be due.
   ///
   /// @throws IllegalArgumentException with a message for the user
   public static void check(Schedule.Cron cron) {
     CronExpressionCache.read(cron, ANY_JOB);
   }
 
-  /// The schedule of a client's expression, which may be written more freely than its dialect has
-  /// it. What the dialect takes stays as it was written.
+  /// Parses a client's expression, normalizing it if it uses notation that its dialect doesn't
+  /// support. An expression that the dialect accepts is returned unchanged.
   ///
   /// @throws IllegalArgumentException with a message for the user
-  public static Schedule.Cron read(Schedule.Cron said) {
+  public static Schedule.Cron read(Schedule.Cron input) {
     try {
-      check(said);
-      return said;
+      check(input);
+      return input;
     } catch (IllegalArgumentException e) {
-      String plain = CronNormalizer.plain(said.dialect(), said.expression());
-      Schedule.Cron cron = new Schedule.Cron(plain, said.zone(), said.dialect(), said.dst());
+      String plain = CronNormalizer.plain(input.dialect(), input.expression());
+      Schedule.Cron cron = new Schedule.Cron(plain, input.zone(), input.dialect(), input.dst());
       check(cron);
       return cron;
     }
   }
 
-  /// Reads a recurrence rule, works out where it ends, and writes it in its normal form.
+  /// Parses a recurrence rule, computes its end, and converts it to canonical form.
   ///
-  /// @param anchor the start of the rule, whole seconds
+  /// @param anchor the start of the rule, in whole seconds
   /// @throws IllegalArgumentException with a message for the user
   public static Schedule.Recurrence recurrence(String rule, Instant anchor, String zone) {
     return ZonedRecurrence.schedule(rule, anchor, zone);
   }
 
-  /// The expression of a job in canonical form: numbers only, no macros, nothing random. It reads,
-  /// in the same dialect, as what the client wrote.
+  /// Returns a job's expression in canonical form, without names, macros or random values. It is
+  /// equivalent to the original expression in the same dialect.
   public static String canonical(Schedule.Cron cron, JobId job) {
     return CronDialect.of(cron.dialect()).write(CronExpressionCache.read(cron, job));
   }
 
-  /// What a recurrence rule does with changes of the clock; it has no choice.
+  /// Returns the DST rules of a recurrence rule, which aren't configurable.
   public static DstRules dst(Schedule.Recurrence recurrence) {
     return ZonedRecurrence.of(recurrence).dst();
   }
 
-  /// The rules for changes of the clock that a job follows, never [Overlap#UNSAID]; null where it
-  /// has none to choose.
+  /// Returns a job's effective DST rules, never with [Overlap#UNSAID], or null if its schedule has
+  /// no configurable rules.
   public static @Nullable DstRules dst(JobSpec job) {
     return switch (job.schedule()) {
       case Schedule.Cron cron -> dst(cron, CronExpressionCache.read(cron, job.id()));
-      case Schedule.EveryPeriod every -> said(every.dst(), every.dst().overlap() == Overlap.TWICE);
+      case Schedule.EveryPeriod every ->
+          effective(every.dst(), every.dst().overlap() == Overlap.TWICE);
       case Schedule.Once once -> null;
       case Schedule.Every every -> null;
       case Schedule.Recurrence recurrence -> null;
@@ -84,38 +85,36 @@ public final class ScheduleCalculator {
   }
 
   static DstRules dst(Schedule.Cron cron, CronTimes times) {
-    return said(cron.dst(), bothPasses(cron.dst(), times));
+    return effective(cron.dst(), bothPasses(cron.dst(), times));
   }
 
-  private static DstRules said(DstRules dst, boolean bothPasses) {
+  private static DstRules effective(DstRules dst, boolean bothPasses) {
     return new DstRules(dst.gap(), bothPasses ? Overlap.TWICE : Overlap.ONCE);
   }
 
-  static boolean bothPasses(DstRules said, CronTimes times) {
-    return said.overlap() == Overlap.UNSAID
-        ? times.followsClock()
-        : said.overlap() == Overlap.TWICE;
+  static boolean bothPasses(DstRules dst, CronTimes times) {
+    return dst.overlap() == Overlap.UNSAID ? times.followsClock() : dst.overlap() == Overlap.TWICE;
   }
 
-  /// The first due instant of a job after `after` and within its bounds; null when there is none.
+  /// Returns a job's first scheduled time after `after` and within its bounds, or null if there is
+  /// none.
   public static @Nullable Instant next(JobSpec job, Instant after) {
     return next(job, after, List.of());
   }
 
-  /// Which rules of a job's schedule name an instant, or stand against it. Its bounds are left
-  /// aside.
+  /// Explains which parts of a job's schedule match or don't match an instant, ignoring its bounds.
   public static List<Explanation.Reason> grounds(JobSpec job, Instant at) {
     return ScheduleExplainer.of(
         job, at, at.equals(new ScheduleTimes(job).unbounded(at.minusMillis(1))));
   }
 
-  /// The first due instant after `after` that none of `excluded` excludes; null when there is none,
-  /// or none is found in a thousand excluded spans.
+  /// Returns the first scheduled time after `after` that isn't excluded, or null if there is none
+  /// within 1,000 excluded spans.
   public static @Nullable Instant next(JobSpec job, Instant after, List<ExcludedTimes> excluded) {
     return new DueSearch(job, excluded).next(after);
   }
 
-  /// The first `count` due instants of a job after `after`, fewer when it ends before.
+  /// Returns a job's first `count` scheduled times after `after`, or fewer if the schedule ends.
   public static List<Instant> next(
       JobSpec job, Instant after, List<ExcludedTimes> excluded, int count) {
     List<Instant> instants = new ArrayList<>(count);
@@ -127,24 +126,25 @@ public final class ScheduleCalculator {
     return instants;
   }
 
-  /// The same of a job without exclusions.
+  /// Returns the first `count` scheduled times after `after`, ignoring exclusions.
   public static List<Instant> next(JobSpec job, Instant after, int count) {
     return next(job, after, List.of(), count);
   }
 
-  /// Reads a rule of exclusions, works out where it ends, and writes it in its normal form.
+  /// Parses an exclusion rule, computes its end, and converts it to canonical form.
   ///
   /// @throws IllegalArgumentException with a message for the user
-  public static Exclusions.Rule rule(Exclusions.Rule said) {
-    return RecurringSpans.normal(said);
+  public static Exclusions.Rule rule(Exclusions.Rule input) {
+    return RecurringSpans.normal(input);
   }
 
-  /// When the spans of a rule begin, in order: from `from` on, before `to`, `most` of them at most.
+  /// Returns up to `limit` start times of a rule's spans, in order, from `from` (inclusive) to `to`
+  /// (exclusive).
   ///
-  /// @throws IllegalArgumentException when the rule can't be read, with a message for the user
+  /// @throws IllegalArgumentException if the rule is invalid, with a message for the user
   public static List<LocalDateTime> beginnings(
-      Exclusions.Rule said, LocalDateTime from, LocalDateTime to, int most) {
-    ZoneId zone = said.zone() == null ? ZoneOffset.UTC : ZoneId.of(said.zone());
-    return new RecurringSpans(RecurringSpans.normal(said)).beginnings(from, to, most, zone);
+      Exclusions.Rule input, LocalDateTime from, LocalDateTime to, int limit) {
+    ZoneId zone = input.zone() == null ? ZoneOffset.UTC : ZoneId.of(input.zone());
+    return new RecurringSpans(RecurringSpans.normal(input)).beginnings(from, to, limit, zone);
   }
 }

@@ -20,12 +20,13 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.function.Function;
 
-/// Says why a schedule is due at an instant, or isn't. Whether it is, [ScheduleCalculator#next]
-/// decides alone: here is told which of its rules stand for that.
+/// Explains why a schedule is or isn't due at an instant. [ScheduleCalculator#next] alone decides
+/// whether it is due; this class only finds the parts of the schedule that are responsible.
 final class ScheduleExplainer {
   private ScheduleExplainer() {}
 
-  /// @param due what [ScheduleCalculator#next] says of `at`, bounds aside
+  /// @param due whether `at` is a scheduled time according to [ScheduleCalculator#next], ignoring
+  ///   bounds
   static List<Reason> of(JobSpec job, Instant at, boolean due) {
     return switch (job.schedule()) {
       case Schedule.Once once -> once(once, due);
@@ -35,35 +36,40 @@ final class ScheduleExplainer {
               : List.of(every(every, at, due));
       case Schedule.Cron cron -> {
         CronTimes times = CronExpressionCache.read(cron, job.id());
-        var misses = CronMismatch.of(cron, times);
-        yield wall(cron.zone(), ScheduleCalculator.dst(cron, times), times, misses::at).at(at, due);
+        var mismatches = CronMismatch.of(cron, times);
+        yield explainer(cron.zone(), ScheduleCalculator.dst(cron, times), times, mismatches::at)
+            .at(at, due);
       }
       case Schedule.EveryPeriod every -> {
         IntervalTimes times = IntervalTimes.of(every);
         yield at.isBefore(every.anchor())
             ? List.of(start("anchor", every.anchor()))
-            : wall(every.zone(), every.dst(), times, local -> period(times, local)).at(at, due);
+            : explainer(every.zone(), every.dst(), times, local -> period(times, local))
+                .at(at, due);
       }
       case Schedule.Recurrence rule -> {
         ZonedRecurrence times = ZonedRecurrence.of(rule);
-        var misses = new RecurrenceMismatch(rule);
+        var mismatches = new RecurrenceMismatch(rule);
         yield at.isBefore(rule.anchor())
             ? List.of(start("anchor", rule.anchor()))
-            : wall(rule.zone(), times.dst(), times::first, misses::at).at(at, due);
+            : explainer(rule.zone(), times.dst(), times::first, mismatches::at).at(at, due);
       }
     };
   }
 
-  private static LocalTimeExplainer wall(
+  private static LocalTimeExplainer explainer(
       String zone,
       DstRules dst,
       LocalDueTimes times,
-      Function<LocalDateTime, List<Reason>> misses) {
-    return new LocalTimeExplainer(ZoneId.of(zone).getRules(), dst, times, misses);
+      Function<LocalDateTime, List<Reason>> mismatches) {
+    return new LocalTimeExplainer(ZoneId.of(zone).getRules(), dst, times, mismatches);
   }
 
   private static List<Reason> once(Schedule.Once once, boolean due) {
-    String text = due ? "the job is due once, then" : "the job is due once, at " + once.due();
+    String text =
+        due
+            ? "this is the job's only scheduled time"
+            : "the job's only scheduled time is " + once.due();
     Code code = due ? Code.SCHEDULE : Code.TIMESTAMP;
     return List.of(Reason.of(code, text).with("timestamp", once.due()));
   }
@@ -83,7 +89,7 @@ final class ScheduleExplainer {
     var wanted = times.anchor().toLocalTime();
     return List.of(
         local.toLocalTime().equals(wanted)
-            ? Reason.of(Code.INTERVAL, "the date isn't one of every " + times.period())
+            ? Reason.of(Code.INTERVAL, "the date doesn't match the interval " + times.period())
                 .with("interval", times.period().toString())
                 .with("anchor", times.anchor().toString())
             : LocalTimeExplainer.field(

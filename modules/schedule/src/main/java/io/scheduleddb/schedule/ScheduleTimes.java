@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The instants of a job's schedule, without its exclusions. Parses the schedule once.
 final class ScheduleTimes {
-  /// Nothing is due in the year 10000: it can't be written.
+  /// The last time that can be scheduled, because RFC 3339 has no five-digit years.
   private static final Instant LAST = Instant.parse("9999-12-31T23:59:59.999Z");
 
   private final Bounds bounds;

@@ -1,2 +1,2 @@
-/// Computes when a schedule is due, and says why.
+/// Computes and explains the scheduled times of jobs.
 package io.scheduleddb.schedule;

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// The canonical form means what the client wrote, and is the same for the same meaning.
+/// Checks that the canonical form preserves the meaning and is the same for equivalent expressions.
 class CanonicalCronTest {
   @ParameterizedTest
   @CsvSource(
@@ -37,7 +37,7 @@ class CanonicalCronTest {
         "SPRING | 0 0 0 ? * */2             | 0 0 0 * * 0,1,3,5",
         "SPRING | @hourly                   | 0 0 * * * *",
       })
-  void isWrittenInOneWay(Dialect dialect, String expression, String canonical) {
+  void hasOneCanonicalForm(Dialect dialect, String expression, String canonical) {
     assertEquals(
         canonical, CronDialect.of(dialect).write(CronDialect.of(dialect).read(expression)));
   }
@@ -60,7 +60,7 @@ class CanonicalCronTest {
   }
 
   @Test
-  void hasTheValueDrawnForTheJob() {
+  void containsTheRandomValueOfTheJob() {
     Schedule.Cron cron = new Schedule.Cron("~ 2 * * *", "UTC");
     String canonical = ScheduleCalculator.canonical(cron, new JobId("report"));
     assertEquals(canonical, ScheduleCalculator.canonical(cron, new JobId("report")));

@@ -28,13 +28,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/// Holds what the schedule module finds around every change of every zone's clock from 2020 to 2035
-/// against a second implementation, which shares nothing with it: it walks through the minutes of
-/// the local calendar and asks the zone, for each that an expression names, at which instants the
-/// wall shows it.
+/// Compares scheduled times around every DST transition of every zone from 2020 to 2035 with an
+/// independent implementation. That implementation enumerates local minutes, and converts those
+/// that match the expression to instants.
 ///
-/// With `-Doracle=wide` it walks further from each change, and through all the years in two odd
-/// zones instead of through 120 days.
+/// With `-Doracle=wide`, it covers a wider window around each transition, and all years instead of
+/// 120 days in two unusual zones.
 class ClockChangesTest {
   private static final Instant BEGIN = Instant.parse("2020-01-01T00:00:00Z");
   private static final Instant END = Instant.parse("2036-01-01T00:00:00Z");
@@ -42,8 +41,8 @@ class ClockChangesTest {
 
   private static final Duration REACH = Duration.ofHours(WIDE ? 27 : 4);
 
-  /// Between the instants that are asked about besides those that are due: some lie amid what the
-  /// wall shows for the second time, which a walk from one due instant to the next may never meet.
+  /// The spacing of additional search origins. Some fall in the second pass of an overlap, which a
+  /// walk from one scheduled time to the next might never enter.
   private static final Duration STEP = Duration.ofMinutes(17);
 
   private static final List<DstRules> RULES =
@@ -54,7 +53,7 @@ class ClockChangesTest {
           new DstRules(Gap.SKIP, Overlap.ONCE),
           new DstRules(Gap.SKIP, Overlap.TWICE));
 
-  /// Expressions, each with its meaning written by hand.
+  /// Expressions, each with an equivalent hand-written predicate.
   private static final Map<String, Predicate<LocalDateTime>> GRID = new TreeMap<>();
 
   static {
@@ -76,7 +75,7 @@ class ClockChangesTest {
     GRID.put("29 2 * 3 *", l -> l.getMinute() == 29 && l.getHour() == 2 && l.getMonthValue() == 3);
   }
 
-  /// One zone of each set of rules.
+  /// Returns one zone for each distinct set of rules.
   private static Collection<ZoneId> zones() {
     Map<List<?>, ZoneId> zones = new HashMap<>();
     for (String name : new TreeSet<>(ZoneId.getAvailableZoneIds())) {
@@ -116,13 +115,13 @@ class ClockChangesTest {
     }
   }
 
-  /// Intervals of a day whose local time is amid what a change skips or repeats.
+  /// Checks daily intervals whose local time is skipped or repeated by a transition.
   @Test
-  void agreesOnIntervalsOfTheCalendar() {
+  void agreesOnCalendarIntervals() {
     int compared = 0;
     for (ZoneId zone : zones()) {
       for (Instant at : changes(zone)) {
-        ZoneOffsetTransition change = zone.getRules().getTransition(shownAt(zone, at));
+        ZoneOffsetTransition change = zone.getRules().getTransition(affectedLocalTime(zone, at));
         LocalDateTime amid = earlier(change).plusMinutes(10);
         LocalDateTime first = amid.minusDays(2);
         if (zone.getRules().getValidOffsets(first).size() == 1) {
@@ -134,8 +133,8 @@ class ClockChangesTest {
     assertTrue(compared > 1_000, compared + " compared");
   }
 
-  /// A local time that the change at an instant skips or repeats.
-  private static LocalDateTime shownAt(ZoneId zone, Instant change) {
+  /// Returns a local time that the transition at `change` skips or repeats.
+  private static LocalDateTime affectedLocalTime(ZoneId zone, Instant change) {
     return earlier(zone.getRules().nextTransition(change.minusMillis(1)));
   }
 
@@ -191,7 +190,7 @@ class ClockChangesTest {
     return found.size();
   }
 
-  /// The minutes of the calendar that an expression names, in a span and a little beyond.
+  /// Returns the local minutes that match an expression, in a range and slightly beyond it.
   private static List<LocalDateTime> walk(
       Predicate<LocalDateTime> due, ZoneId zone, Instant from, Instant to) {
     List<LocalDateTime> matching = new ArrayList<>();
@@ -205,7 +204,7 @@ class ClockChangesTest {
     return matching;
   }
 
-  /// The instants at which local times are due.
+  /// Returns the instants at which the given local times are due.
   private static NavigableSet<Instant> expected(
       List<LocalDateTime> locals, ZoneId zone, DstRules dst, boolean twice) {
     NavigableSet<Instant> instants = new TreeSet<>();

@@ -24,10 +24,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The examples of `docs/schedules.md`, but for the recurrence rules'.
+/// Runs the examples in `docs/schedules.md`, except for recurrence rules.
 class CronTableTest {
-  /// The rows of the table whose head has certain columns, as cells.
-  private static Stream<List<String>> rows(String columns, int least) throws IOException {
+  /// Returns the cells of each row of the table that has the given header.
+  private static Stream<List<String>> rows(String columns, int minRows) throws IOException {
     List<String> lines = Files.readAllLines(Path.of("../../docs/schedules.md"));
     int head = lines.indexOf(columns);
     assertTrue(head >= 0, "no table " + columns);
@@ -37,7 +37,7 @@ class CronTableTest {
             .takeWhile(line -> line.startsWith("|"))
             .map(line -> Arrays.stream(line.split("\\|")).map(CronTableTest::cell).toList())
             .toList();
-    assertTrue(rows.size() >= least, "the table is cut short");
+    assertTrue(rows.size() >= minRows, "the table is cut short");
     return rows.stream();
   }
 
@@ -67,7 +67,7 @@ class CronTableTest {
 
   @ParameterizedTest
   @MethodSource("changes")
-  void changesOfTheClockAreHandledAsTheTableSays(List<String> row) {
+  void dstTransitionsAreHandledAsTheTableSays(List<String> row) {
     DstRules dst = dst(row.get(2), row.get(3));
     Schedule cron = new Schedule.Cron(row.get(4), row.get(6), Dialect.UNIX, dst);
     check(cron, at(row.get(5)), row.get(6), row.get(7));

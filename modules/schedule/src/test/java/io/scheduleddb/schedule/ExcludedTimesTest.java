@@ -65,7 +65,7 @@ class ExcludedTimesTest {
   }
 
   @Test
-  void hoursMayGoOverMidnight() {
+  void hoursCanSpanMidnight() {
     Exclusions night = hours("UTC", "22:00", "06:00");
     assertEquals(at("2026-01-02T06:00Z"), end(night, "2026-01-01T22:00Z"));
     assertEquals(at("2026-01-02T06:00Z"), end(night, "2026-01-02T05:59:59.999Z"));
@@ -74,8 +74,8 @@ class ExcludedTimesTest {
   }
 
   @Test
-  void aSpanThatAClockChangeCutsIsLookedAtAnewBehindIt() {
-    // The clock shows 02:00 to 03:00 twice; only the second half of that hour is excluded.
+  void aSpanIsEvaluatedAgainAfterADstTransition() {
+    // 02:00 to 03:00 occurs twice, and only the second half of that hour is excluded.
     Exclusions half = hours(BERLIN, "02:30", "03:30");
     assertEquals(at("2026-10-25T02:00+01:00"), end(half, "2026-10-25T02:40+02:00"));
     assertNull(end(half, "2026-10-25T02:10+01:00"));
@@ -86,7 +86,7 @@ class ExcludedTimesTest {
   }
 
   @Test
-  void aRuleTellsWhereItsSpansBegin() {
+  void aRuleListsTheStartsOfItsSpans() {
     Rule rule =
         rule("FREQ=DAILY;COUNT=4", "2026-01-01T22:00", Duration.ofDays(2), "2026-01-03T22:00");
     LocalDateTime second = LocalDateTime.parse("2026-01-02T22:00");
@@ -107,7 +107,7 @@ class ExcludedTimesTest {
   }
 
   @Test
-  void periodsThatOverlapAreOne() {
+  void overlappingPeriodsAreMerged() {
     Period first = new Period.Exact(at("2026-01-01T00:00Z"), at("2026-01-03T00:00Z"));
     Period within = new Period.Exact(at("2026-01-01T12:00Z"), at("2026-01-02T00:00Z"));
     Period later = new Period.Exact(at("2026-01-02T12:00Z"), at("2026-01-04T00:00Z"));
@@ -131,7 +131,7 @@ class ExcludedTimesTest {
   }
 
   @Test
-  void refusesRulesThatAreTooFineOrNeverDue() {
+  void rejectsRulesThatAreTooFrequentOrNeverDue() {
     Rule fine = rule("FREQ=MINUTELY", "2026-01-01T12:00", Duration.ofSeconds(1));
     assertThrows(IllegalArgumentException.class, () -> ScheduleCalculator.rule(fine));
     Rule never =
@@ -139,9 +139,9 @@ class ExcludedTimesTest {
     assertThrows(IllegalArgumentException.class, () -> ScheduleCalculator.rule(never));
   }
 
-  /// Against asking every minute by the words of the definition, over both changes of a clock.
+  /// Compares with a minute-by-minute evaluation of the definition, across both DST transitions.
   @Test
-  void agreesWithLookingAtEveryMinute() {
+  void agreesWithAMinuteByMinuteEvaluation() {
     long seed = System.nanoTime();
     Random random = new Random(seed);
     for (int i = 0; i < 300; i++) {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The dialect `quartz` against Quartz itself, in UTC: clock changes are ours.
+/// Compares the `quartz` dialect with Quartz. Uses UTC, because our DST rules differ.
 class QuartzComparisonTest {
   private static final int EXPRESSIONS = 4_000;
   private static final int DUES = 8;
@@ -58,7 +58,7 @@ class QuartzComparisonTest {
     assertTrue(compared > EXPRESSIONS * DUES / 2, "compared only " + compared);
   }
 
-  /// The examples of Quartz' tutorial, and of its own tests.
+  /// The examples from the Quartz tutorial and test suite.
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -89,7 +89,7 @@ class QuartzComparisonTest {
     assertEquals(theirs(expression, after), ScheduleCalculator.next(job(expression), after, DUES));
   }
 
-  /// Where we differ on purpose: if Quartz changes, this tells.
+  /// A deliberate difference from Quartz. This test fails if Quartz changes its behavior.
   @Test
   void findsTheFirstWorkdayAfterASaturday() throws ParseException {
     Instant saturday = Instant.parse("2026-08-01T10:00:00Z");
@@ -99,7 +99,7 @@ class QuartzComparisonTest {
   }
 
   @Test
-  void heedsAStepBehindNames() throws ParseException {
+  void appliesAStepAfterNames() throws ParseException {
     Instant monday = Instant.parse("2026-01-05T12:00:00Z");
     assertEquals(
         "2026-01-07T00:00:00Z", ScheduleCalculator.next(job("0 0 0 ? * MON-FRI/2"), monday) + "");
@@ -126,14 +126,14 @@ class QuartzComparisonTest {
         "@daily",
         "~ 0 0 1 * ?",
       })
-  void refusesWhatIsNoExpression(String expression) {
+  void rejectsInvalidExpressions(String expression) {
     Schedule.Cron cron =
         new Schedule.Cron(expression, "UTC", Schedule.Dialect.QUARTZ, ScheduleSamples.DST);
     assertThrows(IllegalArgumentException.class, () -> ScheduleCalculator.check(cron));
   }
 
   @Test
-  void endsWithItsYears() {
+  void endsAfterItsLastYear() {
     JobSpec job = job("0 0 0 1 1 ? 2030-2031");
     Instant last = Instant.parse("2031-01-01T00:00:00Z");
     assertEquals(last, ScheduleCalculator.next(job, last.minusSeconds(1)));

@@ -5,7 +5,7 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Random expressions of any dialect; the same for one seed.
+/// Generates random expressions in any dialect, reproducibly for a given seed.
 record RandomCron(Random random) {
   private static final List<String> MONTHS = List.of("JAN", "MAR", "jun", "SEP", "Dec");
 

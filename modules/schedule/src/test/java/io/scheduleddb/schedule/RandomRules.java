@@ -8,7 +8,7 @@ import java.util.StringJoiner;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 
-/// Draws recurrence rules of every kind, without an end.
+/// Generates random recurrence rules of every kind, without an end.
 final class RandomRules {
   private static final String[] DAYS = {"MO", "TU", "WE", "TH", "FR", "SA", "SU"};
   private static final String[] FREQUENCIES = {
@@ -34,7 +34,7 @@ final class RandomRules {
     int head = rule.length();
     for (RulePart part : RulePart.values()) {
       boolean last = part == RulePart.BYSETPOS;
-      if (part.goesWith(RecurrenceRule.Frequency.valueOf(frequency))
+      if (part.isAllowedWith(RecurrenceRule.Frequency.valueOf(frequency))
           && (!last || rule.length() > head)) {
         addSometimes(rule, 22, () -> part + "=" + numbers(part));
       }

@@ -14,7 +14,7 @@ import org.dmfs.rfc5545.recur.RecurrenceRuleIterator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/// Random rules, against the library lib-recur, in local time.
+/// Compares random rules with the lib-recur library, in local time.
 class RecurrenceComparisonTest {
   private static final int RULES = 6_000;
   private static final int OCCURRENCES = 20;
@@ -30,7 +30,8 @@ class RecurrenceComparisonTest {
         continue;
       }
       if (rule.contains("YEARLY") && rule.contains("BYSETPOS")) {
-        // lib-recur counts places from the start on, in its year; we count them in the whole year.
+        // In the first year, lib-recur counts positions from the start; we count over the whole
+        // year.
         start = start.withDayOfYear(1).toLocalDate().atStartOfDay();
       }
       List<LocalDateTime> theirs = theirs(rule, start);
@@ -43,14 +44,14 @@ class RecurrenceComparisonTest {
     assertTrue(compared > RULES * OCCURRENCES / 3, "compared only " + compared);
   }
 
-  /// Where lib-recur reads the RFC another way, or errs:
-  /// - `BYMONTHDAY` expands a year to that day of each month; lib-recur takes the month of the
-  ///   start.
-  /// - A week is in the year that has most of its days, and lib-recur's period of a rule with
-  ///   `BYWEEKNO` is the year of weeks; ours is that of the calendar, as most have it. It makes a
-  ///   difference to every other year, to places, and with `BYMONTH`.
-  /// - In rules of hours and shorter it finds negative days of the year a day early; -1 is 31
-  ///   December.
+  /// Returns whether lib-recur interprets the rule differently or has a bug:
+  ///
+  /// - In a yearly rule, `BYMONTHDAY` applies to every month; lib-recur uses only the start's
+  ///   month.
+  /// - With `BYWEEKNO`, lib-recur's period is the week-based year; ours is the calendar year, as in
+  ///   most libraries. This matters for `INTERVAL`, `BYSETPOS` and `BYMONTH`.
+  /// - In hourly and shorter rules, lib-recur matches negative days of the year one day early; -1
+  ///   is December 31.
   private static boolean differsOnPurpose(String rule) {
     if (!rule.contains("YEARLY")) {
       return rule.matches(".*BYYEARDAY=[0-9,]*-.*");
@@ -72,7 +73,7 @@ class RecurrenceComparisonTest {
     return due;
   }
 
-  /// As many as lib-recur finds before it gives up.
+  /// Returns the occurrences that lib-recur finds before it gives up.
   private static List<LocalDateTime> theirs(String rule, LocalDateTime start)
       throws InvalidRecurrenceRuleException {
     DateTime first =

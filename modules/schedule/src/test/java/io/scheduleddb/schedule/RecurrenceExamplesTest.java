@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The examples that the RFC itself gives.
+/// Runs the examples of RFC 5545.
 class RecurrenceExamplesTest {
   private static final ZoneId ZONE = ZoneId.of("America/New_York");
 

@@ -22,7 +22,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/// Recurrence rules where the clock is changed, and their ends.
+/// Tests how recurrence rules handle DST transitions and how they end.
 class RecurrenceInZonesTest {
   private static final String BERLIN = "Europe/Berlin";
 
@@ -38,7 +38,7 @@ class RecurrenceInZonesTest {
   }
 
   @Test
-  void keepsTheLocalTimeOverAChange() {
+  void keepsTheLocalTimeAcrossATransition() {
     var nine = rule("FREQ=DAILY", "2026-03-27T08:00:00Z");
     assertEquals(
         List.of("2026-03-28T08:00:00Z", "2026-03-29T07:00:00Z", "2026-03-30T07:00:00Z"),
@@ -46,7 +46,7 @@ class RecurrenceInZonesTest {
   }
 
   @Test
-  void aTimeThatIsSkippedIsDueAtTheChange() {
+  void aSkippedTimeIsDueAtTheTransition() {
     var halfPastTwo = rule("FREQ=DAILY;BYHOUR=2;BYMINUTE=10,30", "2026-03-27T00:00:00Z");
     assertEquals(
         List.of(
@@ -58,7 +58,7 @@ class RecurrenceInZonesTest {
   }
 
   @Test
-  void aTimeThatComesTwiceIsDueOnce() {
+  void aRepeatedTimeIsDueOnce() {
     var halfPastTwo = rule("FREQ=DAILY;BYHOUR=2;BYMINUTE=30", "2026-10-23T00:00:00Z");
     assertEquals(
         List.of("2026-10-24T00:30:00Z", "2026-10-25T00:30:00Z", "2026-10-26T01:30:00Z"),
@@ -67,7 +67,7 @@ class RecurrenceInZonesTest {
   }
 
   @Test
-  void aRuleOfHoursFollowsTheClockThroughBothPasses() {
+  void anHourlyRuleRunsInBothPassesOfAnOverlap() {
     var hourly = rule("FREQ=HOURLY", "2026-10-20T00:15:00Z");
     assertEquals(
         List.of("2026-10-25T00:15:00Z", "2026-10-25T01:15:00Z", "2026-10-25T02:15:00Z"),
@@ -79,7 +79,7 @@ class RecurrenceInZonesTest {
   }
 
   @Test
-  void anEndInUtcIsAnInstantAndOneWithoutIsLocal() {
+  void untilIsLocalUnlessItIsInUtc() {
     var utc = rule("FREQ=HOURLY;UNTIL=20260601T100000Z", "2026-06-01T08:00:00Z");
     assertEquals(2, next(utc, "2026-06-01T08:00:00Z", 9).size());
     var local = rule("FREQ=HOURLY;UNTIL=20260601T110000", "2026-06-01T08:00:00Z");
@@ -89,7 +89,7 @@ class RecurrenceInZonesTest {
   }
 
   @Test
-  void aCountCountsFromTheStartAlsoWhenThatIsPast() {
+  void countIncludesOccurrencesInThePast() {
     var ten = rule("FREQ=DAILY;COUNT=10", "2026-01-01T08:00:00Z");
     assertEquals(LocalDateTime.parse("2026-01-10T09:00:00"), ten.end());
     assertEquals(
@@ -100,7 +100,7 @@ class RecurrenceInZonesTest {
   }
 
   @Test
-  void bothTheRulesEndAndTheJobsHold() {
+  void theEndOfTheRuleAndTheBoundsOfTheJobBothApply() {
     var daily = rule("FREQ=DAILY;COUNT=10", "2026-01-01T08:00:00Z");
     Bounds bounds =
         new Bounds(Instant.parse("2026-01-03T08:00:00Z"), Instant.parse("2026-01-05T08:00:00Z"), 0);
@@ -113,10 +113,10 @@ class RecurrenceInZonesTest {
             .toList());
   }
 
-  /// Against a search that writes all local times out, over random rules around changes of clocks
-  /// by an hour, by half an hour, and of whole days.
+  /// Compares random rules with an enumeration of all local times, around offset changes of an
+  /// hour, half an hour and a whole day.
   @Test
-  void findsWhatAWalkOverAllLocalTimesFinds() {
+  void agreesWithAnEnumerationOfAllLocalTimes() {
     String[] zones = {BERLIN, "America/New_York", "Australia/Lord_Howe", "Africa/Casablanca"};
     int compared = 0;
     for (int seed = 0; seed < 1_500; seed++) {

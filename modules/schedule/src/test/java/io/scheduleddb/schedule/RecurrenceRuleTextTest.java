@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Rules as rrule.js, python-dateutil and calendars write them.
+/// Tests rules in the formats of rrule.js, python-dateutil and calendar applications.
 class RecurrenceRuleTextTest {
   @ParameterizedTest
   @CsvSource(
@@ -26,7 +26,7 @@ class RecurrenceRuleTextTest {
         "FREQ=DAILY;DTSTART=20270101T090000Z;INTERVAL=1 | 2027-01-01T09:00 | true |",
         "DTSTART:20270101T090000Z~RRULE:FREQ=~ DAILY | 2027-01-01T09:00 | true |",
       })
-  void hasTheStartBesideTheRule(
+  void separatesTheStartFromTheRule(
       String text, @Nullable LocalDateTime start, boolean utc, @Nullable String zone) {
     for (String end : new String[] {"\n", "\r\n"}) {
       RecurrenceRuleText read = RecurrenceRuleText.read(text.replace("~", end));
@@ -42,7 +42,7 @@ class RecurrenceRuleTextTest {
         "DTSTART:20270230T090000Z\nRRULE:FREQ=DAILY",
         "DTSTART:tomorrow\nRRULE:FREQ=DAILY"
       })
-  void refusesWhatItCanNotKeep(String text) {
+  void rejectsUnsupportedContent(String text) {
     assertThrows(IllegalArgumentException.class, () -> RecurrenceRuleText.read(text));
   }
 }

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The examples of `docs/schedules.md`, section "Recurrence rules".
+/// Runs the examples in the "Recurrence rules" section of `docs/schedules.md`.
 class RecurrenceTableTest {
   static Stream<String> rows() throws IOException {
     String text = Files.readString(Path.of("../../docs/schedules.md"));

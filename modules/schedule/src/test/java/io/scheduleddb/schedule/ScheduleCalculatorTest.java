@@ -43,7 +43,7 @@ class ScheduleCalculatorTest {
   }
 
   @Test
-  void keepsTheLocalTimeOverAChangeOfTheClock() {
+  void keepsTheLocalTimeAcrossADstTransition() {
     Schedule every =
         new Schedule.EveryPeriod(Period.ofDays(1), at("2026-03-27T08:00:00Z"), "Europe/Berlin");
     assertEquals(
@@ -52,7 +52,7 @@ class ScheduleCalculatorTest {
   }
 
   @Test
-  void isDueAtTheMomentOfTheChangeWhenTheLocalTimeIsSkipped() {
+  void isDueAtTheTransitionWhenTheLocalTimeIsSkipped() {
     Schedule every =
         new Schedule.EveryPeriod(Period.ofDays(1), at("2026-03-28T01:30:00Z"), "Europe/Berlin");
     assertEquals(

@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
 
-/// Jobs of which nothing but the schedule matters.
+/// Builds jobs for tests in which only the schedule matters.
 public final class ScheduleSamples {
   public static final DstRules DST = DstRules.UNSAID;
 

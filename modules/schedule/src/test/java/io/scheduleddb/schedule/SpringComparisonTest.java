@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.scheduling.support.CronExpression;
 
-/// The dialect `spring` against Spring itself, in UTC: clock changes are ours.
+/// Compares the `spring` dialect with Spring. Uses UTC, because our DST rules differ.
 class SpringComparisonTest {
   private static final int EXPRESSIONS = 4_000;
   private static final int DUES = 8;
@@ -39,7 +39,7 @@ class SpringComparisonTest {
     return dues;
   }
 
-  /// Spring gives up on what is rare, so what it doesn't find isn't compared.
+  /// Spring gives up on rare dates, so only the times that it finds are compared.
   @Test
   void isDueWhenSpringSays() {
     int compared = 0;
@@ -47,7 +47,7 @@ class SpringComparisonTest {
       String expression = new RandomCron(seed).spring();
       Instant after = Instant.ofEpochSecond(1_767_225_600L + new Random(seed).nextInt(90_000_000));
       if (expression.matches(".* \\S*7-7\\S*")) {
-        continue; // every day to Spring, Sunday to us
+        continue; // Spring reads this as every day, we as Sunday
       }
       List<Instant> theirs = theirs(expression, after);
       List<Instant> ours = ScheduleCalculator.next(job(expression), after, theirs.size());
@@ -57,7 +57,7 @@ class SpringComparisonTest {
     assertTrue(compared > EXPRESSIONS * DUES / 2, "compared only " + compared);
   }
 
-  /// The examples of Spring's documentation.
+  /// The examples from Spring's documentation.
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -89,7 +89,8 @@ class SpringComparisonTest {
     assertEquals(theirs(expression, after), ScheduleCalculator.next(job(expression), after, DUES));
   }
 
-  /// Where we differ on purpose: if Spring changes, this tells. 31 May 2026 is a Sunday.
+  /// A deliberate difference from Spring. This test fails if Spring changes its behavior. May 31,
+  /// 2026 is a Sunday.
   @Test
   void keepsTheNearestWorkdayInItsMonth() {
     Instant may = Instant.parse("2026-05-01T00:00:00Z");
@@ -111,7 +112,7 @@ class SpringComparisonTest {
         "0 0 22-2 * * *",
         "@never",
       })
-  void refusesWhatIsNoExpression(String expression) {
+  void rejectsInvalidExpressions(String expression) {
     Schedule.Cron cron =
         new Schedule.Cron(expression, "UTC", Schedule.Dialect.SPRING, ScheduleSamples.DST);
     assertThrows(IllegalArgumentException.class, () -> ScheduleCalculator.check(cron));

@@ -16,7 +16,7 @@ public interface DeliveryService {
   /// Returns whether deliveries are paused.
   DeliveryState state(Consistency consistency);
 
-  /// Returns the state as this node has it stored, without waiting for the log.
+  /// Returns the locally stored state, without waiting for the log.
   DeliveryState storedState();
 
   /// Pauses all deliveries of the cluster. No attempt starts after this has returned.

@@ -70,7 +70,7 @@ public interface JobService {
 
   Job job(JobId id, Consistency consistency);
 
-  /// Returns the job's next retry as this node has it stored, or null if it isn't retrying.
+  /// Returns the job's next retry from the local store, or null if it isn't retrying.
   @Nullable PendingRetry pendingRetry(Job job);
 
   /// Returns the jobs after job number `after`, in creation order.

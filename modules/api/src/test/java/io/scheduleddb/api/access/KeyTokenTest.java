@@ -27,7 +27,7 @@ class KeyTokenTest {
   }
 
   @Test
-  void isReadAsItWasWrittenAndNotWithOneCharacterChanged() {
+  void roundTripsAndDetectsAChangedCharacter() {
     long seed = System.nanoTime();
     Random random = new Random(seed);
     for (int i = 0; i < 2_000; i++) {
@@ -49,7 +49,7 @@ class KeyTokenTest {
   }
 
   @Test
-  void aKeyTakesItsOwnTokenUntilItExpires() {
+  void aKeyAcceptsItsOwnTokenUntilItExpires() {
     Random random = new Random(2);
     KeyToken token = KeyToken.draw(random);
     ApiKey key = key(token, random);

@@ -13,7 +13,7 @@ class RetryOnTest {
   }
 
   @Test
-  void namesStatusesOneByOneByClassAndByRange() {
+  void matchesSingleStatusesClassesAndRanges() {
     assertTrue(retries("404", 404) && !retries("404", 405));
     assertTrue(retries("4xx", 400) && retries("4xx", 499) && !retries("4xx", 500));
     assertTrue(retries("50x", 509) && !retries("50x", 510));
@@ -21,7 +21,7 @@ class RetryOnTest {
   }
 
   @Test
-  void whatIsNotNamedIsFinal() {
+  void unlistedFailuresAreFinal() {
     RetryOn chosen = new RetryOn(List.of("404", "timeout"));
     assertTrue(chosen.includes(ErrorType.TIMEOUT, 0));
     assertFalse(chosen.includes(ErrorType.CONNECTION_ERROR, 0));
@@ -30,7 +30,7 @@ class RetryOnTest {
   }
 
   @Test
-  void theDefaultIsRetriedBesideWhatIsNamed() {
+  void theDefaultCombinesWithListedCauses() {
     RetryOn more = new RetryOn(List.of(RetryOn.USUAL, "404"));
     for (int status : new int[] {404, 408, 425, 429, 500, 599}) {
       assertTrue(more.includes(ErrorType.HTTP_ERROR, status), "" + status);
@@ -40,14 +40,14 @@ class RetryOnTest {
   }
 
   @Test
-  void comesBackFromItsText() {
+  void roundTripsThroughText() {
     for (List<String> causes : List.of(List.<String>of(), List.of("default", "5xx", "400-499"))) {
       assertEquals(causes, RetryOn.parse(new RetryOn(causes).text()).causes());
     }
   }
 
   @Test
-  void aSuccessOrARangeThatEndsBeforeItBeginsIsNoCause() {
+  void rejectsSuccessStatusesAndDescendingRanges() {
     for (String wrong : List.of("200", "2xx", "4x4", "599-500", "600", "404 ", "blocked", "")) {
       assertFalse(RetryOn.isCause(wrong), wrong);
     }

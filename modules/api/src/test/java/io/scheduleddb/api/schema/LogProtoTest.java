@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/// Holds `log.proto`, which describes what [JobSpecCodec] writes, to the places in [JobSchema].
-/// `scripts/test -Dgolden.update` writes the line of a new field.
+/// Checks that `log.proto`, which describes the output of [JobSpecCodec], has the field numbers of
+/// [JobSchema]. Run `scripts/test -Dgolden.update` to add the line for a new field.
 class LogProtoTest {
   private static final Path FILE = Path.of("../consensus/src/main/proto/log.proto");
 
@@ -31,12 +31,12 @@ class LogProtoTest {
       if (place != null) {
         int start = file.indexOf("\nmessage " + MESSAGES.get(place.part()) + " {\n");
         int end = file.indexOf("\n}\n", start) + 1;
-        boolean told = file.substring(start, end).contains(" = " + place.number() + ";");
-        if (!told && System.getProperty("golden.update") != null) {
+        boolean present = file.substring(start, end).contains(" = " + place.number() + ";");
+        if (!present && System.getProperty("golden.update") != null) {
           file = file.substring(0, end) + line(field, place) + file.substring(end);
-          told = true;
+          present = true;
         }
-        assertTrue(told, field + " isn't in log.proto; see the command in this class");
+        assertTrue(present, field + " is missing from log.proto; run scripts/test -Dgolden.update");
       }
     }
     if (System.getProperty("golden.update") != null) {

@@ -2,25 +2,25 @@ package io.scheduleddb.schedule.cron;
 
 import java.util.List;
 
-/// The days that a cron expression matches. In each list the rule of the plain numbers comes first;
-/// the others follow in the order of their text, each once.
+/// The days that a cron expression matches. Each list starts with the rule for plain numbers,
+/// followed by the other rules, sorted by their text and without duplicates.
 ///
-/// @param either whether a day that matches one of the lists is meant; else it must match both
+/// @param either whether a day must match either list rather than both
 record CronDays(List<DayRule> ofMonth, List<DayRule> ofWeek, boolean either) {
 
-  /// The matching days of `month` as bits 1 to 31.
+  /// Returns the matching days of `month` as bits 1 to 31.
   long in(MonthShape month) {
     long byDate = byDate(month);
     long byWeekday = byWeekday(month);
     return (either ? byDate | byWeekday : byDate & byWeekday) & month.days();
   }
 
-  /// What the day-of-month field alone matches.
+  /// Returns the days that match the day-of-month field.
   long byDate(MonthShape month) {
     return union(ofMonth, month);
   }
 
-  /// What the day-of-week field alone matches.
+  /// Returns the days that match the day-of-week field.
   long byWeekday(MonthShape month) {
     return union(ofWeek, month);
   }

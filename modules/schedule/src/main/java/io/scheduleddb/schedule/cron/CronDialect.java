@@ -4,14 +4,14 @@ import io.scheduleddb.api.schedule.Schedule;
 import java.util.List;
 import java.util.Map;
 
-/// Reads the cron expressions of one dialect into the common form, and writes that form in the same
-/// dialect, always in the same way.
+/// Parses the cron expressions of one dialect into [CronTimes], and formats them canonically in the
+/// same dialect.
 public sealed interface CronDialect permits UnixCron, QuartzCron, SpringCron {
 
   /// @throws IllegalArgumentException with a message for the user
   CronTimes read(String expression);
 
-  /// An expression that reads as `times` does: no names, no macros, equal sets in equal text.
+  /// Formats `times` canonically: without names or macros, and with equal text for equal sets.
   String write(CronTimes times);
 
   static CronDialect of(Schedule.Dialect dialect) {
@@ -22,12 +22,12 @@ public sealed interface CronDialect permits UnixCron, QuartzCron, SpringCron {
     };
   }
 
-  /// The fields of an expression, which are separated by blanks.
+  /// Splits an expression into its whitespace-separated fields.
   static List<String> fields(String expression) {
     return List.of(expression.strip().split("[ \t]+"));
   }
 
-  /// The fields that a macro stands for; an expression that is no macro as it is.
+  /// Expands a macro, and returns any other expression unchanged.
   static String expand(String expression, Map<String, String> macros) {
     String text = expression.strip();
     if (!text.startsWith("@")) {
@@ -36,27 +36,29 @@ public sealed interface CronDialect permits UnixCron, QuartzCron, SpringCron {
     String plain = macros.get(text);
     if (plain == null) {
       throw new IllegalArgumentException(
-          "macro \"%s\" is none of %s".formatted(text, macros.keySet().stream().sorted().toList()));
+          "unknown macro \"%s\"; expected one of %s"
+              .formatted(text, macros.keySet().stream().sorted().toList()));
     }
     return plain;
   }
 
-  /// Reads a field in which `?` has no place.
-  static long starred(CronField field, String list) {
-    return field.bits(unasked(field, list));
+  /// Parses a field in which `?` is not allowed.
+  static long parseWithoutQuestionMark(CronField field, String list) {
+    return field.bits(requireNoQuestionMark(field, list));
   }
 
-  /// The text of a field in which `?` has no place.
-  static String unasked(CronField field, String list) {
+  /// Returns `list` after checking that it contains no `?`.
+  static String requireNoQuestionMark(CronField field, String list) {
     if (list.indexOf('?') >= 0) {
       throw new IllegalArgumentException(
-          "\"%s\" in field %s: ? stands alone, in a day field only".formatted(list, field.name()));
+          "\"%s\" in field %s: ? is only allowed as an entire day field"
+              .formatted(list, field.name()));
     }
     return list;
   }
 
-  /// The refusal of an expression with another number of fields.
-  static IllegalArgumentException miscounted(String expression, int count, String expected) {
+  /// Returns the error for an expression with the wrong number of fields.
+  static IllegalArgumentException wrongFieldCount(String expression, int count, String expected) {
     return new IllegalArgumentException(
         "\"%s\" has %d fields; the dialect %s".formatted(expression.strip(), count, expected));
   }

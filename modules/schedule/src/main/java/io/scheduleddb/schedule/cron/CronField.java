@@ -4,20 +4,20 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.IntConsumer;
 
-/// One field of a cron expression as a dialect has it: which numbers and names it takes, and how a
-/// list of values, ranges and steps is read.
+/// One field of a cron dialect. Defines the allowed numbers and names, and parses lists of values,
+/// ranges and steps.
 ///
-/// @param min the least number that may be written
-/// @param max the greatest one, and the end of an open step such as `7/20`
-/// @param first what `*` begins with
-/// @param last what `*` ends with
-/// @param names what may be written instead of a number
-/// @param cycle after how many numbers a range that runs backwards starts anew; 0 when it may not
+/// @param min the lowest allowed number
+/// @param max the highest allowed number, and the end of an open-ended step such as `7/20`
+/// @param first the first value of `*`
+/// @param last the last value of `*`
+/// @param names the names that can replace numbers
+/// @param cycle the modulus at which a descending range wraps around; 0 if that is not allowed
 record CronField(
     String name, int min, int max, int first, int last, Map<String, Integer> names, int cycle) {
 
-  /// Of years; the other fields end before it.
-  private static final int MOST_STEP = 100;
+  /// Limits steps in the year field; the other fields have a lower `max`.
+  private static final int MAX_STEP = 100;
 
   private static final Map<String, Integer> MONTHS =
       Map.ofEntries(
@@ -44,12 +44,12 @@ record CronField(
     return new CronField(name, min, max, min, max, names, 0);
   }
 
-  /// This field, where a range may run over its end: `22-2` for an hour.
+  /// Returns a copy that allows ranges to wrap around, such as `22-2` for hours.
   CronField wrapping() {
     return new CronField(name, min, max, first, last, names, last - first + 1);
   }
 
-  /// Reads a list into a set of bits.
+  /// Parses a list into a bit set.
   ///
   /// @throws IllegalArgumentException with a message for the user
   long bits(String list) {
@@ -60,12 +60,12 @@ record CronField(
     return bits[0];
   }
 
-  /// Reads one element of a list: `*`, `?`, `5`, `1-5`, `MON-FRI`, `*/10`, `10-30/5`, `7/2`.
+  /// Parses one element of a list: `*`, `?`, `5`, `1-5`, `MON-FRI`, `*/10`, `10-30/5` or `7/2`.
   void read(String element, IntConsumer values) {
     int slash = element.indexOf('/');
     String range = slash < 0 ? element : element.substring(0, slash);
     int step =
-        slash < 0 ? 1 : number(element.substring(slash + 1), 1, Math.min(max, MOST_STEP), "step");
+        slash < 0 ? 1 : number(element.substring(slash + 1), 1, Math.min(max, MAX_STEP), "step");
     int dash = range.indexOf('-');
     if (isWildcard(range)) {
       step(first, last, step, values);
@@ -86,7 +86,7 @@ record CronField(
       step(from, to + cycle, step, value -> values.accept(value > last ? value - cycle : value));
     } else {
       throw new IllegalArgumentException(
-          "range %s in field %s runs backwards".formatted(range, name));
+          "range %s in field %s ends before it starts".formatted(range, name));
     }
   }
 
@@ -96,7 +96,7 @@ record CronField(
     }
   }
 
-  /// A value of this field, by number or by name.
+  /// Parses a number or name.
   int value(String text) {
     Integer named = names.get(text.toUpperCase(Locale.ROOT));
     return named != null ? named : number(text, min, max, "value");

@@ -9,12 +9,12 @@ import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Which fields of a cron expression a local time doesn't match.
+/// Finds the fields of a cron expression that a local time doesn't match.
 ///
-/// @param fields the text of each in canonical form, from the seconds on
-/// @param sunday the number of Sunday in the dialect
+/// @param fields the canonical text of each field, starting with seconds
+/// @param sunday the dialect's number for Sunday
 public record CronMismatch(CronTimes times, List<String> fields, int sunday) {
-  /// Where a year may follow.
+  /// The index of the optional year field.
   private static final int YEAR = 6;
 
   public static CronMismatch of(Schedule.Cron cron, CronTimes times) {
@@ -26,47 +26,47 @@ public record CronMismatch(CronTimes times, List<String> fields, int sunday) {
     return new CronMismatch(times, fields, cron.dialect() == Schedule.Dialect.QUARTZ ? 1 : 0);
   }
 
-  /// None when it matches.
+  /// Returns a reason for each field that doesn't match.
   public List<Reason> at(LocalDateTime local) {
-    List<Reason> misses = new ArrayList<>();
+    List<Reason> mismatches = new ArrayList<>();
     if (times.years() != null && !times.years().get(local.getYear())) {
-      misses.add(
+      mismatches.add(
           LocalTimeExplainer.field("year", String.valueOf(local.getYear()), fields.get(YEAR)));
     }
-    number(misses, "month", times.months(), local.getMonthValue(), 4);
-    days(misses, local);
-    number(misses, "hour", times.hours(), local.getHour(), 2);
-    number(misses, "minute", times.minutes(), local.getMinute(), 1);
+    number(mismatches, "month", times.months(), local.getMonthValue(), 4);
+    days(mismatches, local);
+    number(mismatches, "hour", times.hours(), local.getHour(), 2);
+    number(mismatches, "minute", times.minutes(), local.getMinute(), 1);
     if (local.getNano() != 0) {
       String second = local.getSecond() + "." + "%03d".formatted(local.getNano() / 1_000_000);
-      misses.add(LocalTimeExplainer.field("second", second, fields.getFirst()));
+      mismatches.add(LocalTimeExplainer.field("second", second, fields.getFirst()));
     } else {
-      number(misses, "second", times.seconds(), local.getSecond(), 0);
+      number(mismatches, "second", times.seconds(), local.getSecond(), 0);
     }
-    return misses;
+    return mismatches;
   }
 
-  private void number(List<Reason> misses, String name, long wanted, int value, int field) {
+  private void number(List<Reason> mismatches, String name, long wanted, int value, int field) {
     if ((wanted >>> value & 1) == 0) {
-      misses.add(LocalTimeExplainer.field(name, String.valueOf(value), fields.get(field)));
+      mismatches.add(LocalTimeExplainer.field(name, String.valueOf(value), fields.get(field)));
     }
   }
 
-  /// Where one of the two fields is enough, both stand against a day, or none.
-  private void days(List<Reason> misses, LocalDateTime local) {
+  /// If either day field would suffice, both are reported or neither is.
+  private void days(List<Reason> mismatches, LocalDateTime local) {
     MonthShape month = MonthShape.of(YearMonth.from(local));
     int day = local.getDayOfMonth();
     if ((times.days().in(month) >>> day & 1) != 0) {
       return;
     }
     if ((times.days().byDate(month) >>> day & 1) == 0) {
-      misses.add(LocalTimeExplainer.field("day_of_month", String.valueOf(day), fields.get(3)));
+      mismatches.add(LocalTimeExplainer.field("day_of_month", String.valueOf(day), fields.get(3)));
     }
     if ((times.days().byWeekday(month) >>> day & 1) == 0) {
       DayOfWeek weekday = local.getDayOfWeek();
       String name = weekday.name().substring(0, 3);
       String value = weekday.getValue() % 7 + sunday + " (" + name + ")";
-      misses.add(LocalTimeExplainer.field("day_of_week", value, fields.get(5)));
+      mismatches.add(LocalTimeExplainer.field("day_of_week", value, fields.get(5)));
     }
   }
 }

@@ -14,13 +14,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Writes an expression that a dialect doesn't take as it is, but that can mean one thing only, in
-/// the notation of that dialect: ranges over the end of a field (`SAT-SUN`, `22-2`), whole names
-/// (`Monday`), macros in any case.
+/// Rewrites an expression that is invalid in its dialect but unambiguous: ranges that wrap around
+/// (`SAT-SUN`, `22-2`), full names (`Monday`), and macros in any letter case.
 ///
-/// What is stored is the notation of the dialect, because nodes of an earlier version read it too.
+/// The rewritten expression is what gets stored, so that nodes of earlier versions can read it.
 public final class CronNormalizer {
-  /// Quartz has no macros; what these mean is the same everywhere.
+  /// Quartz has no macros, but these mean the same in every other dialect.
   private static final Map<String, String> QUARTZ =
       Map.of(
           "@yearly", "0 0 0 1 1 ?",
@@ -38,30 +37,31 @@ public final class CronNormalizer {
 
   private static final Pattern LONG_NAME = Pattern.compile("[A-Za-z]{4,}");
 
-  /// `L-3` is a day before the last, no range.
+  /// Excludes `L-3`, which is an offset from the last day rather than a range.
   private static final Pattern RANGE = Pattern.compile("(?!L-)(\\w+)-(\\w+)(/\\d+)?");
 
-  /// What web pages and word processors make of blanks and hyphens.
+  /// Web pages and word processors substitute Unicode spaces and dashes.
   private static final Pattern WIDE_SPACE = Pattern.compile("(?U)\\s+");
 
   private static final Pattern DASH = Pattern.compile("[\\u2010-\\u2015\\u2212]");
 
-  private static final Map<String, String> ELSEWHERE =
+  private static final Map<String, String> FOREIGN_PREFIXES =
       Map.of(
-          "@every", "is an interval: give it as interval, such as 1h30m",
-          "rate(", "is an interval: give it as interval, such as 1h30m",
-          "tz=", "names a time zone: give it as time_zone",
-          "cron_tz=", "names a time zone: give it as time_zone",
-          "cron(", "is written for AWS, with a year at the end: leave out cron() and the year");
+          "@every", "is an interval; use the interval field, for example 1h30m",
+          "rate(", "is an interval; use the interval field, for example 1h30m",
+          "tz=", "includes a time zone; use the time_zone field",
+          "cron_tz=", "includes a time zone; use the time_zone field",
+          "cron(", "is in AWS syntax; remove cron() and the year field");
 
   private CronNormalizer() {}
 
-  /// @throws IllegalArgumentException when the text belongs somewhere else
+  /// @throws IllegalArgumentException if the text is in a foreign syntax or belongs in another job
+  ///   field
   public static String plain(Dialect dialect, String expression) {
     String blanks = WIDE_SPACE.matcher(expression).replaceAll(" ").strip();
     String text = DASH.matcher(blanks).replaceAll("-");
     String lower = text.toLowerCase(Locale.ROOT);
-    ELSEWHERE.forEach((begin, why) -> {
+    FOREIGN_PREFIXES.forEach((begin, why) -> {
       if (lower.startsWith(begin)) {
         throw new IllegalArgumentException("\"" + text + "\" " + why);
       }
@@ -72,11 +72,11 @@ public final class CronNormalizer {
     List<String> fields = new ArrayList<>(List.of(text.split(" ")));
     List<CronField> known = known(dialect);
     for (int i = 0; i < Math.min(fields.size(), known.size()); i++) {
-      String brief = LONG_NAME.matcher(fields.get(i)).replaceAll(CronNormalizer::brief);
-      fields.set(i, field(known.get(i), brief));
+      String abbreviated = LONG_NAME.matcher(fields.get(i)).replaceAll(CronNormalizer::abbreviate);
+      fields.set(i, field(known.get(i), abbreviated));
     }
     if (dialect == Dialect.QUARTZ && fields.size() > 5) {
-      ask(fields);
+      placeQuestionMark(fields);
     }
     return String.join(" ", fields);
   }
@@ -89,14 +89,14 @@ public final class CronNormalizer {
     };
   }
 
-  private static String brief(MatchResult word) {
+  private static String abbreviate(MatchResult word) {
     String upper = word.group().toUpperCase(Locale.ROOT);
     return NAMES.stream().anyMatch(name -> name.startsWith(upper))
         ? upper.substring(0, 3)
         : Matcher.quoteReplacement(word.group());
   }
 
-  /// The list with the numbers of each range that runs backwards in place of it.
+  /// Replaces each range that wraps around with its values.
   private static String field(CronField field, String list) {
     Stream<String> elements = Arrays.stream(list.split(",", -1));
     return String.join(",", elements.map(element -> element(field, element)).toList());
@@ -112,8 +112,8 @@ public final class CronNormalizer {
     return String.join(",", CronWriter.parts(numbers));
   }
 
-  /// Quartz wants `?` in one of the fields for days. Where one is `*`, that is the one.
-  private static void ask(List<String> fields) {
+  /// Quartz requires `?` in exactly one day field. Puts it in the field that is unrestricted.
+  private static void placeQuestionMark(List<String> fields) {
     if (fields.get(3).equals("?") && fields.get(5).equals("?")) {
       fields.set(3, "*");
     } else if (!fields.get(3).equals("?") && fields.get(5).equals("*")) {

@@ -3,14 +3,14 @@ package io.scheduleddb.schedule.cron;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Random values in expressions of the dialect `unix`, so that jobs written alike don't all run in
-/// the same minute. The notation is that of OpenBSD's crontab(5): `~` is a value of the whole
-/// field, `0~29` one from a range of which either end may be left out, and `~/15` every 15th from a
-/// random one below 15 on.
+/// Resolves random values in `unix` expressions, which keep jobs with the same expression from all
+/// running in the same minute. The notation is from OpenBSD's crontab(5): `~` is any value of the
+/// field, `0~29` is a value in a range (either end is optional), and `~/15` is every 15th value
+/// from a random offset below 15.
 ///
-/// What is random there is drawn from the job's id here: always the same for a job, on every node
-/// and for ever, and evenly spread over jobs, as Jenkins' `H` is. As there, a day of the month
-/// without an upper bound is at most the 28th, so that each month has it.
+/// Like Jenkins' `H`, the values are derived from the job's ID. They are constant for a job on
+/// every node, and evenly distributed across jobs. Also as in Jenkins, a day of the month without
+/// an upper bound is at most 28, so that it exists in every month.
 final class CronRandomValues {
   /// The last day that every month has.
   private static final int SAFE_DAY = 28;
@@ -21,12 +21,12 @@ final class CronRandomValues {
 
   private CronRandomValues() {}
 
-  /// Whether anything in an expression depends on the job.
+  /// Returns whether an expression contains random values.
   static boolean isIn(String expression) {
     return expression.indexOf('~') >= 0;
   }
 
-  /// The expression with the values for a job in place of its random ones.
+  /// Replaces the random values in an expression with the values for a job.
   ///
   /// @throws IllegalArgumentException with a message for the user
   static String resolve(String expression, String job) {
@@ -54,11 +54,11 @@ final class CronRandomValues {
     String low = range.substring(0, tilde);
     String high = range.substring(tilde + 1);
     int from = low.isEmpty() ? field.first() : field.value(low);
-    int most = field.equals(CronField.DAY_OF_MONTH) ? Math.max(SAFE_DAY, from) : field.last();
-    int to = high.isEmpty() ? most : field.value(high);
+    int defaultEnd = field.equals(CronField.DAY_OF_MONTH) ? Math.max(SAFE_DAY, from) : field.last();
+    int to = high.isEmpty() ? defaultEnd : field.value(high);
     if (from > to) {
       throw new IllegalArgumentException(
-          "range %s in field %s runs backwards".formatted(range, field.name()));
+          "range %s in field %s ends before it starts".formatted(range, field.name()));
     }
     if (slash < 0) {
       return Long.toString(from + Long.remainderUnsigned(hash, to - from + 1));
@@ -68,8 +68,8 @@ final class CronRandomValues {
     return start + "-" + to + "/" + step;
   }
 
-  /// FNV-1a of the id, then the finish of SplitMix64 for each field, so that fields are
-  /// independent. Never to be changed: the due instants of stored jobs depend on it.
+  /// Hashes the ID with FNV-1a, then applies the SplitMix64 finalizer per field to make the fields
+  /// independent. This must never change, because the scheduled times of stored jobs depend on it.
   private static long hash(String job, int field) {
     long hash = FNV_BASIS;
     for (int i = 0; i < job.length(); i++) {

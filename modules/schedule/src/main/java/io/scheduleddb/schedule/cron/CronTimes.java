@@ -10,16 +10,16 @@ import java.time.temporal.ChronoUnit;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
-/// What a cron expression means, whatever its dialect: the local times whose parts are all in these
-/// sets.
+/// A parsed cron expression of any dialect. A local time matches if each of its parts is in the
+/// corresponding set.
 ///
-/// @param seconds as bits
-/// @param minutes as bits
-/// @param hours as bits
-/// @param months as bits from 1
-/// @param years null: every year
-/// @param followsClock whether the expression means "all the time", and so local times that come
-///   twice are due twice unless the client says something else
+/// @param seconds a bit set
+/// @param minutes a bit set
+/// @param hours a bit set
+/// @param months a bit set, starting at bit 1
+/// @param years null for every year
+/// @param followsClock whether the expression is meant to run continuously, so that by default it
+///   is due twice when a DST transition repeats a local time
 public record CronTimes(
     long seconds,
     long minutes,
@@ -48,51 +48,51 @@ public record CronTimes(
     return found.isBefore(to) ? found : null;
   }
 
-  /// The first matching day from `from` up to `to`, both included.
+  /// Returns the first matching day from `from` to `to` (both inclusive), or null.
   private @Nullable LocalDate firstDay(LocalDate from, LocalDate to) {
     YearMonth last = YearMonth.from(to);
     WorkMeter meter = WorkMeter.current();
     int monthCost = 1 + days.ofMonth().size() + days.ofWeek().size();
-    int least = from.getDayOfMonth();
+    int firstDate = from.getDayOfMonth();
     for (YearMonth month = YearMonth.from(from);
         !month.isAfter(last);
         month = month.plusMonths(1)) {
       meter.charge(monthCost);
       if (isIn(months, month.getMonthValue()) && (years == null || years.get(month.getYear()))) {
-        long matching = days.in(MonthShape.of(month)) >>> least << least;
+        long matching = days.in(MonthShape.of(month)) >>> firstDate << firstDate;
         if (matching != 0) {
           return month.atDay(Long.numberOfTrailingZeros(matching));
         }
       }
-      least = 1;
+      firstDate = 1;
     }
     return null;
   }
 
-  /// The first matching second of the day at or after one; -1 when none is left.
+  /// Returns the first matching second of the day at or after `secondOfDay`, or -1.
   private int timeFrom(int secondOfDay) {
     int hour = secondOfDay / 3_600;
     int minute = secondOfDay / 60 % 60;
     if (isIn(hours, hour)) {
-      int second = isIn(minutes, minute) ? leastFrom(seconds, secondOfDay % 60) : -1;
+      int second = isIn(minutes, minute) ? nextSetBit(seconds, secondOfDay % 60) : -1;
       if (second >= 0) {
         return (hour * 60 + minute) * 60 + second;
       }
-      minute = leastFrom(minutes, minute + 1);
+      minute = nextSetBit(minutes, minute + 1);
       if (minute >= 0) {
-        return (hour * 60 + minute) * 60 + leastFrom(seconds, 0);
+        return (hour * 60 + minute) * 60 + nextSetBit(seconds, 0);
       }
     }
-    hour = leastFrom(hours, hour + 1);
-    return hour < 0 ? -1 : (hour * 60 + leastFrom(minutes, 0)) * 60 + leastFrom(seconds, 0);
+    hour = nextSetBit(hours, hour + 1);
+    return hour < 0 ? -1 : (hour * 60 + nextSetBit(minutes, 0)) * 60 + nextSetBit(seconds, 0);
   }
 
   private static boolean isIn(long bits, int value) {
     return (bits >>> value & 1) != 0;
   }
 
-  /// The least value of a set that is no less than `from`; -1 when there is none.
-  private static int leastFrom(long bits, int from) {
+  /// Returns the lowest set bit at or above `from`, or -1.
+  private static int nextSetBit(long bits, int from) {
     long left = bits >>> from << from;
     return left == 0 ? -1 : Long.numberOfTrailingZeros(left);
   }

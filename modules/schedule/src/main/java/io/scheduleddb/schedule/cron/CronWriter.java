@@ -4,33 +4,33 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 
-/// Writes a set of numbers from `min` to `max` as a field of a cron expression, equal sets in equal
-/// text: `a-b/s` for evenly spaced numbers, else runs of three and more as `a-b`, the rest one by
-/// one.
+/// Formats a set of numbers from `min` to `max` as a canonical cron field. Evenly spaced numbers
+/// become `a-b/s`. Otherwise, runs of three or more become `a-b` and the rest are listed
+/// individually.
 record CronWriter(int min, int max) {
   static final CronWriter SIXTY = new CronWriter(0, 59);
   static final CronWriter HOURS = new CronWriter(0, 23);
   static final CronWriter DATES = new CronWriter(1, 31);
   static final CronWriter MONTHS = new CronWriter(1, 12);
 
-  /// Below this many numbers a range isn't shorter.
-  private static final int LEAST_RANGE = 3;
+  /// A range of fewer numbers is no shorter than a list.
+  private static final int MIN_RANGE_SIZE = 3;
 
   boolean isAll(long set) {
     return set == steps(1);
   }
 
-  /// Whether a text that begins with `*` can have this meaning.
+  /// Returns whether the set can be written with a leading `*`.
   boolean canStar(long set) {
     return (set >>> min & 1) != 0;
   }
 
-  /// A field where `*` means no more than all numbers.
+  /// Formats a field in which `*` has no meaning beyond "all values".
   String any(long set) {
     return list(set, isAll(set));
   }
 
-  /// A field that begins with `*` exactly when `star`.
+  /// Formats a field that begins with `*` if and only if `star` is true.
   String list(long set, boolean star) {
     if (!star) {
       return String.join(",", parts(BitSet.valueOf(new long[] {set})));
@@ -44,7 +44,7 @@ record CronWriter(int min, int max) {
     return rest == 0 ? stars : stars + "," + list(rest, false);
   }
 
-  /// A day field, with the rules that are no numbers behind the numbers.
+  /// Formats a day field: the plain numbers, followed by the other rules.
   String days(List<DayRule> rules, boolean star, DayFields fields) {
     List<String> parts = new ArrayList<>();
     long numbers = fields.numbers(rules);
@@ -55,7 +55,7 @@ record CronWriter(int min, int max) {
     return String.join(",", parts);
   }
 
-  /// A day field where `*` means no more than all days.
+  /// Formats a day field in which `*` has no meaning beyond "all days".
   String anyDays(List<DayRule> rules, DayFields fields) {
     return days(rules, isAll(fields.numbers(rules)), fields);
   }
@@ -71,14 +71,14 @@ record CronWriter(int min, int max) {
   static List<String> parts(BitSet set) {
     int first = set.nextSetBit(0);
     int count = set.cardinality();
-    int step = count < LEAST_RANGE ? 0 : (set.length() - 1 - first) / (count - 1);
+    int step = count < MIN_RANGE_SIZE ? 0 : (set.length() - 1 - first) / (count - 1);
     if (step > 1 && isEven(set, step)) {
       return List.of(first + "-" + (set.length() - 1) + "/" + step);
     }
     List<String> parts = new ArrayList<>();
     for (int from = first; from >= 0; from = set.nextSetBit(from)) {
       int end = set.nextClearBit(from);
-      if (end - from >= LEAST_RANGE) {
+      if (end - from >= MIN_RANGE_SIZE) {
         parts.add(from + "-" + (end - 1));
         from = end;
       } else {
@@ -89,7 +89,7 @@ record CronWriter(int min, int max) {
     return parts;
   }
 
-  /// Whether each number is followed by the next after `step`.
+  /// Returns whether consecutive numbers are all `step` apart.
   private static boolean isEven(BitSet set, int step) {
     for (int at = set.nextSetBit(0); at + step < set.length(); at += step) {
       if (set.nextSetBit(at + 1) != at + step) {

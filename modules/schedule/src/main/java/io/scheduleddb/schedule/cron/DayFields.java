@@ -7,14 +7,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the two fields for days: numbers as everywhere, and `L`, `W` and `#`.
+/// Parses the two day fields, which accept `L`, `W` and `#` in addition to numbers.
 ///
-/// @param month the day-of-month field of the dialect
-/// @param week the day-of-week field of the dialect
-/// @param sunday the number of Sunday in it
+/// @param month the dialect's day-of-month field
+/// @param week the dialect's day-of-week field
+/// @param sunday the dialect's number for Sunday
 record DayFields(CronField month, CronField week, int sunday) {
 
-  /// Reads a day-of-month field.
+  /// Parses a day-of-month field.
   ///
   /// @throws IllegalArgumentException with a message for the user
   List<DayRule> ofMonth(String list) {
@@ -51,7 +51,7 @@ record DayFields(CronField month, CronField week, int sunday) {
     return workday ? new DayRule.Nearest(month.value(day)) : null;
   }
 
-  /// Reads a day-of-week field.
+  /// Parses a day-of-week field.
   ///
   /// @throws IllegalArgumentException with a message for the user
   List<DayRule> ofWeek(String list) {
@@ -83,7 +83,7 @@ record DayFields(CronField month, CronField week, int sunday) {
     return Math.floorMod(number - sunday, 7);
   }
 
-  /// The plain numbers among rules, as this dialect counts them.
+  /// Returns the plain numbers of `rules` as a bit set, in this dialect's numbering.
   long numbers(List<DayRule> rules) {
     return switch (rules.getFirst()) {
       case DayRule.Dates(long days) -> days;
@@ -92,7 +92,7 @@ record DayFields(CronField month, CronField week, int sunday) {
     };
   }
 
-  /// A rule other than plain numbers as this dialect writes it.
+  /// Formats a rule other than plain numbers in this dialect.
   String text(DayRule rule) {
     return switch (rule) {
       case DayRule.Last(int back, boolean workday) ->

@@ -1,13 +1,14 @@
 package io.scheduleddb.schedule.cron;
 
-/// What a part of a day field means: days of a month as bits 1 to 31, some of which may not exist.
-/// Weekdays are counted from 0, Sunday, whatever the dialect.
+/// One element of a day field. It yields the matching days of a month as bits 1 to 31, possibly
+/// including days that the month doesn't have. Weekdays are numbered from 0 (Sunday) in every
+/// dialect.
 sealed interface DayRule {
   long in(MonthShape month);
 
-  /// The days with these numbers.
+  /// Specific days of the month.
   record Dates(long days) implements DayRule {
-    /// From the 1st to the 31st.
+    /// Days 1 to 31.
     static final long ALL = 0xffff_fffeL;
 
     @Override
@@ -16,12 +17,12 @@ sealed interface DayRule {
     }
   }
 
-  /// Each of these weekdays, as bits 0 to 6.
+  /// Specific days of the week, as bits 0 to 6.
   record Weekdays(long wanted) implements DayRule {
-    /// Every weekday.
+    /// All seven days.
     static final long ALL = 0x7f;
 
-    /// A bit every week.
+    /// Every seventh bit.
     private static final long WEEKLY = 1L | 1L << 7 | 1L << 14 | 1L << 21 | 1L << 28;
 
     @Override
@@ -31,7 +32,8 @@ sealed interface DayRule {
     }
   }
 
-  /// `L`, `L-3`: the last day, or so many days before it. `LW`, `L-3W`: the workday nearest to it.
+  /// `L` or `L-3`: the last day of the month, or `back` days earlier. `LW` or `L-3W`: the workday
+  /// nearest to that day.
   record Last(int back, boolean workday) implements DayRule {
     @Override
     public long in(MonthShape month) {
@@ -48,7 +50,7 @@ sealed interface DayRule {
     }
   }
 
-  /// `5L`: the last such weekday.
+  /// `5L`: the last given weekday of the month.
   record LastOf(int weekday) implements DayRule {
     @Override
     public long in(MonthShape month) {
@@ -57,7 +59,7 @@ sealed interface DayRule {
     }
   }
 
-  /// `5#2`: the second such weekday, if the month has so many.
+  /// `5#2`: the nth given weekday of the month, if it exists.
   record Nth(int weekday, int nth) implements DayRule {
     @Override
     public long in(MonthShape month) {

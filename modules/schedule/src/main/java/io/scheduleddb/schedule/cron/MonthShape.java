@@ -3,10 +3,10 @@ package io.scheduleddb.schedule.cron;
 import java.time.LocalDate;
 import java.time.YearMonth;
 
-/// All that the rules for days need to know of a month.
+/// The properties of a month that day rules depend on.
 ///
-/// @param length its days
-/// @param first the weekday of its first day; 0 is Sunday
+/// @param length the number of days
+/// @param first the weekday of the first day; 0 is Sunday
 record MonthShape(int length, int first) {
 
   static MonthShape of(YearMonth month) {
@@ -14,17 +14,17 @@ record MonthShape(int length, int first) {
     return new MonthShape(month.lengthOfMonth(), weekday % 7);
   }
 
-  /// All its days, as bits 1 to 31.
+  /// Returns all days of the month as bits 1 to 31.
   long days() {
     return (1L << (length + 1)) - 2;
   }
 
-  /// The first day of the month that is a `weekday`, 1 to 7.
+  /// Returns the date (1 to 7) of the first `weekday` in the month.
   int firstOf(int weekday) {
     return 1 + Math.floorMod(weekday - first, 7);
   }
 
-  /// The weekday from Monday to Friday that is nearest to a day, without leaving the month.
+  /// Returns the workday (Monday to Friday) nearest to `day` within the month.
   int nearestWorkday(int day) {
     int weekday = (first + day - 1) % 7;
     if (weekday == 6) {

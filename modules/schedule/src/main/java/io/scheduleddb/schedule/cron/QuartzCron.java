@@ -5,16 +5,19 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// The dialect `quartz`: second, minute, hour, day of month, month, day of week, and a year if
-/// wanted; with `L W #`. After `org.quartz.CronExpression` of Quartz 2.5.
+/// The `quartz` dialect: second, minute, hour, day of month, month, day of week and an optional
+/// year, with `L W #`. Modeled on `org.quartz.CronExpression` in Quartz 2.5.
 ///
-/// Exactly one of the day fields is `?`. Weekdays are counted from Sunday, 1, to Saturday, 7; `L`
-/// alone is Saturday. A range may run over the end of its field, as `22-2` and `NOV-FEB` do; that
-/// of years may not.
+/// Exactly one of the day fields is `?`. Weekdays are numbered from 1 (Sunday) to 7 (Saturday), and
+/// a lone `L` means Saturday. Ranges can wrap around, as in `22-2` and `NOV-FEB`, except for years.
 ///
-/// Where Quartz is wrong or silent: steps behind names count (`MON-FRI/2`), `L`, `W` and `#` may
-/// stand in lists, text behind a part is refused, years are 1970 to 2099, and the first workday is
-/// found after a Saturday that is the 1st.
+/// It deliberately differs where Quartz is wrong or unspecified:
+///
+/// - Steps after names take effect (`MON-FRI/2`).
+/// - `L`, `W` and `#` can appear in lists.
+/// - Trailing text after an element is rejected.
+/// - Years range from 1970 to 2099.
+/// - The first workday is found even if the 1st is a Saturday.
 enum QuartzCron implements CronDialect {
   INSTANCE;
 
@@ -33,7 +36,7 @@ enum QuartzCron implements CronDialect {
   private static final CronField MONTH = CronField.MONTH.wrapping();
   private static final CronField YEAR = CronField.plain("year", 1970, 2099, Map.of());
 
-  /// In their order, without the year.
+  /// The fields in order, without the year.
   static final List<CronField> FIELDS =
       List.of(SECOND, MINUTE, HOUR, DAYS.month(), MONTH, DAYS.week());
 
@@ -41,25 +44,26 @@ enum QuartzCron implements CronDialect {
   public CronTimes read(String expression) {
     List<String> fields = CronDialect.fields(expression);
     if (fields.size() < 6 || fields.size() > 7) {
-      throw CronDialect.miscounted(
+      throw CronDialect.wrongFieldCount(
           expression,
           fields.size(),
           "quartz has 6 or 7: second minute hour day-of-month month day-of-week [year]");
     }
     return new CronTimes(
-        CronDialect.starred(SECOND, fields.get(0)),
-        CronDialect.starred(MINUTE, fields.get(1)),
-        CronDialect.starred(HOUR, fields.get(2)),
+        CronDialect.parseWithoutQuestionMark(SECOND, fields.get(0)),
+        CronDialect.parseWithoutQuestionMark(MINUTE, fields.get(1)),
+        CronDialect.parseWithoutQuestionMark(HOUR, fields.get(2)),
         days(fields.get(3), fields.get(5)),
-        CronDialect.starred(MONTH, fields.get(4)),
+        CronDialect.parseWithoutQuestionMark(MONTH, fields.get(4)),
         fields.size() < 7 ? null : years(fields.get(6)),
         false);
   }
 
   private static CronDays days(String ofMonth, String ofWeek) {
-    boolean asked = ofMonth.equals("?") != ofWeek.equals("?");
-    boolean elsewhere = (ofMonth + ofWeek).indexOf('?') != (ofMonth + ofWeek).lastIndexOf('?');
-    if (!asked || elsewhere) {
+    boolean oneIsQuestionMark = ofMonth.equals("?") != ofWeek.equals("?");
+    boolean hasExtraQuestionMark =
+        (ofMonth + ofWeek).indexOf('?') != (ofMonth + ofWeek).lastIndexOf('?');
+    if (!oneIsQuestionMark || hasExtraQuestionMark) {
       throw new IllegalArgumentException(
           "\"%s\" in field day-of-month and \"%s\" in field day-of-week: exactly one must be ?"
               .formatted(ofMonth, ofWeek));
@@ -73,7 +77,7 @@ enum QuartzCron implements CronDialect {
       return null;
     }
     BitSet years = new BitSet();
-    for (String element : CronDialect.unasked(YEAR, list).split(",", -1)) {
+    for (String element : CronDialect.requireNoQuestionMark(YEAR, list).split(",", -1)) {
       YEAR.read(element, years::set);
     }
     return years;

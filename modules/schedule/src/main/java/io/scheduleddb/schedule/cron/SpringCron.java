@@ -3,16 +3,20 @@ package io.scheduleddb.schedule.cron;
 import java.util.List;
 import java.util.Map;
 
-/// The dialect `spring`: second, minute, hour, day of month, month, day of week, or a macro; with
-/// `L W #`. After `org.springframework.scheduling.support.CronExpression` of Spring Framework 7.
+/// The `spring` dialect: second, minute, hour, day of month, month and day of week, with `L W #`,
+/// or a macro. Modeled on `org.springframework.scheduling.support.CronExpression` in Spring
+/// Framework 7.
 ///
-/// A day must match both day fields. `?` stands for `*` in them. Weekdays are counted from Monday,
-/// 1, to Sunday, 7, which may also be written 0; so `*/2` are Monday, Wednesday, Friday and Sunday.
-/// A range may begin with Sunday or end with it, or run over it.
+/// A day must match both day fields, in which `?` means `*`. Weekdays are numbered from 1 (Monday)
+/// to 7 (Sunday, also written 0), so `*/2` means Monday, Wednesday, Friday and Sunday. A range can
+/// start at, end at or wrap around Sunday.
 ///
-/// Where Spring is wrong or silent: a workday nearest to the last of a month never leaves the month
-/// (Spring drops that month), `7-7` is Sunday and not every day, steps and offsets have bounds, and
-/// a search doesn't give up.
+/// It deliberately differs where Spring is wrong or unspecified:
+///
+/// - The workday nearest to the last day stays in its month (Spring skips that month).
+/// - `7-7` means Sunday, not every day.
+/// - Steps and offsets are bounded.
+/// - A search doesn't give up on rare dates.
 enum SpringCron implements CronDialect {
   INSTANCE;
 
@@ -23,7 +27,7 @@ enum SpringCron implements CronDialect {
       new DayFields(
           CronField.DAY_OF_MONTH, new CronField("day-of-week", 0, 7, 1, 7, WEEKDAYS, 7), 0);
 
-  /// In their order.
+  /// The fields in order.
   static final List<CronField> FIELDS =
       List.of(
           CronField.SECOND,
@@ -47,26 +51,26 @@ enum SpringCron implements CronDialect {
   public CronTimes read(String expression) {
     List<String> fields = CronDialect.fields(CronDialect.expand(expression, MACROS));
     if (fields.size() != 6) {
-      throw CronDialect.miscounted(
+      throw CronDialect.wrongFieldCount(
           expression,
           fields.size(),
           "spring has 6: second minute hour day-of-month month day-of-week");
     }
     return new CronTimes(
-        CronDialect.starred(CronField.SECOND, fields.get(0)),
-        CronDialect.starred(CronField.MINUTE, fields.get(1)),
-        CronDialect.starred(CronField.HOUR, fields.get(2)),
+        CronDialect.parseWithoutQuestionMark(CronField.SECOND, fields.get(0)),
+        CronDialect.parseWithoutQuestionMark(CronField.MINUTE, fields.get(1)),
+        CronDialect.parseWithoutQuestionMark(CronField.HOUR, fields.get(2)),
         new CronDays(
             DAYS.ofMonth(star(DAYS.month(), fields.get(3))),
             DAYS.ofWeek(star(DAYS.week(), fields.get(5))),
             false),
-        CronDialect.starred(CronField.MONTH, fields.get(4)),
+        CronDialect.parseWithoutQuestionMark(CronField.MONTH, fields.get(4)),
         null,
         false);
   }
 
   private static String star(CronField field, String list) {
-    return list.equals("?") ? "*" : CronDialect.unasked(field, list);
+    return list.equals("?") ? "*" : CronDialect.requireNoQuestionMark(field, list);
   }
 
   @Override

@@ -3,15 +3,15 @@ package io.scheduleddb.schedule.cron;
 import java.util.List;
 import java.util.Map;
 
-/// The dialect `unix`: minute, hour, day of month, month, day of week, or a macro; with `L W #`.
-/// After crontab(5) of Vixie cron.
+/// The `unix` dialect: minute, hour, day of month, month and day of week, with `L W #`, or a macro.
+/// Modeled on Vixie cron's crontab(5).
 ///
-/// - When both day fields are restricted, a day that matches either is meant; when one begins with
-///   `*` or `?`, a day must match both ("Note" of crontab(5)).
-/// - An hour field that begins with `*` means "all the time", and the expression follows the clock
-///   through both passes of a repeated hour (cron(8) of Debian).
+/// - If both day fields are restricted, a day must match either one. If one begins with `*` or `?`,
+///   a day must match both (see the note in crontab(5)).
+/// - If the hour field begins with `*`, the job runs continuously, including both passes of an hour
+///   that a DST transition repeats (see Debian's cron(8)).
 ///
-/// Random values (`~`) are replaced before, by [CronRandomValues].
+/// [CronRandomValues] replaces random values (`~`) before parsing.
 enum UnixCron implements CronDialect {
   INSTANCE;
 
@@ -23,13 +23,13 @@ enum UnixCron implements CronDialect {
       new DayFields(
           CronField.DAY_OF_MONTH, new CronField("day-of-week", 0, 7, 0, 6, WEEKDAYS, 0), 0);
 
-  /// In their order.
+  /// The fields in order.
   static final List<CronField> FIELDS =
       List.of(CronField.MINUTE, CronField.HOUR, DAYS.month(), CronField.MONTH, DAYS.week());
 
-  /// Whoever writes seconds comes from one of these.
+  /// A hint for expressions with six or seven fields, which are probably in another dialect.
   private static final String ANOTHER_DIALECT =
-      ". An expression with seconds needs cron_dialect: quartz, or spring";
+      ". An expression with seconds needs cron_dialect quartz or spring";
 
   private static final Map<String, String> MACROS =
       Map.of(
@@ -47,7 +47,7 @@ enum UnixCron implements CronDialect {
     if (fields.size() != 5) {
       String expected = "unix has 5: minute hour day-of-month month day-of-week";
       boolean another = fields.size() == 6 || fields.size() == 7;
-      throw CronDialect.miscounted(
+      throw CronDialect.wrongFieldCount(
           expression, fields.size(), another ? expected + ANOTHER_DIALECT : expected);
     }
     boolean either = !startsWild(fields.get(2)) && !startsWild(fields.get(4));
@@ -65,7 +65,7 @@ enum UnixCron implements CronDialect {
     return field.startsWith("*") || field.startsWith("?");
   }
 
-  /// Where a `*` at the beginning of a field has a meaning, it is kept, and none is added.
+  /// Preserves the presence or absence of a leading `*` wherever it affects the meaning.
   @Override
   public String write(CronTimes times) {
     CronDays days = times.days();

@@ -1,2 +1,2 @@
-/// Cron expressions in the dialects of Unix, Quartz and Spring.
+/// Cron expressions in the Unix, Quartz and Spring dialects.
 package io.scheduleddb.schedule.cron;

@@ -7,8 +7,8 @@ import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 
-/// The local time of the anchor, every so many days or months. Multiples are counted from the
-/// anchor, so that the 31st stays the 31st where a month has one.
+/// The local times of a calendar interval of days or months. Each time is computed from the anchor,
+/// so that the 31st stays the 31st in every month that has one.
 public record IntervalTimes(LocalDateTime anchor, Period period) implements LocalDueTimes {
 
   public static IntervalTimes of(Schedule.EveryPeriod every) {

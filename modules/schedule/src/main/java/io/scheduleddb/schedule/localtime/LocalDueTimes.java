@@ -3,10 +3,10 @@ package io.scheduleddb.schedule.localtime;
 import java.time.LocalDateTime;
 import org.jspecify.annotations.Nullable;
 
-/// The local times at which something is due, on a clock that is never changed.
+/// The local times at which a schedule is due, ignoring DST transitions.
 @FunctionalInterface
 public interface LocalDueTimes {
-  /// The first one in a span; null when there is none.
+  /// Returns the first due time in a range, or null if there is none.
   ///
   /// @param from inclusive
   /// @param to exclusive

@@ -8,30 +8,28 @@ import java.time.zone.ZoneOffsetTransition;
 import java.time.zone.ZoneRules;
 import org.jspecify.annotations.Nullable;
 
-/// Finds the next instant at which something is due by the local time of a zone, through the
-/// changes of its clock.
+/// Converts a schedule of local times to its next instant in a time zone, across DST transitions.
 ///
-/// Time is a row of stretches in which the offset from UTC stays. In each the clock on the wall
-/// shows a span of local times without a hole, so that a search for a local time is a search in a
-/// plain calendar. What the rules for changes are about lies between two stretches: after a change
-/// forward the wall has left out a span, which is searched for what is due at the moment of the
-/// change; after a change back it shows again what it has shown, which is passed over when each
-/// local time counts once.
+/// The search visits the segments of time in which the UTC offset is constant. Within a segment,
+/// local time is continuous, so a plain calendar search suffices. The DST rules apply between
+/// segments. After a gap, the skipped local times are searched for a match, which is then due at
+/// the transition. After an overlap, the repeated local times are skipped unless `bothPasses` is
+/// set.
 ///
-/// Equal instants can't come out twice, because each is later than the one before.
+/// Each result is strictly later than `after`, so no instant is returned twice.
 ///
-/// @param bothPasses whether a local time that the wall shows twice is due twice
+/// @param bothPasses whether a repeated local time is due twice
 public record NextInstantSearch(ZoneRules rules, Gap gap, boolean bothPasses) {
-  /// Nothing that is due at all has to wait longer: the calendar repeats after 400 years, and what
-  /// is rarest, 29 February on a given weekday, comes again within 40.
+  /// Long enough for any schedule that is ever due: the rarest date, February 29 on a given
+  /// weekday, recurs within 40 years throughout the calendar's 400-year cycle.
   static final int HORIZON_YEARS = 120;
 
-  /// The first due instant after `after`; null when there is none within the horizon.
+  /// Returns the first scheduled time after `after`, or null if there is none within the horizon.
   public @Nullable Instant next(Instant after, LocalDueTimes due) {
     ZoneOffset offset = rules.getOffset(after);
-    LocalDateTime shown = LocalDateTime.ofInstant(after, offset).plusNanos(1);
-    LocalDateTime horizon = shown.plusYears(HORIZON_YEARS);
-    LocalDateTime from = bothPasses ? shown : afterRepetition(shown, offset);
+    LocalDateTime local = LocalDateTime.ofInstant(after, offset).plusNanos(1);
+    LocalDateTime horizon = local.plusYears(HORIZON_YEARS);
+    LocalDateTime from = bothPasses ? local : afterRepetition(local, offset);
     Instant begin = after;
     while (from.isBefore(horizon)) {
       ZoneOffsetTransition change = rules.nextTransition(begin);
@@ -56,12 +54,12 @@ public record NextInstantSearch(ZoneRules rules, Gap gap, boolean bothPasses) {
     return null;
   }
 
-  /// The end of the second pass when the wall is amid one, else what it shows.
-  private LocalDateTime afterRepetition(LocalDateTime shown, ZoneOffset offset) {
-    ZoneOffsetTransition change = rules.isFixedOffset() ? null : rules.getTransition(shown);
+  /// Returns the end of the overlap if `local` is in its second pass, otherwise `local`.
+  private LocalDateTime afterRepetition(LocalDateTime local, ZoneOffset offset) {
+    ZoneOffsetTransition change = rules.isFixedOffset() ? null : rules.getTransition(local);
     return change != null && change.isOverlap() && change.getOffsetAfter().equals(offset)
         ? change.getDateTimeBefore()
-        : shown;
+        : local;
   }
 
   private boolean isDueAt(ZoneOffsetTransition change, LocalDueTimes due) {

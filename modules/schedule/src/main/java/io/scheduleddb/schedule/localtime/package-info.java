@@ -1,2 +1,2 @@
-/// Local times, and what becomes of them where the clock is changed.
+/// Local times and daylight saving time (DST) transitions.
 package io.scheduleddb.schedule.localtime;

@@ -8,8 +8,9 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Years, months, weeks or days, every so many, from the one that has the start. A search goes
-/// straight to the period that it begins in, however far that is from the start.
+/// The periods of a yearly, monthly, weekly or daily rule: every `interval`-th one, counted from
+/// the period that contains the start. A search jumps directly to its first period, however far
+/// that is from the start.
 final class CalendarPeriods implements Periods {
   private final RecurrenceRule.Frequency frequency;
   private final int interval;
@@ -26,7 +27,7 @@ final class CalendarPeriods implements Periods {
     origin = begin(start.toLocalDate());
     days = new RuleDays(rule, start.toLocalDate());
     times = new RuleTimes(rule, start.toLocalTime());
-    positions = new SetPositions(rule, mostDays() * times.size());
+    positions = new SetPositions(rule, maxDays() * times.size());
   }
 
   private LocalDate begin(LocalDate date) {
@@ -42,7 +43,7 @@ final class CalendarPeriods implements Periods {
     return Math.floorMod(day.getValue() - weekStart.getValue(), 7);
   }
 
-  private long mostDays() {
+  private long maxDays() {
     return switch (frequency) {
       case YEARLY -> 366;
       case MONTHLY -> 31;
@@ -60,7 +61,7 @@ final class CalendarPeriods implements Periods {
     };
   }
 
-  /// The first period, of those that count, that doesn't end before `date`.
+  /// Returns the first period on the interval that doesn't end before `date`.
   private LocalDate periodFor(LocalDate date) {
     long away = unit().between(origin, begin(date));
     return origin.plus(Math.ceilDiv(away, interval) * interval, unit());
@@ -83,10 +84,10 @@ final class CalendarPeriods implements Periods {
     return null;
   }
 
-  /// The next period that counts; days of a month that doesn't match are passed over.
+  /// Returns the next period on the interval. Daily rules skip months that don't match.
   private LocalDate after(LocalDate period) {
-    boolean passOver = unit() == ChronoUnit.DAYS && !days.allowsMonth(period);
-    return passOver
+    boolean skipMonth = unit() == ChronoUnit.DAYS && !days.allowsMonth(period);
+    return skipMonth
         ? periodFor(period.plusMonths(1).withDayOfMonth(1))
         : period.plus(interval, unit());
   }
@@ -98,23 +99,23 @@ final class CalendarPeriods implements Periods {
       meter.charge(positions.cost());
       return firstPositionIn(days.between(period, end, meter), from);
     }
-    LocalDate least = from.toLocalDate();
-    boolean within = !least.isBefore(period);
+    LocalDate fromDate = from.toLocalDate();
+    boolean within = !fromDate.isBefore(period);
     int time = within ? times.firstFrom(from.toLocalTime().toSecondOfDay()) : 0;
-    if (within && time < times.size() && least.isBefore(end) && days.allows(least)) {
-      return at(least, time);
+    if (within && time < times.size() && fromDate.isBefore(end) && days.allows(fromDate)) {
+      return at(fromDate, time);
     }
     LocalDate stop = end.isAfter(horizon) ? horizon.plusDays(1) : end;
-    LocalDate day = days.first(within ? least.plusDays(1) : period, stop, meter);
+    LocalDate day = days.first(within ? fromDate.plusDays(1) : period, stop, meter);
     return day == null ? null : at(day, 0);
   }
 
-  /// Places are counted over the whole period, also where it begins before the start.
+  /// Applies `BYSETPOS`, which counts over the whole period, including any part before the start.
   private @Nullable LocalDateTime firstPositionIn(List<LocalDate> due, LocalDateTime from) {
     long size = (long) due.size() * times.size();
-    LocalDate least = from.toLocalDate();
-    int day = (int) due.stream().takeWhile(date -> date.isBefore(least)).count();
-    boolean today = day < due.size() && due.get(day).equals(least);
+    LocalDate fromDate = from.toLocalDate();
+    int day = (int) due.stream().takeWhile(date -> date.isBefore(fromDate)).count();
+    boolean today = day < due.size() && due.get(day).equals(fromDate);
     int time = today ? times.firstFrom(from.toLocalTime().toSecondOfDay()) : 0;
     long index = positions.firstFrom((long) day * times.size() + time, size);
     return index == size

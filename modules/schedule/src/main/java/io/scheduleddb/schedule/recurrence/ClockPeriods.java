@@ -5,8 +5,9 @@ import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import org.jspecify.annotations.Nullable;
 
-/// Hours, minutes or seconds of the clock on the wall, every so many, from the one that has the
-/// start. Months, days, hours and minutes that don't match are passed over whole.
+/// The periods of an hourly, minutely or secondly rule in local time: every `interval`-th one,
+/// counted from the period that contains the start. Months, days, hours and minutes that don't
+/// match are skipped in one step.
 final class ClockPeriods implements Periods {
   private static final long DAY = 86_400;
   private static final long HOUR = 3_600;
@@ -40,8 +41,8 @@ final class ClockPeriods implements Periods {
     seconds = limit(rule, RulePart.BYSECOND, 61, unit == 1);
   }
 
-  /// Which numbers a part lets pass: all, when the rule hasn't got it or it says what is due within
-  /// a period.
+  /// Returns the numbers that a part allows. That is all of them if the part is absent, or if it
+  /// expands the period instead of limiting it.
   private static boolean[] limit(RecurrenceRule rule, RulePart part, int size, boolean limits) {
     boolean[] allowed = new boolean[size];
     for (int number = 0; number < size; number++) {
@@ -54,7 +55,7 @@ final class ClockPeriods implements Periods {
     return time.toEpochSecond(ZoneOffset.UTC);
   }
 
-  /// The first period, of those that count, that begins at `second` or later.
+  /// Returns the first period on the interval that begins at or after `second`.
   private long periodFrom(long second) {
     long away = Math.ceilDiv(second, unit) - origin;
     return origin + Math.ceilDiv(away, interval) * interval;
@@ -62,15 +63,15 @@ final class ClockPeriods implements Periods {
 
   @Override
   public @Nullable LocalDateTime firstFrom(LocalDateTime from, LocalDate horizon, Steps steps) {
-    long least = second(from);
+    long fromSecond = second(from);
     long end = Math.min(END, (horizon.toEpochDay() + 1) * DAY);
-    long period = periodFrom(Math.floorDiv(least, unit) * unit);
+    long period = periodFrom(Math.floorDiv(fromSecond, unit) * unit);
     while (period * unit < end && positions.isReached() && steps.take()) {
       long begin = period * unit;
-      long next = passOver(begin);
+      long next = skipMismatch(begin);
       if (next == begin) {
         steps.meter().charge(positions.cost());
-        int first = least > begin ? times.firstFrom((int) (least - begin)) : 0;
+        int first = fromSecond > begin ? times.firstFrom((int) (fromSecond - begin)) : 0;
         int index = (int) positions.firstFrom(first, times.size());
         if (index < times.size()) {
           return LocalDateTime.ofEpochSecond(begin + times.at(index), 0, ZoneOffset.UTC);
@@ -82,8 +83,8 @@ final class ClockPeriods implements Periods {
     return null;
   }
 
-  /// Where to go on: `begin` itself when the period that begins there matches.
-  private long passOver(long begin) {
+  /// Returns `begin` if its period matches, otherwise the second at which to continue the search.
+  private long skipMismatch(long begin) {
     LocalDate date = LocalDate.ofEpochDay(Math.floorDiv(begin, DAY));
     if (!days.allowsMonth(date)) {
       return date.plusMonths(1).withDayOfMonth(1).toEpochDay() * DAY;

@@ -5,35 +5,35 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import org.jspecify.annotations.Nullable;
 
-/// The periods of a recurrence rule, and what is due in each. Everything here is local time in
-/// whole seconds; no zone is known.
+/// The periods of a recurrence rule and the due times in each. All times are local, in whole
+/// seconds and without a time zone.
 sealed interface Periods permits CalendarPeriods, ClockPeriods {
 
   /// A horizon that no search reaches.
   LocalDate NO_HORIZON = LocalDate.of(20_000, 1, 1);
 
-  /// The year in which every search ends.
+  /// The last year that is searched.
   int LAST_YEAR = 9999;
 
-  /// The first local time at or after `from` at which the rule is due, without regard to where it
-  /// starts and ends; null when `steps` or the calendar come to an end before.
+  /// Returns the first local time at or after `from` that matches the rule, ignoring the rule's
+  /// start and end. Returns null if `steps` run out or the search passes [#LAST_YEAR].
   ///
   /// @param horizon the search may also give up once it has passed this day
   @Nullable LocalDateTime firstFrom(LocalDateTime from, LocalDate horizon, Steps steps);
 
-  /// How much a search may still do.
+  /// The remaining budget of a search, in periods.
   final class Steps {
-    /// What looking at a period costs, apart from its days, in steps of [WorkMeter].
+    /// The cost of examining a period, not counting its days, in steps of [WorkMeter].
     private static final int PERIOD_COST = 3;
 
     private final WorkMeter meter = WorkMeter.current();
     private int left;
 
-    Steps(int most) {
-      left = most;
+    Steps(int budget) {
+      left = budget;
     }
 
-    /// Takes one; false when none is left.
+    /// Consumes one step, or returns false if none is left.
     boolean take() {
       meter.charge(PERIOD_COST);
       return left-- > 0;
@@ -43,8 +43,8 @@ sealed interface Periods permits CalendarPeriods, ClockPeriods {
       return meter;
     }
 
-    /// Whether one was asked for in vain.
-    boolean areUp() {
+    /// Returns whether a call to [#take] has failed.
+    boolean isExhausted() {
       return left < 0;
     }
   }

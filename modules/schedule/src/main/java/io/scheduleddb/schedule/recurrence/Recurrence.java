@@ -8,22 +8,22 @@ import org.jspecify.annotations.Nullable;
 
 /// A recurrence rule with its start (`DTSTART`), in local time.
 ///
-/// The start says where periods are counted from and what the rule leaves open; it is due only when
-/// the rule says so. Places of `BYSETPOS` are those in the whole period, the part before the start
-/// included. `BYMONTHDAY` of a yearly rule without `BYMONTH` is that day of every month.
+/// The start is the origin of the periods and supplies the values that the rule omits. It is due
+/// only if it matches the rule. `BYSETPOS` counts over the whole period, including any part before
+/// the start. In a yearly rule without `BYMONTH`, `BYMONTHDAY` applies to every month. Dates that
+/// don't exist, such as February 30, are skipped.
 ///
-/// # Bounds
+/// # Search limits
 ///
-/// The calendar repeats after 400 years. A search that has looked at as many periods as these have
-/// is complete for rules of years, months, weeks and days, whatever their interval; it takes a few
-/// milliseconds at worst. Rules of hours, minutes and seconds have [#CLOCK_STEPS]: one per second
-/// that has to meet one second of the day may need 86 400. No search goes beyond the year 9999. A
-/// rule that isn't due within its bound is over. Times that can't be, as 30 February, are passed
-/// over.
+/// The calendar repeats every 400 years. For yearly, monthly, weekly and daily rules, examining as
+/// many periods as that cycle has is therefore exhaustive for any interval, and takes a few
+/// milliseconds at worst. Shorter frequencies are limited to [#CLOCK_STEPS], because a secondly
+/// rule that matches one second of the day can need 86,400 steps. No search goes beyond the year
+/// 9999. A rule with no match within its limit is treated as ended.
 public final class Recurrence {
   private static final int CLOCK_STEPS = 100_000;
 
-  /// Periods that are looked at to find where a `COUNT` ends.
+  /// The maximum number of periods examined to find the end of a `COUNT`.
   private static final int COUNT_STEPS = 1_000_000;
 
   private final RecurrenceRule.Frequency frequency;
@@ -41,8 +41,8 @@ public final class Recurrence {
             : new CalendarPeriods(rule, this.start);
   }
 
-  /// The first local time at or after `from` at which the rule is due, its end left aside; null
-  /// when there is none.
+  /// Returns the first local time at or after `from` that matches the rule, ignoring the rule's
+  /// end, or null if there is none.
   public @Nullable LocalDateTime firstFrom(LocalDateTime from) {
     return firstFrom(from, Periods.NO_HORIZON);
   }
@@ -51,10 +51,10 @@ public final class Recurrence {
   /// and finding it would take more work.
   @Nullable LocalDateTime firstFrom(LocalDateTime from, LocalDate horizon) {
     return periods.firstFrom(
-        from.isBefore(start) ? start : from, horizon, new Periods.Steps(mostSteps()));
+        from.isBefore(start) ? start : from, horizon, new Periods.Steps(maxSteps()));
   }
 
-  private int mostSteps() {
+  private int maxSteps() {
     return switch (frequency) {
       case YEARLY -> 400;
       case MONTHLY -> 4_800;
@@ -64,10 +64,10 @@ public final class Recurrence {
     };
   }
 
-  /// The last local time of a rule with `COUNT`; null when it isn't due once. Times that `exists`
-  /// denies don't count.
+  /// Returns the last local time of a rule with `COUNT`, or null if it is never due. Times that
+  /// `exists` rejects aren't counted.
   ///
-  /// @throws IllegalArgumentException when that takes too long to find
+  /// @throws IllegalArgumentException if the search exceeds [#COUNT_STEPS]
   @Nullable LocalDateTime last(Predicate<LocalDateTime> exists) {
     Periods.Steps steps = new Periods.Steps(COUNT_STEPS);
     LocalDateTime last = null;
@@ -79,10 +79,9 @@ public final class Recurrence {
       }
       next = periods.firstFrom(next.plusSeconds(1), Periods.NO_HORIZON, steps);
     }
-    if (steps.areUp()) {
+    if (steps.isExhausted()) {
       throw new IllegalArgumentException(
-          "COUNT: its end isn't found among %,d periods; UNTIL says it better"
-              .formatted(COUNT_STEPS));
+          "COUNT is not reached within %,d periods; use UNTIL instead".formatted(COUNT_STEPS));
     }
     return last;
   }

@@ -13,9 +13,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Which parts of a recurrence rule a local time doesn't match. What the rule leaves open it takes
-/// from its start; what no part explains alone, its interval and its places, stands for the whole
-/// rule.
+/// Finds the parts of a recurrence rule that a local time doesn't match. Values that the rule omits
+/// come from its start. If no single part is responsible, the cause is `INTERVAL` or `BYSETPOS`,
+/// and the whole rule is reported.
 public record RecurrenceMismatch(
     Schedule.Recurrence schedule, RecurrenceRule rule, LocalDateTime start) {
 
@@ -27,24 +27,24 @@ public record RecurrenceMismatch(
   }
 
   public List<Reason> at(LocalDateTime local) {
-    List<Reason> misses = new ArrayList<>();
+    List<Reason> mismatches = new ArrayList<>();
     LocalDateTime end = end();
     if (end != null && local.isAfter(end)) {
-      misses.add(
-          Reason.of(Code.END, "the rule ended with the local time " + end)
+      mismatches.add(
+          Reason.of(Code.END, "the rule ended at the local time " + end)
               .with("end", end.toString()));
-      return misses;
+      return mismatches;
     }
-    day(misses, local.toLocalDate());
-    part(misses, RulePart.BYHOUR, local.getHour(), start.getHour(), Frequency.HOURLY);
-    part(misses, RulePart.BYMINUTE, local.getMinute(), start.getMinute(), Frequency.MINUTELY);
-    part(misses, RulePart.BYSECOND, local.getSecond(), start.getSecond(), Frequency.SECONDLY);
-    if (misses.isEmpty()) {
-      misses.add(
-          Reason.of(Code.RULE, "its interval, or its places, pass over it: " + rule.text())
+    day(mismatches, local.toLocalDate());
+    part(mismatches, RulePart.BYHOUR, local.getHour(), start.getHour(), Frequency.HOURLY);
+    part(mismatches, RulePart.BYMINUTE, local.getMinute(), start.getMinute(), Frequency.MINUTELY);
+    part(mismatches, RulePart.BYSECOND, local.getSecond(), start.getSecond(), Frequency.SECONDLY);
+    if (mismatches.isEmpty()) {
+      mismatches.add(
+          Reason.of(Code.RULE, "the rule's INTERVAL or BYSETPOS skips it: " + rule.text())
               .with("rrule", rule.text()));
     }
-    return misses;
+    return mismatches;
   }
 
   private @Nullable LocalDateTime end() {
@@ -55,23 +55,24 @@ public record RecurrenceMismatch(
             until.time().toInstant(ZoneOffset.UTC), ZoneId.of(schedule.zone()));
   }
 
-  private void day(List<Reason> misses, LocalDate date) {
+  private void day(List<Reason> mismatches, LocalDate date) {
     if (!new RuleDays(rule, start.toLocalDate()).allows(date)) {
       String value = date + " (" + date.getDayOfWeek().name().substring(0, 2) + ")";
-      misses.add(LocalTimeExplainer.field("day", value, "one of " + rule.text()));
+      mismatches.add(LocalTimeExplainer.field("day", value, "one of " + rule.text()));
     }
   }
 
-  /// @param open what the rule leaves open stands for
-  /// @param any the longest period that comes at each of these numbers
-  private void part(List<Reason> misses, RulePart part, int value, int open, Frequency any) {
+  /// @param fromStart the value that applies if the rule omits the part
+  /// @param any the longest frequency for which an omitted part matches every value
+  private void part(
+      List<Reason> mismatches, RulePart part, int value, int fromStart, Frequency any) {
     if (!rule.has(part) && rule.frequency().compareTo(any) <= 0) {
       return;
     }
-    List<Integer> wanted = rule.has(part) ? rule.of(part) : List.of(open);
+    List<Integer> wanted = rule.has(part) ? rule.of(part) : List.of(fromStart);
     if (!wanted.contains(value)) {
       String text = String.join(",", wanted.stream().map(String::valueOf).toList());
-      misses.add(LocalTimeExplainer.field(part.name(), String.valueOf(value), text));
+      mismatches.add(LocalTimeExplainer.field(part.name(), String.valueOf(value), text));
     }
   }
 }

@@ -9,14 +9,14 @@ import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// A recurrence rule of RFC 5545 §3.3.10, well formed; [RecurrenceRuleParser] makes it of text.
+/// A valid recurrence rule (RFC 5545 §3.3.10), as parsed by [RecurrenceRuleParser].
 ///
-/// @param interval every how many periods of `frequency`
-/// @param count how many occurrences in all; 0 when the rule doesn't say
-/// @param until the end, included; null when the rule doesn't say
-/// @param weekStart `WKST`: on which day a week begins
-/// @param weekdays `BYDAY`, in order
-/// @param numbers the other lists, each in order; a part that isn't there has none
+/// @param interval the number of periods of `frequency` between repetitions
+/// @param count the total number of occurrences; 0 if unspecified
+/// @param until the end (inclusive); null if unspecified
+/// @param weekStart `WKST`, the first day of the week
+/// @param weekdays `BYDAY`, sorted
+/// @param numbers the other `BY` parts that are present, each sorted
 public record RecurrenceRule(
     Frequency frequency,
     int interval,
@@ -28,7 +28,7 @@ public record RecurrenceRule(
 
   private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss");
 
-  /// How long a period is.
+  /// The length of a period.
   public enum Frequency {
     SECONDLY,
     MINUTELY,
@@ -38,7 +38,7 @@ public record RecurrenceRule(
     MONTHLY,
     YEARLY;
 
-    /// Whether its periods are shorter than a day.
+    /// Returns whether the period is shorter than a day.
     public boolean isOfClock() {
       return this == SECONDLY || this == MINUTELY || this == HOURLY;
     }
@@ -46,13 +46,14 @@ public record RecurrenceRule(
 
   /// The end of a rule.
   ///
-  /// @param time the last moment
-  /// @param utc whether `time` is in UTC; else it is in the rule's time zone
+  /// @param time the last possible time
+  /// @param utc whether `time` is in UTC rather than the rule's time zone
   public record Until(LocalDateTime time, boolean utc) {}
 
   /// An element of `BYDAY`.
   ///
-  /// @param number which one in the month or year, from the end when negative; 0: every
+  /// @param number the ordinal within the month or year, counted from the end if negative; 0 for
+  ///   all
   public record Weekday(DayOfWeek day, int number) {
     @Override
     public String toString() {
@@ -69,13 +70,12 @@ public record RecurrenceRule(
     return numbers.containsKey(part);
   }
 
-  /// The numbers of a part, in order.
+  /// Returns the sorted values of a part.
   public List<Integer> of(RulePart part) {
     return numbers.getOrDefault(part, List.of());
   }
 
-  /// The rule in the one form in which we write it: parts and values in order, what goes without
-  /// saying left out.
+  /// Returns the rule in canonical form: parts and values are sorted, and defaults are omitted.
   public String text() {
     StringJoiner text = new StringJoiner(";");
     text.add("FREQ=" + frequency);

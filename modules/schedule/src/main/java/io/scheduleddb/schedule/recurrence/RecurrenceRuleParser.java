@@ -24,10 +24,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the text of a recurrence rule, with or without `RRULE:` before it, in any case. What the
-/// grammar of RFC 5545 doesn't know, and what it says must not stand together, is refused.
+/// Parses a case-insensitive recurrence rule, with or without the `RRULE:` prefix. Rejects anything
+/// outside the grammar of RFC 5545, and the combinations of parts that it forbids.
 public final class RecurrenceRuleParser {
-  /// More occurrences than that are told by `UNTIL`: where `COUNT` ends is found by counting.
+  /// Longer series must use `UNTIL`, because the end of a `COUNT` is found by enumeration.
   static final int MAX_COUNT = 10_000;
 
   private static final int MAX_INTERVAL = 1_000_000;
@@ -39,7 +39,7 @@ public final class RecurrenceRuleParser {
 
   private static final Set<String> SINGLE = Set.of("FREQ", "INTERVAL", "COUNT", "UNTIL", "WKST");
 
-  /// Parts of RFC 7529 that say what holds without them.
+  /// RFC 7529 parts that only restate the default behavior, and are ignored.
   private static final Set<String> DEFAULTS = Set.of("RSCALE=GREGORIAN", "SKIP=OMIT");
 
   private static final Pattern WEEKDAY =
@@ -61,7 +61,7 @@ public final class RecurrenceRuleParser {
       int equals = part.indexOf('=');
       String name = equals < 0 ? part : part.substring(0, equals);
       if (equals < 0 || !isKnown(name)) {
-        throw bad("\"%s\" is no part of a recurrence rule, such as FREQ=DAILY", part);
+        throw bad("\"%s\" is not a recurrence rule part; expected a part such as FREQ=DAILY", part);
       }
       if (parts.put(name, part.substring(equals + 1)) != null) {
         throw bad("%s appears twice", name);
@@ -75,7 +75,7 @@ public final class RecurrenceRuleParser {
         || Arrays.stream(RulePart.values()).anyMatch(part -> part.name().equals(name));
   }
 
-  /// Reads a rule. White space between its parts means nothing.
+  /// Parses a rule, ignoring whitespace.
   ///
   /// @throws IllegalArgumentException with a message for the user
   public static RecurrenceRule parse(String text) {
@@ -103,7 +103,7 @@ public final class RecurrenceRuleParser {
             weekStart == null ? DayOfWeek.MONDAY : day("WKST", weekStart),
             weekdays(),
             numbers);
-    checkTogether(rule);
+    checkCombination(rule);
     return rule;
   }
 
@@ -115,17 +115,18 @@ public final class RecurrenceRuleParser {
     return Arrays.stream(Frequency.values())
         .filter(frequency -> frequency.name().equals(name))
         .findFirst()
-        .orElseThrow(() -> bad("FREQ=%s is none of %s", name, Arrays.toString(Frequency.values())));
+        .orElseThrow(
+            () -> bad("FREQ=%s is not one of %s", name, Arrays.toString(Frequency.values())));
   }
 
-  private int whole(String name, int otherwise, int most) {
+  private int whole(String name, int otherwise, int max) {
     String text = parts.get(name);
     if (text == null) {
       return otherwise;
     }
     int value = NUMBER.matcher(text).matches() ? Integer.parseInt(text) : 0;
-    if (value < 1 || value > most) {
-      throw bad("%s=%s is not a whole number from 1 to %d", name, text, most);
+    if (value < 1 || value > max) {
+      throw bad("%s=%s is not a whole number from 1 to %d", name, text, max);
     }
     return value;
   }
@@ -154,7 +155,9 @@ public final class RecurrenceRuleParser {
         matcher.matches() && matcher.group(1) != null ? Integer.parseInt(matcher.group(1)) : 0;
     boolean zero = matcher.matches() && matcher.group(1) != null && number == 0;
     if (!matcher.matches() || zero || Math.abs(number) > 53) {
-      throw bad("BYDAY: \"%s\" is no weekday such as MO, 2TU or -1FR (±1 to ±53)", text);
+      throw bad(
+          "BYDAY: \"%s\" is not a weekday; expected a value such as MO, 2TU or -1FR (±1 to ±53)",
+          text);
     }
     return new Weekday(day("BYDAY", matcher.group(2)), number);
   }
@@ -163,16 +166,17 @@ public final class RecurrenceRuleParser {
     return Arrays.stream(DayOfWeek.values())
         .filter(day -> day.name().substring(0, 2).equals(text))
         .findFirst()
-        .orElseThrow(() -> bad("%s: \"%s\" is none of MO TU WE TH FR SA SU", part, text));
+        .orElseThrow(() -> bad("%s: \"%s\" is not one of MO TU WE TH FR SA SU", part, text));
   }
 
   private static <T> List<T> values(String list, Function<String, T> read, Comparator<T> order) {
     return Arrays.stream(list.split(",", -1)).map(read).sorted(order).distinct().toList();
   }
 
-  /// A date alone means its last second, in the time zone of the rule.
-  private static Until until(String said) {
-    String text = said.replaceAll("[-:]", "");
+  /// Parses `UNTIL`. A date without a time means the last second of that day in the rule's time
+  /// zone.
+  private static Until until(String input) {
+    String text = input.replaceAll("[-:]", "");
     try {
       if (text.length() == 8) {
         return new Until(LocalDate.parse(text, DATE).atTime(LocalTime.of(23, 59, 59)), false);
@@ -181,26 +185,28 @@ public final class RecurrenceRuleParser {
       String plain = utc ? text.substring(0, text.length() - 1) : text;
       return new Until(LocalDateTime.parse(plain, TIME), utc);
     } catch (DateTimeException e) {
-      throw bad("UNTIL=%s is no time such as 20261231T235959Z", said);
+      throw bad("UNTIL=%s is not a valid time; expected a value such as 20261231T235959Z", input);
     }
   }
 
-  private static void checkTogether(RecurrenceRule rule) {
+  private static void checkCombination(RecurrenceRule rule) {
     Frequency frequency = rule.frequency();
-    refuse(rule.count() > 0 && rule.until() != null, "COUNT and UNTIL exclude each other");
+    rejectIf(rule.count() > 0 && rule.until() != null, "COUNT and UNTIL are mutually exclusive");
     for (RulePart part : rule.numbers().keySet()) {
-      refuse(!part.goesWith(frequency), part + " doesn't go with FREQ=" + frequency);
+      rejectIf(!part.isAllowedWith(frequency), part + " is not allowed with FREQ=" + frequency);
     }
     boolean numbered = rule.weekdays().stream().anyMatch(day -> day.number() != 0);
     boolean canNumber = frequency == Frequency.MONTHLY || frequency == Frequency.YEARLY;
-    refuse(numbered && !canNumber, "BYDAY with a number goes with FREQ=MONTHLY and YEARLY only");
-    refuse(numbered && rule.has(RulePart.BYWEEKNO), "BYDAY with a number doesn't go with BYWEEKNO");
+    rejectIf(numbered && !canNumber, "BYDAY with a number requires FREQ=MONTHLY or YEARLY");
+    rejectIf(
+        numbered && rule.has(RulePart.BYWEEKNO),
+        "BYDAY with a number is not allowed with BYWEEKNO");
     boolean alone = rule.numbers().size() == 1 && rule.weekdays().isEmpty();
-    refuse(rule.has(RulePart.BYSETPOS) && alone, "BYSETPOS needs another BY part");
+    rejectIf(rule.has(RulePart.BYSETPOS) && alone, "BYSETPOS needs another BY part");
   }
 
-  private static void refuse(boolean wrong, String message) {
-    if (wrong) {
+  private static void rejectIf(boolean invalid, String message) {
+    if (invalid) {
       throw bad("%s", message);
     }
   }

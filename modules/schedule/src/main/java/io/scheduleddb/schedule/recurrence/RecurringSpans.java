@@ -13,8 +13,8 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Spans that begin where a recurrence rule is due, in local time. Immutable, and the same for all
-/// time zones.
+/// Spans that start at the local times of a recurrence rule. Immutable and independent of the time
+/// zone.
 public final class RecurringSpans {
   /// An upper estimate of the memory of a prepared rule, without its exceptions.
   private static final int RULE_BYTES = 2_500;
@@ -24,10 +24,10 @@ public final class RecurringSpans {
   private final @Nullable LocalDateTime end;
   private final @Nullable Instant until;
 
-  /// Beginnings that are left out, in ascending local epoch seconds.
+  /// The omitted start times, as ascending local epoch seconds.
   private final long[] except;
 
-  /// Prepares a rule in its normal form.
+  /// Prepares a rule that is in canonical form.
   public RecurringSpans(Exclusions.Rule rule) {
     RecurrenceRule read = RecurrenceRuleParser.parse(rule.rrule());
     RecurrenceRule.Until last = read.until();
@@ -43,29 +43,29 @@ public final class RecurringSpans {
             .toArray();
   }
 
-  /// A rule as a user wrote it, in its one form and with its end.
+  /// Converts a user's rule to canonical form and computes its end.
   ///
   /// @throws IllegalArgumentException with a message for the user
-  public static Exclusions.Rule normal(Exclusions.Rule said) {
-    RecurrenceRule rule = RecurrenceRuleParser.parse(said.rrule());
+  public static Exclusions.Rule normal(Exclusions.Rule input) {
+    RecurrenceRule rule = RecurrenceRuleParser.parse(input.rrule());
     RecurrenceRule.Frequency frequency = rule.frequency();
     if (frequency.isOfClock() && frequency != RecurrenceRule.Frequency.HOURLY) {
       throw new IllegalArgumentException(
-          "FREQ=" + frequency + " doesn't exclude anything; HOURLY is the shortest that does");
+          "FREQ=" + frequency + " is not allowed in exclusions; the shortest frequency is HOURLY");
     }
-    Recurrence recurrence = new Recurrence(rule, said.start());
-    if (recurrence.firstFrom(said.start()) == null) {
+    Recurrence recurrence = new Recurrence(rule, input.start());
+    if (recurrence.firstFrom(input.start()) == null) {
       throw new IllegalArgumentException("is never due");
     }
     RecurrenceRule.Until until = rule.until();
     LocalDateTime local = until == null || until.utc() ? null : until.time();
     return new Exclusions.Rule(
         rule.text(),
-        said.start(),
-        said.length(),
-        said.zone(),
+        input.start(),
+        input.length(),
+        input.zone(),
         rule.count() == 0 ? local : recurrence.last(_ -> true),
-        said.except());
+        input.except());
   }
 
   /// Returns the length of each span.
@@ -78,8 +78,8 @@ public final class RecurringSpans {
     return RULE_BYTES + (long) Long.BYTES * except.length;
   }
 
-  /// Returns the first beginning after `time` and up to `horizon`, or null if there is none. The
-  /// cost depends on the distance to `horizon`, however rarely the rule matches.
+  /// Returns the first start after `time` and up to `horizon`, or null if there is none. The cost
+  /// depends on the distance to `horizon`, however rarely the rule matches.
   public @Nullable LocalDateTime firstAfter(
       LocalDateTime time, LocalDateTime horizon, ZoneId zone) {
     LocalDateTime last = until == null ? end : LocalDateTime.ofInstant(until, zone);
@@ -99,12 +99,12 @@ public final class RecurringSpans {
     return null;
   }
 
-  /// Returns up to `most` beginnings, in order, from `from` on and before `to`.
+  /// Returns up to `max` start times, in order, from `from` (inclusive) to `to` (exclusive).
   public List<LocalDateTime> beginnings(
-      LocalDateTime from, LocalDateTime to, int most, ZoneId zone) {
+      LocalDateTime from, LocalDateTime to, int max, ZoneId zone) {
     List<LocalDateTime> all = new ArrayList<>();
     LocalDateTime begin = from.minusSeconds(1);
-    while (all.size() < most) {
+    while (all.size() < max) {
       begin = firstAfter(begin, to.minusNanos(1), zone);
       if (begin == null) {
         break;

@@ -10,16 +10,15 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// On which days a recurrence rule can be due: those that each of its day parts allows. RFC 5545
-/// calls some parts "expand" and some "limit", by frequency; over the days of one period the two
-/// come to the same, once what the rule leaves open is taken from its start.
+/// The days that match all day parts of a recurrence rule. Depending on the frequency, RFC 5545
+/// says that a part either expands or limits the set. Within one period these are equivalent, once
+/// the omitted values are taken from the start.
 ///
-/// A day matches `BYWEEKNO` by the number of the week that it lies in, in the year that this week
-/// belongs to: 29 December can be in week 1.
+/// `BYWEEKNO` uses the week number in the week-based year, so December 29 can be in week 1.
 final class RuleDays {
   private static final int LONGEST_MONTH = 31;
   private static final int LONGEST_YEAR = 366;
-  private static final int MOST_WEEKS = 53;
+  private static final int MAX_WEEKS = 53;
 
   private final int months;
   private final Numbering monthDays;
@@ -35,8 +34,8 @@ final class RuleDays {
         rule.frequency() == Frequency.YEARLY || rule.frequency() == Frequency.MONTHLY;
     boolean inMonth = rule.has(RulePart.BYMONTHDAY) || rule.has(RulePart.BYYEARDAY);
     boolean ofWeeks = rule.frequency() == Frequency.WEEKLY || rule.has(RulePart.BYWEEKNO);
-    boolean open = rule.weekdays().isEmpty() && !inMonth;
-    boolean sameDate = open && ofMonths && !ofWeeks;
+    boolean noDayPart = rule.weekdays().isEmpty() && !inMonth;
+    boolean sameDate = noDayPart && ofMonths && !ofWeeks;
     boolean sameMonth =
         sameDate && rule.frequency() == Frequency.YEARLY && !rule.has(RulePart.BYMONTH);
     List<Integer> monthDay =
@@ -44,10 +43,10 @@ final class RuleDays {
     months = bits(sameMonth ? List.of(start.getMonthValue()) : rule.of(RulePart.BYMONTH));
     monthDays = new Numbering(monthDay, LONGEST_MONTH);
     yearDays = new Numbering(rule.of(RulePart.BYYEARDAY), LONGEST_YEAR);
-    weeks = new Numbering(rule.of(RulePart.BYWEEKNO), MOST_WEEKS);
+    weeks = new Numbering(rule.of(RulePart.BYWEEKNO), MAX_WEEKS);
     weekStart = rule.weekStart();
     List<Weekday> days =
-        open && ofWeeks ? List.of(new Weekday(start.getDayOfWeek(), 0)) : rule.weekdays();
+        noDayPart && ofWeeks ? List.of(new Weekday(start.getDayOfWeek(), 0)) : rule.weekdays();
     weekdays =
         bits(days.stream().filter(d -> d.number() == 0).map(d -> d.day().getValue()).toList());
     boolean some = days.stream().anyMatch(day -> day.number() != 0);
@@ -62,7 +61,7 @@ final class RuleDays {
                 .filter(d -> d.day().getValue() == day && d.number() != 0)
                 .map(Weekday::number)
                 .toList())
-        .map(numbers -> new Numbering(numbers, MOST_WEEKS))
+        .map(numbers -> new Numbering(numbers, MAX_WEEKS))
         .toArray(Numbering[]::new);
   }
 
@@ -70,7 +69,7 @@ final class RuleDays {
     return numbers.stream().mapToInt(number -> 1 << number).reduce(0, (a, b) -> a | b);
   }
 
-  /// Whether the month of `date` has matching days, as far as `BYMONTH` says.
+  /// Returns whether `BYMONTH` allows the month of `date`.
   boolean allowsMonth(LocalDate date) {
     return months == 0 || (months >> date.getMonthValue() & 1) != 0;
   }
@@ -94,13 +93,13 @@ final class RuleDays {
     if (numbered.length == 0) {
       return false;
     }
-    int place = numberedInMonth ? date.getDayOfMonth() : date.getDayOfYear();
+    int dayNumber = numberedInMonth ? date.getDayOfMonth() : date.getDayOfYear();
     int length = numberedInMonth ? date.lengthOfMonth() : date.lengthOfYear();
-    int ordinal = (place - 1) / 7 + 1;
-    return numbered[day].has(ordinal, ordinal + (length - place) / 7);
+    int ordinal = (dayNumber - 1) / 7 + 1;
+    return numbered[day].has(ordinal, ordinal + (length - dayNumber) / 7);
   }
 
-  /// A week belongs to the year that has most of its days: that of its fourth.
+  /// A week belongs to the year that contains its fourth day, and therefore most of its days.
   private boolean allowsWeek(LocalDate date) {
     int inWeek = Math.floorMod(date.getDayOfWeek().getValue() - weekStart.getValue(), 7);
     LocalDate fourth = date.plusDays(3L - inWeek);
@@ -108,7 +107,7 @@ final class RuleDays {
     return weeks.has(number, number + (fourth.lengthOfYear() - fourth.getDayOfYear()) / 7);
   }
 
-  /// The first matching day from `from` to before `end`; null when there is none.
+  /// Returns the first matching day from `from` (inclusive) to `end` (exclusive), or null.
   @Nullable LocalDate first(LocalDate from, LocalDate end, WorkMeter meter) {
     LocalDate date = from;
     while (date.isBefore(end)) {
@@ -124,7 +123,7 @@ final class RuleDays {
     return null;
   }
 
-  /// The matching days from `from` to before `end`, in order.
+  /// Returns the matching days from `from` (inclusive) to `end` (exclusive), in order.
   List<LocalDate> between(LocalDate from, LocalDate end, WorkMeter meter) {
     List<LocalDate> found = new ArrayList<>();
     for (LocalDate date = first(from, end, meter);
@@ -135,16 +134,16 @@ final class RuleDays {
     return found;
   }
 
-  /// Numbers that count from 1 up, or from the last down.
+  /// A set of ordinals, counted from the start if positive and from the end if negative.
   private static final class Numbering {
     private final boolean[] fromStart;
     private final boolean[] fromEnd;
     private final boolean empty;
 
-    Numbering(List<Integer> numbers, int most) {
+    Numbering(List<Integer> numbers, int max) {
       empty = numbers.isEmpty();
-      fromStart = new boolean[empty ? 0 : most + 2];
-      fromEnd = new boolean[empty ? 0 : most + 2];
+      fromStart = new boolean[empty ? 0 : max + 2];
+      fromEnd = new boolean[empty ? 0 : max + 2];
       numbers.forEach(n -> (n > 0 ? fromStart : fromEnd)[Math.abs(n)] = true);
     }
 
@@ -152,7 +151,7 @@ final class RuleDays {
       return empty;
     }
 
-    /// Whether the `number`th of `count` is among them.
+    /// Returns whether the set contains item `number` of `count` items.
     boolean has(int number, int count) {
       return !empty && (fromStart[number] || fromEnd[count - number + 1]);
     }

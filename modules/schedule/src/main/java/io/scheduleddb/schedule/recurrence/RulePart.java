@@ -4,8 +4,7 @@ import io.scheduleddb.schedule.recurrence.RecurrenceRule.Frequency;
 import java.util.EnumSet;
 import java.util.Set;
 
-/// The parts of a recurrence rule that are lists of numbers, in the order in which they are
-/// written.
+/// The parts of a recurrence rule that are lists of numbers, in canonical order.
 public enum RulePart {
   BYMONTH(1, 12, false),
   BYWEEKNO(1, 53, true, Frequency.YEARLY),
@@ -23,36 +22,39 @@ public enum RulePart {
       Frequency.SECONDLY),
   BYHOUR(0, 23, false),
   BYMINUTE(0, 59, false),
-  /// 60 is a leap second, of which the clock here knows none.
+  /// Accepts 60 (a leap second), which never matches.
   BYSECOND(0, 60, false),
   BYSETPOS(1, 366, true);
 
-  private final int least;
-  private final int most;
+  private final int min;
+  private final int max;
   private final boolean fromEnd;
-  private final Set<Frequency> with;
+  private final Set<Frequency> frequencies;
 
-  /// A part that goes with each frequency, or with those that are named.
-  RulePart(int least, int most, boolean fromEnd, Frequency... with) {
-    this.least = least;
-    this.most = most;
+  /// Defines a part that is allowed with the given frequencies, or with all if none is given.
+  RulePart(int min, int max, boolean fromEnd, Frequency... frequencies) {
+    this.min = min;
+    this.max = max;
     this.fromEnd = fromEnd;
-    this.with =
-        with.length == 0 ? EnumSet.allOf(Frequency.class) : EnumSet.copyOf(java.util.List.of(with));
+    this.frequencies =
+        frequencies.length == 0
+            ? EnumSet.allOf(Frequency.class)
+            : EnumSet.copyOf(java.util.List.of(frequencies));
   }
 
-  public boolean goesWith(Frequency frequency) {
-    return with.contains(frequency);
+  public boolean isAllowedWith(Frequency frequency) {
+    return frequencies.contains(frequency);
   }
 
-  /// Whether `value` is in range; negative ones count from the end, where that has a meaning.
+  /// Returns whether `value` is in range. Some parts accept negative values, which count from the
+  /// end.
   public boolean allows(int value) {
     int size = fromEnd ? Math.abs(value) : value;
-    return size >= least && size <= most;
+    return size >= min && size <= max;
   }
 
-  /// The range, for a message.
+  /// Describes the range for error messages.
   String range() {
-    return fromEnd ? "±%d to ±%d".formatted(least, most) : "%d to %d".formatted(least, most);
+    return fromEnd ? "±%d to ±%d".formatted(min, max) : "%d to %d".formatted(min, max);
   }
 }

@@ -4,9 +4,9 @@ import io.scheduleddb.schedule.recurrence.RecurrenceRule.Frequency;
 import java.time.LocalTime;
 import java.util.List;
 
-/// The times within each period of a rule, or within each of its days when periods are longer:
-/// every combination of some hours, minutes and seconds, in order. None is written out, because a
-/// day can have 86 400.
+/// The times within each period of a rule, or within each day if the period is longer. These are
+/// all combinations of its hours, minutes and seconds, in order. They are computed on demand,
+/// because a day can have 86,400.
 final class RuleTimes {
   private static final List<Integer> BEGIN = List.of(0);
 
@@ -14,7 +14,8 @@ final class RuleTimes {
   private final int[] minutes;
   private final int[] seconds;
 
-  /// What is longer than a period is at its begin, what the rule leaves open as in `start`.
+  /// Sets units that are at least as long as the period to zero, and takes omitted values from
+  /// `start`.
   RuleTimes(RecurrenceRule rule, LocalTime start) {
     Frequency frequency = rule.frequency();
     hours = numbers(frequency.isOfClock() ? BEGIN : or(rule, RulePart.BYHOUR, start.getHour()));
@@ -42,7 +43,7 @@ final class RuleTimes {
     return hours.length * minutes.length * seconds.length;
   }
 
-  /// The time number `index`, in seconds.
+  /// Returns the time at `index`, in seconds.
   int at(int index) {
     int minute = index / seconds.length;
     return hours[minute / minutes.length] * 3600
@@ -50,7 +51,7 @@ final class RuleTimes {
         + seconds[index % seconds.length];
   }
 
-  /// The number of the first time at or after `second`; [#size] when there is none.
+  /// Returns the index of the first time at or after `second`, or [#size] if there is none.
   int firstFrom(int second) {
     int hour = firstFrom(hours, second / 3600);
     if (hour == hours.length || hours[hour] > second / 3600) {
@@ -63,9 +64,9 @@ final class RuleTimes {
     return (hour * minutes.length + minute) * seconds.length + firstFrom(seconds, second % 60);
   }
 
-  private static int firstFrom(int[] numbers, int least) {
+  private static int firstFrom(int[] numbers, int min) {
     int index = 0;
-    while (index < numbers.length && numbers[index] < least) {
+    while (index < numbers.length && numbers[index] < min) {
       index++;
     }
     return index;

@@ -1,18 +1,18 @@
 package io.scheduleddb.schedule.recurrence;
 
-/// `BYSETPOS`: which of the times of a period are due, by their place among them.
+/// Implements `BYSETPOS`, which selects times by their position within a period.
 final class SetPositions {
   private final int[] positions;
   private final boolean reached;
 
-  /// @param most how many times a period can have
-  SetPositions(RecurrenceRule rule, long most) {
+  /// @param maxTimes the maximum number of times in a period
+  SetPositions(RecurrenceRule rule, long maxTimes) {
     positions = rule.of(RulePart.BYSETPOS).stream().mapToInt(Integer::intValue).toArray();
     boolean within = positions.length == 0;
     for (int position : positions) {
-      within |= Math.abs(position) <= most;
+      within |= Math.abs(position) <= maxTimes;
     }
-    reached = within && most > 0;
+    reached = within && maxTimes > 0;
   }
 
   /// Returns what [#firstFrom] costs, in steps.
@@ -24,21 +24,21 @@ final class SetPositions {
     return positions.length == 0;
   }
 
-  /// Whether any period can have times that are due.
+  /// Returns whether any period can have a selected time.
   boolean isReached() {
     return reached;
   }
 
-  /// The least index from `least` on that is due, of indices up to before `size`; `size` when there
-  /// is none.
-  long firstFrom(long least, long size) {
+  /// Returns the lowest selected index from `from` (inclusive) to `size` (exclusive), or `size` if
+  /// there is none.
+  long firstFrom(long from, long size) {
     if (positions.length == 0) {
-      return Math.min(least, size);
+      return Math.min(from, size);
     }
     long first = size;
     for (int position : positions) {
       long index = position > 0 ? position - 1L : size + position;
-      if (index >= least && index < first) {
+      if (index >= from && index < first) {
         first = index;
       }
     }

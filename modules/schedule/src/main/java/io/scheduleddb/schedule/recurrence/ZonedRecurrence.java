@@ -12,21 +12,21 @@ import java.time.zone.ZoneRules;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A recurrence rule in a time zone: the instants of its local times.
+/// A recurrence rule in a time zone, which converts its local times to instants.
 ///
-/// # Clock changes
+/// # DST transitions
 ///
-/// RFC 5545 says two things of a local time that a change skips: that it isn't due, and that it is
-/// due as far after the change as it would have been (§3.3.10). Here it is due at the moment of the
-/// change, as with any other schedule. A local time that comes twice is due the first time, unless
-/// periods are shorter than a day and there is no `BYHOUR`: such a rule means "all the time" and
-/// follows the clock through both passes, as a cron expression does whose hour is `*`.
+/// RFC 5545 contradicts itself about skipped local times: it says both that they are ignored and
+/// that they are shifted by the length of the gap (§3.3.10). Here they are due at the transition,
+/// as for any other schedule. A repeated local time is due only the first time, unless the
+/// frequency is shorter than a day and there is no `BYHOUR`. Such a rule runs continuously through
+/// both passes, like a cron expression whose hour is `*`.
 ///
 /// # Search
 ///
-/// The instants of local times come in the order of these, but for the second pass. So the next
-/// local time has the next instant, unless now is in the first pass and nothing is left there: then
-/// the second begins where the clock goes back to.
+/// Instants are in the same order as local times, except for the second pass of an overlap. The
+/// next local time therefore gives the next instant, unless the search starts in the first pass and
+/// finds nothing more there. In that case it continues at the start of the second pass.
 public final class ZonedRecurrence {
   private final RecurrenceRule rule;
   private final Recurrence recurrence;
@@ -34,7 +34,7 @@ public final class ZonedRecurrence {
   private final boolean bothPasses;
   private final @Nullable LocalDateTime end;
 
-  /// @param end as [Schedule.Recurrence#end]
+  /// @param end see [Schedule.Recurrence#end]
   private ZonedRecurrence(
       RecurrenceRule rule, Instant anchor, ZoneId zone, @Nullable LocalDateTime end) {
     this.rule = rule;
@@ -52,7 +52,7 @@ public final class ZonedRecurrence {
         schedule.end());
   }
 
-  /// A schedule made of a rule as a user wrote it: the rule in its one form, and its end.
+  /// Creates a schedule from a user's rule, with the rule in canonical form and its end computed.
   ///
   /// @throws IllegalArgumentException with a message for the user
   public static Schedule.Recurrence schedule(String text, Instant anchor, String zone) {
@@ -69,7 +69,7 @@ public final class ZonedRecurrence {
     return rule.count() == 0 ? null : recurrence.last(local -> true);
   }
 
-  /// The first due instant after `after`; null when there is none.
+  /// Returns the first scheduled time after `after`, or null if there is none.
   public @Nullable Instant next(Instant after) {
     ZoneOffset offset = rules.getOffset(after);
     LocalDateTime local = LocalDateTime.ofEpochSecond(after.getEpochSecond(), 0, offset);
@@ -89,14 +89,14 @@ public final class ZonedRecurrence {
     return next == null ? null : untilEnd(instant(next, after));
   }
 
-  /// The first of its local times in a span, as `LocalDueTimes` has it.
+  /// Returns the first matching local time in a range, like `LocalDueTimes.first`.
   public @Nullable LocalDateTime first(LocalDateTime from, LocalDateTime to) {
     LocalDateTime start = from.truncatedTo(ChronoUnit.SECONDS);
     LocalDateTime first = firstFrom(start.isBefore(from) ? start.plusSeconds(1) : start);
     return first == null || !first.isBefore(to) ? null : first;
   }
 
-  /// What becomes of local times that a change of the clock skips or repeats.
+  /// Returns how this rule handles skipped and repeated local times.
   public DstRules dst() {
     return new DstRules(
         DstRules.Gap.RUN_AFTER, bothPasses ? DstRules.Overlap.TWICE : DstRules.Overlap.ONCE);
@@ -111,8 +111,8 @@ public final class ZonedRecurrence {
     return first == null || (end != null && first.isAfter(end)) ? null : first;
   }
 
-  /// The first instant after the clock was put back by `change`, while it shows times that it has
-  /// shown; null when there is none, or `next` comes before.
+  /// Returns the first match in the second pass of the overlap `change`, or null if there is none
+  /// or `next` is still in the first pass.
   private @Nullable Instant secondPass(ZoneOffsetTransition change, @Nullable LocalDateTime next) {
     LocalDateTime over = change.getDateTimeBefore();
     if (next != null && next.isBefore(over)) {
@@ -124,8 +124,8 @@ public final class ZonedRecurrence {
         : untilEnd(again.toInstant(change.getOffsetAfter()));
   }
 
-  /// The instant after `after` at which a local time is due: the moment of the change when a change
-  /// skips it, and when it comes twice the second one only if the first is past.
+  /// Returns the instant after `after` at which a local time is due. A skipped time is due at the
+  /// transition. A repeated time uses the second pass only if the first is already past.
   private Instant instant(LocalDateTime local, Instant after) {
     List<ZoneOffset> offsets = rules.getValidOffsets(local);
     if (offsets.isEmpty()) {

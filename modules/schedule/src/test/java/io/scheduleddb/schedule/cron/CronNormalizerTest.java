@@ -11,7 +11,7 @@ import io.scheduleddb.schedule.ScheduleSamples;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// What is stored of an expression that is written more freely than its dialect has it.
+/// Tests the normalization of expressions that use notation their dialect doesn't support.
 class CronNormalizerTest {
   private static Schedule.Cron read(Dialect dialect, String expression) {
     return ScheduleCalculator.read(
@@ -40,7 +40,7 @@ class CronNormalizerTest {
         "QUARTZ | 0 0 9 * * MON-FRI       | 0 0 9 ? * MON-FRI",
         "QUARTZ | 0 0 9 1 * * 2030        | 0 0 9 1 * ? 2030",
       })
-  void isTheNotationOfTheDialect(Dialect dialect, String expression, String stored) {
+  void storesTheNotationOfTheDialect(Dialect dialect, String expression, String stored) {
     Schedule.Cron cron = read(dialect, expression);
     assertEquals(stored, cron.expression());
     ScheduleCalculator.check(cron);
@@ -50,16 +50,16 @@ class CronNormalizerTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "UNIX   | 0 0 9 * * *               | needs cron_dialect: quartz, or spring",
-        "UNIX   | @every 1h                 | give it as interval",
-        "UNIX   | CRON_TZ=UTC 0 9 * * *     | give it as time_zone",
+        "UNIX   | 0 0 9 * * *               | needs cron_dialect quartz or spring",
+        "UNIX   | @every 1h                 | use the interval field",
+        "UNIX   | CRON_TZ=UTC 0 9 * * *     | use the time_zone field",
         "UNIX   | cron(0 9 * * ? *)         | AWS",
-        "UNIX   | @reboot                   | is none of",
+        "UNIX   | @reboot                   | unknown macro",
         "UNIX   | 0 25-2 * * *              | value \"25\" in field hour",
         "QUARTZ | 0 0 0 1 * 2               | exactly one must be ?",
-        "QUARTZ | 0 0 0 1 * ? 2030-2029     | runs backwards",
+        "QUARTZ | 0 0 0 1 * ? 2030-2029     | ends before it starts",
       })
-  void saysWhereItBelongs(Dialect dialect, String expression, String why) {
+  void explainsWhyAnExpressionIsRejected(Dialect dialect, String expression, String why) {
     var refusal = assertThrows(IllegalArgumentException.class, () -> read(dialect, expression));
     assertTrue(refusal.getMessage().contains(why), refusal.getMessage());
   }

@@ -13,9 +13,9 @@ class CronRandomValuesTest {
     return Integer.parseInt(CronRandomValues.resolve(expression, job).split(" ")[0]);
   }
 
-  /// The due instants of stored jobs depend on these values: they never change.
+  /// These values must never change, because the scheduled times of stored jobs depend on them.
   @Test
-  void drawsTheSameForEver() {
+  void valuesNeverChange() {
     assertEquals("34 2 20 6 5", CronRandomValues.resolve("~ ~ ~ ~ ~", "report"));
     assertEquals(
         "0-59/15 1 * * 4", CronRandomValues.resolve("~/15 0~6 * * MON~FRI", "order-17.retry~a_b"));
@@ -33,7 +33,7 @@ class CronRandomValuesTest {
   }
 
   @Test
-  void drawsFieldsIndependently() {
+  void fieldsAreIndependent() {
     int equal = 0;
     for (int i = 0; i < 2_400; i++) {
       String[] fields = CronRandomValues.resolve("0~23 ~ * * *", "job-" + i).split(" ");
@@ -57,7 +57,7 @@ class CronRandomValuesTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"20~10 * * * *", "~60 * * * *", "a~ * * * *", "~/0 * * * *", "~~ * * * *"})
-  void refusesWhatIsNoRange(String expression) {
+  void rejectsInvalidRanges(String expression) {
     assertThrows(IllegalArgumentException.class, () -> CronRandomValues.resolve(expression, "job"));
   }
 }

@@ -83,13 +83,13 @@ class UnixCronTest {
         "*/30 * * * * | 2026-10-25T01:00:00Z | 2026-10-25T01:30:00Z",
         "*/30 * * * * | 2026-10-25T01:30:00Z | 2026-10-25T02:00:00Z",
       })
-  void followsTheChangesOfTheClock(String expression, String after, String expected) {
+  void handlesDstTransitions(String expression, String after, String expected) {
     assertEquals(Instant.parse(expected), next(expression, after, "Europe/Berlin"));
   }
 
-  /// Every five minutes of 500 days, in zones with odd rules: the expression is due exactly when a
-  /// clock on the wall says so. (All its times lie on that grid; a due instant off it is never
-  /// met.)
+  /// Checks every five minutes of 500 days, in zones with unusual rules, that the expression is due
+  /// exactly when the local time matches. All matching times are on that grid, so a scheduled time
+  /// off the grid would never be reached.
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -102,7 +102,7 @@ class UnixCronTest {
         "Pacific/Apia",
         "UTC"
       })
-  void agreesWithAClockOnTheWall(String zoneName) {
+  void agreesWithTheLocalTime(String zoneName) {
     ZoneId zone = ZoneId.of(zoneName);
     for (String expression : new String[] {"*/10 * * * *", "5 * 1-7 * MON", "40 */3 * * *"}) {
       Instant at = Instant.parse("2011-12-01T00:00:00Z");
@@ -125,7 +125,7 @@ class UnixCronTest {
     return !zone.getRules().getOffset(at).equals(zone.getRules().getOffset(at.minusMillis(1)));
   }
 
-  /// Three expressions, written out by hand.
+  /// Hand-written equivalents of the three expressions.
   private static boolean matches(String expression, LocalDateTime local) {
     return switch (expression) {
       case "*/10 * * * *" -> local.getMinute() % 10 == 0;
@@ -138,7 +138,7 @@ class UnixCronTest {
   }
 
   @Test
-  void isAlwaysLaterAndNeverLeavesOneOut() {
+  void alwaysAdvancesAndSkipsNoMatch() {
     long seed = System.nanoTime();
     Random random = new Random(seed);
     for (int i = 0; i < 2_000; i++) {
@@ -157,7 +157,7 @@ class UnixCronTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"0 0 30 2 *", "0 0 31 4,6,9,11 *", "0 0 30W 2 *"})
-  void knowsWhatIsNeverDue(String expression) {
+  void detectsExpressionsThatAreNeverDue(String expression) {
     assertNull(next(expression, Instant.parse("2026-01-01T00:00:00Z"), "UTC"));
   }
 
@@ -190,7 +190,7 @@ class UnixCronTest {
         "* * LX * *",
         "99999999999 * * * *"
       })
-  void refusesWhatIsNoExpression(String expression) {
+  void rejectsInvalidExpressions(String expression) {
     assertThrows(
         IllegalArgumentException.class,
         () -> ScheduleCalculator.check(new Schedule.Cron(expression, "UTC")));

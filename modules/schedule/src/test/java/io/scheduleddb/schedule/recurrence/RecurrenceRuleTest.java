@@ -38,35 +38,35 @@ class RecurrenceRuleTest {
       delimiter = '|',
       value = {
         "'' | needs FREQ",
-        "FREQ | is no part of a recurrence rule",
+        "FREQ | is not a recurrence rule part",
         "INTERVAL=2 | needs FREQ",
-        "FREQ=FORTNIGHTLY | FREQ=FORTNIGHTLY is none of",
+        "FREQ=FORTNIGHTLY | FREQ=FORTNIGHTLY is not one of",
         "FREQ=DAILY;FREQ=DAILY | FREQ appears twice",
-        "FREQ=DAILY;RSCALE=HEBREW | is no part",
+        "FREQ=DAILY;RSCALE=HEBREW | is not a recurrence rule part",
         "FREQ=DAILY;COUNT=0 | from 1 to 10000",
         "FREQ=DAILY;COUNT=10001 | from 1 to 10000",
         "FREQ=DAILY;INTERVAL=-1 | from 1 to 1000000",
         "FREQ=DAILY;INTERVAL=1.5 | from 1 to 1000000",
-        "FREQ=DAILY;COUNT=2;UNTIL=20261231 | exclude each other",
-        "FREQ=DAILY;UNTIL=20260230 | UNTIL=20260230 is no time",
-        "FREQ=DAILY;UNTIL=20261231Z | is no time",
-        "FREQ=DAILY;UNTIL=20261231T240000 | is no time",
+        "FREQ=DAILY;COUNT=2;UNTIL=20261231 | mutually exclusive",
+        "FREQ=DAILY;UNTIL=20260230 | UNTIL=20260230 is not a valid time",
+        "FREQ=DAILY;UNTIL=20261231Z | is not a valid time",
+        "FREQ=DAILY;UNTIL=20261231T240000 | is not a valid time",
         "FREQ=DAILY;BYHOUR=24 | BYHOUR: \"24\" is not in 0 to 23",
         "FREQ=DAILY;BYHOUR=-1 | BYHOUR: \"-1\" is not in 0 to 23",
         "FREQ=DAILY;BYMONTHDAY=0 | is not in ±1 to ±31",
         "FREQ=DAILY;BYMONTH=1,,2 | BYMONTH: \"\" is not in",
-        "FREQ=DAILY;BYDAY=2MO | goes with FREQ=MONTHLY and YEARLY only",
-        "FREQ=MONTHLY;BYDAY=0MO | is no weekday",
-        "FREQ=MONTHLY;BYDAY=54MO | is no weekday",
-        "FREQ=MONTHLY;BYDAY=MON | is no weekday",
-        "FREQ=YEARLY;BYWEEKNO=1;BYDAY=1MO | doesn't go with BYWEEKNO",
-        "FREQ=WEEKLY;BYMONTHDAY=1 | BYMONTHDAY doesn't go with FREQ=WEEKLY",
-        "FREQ=MONTHLY;BYYEARDAY=1 | BYYEARDAY doesn't go with FREQ=MONTHLY",
-        "FREQ=MONTHLY;BYWEEKNO=1 | BYWEEKNO doesn't go with FREQ=MONTHLY",
+        "FREQ=DAILY;BYDAY=2MO | requires FREQ=MONTHLY or YEARLY",
+        "FREQ=MONTHLY;BYDAY=0MO | is not a weekday",
+        "FREQ=MONTHLY;BYDAY=54MO | is not a weekday",
+        "FREQ=MONTHLY;BYDAY=MON | is not a weekday",
+        "FREQ=YEARLY;BYWEEKNO=1;BYDAY=1MO | is not allowed with BYWEEKNO",
+        "FREQ=WEEKLY;BYMONTHDAY=1 | BYMONTHDAY is not allowed with FREQ=WEEKLY",
+        "FREQ=MONTHLY;BYYEARDAY=1 | BYYEARDAY is not allowed with FREQ=MONTHLY",
+        "FREQ=MONTHLY;BYWEEKNO=1 | BYWEEKNO is not allowed with FREQ=MONTHLY",
         "FREQ=MONTHLY;BYSETPOS=1 | BYSETPOS needs another BY part",
-        "FREQ=DAILY;WKST=1 | WKST: \"1\" is none of"
+        "FREQ=DAILY;WKST=1 | WKST: \"1\" is not one of"
       })
-  void refusesWhatTheRfcDoesNotKnow(String text, String message) {
+  void rejectsRulesThatViolateTheRfc(String text, String message) {
     var refusal =
         assertThrows(IllegalArgumentException.class, () -> RecurrenceRuleParser.parse(text));
     assertTrue(refusal.getMessage().contains(message), refusal.getMessage());
@@ -88,7 +88,7 @@ class RecurrenceRuleTest {
         "FREQ=MINUTELY;BYMONTH=2;BYMONTHDAY=31",
         "FREQ=SECONDLY;INTERVAL=86400;BYYEARDAY=10,20,30;BYHOUR=23"
       })
-  void aRuleThatIsNeverDueIsFoundOut(String text) {
+  void detectsRulesThatAreNeverDue(String text) {
     var start = java.time.LocalDateTime.parse("2026-01-05T00:00:00");
     assertEquals(null, new Recurrence(RecurrenceRuleParser.parse(text), start).firstFrom(start));
   }
@@ -102,7 +102,7 @@ class RecurrenceRuleTest {
         + " 2144-04-15T12:00:00",
     "FREQ=DAILY, 8026-01-05T00:00:01, 8026-01-06T00:00:00"
   })
-  void theNextOneIsFoundHoweverFarItIs(String text, String from, String expected) {
+  void findsTheNextTimeHoweverDistant(String text, String from, String expected) {
     var start = java.time.LocalDateTime.parse("2026-01-05T00:00:00");
     var found =
         new Recurrence(RecurrenceRuleParser.parse(text), start)

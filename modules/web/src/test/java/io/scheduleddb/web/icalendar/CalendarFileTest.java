@@ -128,7 +128,7 @@ class CalendarFileTest {
         "line 3: BEGIN \"VEVENT\" begins an event without DTSTART",
         refusal(file(event("SUMMARY:x"))));
     assertEquals(
-        "line 5: RRULE \"FREQ=NEVER\" isn't understood: FREQ=NEVER is none of [SECONDLY, MINUTELY,"
+        "line 5: RRULE \"FREQ=NEVER\" isn't understood: FREQ=NEVER is not one of [SECONDLY, MINUTELY,"
             + " HOURLY, DAILY, WEEKLY, MONTHLY, YEARLY]",
         refusal(file(event("DTSTART:20270106", "RRULE:FREQ=NEVER"))));
     assertEquals(
