@@ -201,7 +201,7 @@ public final class JobLocks {
   }
 
   /// Returns whether an attempt of another occurrence of the job is in flight.
-  public synchronized boolean isInFlightBeside(JobId id, Instant due) {
+  public synchronized boolean hasOtherInFlight(JobId id, Instant due) {
     return inFlight.getOrDefault(id, List.of()).stream().anyMatch(other -> !other.equals(due));
   }
 

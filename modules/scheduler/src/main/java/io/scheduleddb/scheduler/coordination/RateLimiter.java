@@ -30,46 +30,46 @@ public final class RateLimiter {
 
   /// The maximum number of calls remembered per queue. A higher rate is enforced in parts: 5,000
   /// per minute becomes 1,000 per 12 seconds.
-  private static final int MOST = 1_000;
+  private static final int MAX_CALLS = 1_000;
 
-  private final Map<String, Course> queues = new HashMap<>();
+  private final Map<String, CallWindow> queues = new HashMap<>();
   private final Map<SlotEntry, Start> starts = new HashMap<>();
-  private final Map<SlotEntry, Course> waiting = new HashMap<>();
+  private final Map<SlotEntry, CallWindow> waiting = new HashMap<>();
 
   /// A call and its best known send time.
   private static final class Start {
-    private final Course course;
+    private final CallWindow window;
     private Instant at;
 
-    private Start(Course course, Instant at) {
-      this.course = course;
+    private Start(CallWindow window, Instant at) {
+      this.window = window;
       this.at = at;
     }
   }
 
   /// The latest calls of a queue, in the order in which they started. Their send times can be in a
   /// different order, because one call may take longer to connect than the next.
-  private static final class Course {
+  private static final class CallWindow {
     private final Queue.Rate rate;
 
     /// At most this many calls fit into a period. Calls that many positions apart must be separated
     /// by `apart`.
-    private final int most;
+    private final int maxCalls;
 
     private final Duration apart;
     private final List<Start> newest = new ArrayList<>();
     private int waiting;
 
-    private Course(Queue.Rate rate) {
+    private CallWindow(Queue.Rate rate) {
       int parts = parts(rate);
       Duration period = rate.period().dividedBy(parts);
       this.rate = rate;
-      this.most = rate.starts() / parts;
+      this.maxCalls = rate.starts() / parts;
       this.apart = period.plus(margin(period).dividedBy(2));
     }
 
     private void add(Start start) {
-      if (newest.size() == most) {
+      if (newest.size() == maxCalls) {
         newest.removeFirst();
       }
       newest.add(start);
@@ -77,7 +77,7 @@ public final class RateLimiter {
 
     /// Returns when a call may start if `before` other calls are waiting ahead of it.
     private Instant start(int before, Instant now) {
-      int behind = newest.size() + before - most;
+      int behind = newest.size() + before - maxCalls;
       return behind < 0 ? now : newest.get(Math.min(behind, newest.size() - 1)).at.plus(apart);
     }
 
@@ -87,7 +87,7 @@ public final class RateLimiter {
   }
 
   private static int parts(Queue.Rate rate) {
-    return (rate.starts() + MOST - 1) / MOST;
+    return (rate.starts() + MAX_CALLS - 1) / MAX_CALLS;
   }
 
   private static Duration margin(Duration period) {
@@ -104,38 +104,38 @@ public final class RateLimiter {
 
   /// Returns when the call for an entry that its queue has released may start: now or later.
   public Instant start(String queue, Queue.Rate rate, SlotEntry entry, Instant now) {
-    Course course = queues.get(queue);
-    if (course == null || !course.rate.equals(rate)) {
+    CallWindow window = queues.get(queue);
+    if (window == null || !window.rate.equals(rate)) {
       queues.values().removeIf(each -> each.isQuiet(now));
-      course = new Course(rate);
-      queues.put(queue, course);
+      window = new CallWindow(rate);
+      queues.put(queue, window);
     }
     boolean waited = stopsWaiting(entry);
-    Instant next = course.start(0, now);
+    Instant next = window.start(0, now);
     if (!next.isAfter(now)) {
       return now;
     }
     // Give each entry its own time, so that they don't all wake up when only one may start.
-    Instant start = waited ? next : course.start(course.waiting, now);
-    course.waiting++;
-    waiting.put(entry, course);
+    Instant start = waited ? next : window.start(window.waiting, now);
+    window.waiting++;
+    waiting.put(entry, window);
     return start.isBefore(next) ? next : start;
   }
 
   private boolean stopsWaiting(SlotEntry entry) {
-    Course course = waiting.remove(entry);
-    if (course != null) {
-      course.waiting--;
+    CallWindow window = waiting.remove(entry);
+    if (window != null) {
+      window.waiting--;
     }
-    return course != null;
+    return window != null;
   }
 
   /// Notes that the call for an entry starts.
   public void started(String queue, SlotEntry entry, Instant now) {
-    Course course = queues.get(queue);
-    if (course != null) {
-      Start start = new Start(course, now);
-      course.add(start);
+    CallWindow window = queues.get(queue);
+    if (window != null) {
+      Start start = new Start(window, now);
+      window.add(start);
       starts.put(entry, start);
     }
   }
@@ -146,8 +146,8 @@ public final class RateLimiter {
     Start start = starts.remove(entry);
     if (start != null) {
       start.at = at;
-      if (!start.course.newest.contains(start)) {
-        start.course.add(start);
+      if (!start.window.newest.contains(start)) {
+        start.window.add(start);
       }
     }
   }

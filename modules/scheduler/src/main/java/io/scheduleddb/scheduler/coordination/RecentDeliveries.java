@@ -22,10 +22,10 @@ public final class RecentDeliveries {
 
   /// The maximum number of hosts per minute. Further hosts are counted together under an empty
   /// name.
-  private static final int HOSTS = 100;
+  private static final int MAX_HOSTS = 100;
 
   /// The number of hosts that are reported.
-  private static final int SHOWN = 20;
+  private static final int REPORTED_HOSTS = 20;
 
   private final TreeMap<Long, Count> minutes = new TreeMap<>();
 
@@ -80,7 +80,7 @@ public final class RecentDeliveries {
     String name = hostOf(url);
     HostCount host =
         count.hosts.computeIfAbsent(
-            count.hosts.size() < HOSTS || count.hosts.containsKey(name) ? name : "",
+            count.hosts.size() < MAX_HOSTS || count.hosts.containsKey(name) ? name : "",
             _ -> new HostCount());
     host.calls++;
     host.failed += failed ? 1 : 0;
@@ -114,12 +114,12 @@ public final class RecentDeliveries {
   /// @param started when this node began collecting
   public synchronized Activity since(Instant started, Instant now) {
     long first = minute(now) - MINUTES + 1;
-    List<Minute> told = new ArrayList<>();
+    List<Minute> series = new ArrayList<>();
     Map<String, HostCount> hosts = new HashMap<>();
     minutes
         .tailMap(first, true)
         .forEach((minute, count) -> {
-          told.add(
+          series.add(
               new Minute(
                   Instant.ofEpochSecond(minute * 60),
                   count.calls,
@@ -132,12 +132,12 @@ public final class RecentDeliveries {
     Instant begin = Instant.ofEpochSecond(first * 60);
     return new Activity(
         started.isAfter(begin) ? started : begin,
-        told,
+        series,
         hosts.entrySet().stream()
             .sorted(
                 Comparator.comparingInt(
                     (Map.Entry<String, HostCount> each) -> -each.getValue().calls))
-            .limit(SHOWN)
+            .limit(REPORTED_HOSTS)
             .map(each -> host(each.getKey(), each.getValue()))
             .toList());
   }

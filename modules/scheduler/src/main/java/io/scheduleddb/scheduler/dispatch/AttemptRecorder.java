@@ -23,23 +23,23 @@ import java.util.Set;
 /// An attempt is recorded only after the log has applied the advance. Otherwise a refused advance
 /// followed by a crash would leave the job without a next occurrence.
 public final class AttemptRecorder {
-  private final CommandSender outbox;
-  private final JobLocks holds;
-  private final DueTimes dues;
+  private final CommandSender commandSender;
+  private final JobLocks jobLocks;
+  private final DueTimes dueTimes;
   private final Map<Occurrence, List<Command>> advancing = new HashMap<>();
-  private final Set<SlotEntry> gone = new HashSet<>();
+  private final Set<SlotEntry> lockedForPause = new HashSet<>();
 
   private record Occurrence(long job, Instant due) {}
 
-  public AttemptRecorder(CommandSender outbox, JobLocks holds, DueTimes dues) {
-    this.outbox = outbox;
-    this.holds = holds;
-    this.dues = dues;
+  public AttemptRecorder(CommandSender commandSender, JobLocks jobLocks, DueTimes dueTimes) {
+    this.commandSender = commandSender;
+    this.jobLocks = jobLocks;
+    this.dueTimes = dueTimes;
   }
 
   void clear() {
     advancing.clear();
-    gone.clear();
+    lockedForPause.clear();
   }
 
   /// Returns the commands that move a recurring job to its next occurrence when this call starts;
@@ -52,10 +52,10 @@ public final class AttemptRecorder {
     if (!newest || advancing.containsKey(new Occurrence(job.number(), due))) {
       return List.of();
     }
-    long index = dues.index();
-    Instant next = dues.after(job, due, 0);
+    long index = dueTimes.index();
+    Instant next = dueTimes.after(job, due, 0);
     Command advance =
-        dues.reckoned(index, job.spec(), new Command.AdvanceJob(job.number(), due, next));
+        dueTimes.reckoned(index, job.spec(), new Command.AdvanceJob(job.number(), due, next));
     return UnknownZones.stays(due, next)
         ? List.of(advance, UnknownZones.pause(job))
         : List.of(advance);
@@ -66,7 +66,7 @@ public final class AttemptRecorder {
     if (!advance.isEmpty()) {
       advancing.put(
           new Occurrence(flight.job().number(), flight.entry().due()), new ArrayList<>(1));
-      advance.forEach(outbox::send);
+      advance.forEach(commandSender::send);
     }
   }
 
@@ -74,7 +74,7 @@ public final class AttemptRecorder {
   void advanced(long job, Instant due) {
     var waiting = advancing.remove(new Occurrence(job, due));
     if (waiting != null) {
-      waiting.forEach(outbox::send);
+      waiting.forEach(commandSender::send);
     }
   }
 
@@ -82,12 +82,12 @@ public final class AttemptRecorder {
   /// until it is applied: the pause removes the next entry on the assumption that it hasn't
   /// started.
   void ended(InFlightAttempt flight, Command.RecordAttempt attempt) {
-    if (mayPause(flight.job(), attempt) && gone.add(flight.entry())) {
-      holds.hold(flight.job().id(), flight);
+    if (mayPause(flight.job(), attempt) && lockedForPause.add(flight.entry())) {
+      jobLocks.hold(flight.job().id(), flight);
     }
     var waiting = advancing.get(new Occurrence(flight.entry().job(), flight.entry().due()));
     if (waiting == null) {
-      outbox.send(attempt);
+      commandSender.send(attempt);
     } else {
       waiting.add(attempt);
     }
@@ -102,9 +102,9 @@ public final class AttemptRecorder {
 
   /// Notes that the log has settled the entry of a call. Returns true if that unlocked its job.
   boolean settled(InFlightAttempt flight) {
-    boolean held = gone.remove(flight.entry());
+    boolean held = lockedForPause.remove(flight.entry());
     if (held) {
-      holds.release(flight.job().id(), flight);
+      jobLocks.release(flight.job().id(), flight);
     }
     return held;
   }

@@ -40,12 +40,12 @@ final class CallLimiter {
   }
 
   /// Returns the number of free global permits. They don't constrain a namespace.
-  private int free(String place) {
-    return NamespaceLimiter.isNamespace(place) ? Integer.MAX_VALUE : free();
+  private int free(String scope) {
+    return NamespaceLimiter.isNamespace(scope) ? Integer.MAX_VALUE : free();
   }
 
-  private HostLimiter at(String place) {
-    return NamespaceLimiter.isNamespace(place) ? namespaces.places() : hosts;
+  private HostLimiter limiterFor(String scope) {
+    return NamespaceLimiter.isNamespace(scope) ? namespaces.permits() : hosts;
   }
 
   /// Returns a host that has waiting entries and a free permit, or null if none was found.
@@ -55,13 +55,13 @@ final class CallLimiter {
 
   /// Returns a namespace that has waiting entries and a free permit, or null if none was found.
   @Nullable String nextNamespace() {
-    return namespaces.places().next(Integer.MAX_VALUE);
+    return namespaces.permits().next(Integer.MAX_VALUE);
   }
 
   /// Acquires the permits for a call. Returns null on success, or the scope that has no free
   /// permit.
   @Nullable String enter(InFlightAttempt flight) {
-    String namespace = namespaces.place(flight.job());
+    String namespace = namespaces.scopeOf(flight.job());
     if (namespace != null && !namespaces.enter(namespace, flight)) {
       return namespace;
     }
@@ -74,16 +74,16 @@ final class CallLimiter {
     return null;
   }
 
-  /// Returns the scope in which a job waits: its namespace if that is in `places`, and otherwise
+  /// Returns the scope in which a job waits: its namespace if that is in `scopes`, and otherwise
   /// its host.
-  String place(Job job, String host, Map<String, ?> places) {
-    String namespace = namespaces.place(job);
-    return namespace != null && places.containsKey(namespace) ? namespace : host;
+  String scopeOf(Job job, String host, Map<String, ?> scopes) {
+    String namespace = namespaces.scopeOf(job);
+    return namespace != null && scopes.containsKey(namespace) ? namespace : host;
   }
 
   /// Queues an entry for a permit.
-  void park(SlotEntry entry, String place) {
-    at(place).park(place, entry);
+  void park(SlotEntry entry, String scope) {
+    limiterFor(scope).park(scope, entry);
   }
 
   /// Releases the permits of a call. Returns its namespace's scope if it held a permit there.
@@ -97,13 +97,13 @@ final class CallLimiter {
   /// Offers a free permit to the longest-waiting entry that is still `wanted`, and returns that
   /// entry, or null if there is none. If the entry then makes no call, the caller must offer the
   /// permit again (see [#admitted]), so that no entry waits for an idle host.
-  @Nullable SlotEntry offer(String place, Predicate<SlotEntry> wanted) {
-    SlotEntry next = at(place).unpark(place, free(place));
+  @Nullable SlotEntry offer(String scope, Predicate<SlotEntry> wanted) {
+    SlotEntry next = limiterFor(scope).unpark(scope, free(scope));
     while (next != null && !wanted.test(next)) {
-      next = at(place).unpark(place, free(place));
+      next = limiterFor(scope).unpark(scope, free(scope));
     }
     if (next != null) {
-      admitted.put(next, place);
+      admitted.put(next, scope);
     }
     return next;
   }
@@ -130,12 +130,12 @@ final class CallLimiter {
   }
 
   /// Returns the number of entries that wait for a permit in one scope.
-  int waiting(String place) {
-    return at(place).waiting(place);
+  int waiting(String scope) {
+    return limiterFor(scope).waiting(scope);
   }
 
   /// Returns the number of entries that wait for a permit in any scope.
   int waiting() {
-    return hosts.waiting() + namespaces.places().waiting();
+    return hosts.waiting() + namespaces.permits().waiting();
   }
 }

@@ -11,7 +11,7 @@ import java.util.function.UnaryOperator;
 final class CallSecrets {
   /// A job's size limits count only the names of its secrets, which it may repeat thousands of
   /// times. Few servers accept a request whose URL and headers are longer than this.
-  private static final int MOST_CHARACTERS = 16_384;
+  private static final int MAX_CHARACTERS = 16_384;
 
   private final UnaryOperator<String> stored;
   private final Map<String, String> values = new HashMap<>();
@@ -28,11 +28,11 @@ final class CallSecrets {
   String take(String name) {
     String value = values.computeIfAbsent(name, stored);
     characters += value.length();
-    if (characters > MOST_CHARACTERS) {
+    if (characters > MAX_CHARACTERS) {
       throw new ProblemException(
           Problem.Kind.INVALID_REQUEST,
           "the secrets in the URL and the headers have more than "
-              + MOST_CHARACTERS
+              + MAX_CHARACTERS
               + " characters together");
     }
     return value;

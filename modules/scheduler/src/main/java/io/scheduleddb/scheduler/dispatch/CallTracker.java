@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Tracks the calls of this epoch from their start until the log has applied their results.
 public final class CallTracker {
-  private final JobLocks holds;
-  private final AttemptRecorder reports;
+  private final JobLocks jobLocks;
+  private final AttemptRecorder recorder;
   private final Courier courier;
   private final Tracing tracing;
   private final DeliveryFence fence;
@@ -45,15 +45,15 @@ public final class CallTracker {
   private record Started(InFlightAttempt flight, Courier.Ongoing call, @Nullable String replaced) {}
 
   public CallTracker(
-      JobLocks holds,
-      AttemptRecorder reports,
+      JobLocks jobLocks,
+      AttemptRecorder recorder,
       Courier courier,
       Tracing tracing,
       DeliveryFence fence,
       Inbox inbox,
       InstantSource clock) {
-    this.holds = holds;
-    this.reports = reports;
+    this.jobLocks = jobLocks;
+    this.recorder = recorder;
     this.courier = courier;
     this.tracing = tracing;
     this.fence = fence;
@@ -65,8 +65,8 @@ public final class CallTracker {
   void clear() {
     unsettled.clear();
     lost.clear();
-    holds.clear();
-    reports.clear();
+    jobLocks.clear();
+    recorder.clear();
   }
 
   /// Starts a call. Returns false, without starting it, if its job is locked.
@@ -76,13 +76,13 @@ public final class CallTracker {
     Job job = flight.job();
     SlotEntry entry = flight.entry();
     // This comes first because it can throw SearchDeferredException.
-    List<Command> advance = reports.advance(flight);
-    holds.aboutToStart(entry.at());
-    if (!holds.start(job.id(), job.spec().placement().queue(), entry.due())) {
+    List<Command> advance = recorder.advance(flight);
+    jobLocks.aboutToStart(entry.at());
+    if (!jobLocks.start(job.id(), job.spec().placement().queue(), entry.due())) {
       return false;
     }
-    found(entry);
-    reports.started(flight, advance);
+    forgetLost(entry);
+    recorder.started(flight, advance);
     Tracing.Sending sending = tracing.sending(job, entry, flight.fence(), trace);
     Courier.Ongoing call =
         courier.deliver(
@@ -114,7 +114,7 @@ public final class CallTracker {
   }
 
   /// Returns whether a call for this entry has started and isn't settled yet.
-  boolean isUnderWay(SlotEntry entry) {
+  boolean isInFlight(SlotEntry entry) {
     return unsettled.containsKey(entry);
   }
 
@@ -125,8 +125,8 @@ public final class CallTracker {
 
   /// Returns whether a call of another occurrence of the job is in flight. A lost call of this
   /// occurrence is ignored: it still counts as in flight, but it is the call to be repeated.
-  boolean isBusyBeside(SlotEntry entry, Job job) {
-    return holds.isInFlightBeside(job.id(), entry.due());
+  boolean hasOtherCallInFlight(SlotEntry entry, Job job) {
+    return jobLocks.hasOtherInFlight(job.id(), entry.due());
   }
 
   /// Aborts the call for this entry, if there is one. Its occurrence ends with `reason`.
@@ -151,7 +151,7 @@ public final class CallTracker {
   boolean withheld(InFlightAttempt flight) {
     boolean known = unsettled.remove(flight.entry()) != null;
     if (known) {
-      holds.end(flight.job().id(), flight.entry().due());
+      jobLocks.end(flight.job().id(), flight.entry().due());
     }
     return known;
   }
@@ -168,10 +168,10 @@ public final class CallTracker {
   }
 
   /// Stops counting a lost call as in flight.
-  private void found(SlotEntry entry) {
+  private void forgetLost(SlotEntry entry) {
     JobId job = lost.remove(entry);
     if (job != null) {
-      holds.end(job, entry.due());
+      jobLocks.end(job, entry.due());
     }
   }
 
@@ -182,24 +182,24 @@ public final class CallTracker {
     if (started != null) {
       InFlightAttempt over = flight.over();
       unsettled.put(flight.entry(), new Started(over, () -> {}, started.replaced));
-      reports.ended(over, attempt);
+      recorder.ended(over, attempt);
     }
   }
 
   /// Notes that the job has advanced past `due`.
   void advanced(long job, Instant due) {
-    reports.advanced(job, due);
+    recorder.advanced(job, due);
   }
 
   /// Notes that the log has settled an entry. Returns true if that unlocked its job.
   boolean settled(SlotEntry entry) {
-    found(entry);
+    forgetLost(entry);
     Started started = unsettled.remove(entry);
     if (started == null) {
       return false;
     }
-    holds.end(started.flight.job().id(), entry.due());
-    return reports.settled(started.flight);
+    jobLocks.end(started.flight.job().id(), entry.due());
+    return recorder.settled(started.flight);
   }
 
   boolean allSettled() {

@@ -22,20 +22,20 @@ import org.jspecify.annotations.Nullable;
 /// goes first. A waiting entry uses about 100 bytes.
 final class CatchUpQueue {
   /// How long unused rate accumulates. Without this limit, a quiet minute would allow a flood.
-  private static final Duration SAVED = Duration.ofMillis(20);
+  private static final Duration MAX_ACCUMULATION = Duration.ofMillis(20);
 
   private final double perMilli;
-  private final int most;
-  private final int mostPerHost;
+  private final int maxReleased;
+  private final int maxReleasedPerHost;
   private final Map<String, Host> hosts = new HashMap<>();
   private final Map<SlotEntry, Host> waiting = new HashMap<>();
-  private final Map<SlotEntry, Host> letGo = new HashMap<>();
+  private final Map<SlotEntry, Host> released = new HashMap<>();
 
   /// The hosts that have both a waiting entry and a free permit, in round-robin order.
-  private final SequencedSet<Host> inTurn = new LinkedHashSet<>();
+  private final SequencedSet<Host> readyHosts = new LinkedHashSet<>();
 
   private double allowed;
-  private Instant counted = Instant.EPOCH;
+  private Instant refilledAt = Instant.EPOCH;
 
   private static final class Host {
     private final String name;
@@ -43,7 +43,7 @@ final class CatchUpQueue {
     /// The waiting entries in order, each with whether the catch-up rate applies to it.
     private final SequencedMap<SlotEntry, Boolean> queue = new LinkedHashMap<>();
 
-    private int letGo;
+    private int released;
 
     Host(String name) {
       this.name = name;
@@ -52,13 +52,13 @@ final class CatchUpQueue {
 
   CatchUpQueue(SchedulerOptions options) {
     this.perMilli = options.catchUpRate() / 1_000.0;
-    this.most = Math.max(1, options.maxInFlight() / 2);
-    this.mostPerHost = Math.max(1, options.maxInFlightPerHost() / 2);
+    this.maxReleased = Math.max(1, options.maxInFlight() / 2);
+    this.maxReleasedPerHost = Math.max(1, options.maxInFlightPerHost() / 2);
   }
 
   /// Returns whether an entry has been released and may start.
-  boolean isLetGo(SlotEntry entry) {
-    return letGo.containsKey(entry);
+  boolean isReleased(SlotEntry entry) {
+    return released.containsKey(entry);
   }
 
   /// Queues an entry.
@@ -68,7 +68,7 @@ final class CatchUpQueue {
     Host host = hosts.computeIfAbsent(name, Host::new);
     if (host.queue.putIfAbsent(entry, isPaced) == null) {
       waiting.put(entry, host);
-      line(host);
+      updateReadiness(host);
     }
   }
 
@@ -77,49 +77,50 @@ final class CatchUpQueue {
     if (!isDue(now)) {
       return null;
     }
-    Host host = inTurn.removeFirst();
+    Host host = readyHosts.removeFirst();
     Map.Entry<SlotEntry, Boolean> first = host.queue.pollFirstEntry();
     allowed -= first.getValue() ? 1 : 0;
     SlotEntry entry = first.getKey();
     waiting.remove(entry);
-    letGo.put(entry, host);
-    host.letGo++;
-    line(host);
+    released.put(entry, host);
+    host.released++;
+    updateReadiness(host);
     return entry;
   }
 
-  private void line(Host host) {
-    if (host.queue.isEmpty() || host.letGo >= mostPerHost) {
-      inTurn.remove(host);
+  private void updateReadiness(Host host) {
+    if (host.queue.isEmpty() || host.released >= maxReleasedPerHost) {
+      readyHosts.remove(host);
     } else {
-      inTurn.add(host);
+      readyHosts.add(host);
     }
-    if (host.queue.isEmpty() && host.letGo == 0) {
+    if (host.queue.isEmpty() && host.released == 0) {
       hosts.remove(host.name);
     }
   }
 
   /// Returns whether an entry can be released at `now`.
   boolean isDue(Instant now) {
-    count(now);
-    return canGo() && (allowed >= 1 || !inTurn.getFirst().queue.firstEntry().getValue());
+    refill(now);
+    return canRelease() && (allowed >= 1 || !readyHosts.getFirst().queue.firstEntry().getValue());
   }
 
-  private boolean canGo() {
-    return !inTurn.isEmpty() && letGo.size() < most;
+  private boolean canRelease() {
+    return !readyHosts.isEmpty() && released.size() < maxReleased;
   }
 
   /// Returns when to poll again, or null if nothing changes until an entry is added or a call ends.
   @Nullable Instant next(Instant now) {
     long millis = (long) Math.ceil((1 - allowed) / perMilli);
-    return canGo() ? now.plusMillis(Math.max(1, millis)) : null;
+    return canRelease() ? now.plusMillis(Math.max(1, millis)) : null;
   }
 
   /// Adds the allowance for the elapsed time. A clock that went back adds nothing.
-  private void count(Instant now) {
-    long passed = Math.clamp(Duration.between(counted, now).toMillis(), 0, 1_000_000);
-    allowed = Math.min(Math.max(1, SAVED.toMillis() * perMilli), allowed + passed * perMilli);
-    counted = now;
+  private void refill(Instant now) {
+    long passed = Math.clamp(Duration.between(refilledAt, now).toMillis(), 0, 1_000_000);
+    allowed =
+        Math.min(Math.max(1, MAX_ACCUMULATION.toMillis() * perMilli), allowed + passed * perMilli);
+    refilledAt = now;
   }
 
   /// Forgets an entry that the log has settled, whether it was waiting or released.
@@ -127,7 +128,7 @@ final class CatchUpQueue {
     Host host = waiting.remove(entry);
     if (host != null) {
       host.queue.remove(entry);
-      line(host);
+      updateReadiness(host);
     }
     ended(entry);
   }
@@ -135,10 +136,10 @@ final class CatchUpQueue {
   /// Frees the permit of a released entry. The call may belong to an earlier epoch, so if the same
   /// entry is waiting here again, it stays queued.
   void ended(SlotEntry entry) {
-    Host host = letGo.remove(entry);
+    Host host = released.remove(entry);
     if (host != null) {
-      host.letGo--;
-      line(host);
+      host.released--;
+      updateReadiness(host);
     }
   }
 
@@ -164,7 +165,7 @@ final class CatchUpQueue {
   void clear() {
     hosts.clear();
     waiting.clear();
-    letGo.clear();
-    inTurn.clear();
+    released.clear();
+    readyHosts.clear();
   }
 }

@@ -33,13 +33,13 @@ final class DispatchEntries {
   private static final Duration READ_AHEAD = Duration.ofSeconds(1);
 
   /// How far reading may lag before later entries are read ahead, and how often to look for them.
-  private static final Duration LATE = Duration.ofMillis(20);
+  private static final Duration MAX_READ_LAG = Duration.ofMillis(20);
 
-  private static final Duration PAUSE = Duration.ofMillis(5);
+  private static final Duration READ_AHEAD_INTERVAL = Duration.ofMillis(5);
 
   private final SchedulerOptions options;
-  private final SlotReader streams;
-  private final CallLimiter places;
+  private final SlotReader slotReader;
+  private final CallLimiter callLimiter;
   private final DeferredSearches searches;
   private final OnTimeQueue scheduled;
   private final DueQueue backlog;
@@ -52,11 +52,14 @@ final class DispatchEntries {
   private Instant aheadAt = Instant.MIN;
 
   DispatchEntries(
-      SchedulerOptions options, SlotReader streams, CallLimiter places, DeferredSearches searches) {
+      SchedulerOptions options,
+      SlotReader slotReader,
+      CallLimiter callLimiter,
+      DeferredSearches searches) {
     this.searches = searches;
     this.options = options;
-    this.streams = streams;
-    this.places = places;
+    this.slotReader = slotReader;
+    this.callLimiter = callLimiter;
     this.scheduled = new OnTimeQueue(options.maxInFlightBytes());
     this.backlog = new DueQueue(options.maxInFlightBytes());
     this.catchUp = new CatchUpQueue(options);
@@ -72,7 +75,7 @@ final class DispatchEntries {
     blocked.clear();
     locked.clear();
     searches.clear();
-    places.forgetWaiting();
+    callLimiter.forgetWaiting();
     aheadAt = Instant.MIN;
   }
 
@@ -93,7 +96,7 @@ final class DispatchEntries {
   private void take(EntryState state, DueQueue into, SlotEntry entry, @Nullable Job job) {
     if (states.putIfAbsent(entry, state) == null) {
       counts[state.ordinal()]++;
-      streams.count(entry.slot(), 1);
+      slotReader.count(entry.slot(), 1);
       into.add(entry, states.size() <= options.maxBuffered() ? job : null);
     }
   }
@@ -153,7 +156,7 @@ final class DispatchEntries {
   }
 
   /// Ends the delay of an entry early.
-  void hasten(SlotEntry entry) {
+  void endDelay(SlotEntry entry) {
     wake(entry, EntryState.DELAYED);
   }
 
@@ -174,9 +177,9 @@ final class DispatchEntries {
   }
 
   /// Makes an entry wait for a permit of its host or namespace.
-  void awaitPlace(SlotEntry entry, String place) {
+  void awaitPermit(SlotEntry entry, String scope) {
     if (move(entry, EntryState.HOST_BUSY)) {
-      places.park(entry, place);
+      callLimiter.park(entry, scope);
     }
   }
 
@@ -213,11 +216,11 @@ final class DispatchEntries {
   }
 
   /// Offers a free permit of a host or namespace to the entry that has waited longest for it.
-  void passOn(@Nullable String place) {
+  void offerPermit(@Nullable String scope) {
     SlotEntry next =
-        place == null
+        scope == null
             ? null
-            : places.offer(place, each -> states.get(each) == EntryState.HOST_BUSY);
+            : callLimiter.offer(scope, each -> states.get(each) == EntryState.HOST_BUSY);
     if (next != null) {
       schedule(next);
     }
@@ -235,7 +238,7 @@ final class DispatchEntries {
     EntryState state = states.remove(entry);
     if (state != null) {
       counts[state.ordinal()]--;
-      streams.count(entry.slot(), -1);
+      slotReader.count(entry.slot(), -1);
       forget(entry);
       catchUp.settled(entry);
       searches.release(entry);
@@ -274,9 +277,9 @@ final class DispatchEntries {
     }
     long current = options.slots().of(now.minus(MisfireRules.GRACE));
     boolean more = true;
-    while (more && crowding() < most()) {
+    while (more && countTowardReadLimit() < readLimit()) {
       List<DueJob> page = read(current, options.slots().of(readUntil(now)));
-      if (page.isEmpty() && backlog.size() < SlotReader.PAGE && catchUp.waiting() < most()) {
+      if (page.isEmpty() && backlog.size() < SlotReader.PAGE && catchUp.waiting() < readLimit()) {
         page = read(Long.MIN_VALUE, current - 1);
       }
       page.forEach(due -> take(due, now));
@@ -286,10 +289,10 @@ final class DispatchEntries {
 
   /// Reads the entries that are due about now while an earlier burst is still being read.
   private void readAhead(Instant now) {
-    Instant since = now.minus(LATE);
+    Instant since = now.minus(MAX_READ_LAG);
     List<DueJob> page =
-        crowding() < most()
-            ? streams.readAhead(
+        countTowardReadLimit() < readLimit()
+            ? slotReader.readAhead(
                 options.slots().of(since), since, now.plus(READ_AHEAD), options.maxInFlightBytes())
             : List.of();
     for (DueJob due : page) {
@@ -297,7 +300,7 @@ final class DispatchEntries {
         take(EntryState.SCHEDULED, scheduled.ahead(), due.entry(), due.job());
       }
     }
-    aheadAt = page.size() < SlotReader.PAGE ? now.plus(PAUSE) : now;
+    aheadAt = page.size() < SlotReader.PAGE ? now.plus(READ_AHEAD_INTERVAL) : now;
   }
 
   /// Returns whether a job may start before others that were due earlier. Jobs with a concurrency
@@ -307,7 +310,7 @@ final class DispatchEntries {
   }
 
   /// Returns the number of entries that count against the read limit.
-  private int crowding() {
+  private int countTowardReadLimit() {
     return states.size()
         - in(EntryState.SCHEDULED)
         - in(EntryState.CATCHING_UP)
@@ -316,12 +319,12 @@ final class DispatchEntries {
         - in(EntryState.BLOCKED);
   }
 
-  private int most() {
+  private int readLimit() {
     return options.maxBuffered() + options.maxInFlight();
   }
 
   private List<DueJob> read(long first, long last) {
-    return streams.read(first, last, options.maxInFlightBytes());
+    return slotReader.read(first, last, options.maxInFlightBytes());
   }
 
   /// Returns the time up to which slots are read. If a full page is already in memory, only slots
@@ -334,7 +337,7 @@ final class DispatchEntries {
   }
 
   /// Returns whether an entry is due that isn't part of the backlog.
-  boolean isPunctual(Instant now) {
+  boolean hasOnTimeDue(Instant now) {
     return scheduled.isDue(now);
   }
 
@@ -342,9 +345,9 @@ final class DispatchEntries {
     return scheduled.isDue(now) || backlog.isDue(now) || catchUp.isDue(now);
   }
 
-  /// Returns whether at least `many` on-time entries are due.
-  boolean hasDue(int many, Instant now) {
-    return scheduled.hasDue(many, now);
+  /// Returns whether at least `count` on-time entries are due.
+  boolean hasDue(int count, Instant now) {
+    return scheduled.hasDue(count, now);
   }
 
   /// Returns the next entry to evaluate: an on-time entry, a backlog entry or an entry from the

@@ -49,11 +49,11 @@ public final class Dispatcher {
 
   private final SchedulerOptions options;
   private final Inbox inbox;
-  private final CommandSender outbox;
+  private final CommandSender commandSender;
   private final AttemptEvaluator evaluator;
   private final TakeoverDelay takeover;
   private final SlotGranter granter;
-  private final DueEntryProcessor departures;
+  private final DueEntryProcessor processor;
   private final CalendarRescheduler rescheduler;
   private final QueueReleaser queues;
   private final PauseTimer pauseEnds;
@@ -77,18 +77,18 @@ public final class Dispatcher {
   public Dispatcher(
       SchedulerOptions options,
       Inbox inbox,
-      CommandSender outbox,
+      CommandSender commandSender,
       LeaderTasks tasks,
       SlotGranter granter,
-      DueEntryProcessor departures,
+      DueEntryProcessor processor,
       AttemptEvaluator evaluator,
       CallSharing sharing) {
     this.options = options;
     this.sharing = sharing;
     this.inbox = inbox;
-    this.outbox = outbox;
+    this.commandSender = commandSender;
     this.granter = granter;
-    this.departures = departures;
+    this.processor = processor;
     this.evaluator = evaluator;
     this.takeover = new TakeoverDelay(options);
     this.rescheduler = tasks.rescheduler();
@@ -96,7 +96,7 @@ public final class Dispatcher {
     this.pauseEnds = tasks.pauseEnds();
     this.notices = tasks.notices();
     this.deliveryPause = tasks.deliveryPause();
-    this.vitals = look();
+    this.vitals = currentVitals();
   }
 
   /// Does the work that is due at `clock`. Returns when to call again if no message arrives first.
@@ -110,7 +110,7 @@ public final class Dispatcher {
     Instant wake = now.plus(IDLE);
     next = Instant.MAX;
     if (leading) {
-      wake = earlier(wake, outbox.sendAgain(now));
+      wake = earlier(wake, commandSender.sendAgain(now));
     }
     if (leading && !stopping) {
       wake = earlier(wake, deliver(now));
@@ -118,27 +118,27 @@ public final class Dispatcher {
     wake = earlier(wake, sharing.step(now));
     failures.step(now);
     finishStop();
-    settled = departures.calls().allSettled();
-    vitals = look();
+    settled = processor.calls().allSettled();
+    vitals = currentVitals();
     stepStartedAt = null;
     return wake;
   }
 
-  private Telemetry.Vitals look() {
+  private Telemetry.Vitals currentVitals() {
     return new Telemetry.Vitals(
-        departures.inFlight(),
+        processor.inFlight(),
         options.maxInFlight(),
-        departures.buffered(),
+        processor.buffered(),
         granter.slots(),
         oldestDue(),
         sharing.forLeader(),
-        departures.searches(),
+        processor.searches(),
         null);
   }
 
   /// An entry that a delivery pause has held back isn't reported as late.
   private @Nullable Instant oldestDue() {
-    Instant first = departures.firstReady();
+    Instant first = processor.firstReady();
     return first == null || deliveryPause.state().heldBack(first) ? null : first;
   }
 
@@ -159,8 +159,8 @@ public final class Dispatcher {
       if (deliveryPause.isPaused()) {
         granter.takeOver();
       }
-      outbox.mention(ZONE_DATA);
-      notices.mentionDefaults();
+      commandSender.sendOnce(ZONE_DATA);
+      notices.replicateDefaults();
     }
     if (deliveryPause.isPaused()) {
       return whilePaused(now);
@@ -171,10 +171,10 @@ public final class Dispatcher {
         earlier(
             next,
             queues.step(
-                now, () -> departures.hasDue(QueueReleaser.ENOUGH, now), departures.inFlight()));
+                now, () -> processor.hasDue(QueueReleaser.MAX_WAITING, now), processor.inFlight()));
     next = earlier(next, pauseEnds.step(now));
     next = earlier(next, notices.step(now));
-    next = earlier(next, departures.start(now, granter.epoch()));
+    next = earlier(next, processor.start(now, granter.epoch()));
     next = earlier(next, rescheduler.step(now));
     return earlier(earlier(slots, next), purge(now));
   }
@@ -183,7 +183,7 @@ public final class Dispatcher {
   private void begin(Instant now) {
     granter.begin(now);
     queues.begin(now);
-    departures.begin(now);
+    processor.begin(now);
   }
 
   /// No new slot is granted, so entries that become due can't be made uncertain by a failover.
@@ -205,27 +205,28 @@ public final class Dispatcher {
       case Inbox.Message.Following _ -> follow();
       case Inbox.Message.Granted(Grant grant) -> granter.granted(grant);
       case Inbox.Message.Added added -> added(added, now);
-      case Inbox.Message.Removed(SlotEntry entry) -> departures.settled(entry);
-      case Inbox.Message.Changed(SlotEntry entry) -> departures.changed(entry);
-      case Inbox.Message.Settled(Command command) -> departures.released(command);
-      case Inbox.Message.Decided(SlotEntry entry) -> departures.decided(entry);
+      case Inbox.Message.Removed(SlotEntry entry) -> processor.settled(entry);
+      case Inbox.Message.Changed(SlotEntry entry) -> processor.changed(entry);
+      case Inbox.Message.Settled(Command command) -> processor.released(command);
+      case Inbox.Message.Decided(SlotEntry entry) -> processor.decided(entry);
       case Inbox.Message.Paused(Instant until) -> pauseEnds.paused(until);
       case Inbox.Message.PausedFor(JobId job, String reason) -> paused(job, reason, now);
       case Inbox.Message.DeliveryStateChanged _ -> deliveryStateChanged(now);
-      case Inbox.Message.NoticesWait _ -> notices.look();
+      case Inbox.Message.NoticesWait _ -> notices.requestScan();
       case Inbox.Message.Unsent(Command command, long sentIn) -> unsent(command, sentIn, now);
       case Inbox.Message.Broken(Command command, Throwable failure) ->
           throw new IllegalStateException(
               "cannot append the command to the log: " + command, failure);
       case Inbox.Message.Purged(int rows, boolean all) -> purged(rows, all, now);
-      case Inbox.Message.NamespacesChanged _ -> departures.namespacesChanged();
-      case Inbox.Message.CalendarsChanged _, Inbox.Message.JobsBehind _ -> rescheduler.look();
+      case Inbox.Message.NamespacesChanged _ -> processor.namespacesChanged();
+      case Inbox.Message.CalendarsChanged _, Inbox.Message.JobsBehind _ ->
+          rescheduler.requestScan();
       case Inbox.Message.Rescheduled(Command command, Reply reply) ->
-          rescheduler.answered(command, reply);
-      case Inbox.Message.Advanced(long job, Instant due) -> departures.calls().advanced(job, due);
+          rescheduler.replied(command, reply);
+      case Inbox.Message.Advanced(long job, Instant due) -> processor.calls().advanced(job, due);
       case Inbox.Message.Waiting(String queue, Instant at) -> queues.waiting(queue, at);
       case Inbox.Message.Ended call -> ended(call, now);
-      case Inbox.Message.Sent(InFlightAttempt flight, Instant at) -> departures.sent(flight, at);
+      case Inbox.Message.Sent(InFlightAttempt flight, Instant at) -> processor.sent(flight, at);
       case Inbox.Message.Withheld(InFlightAttempt flight) -> withheld(flight);
       case Inbox.Message.Lost(InFlightAttempt flight) -> lost(flight, now);
       case Inbox.Message.GrantsReleased _ -> stopped.complete(null);
@@ -237,11 +238,11 @@ public final class Dispatcher {
   private void lead(Inbox.Message.Leading leads, Instant now) {
     follow();
     leading = true;
-    outbox.begin(leads.term());
+    commandSender.begin(leads.term());
     sharing.lead(leads.term());
     purgeAt = now.plus(PURGE_EVERY);
     granter.lead(leads.term());
-    departures.lead(leads.since());
+    processor.lead(leads.since());
     rescheduler.begin();
     pauseEnds.lead();
     notices.lead();
@@ -254,9 +255,9 @@ public final class Dispatcher {
     granting = false;
     releasing = false;
     sharing.follow();
-    outbox.forget();
+    commandSender.forget();
     granter.follow();
-    departures.clear();
+    processor.clear();
   }
 
   private void added(Inbox.Message.Added added, Instant now) {
@@ -268,7 +269,7 @@ public final class Dispatcher {
       granter.added(added.entry().slot(), now);
     }
     if (granter.hasPassed(added.entry()) || isReadAhead(added)) {
-      departures.take(added.entry(), added.job());
+      processor.take(added.entry(), added.job());
     }
   }
 
@@ -287,20 +288,20 @@ public final class Dispatcher {
 
   private void unsent(Command command, long sentIn, Instant now) {
     if (leading) {
-      outbox.unsent(command, sentIn, now);
+      commandSender.unsent(command, sentIn, now);
     }
   }
 
   private void ended(Inbox.Message.Ended call, Instant now) {
     InFlightAttempt flight = call.flight();
     Attempt.Result result = call.result();
-    departures.ended(flight);
+    processor.ended(flight);
     Attempt attempt = evaluator.attempt(call, deliveryPause.state());
     if (leading && flight.epoch() == granter.epoch()) {
-      Command.Verdict verdict = departures.calls().verdict(flight, result, evaluator.verdict(call));
+      Command.Verdict verdict = processor.calls().verdict(flight, result, evaluator.verdict(call));
       failures.ended(flight, attempt, verdict, now);
       queues.ended(flight.job().spec(), result);
-      departures.record(
+      processor.record(
           flight,
           new Command.RecordAttempt(
               flight.entry(), attempt, verdict, RetryRules.isGone(result, verdict)));
@@ -308,25 +309,25 @@ public final class Dispatcher {
   }
 
   private void withheld(InFlightAttempt flight) {
-    departures.ended(flight);
+    processor.ended(flight);
     if (leading && flight.epoch() == granter.epoch()) {
-      departures.withheld(flight);
+      processor.withheld(flight);
     }
   }
 
   private void lost(InFlightAttempt flight, Instant now) {
-    departures.ended(flight);
+    processor.ended(flight);
     if (leading && flight.epoch() == granter.epoch()) {
-      departures.lost(flight, now);
+      processor.lost(flight, now);
     }
   }
 
   private @Nullable Instant purge(Instant now) {
     if (!now.isBefore(purgeAt)) {
       purgeAt = now.plus(PURGE_EVERY);
-      outbox.mention(ZONE_DATA);
-      notices.mentionDefaults();
-      outbox.send(
+      commandSender.sendOnce(ZONE_DATA);
+      notices.replicateDefaults();
+      commandSender.send(
           new Command.PurgeHistory(
               now.minus(options.retention()),
               now.minus(KEY_RETENTION),
@@ -349,7 +350,7 @@ public final class Dispatcher {
   private void stop() {
     stopping = true;
     sharing.stop();
-    outbox.grantNoMore();
+    commandSender.stopGranting();
   }
 
   /// Releases the grants once the last call is settled or the grace period has ended, so that as
@@ -363,9 +364,9 @@ public final class Dispatcher {
       if (sharing.isDone()) {
         stopped.complete(null);
       }
-    } else if ((givingBack && !sharing.isStarting()) || departures.calls().allSettled()) {
+    } else if ((givingBack && !sharing.isStarting()) || processor.calls().allSettled()) {
       releasing = true;
-      outbox.send(new Command.ReleaseGrants(granter.epoch(), departures.calls().underWay()));
+      commandSender.send(new Command.ReleaseGrants(granter.epoch(), processor.calls().underWay()));
     }
   }
 

@@ -32,31 +32,31 @@ import org.jspecify.annotations.Nullable;
 /// what each entry is waiting for.
 public final class DueEntryProcessor {
   /// How many entries are evaluated before the clock and the inbox are checked again.
-  private static final int AT_ONCE = 256;
+  private static final int MAX_ENTRIES_PER_STEP = 256;
 
   /// How often a closed fence is polled. It opens when a majority responds, which sends no message.
-  private static final Duration FENCED = Duration.ofMillis(20);
+  private static final Duration FENCE_POLL = Duration.ofMillis(20);
 
   /// How often a busy log is polled. Backlog that is only recorded as missed makes no calls, so no
   /// call limit slows it down.
-  private static final Duration BUSY = Duration.ofMillis(10);
+  private static final Duration BUSY_LOG_POLL = Duration.ofMillis(10);
 
   /// How long a call waits when this node lacks the key for one of its secrets.
   private static final Duration KEY_MISSING = Duration.ofSeconds(5);
 
   private final JobStore.Reader reader;
-  private final SlotReader streams;
-  private final DueTimes dues;
+  private final SlotReader slotReader;
+  private final DueTimes dueTimes;
   private final DeferredSearches searches;
-  private final JobLocks holds;
-  private final DispatchRules judge;
-  private final CommandSender outbox;
+  private final JobLocks jobLocks;
+  private final DispatchRules rules;
+  private final CommandSender commandSender;
   private final DeliveryFence fence;
   private final FenceTokens tokens;
   private final DispatchEntries entries;
   private final NamespaceLimiter namespaces;
-  private final CallLimiter places;
-  private final SpilledEntries leftovers;
+  private final CallLimiter callLimiter;
+  private final SpilledEntries spilled;
   private final CallTracker calls;
   private final QueueGate gate;
   private final FastHosts fastHosts = new FastHosts();
@@ -69,44 +69,44 @@ public final class DueEntryProcessor {
   public DueEntryProcessor(
       SchedulerOptions options,
       JobStore.Reader reader,
-      SlotReader streams,
-      DueTimes dues,
+      SlotReader slotReader,
+      DueTimes dueTimes,
       DeferredSearches searches,
-      JobLocks holds,
+      JobLocks jobLocks,
       DeliveryFence fence,
-      CommandSender outbox,
+      CommandSender commandSender,
       CallTracker calls) {
     this.reader = reader;
-    this.streams = streams;
-    this.dues = dues;
+    this.slotReader = slotReader;
+    this.dueTimes = dueTimes;
     this.searches = searches;
-    this.holds = holds;
-    this.judge = new DispatchRules(reader, dues, holds, fence.log());
-    this.outbox = outbox;
+    this.jobLocks = jobLocks;
+    this.rules = new DispatchRules(reader, dueTimes, jobLocks, fence.log());
+    this.commandSender = commandSender;
     this.fence = fence;
-    this.tokens = new FenceTokens(fence.log(), outbox);
+    this.tokens = new FenceTokens(fence.log(), commandSender);
     this.namespaces = new NamespaceLimiter(reader.namespaces());
-    this.places = new CallLimiter(options, namespaces);
-    this.entries = new DispatchEntries(options, streams, places, searches);
-    this.leftovers = new SpilledEntries(options, streams, entries, places, searches);
+    this.callLimiter = new CallLimiter(options, namespaces);
+    this.entries = new DispatchEntries(options, slotReader, callLimiter, searches);
+    this.spilled = new SpilledEntries(options, slotReader, entries, callLimiter, searches);
     this.calls = calls;
     this.gate = new QueueGate(reader.queues());
   }
 
   /// Starts a new epoch. Jobs that were stored after `since` are unknown to earlier leaders.
   void lead(Instant since) {
-    judge.lead(since);
+    rules.lead(since);
   }
 
   /// Notes that calls can start from `now` on.
   void begin(Instant now) {
-    judge.begin(now);
+    rules.begin(now);
   }
 
   /// Forgets all entries. Calls in flight count against the limits until they end.
   void clear() {
     entries.clear();
-    leftovers.clear();
+    spilled.clear();
     calls.clear();
     gate.clear();
     fastHosts.clear();
@@ -121,10 +121,10 @@ public final class DueEntryProcessor {
   /// Forgets an entry that the log has settled or removed.
   void settled(SlotEntry entry) {
     gate.settled(entry);
-    entries.passOn(namespaces.settled(entry));
-    judge.settled(entry);
+    entries.offerPermit(namespaces.settled(entry));
+    rules.settled(entry);
     if (entries.remove(entry)) {
-      entries.passOn(places.admitted(entry));
+      entries.offerPermit(callLimiter.admitted(entry));
     }
     entries.unblock(entry);
     if (calls.settled(entry)) {
@@ -135,12 +135,12 @@ public final class DueEntryProcessor {
   /// Releases the permits of a call that has ended. They are also offered to other hosts, whose
   /// share grows with the number of free permits.
   void ended(InFlightAttempt flight) {
-    String namespace = places.leave(flight);
+    String namespace = callLimiter.leave(flight);
     entries.catchUp().ended(flight.entry());
-    entries.passOn(namespace);
-    entries.passOn(flight.host());
-    entries.passOn(places.next());
-    entries.passOn(places.nextNamespace());
+    entries.offerPermit(namespace);
+    entries.offerPermit(flight.host());
+    entries.offerPermit(callLimiter.next());
+    entries.offerPermit(callLimiter.nextNamespace());
   }
 
   /// Notes that the request of a call was written at `at`.
@@ -154,7 +154,7 @@ public final class DueEntryProcessor {
     fastHosts.abandoned(flight.entry());
     gate.ended(flight.entry());
     if (calls.withheld(flight)) {
-      judge.withheld(flight.entry());
+      rules.withheld(flight.entry());
       entries.schedule(flight.entry());
     }
   }
@@ -165,7 +165,7 @@ public final class DueEntryProcessor {
     gate.ended(flight.entry());
     if (calls.lost(flight)) {
       tokens.lost(flight);
-      judge.lost(flight.entry(), now);
+      rules.lost(flight.entry(), now);
       entries.schedule(flight.entry());
     }
   }
@@ -174,7 +174,7 @@ public final class DueEntryProcessor {
   void record(InFlightAttempt flight, Command.RecordAttempt attempt) {
     fastHosts.completed(flight.entry(), attempt.attempt().result().responseTime());
     gate.ended(flight.entry());
-    if (calls.isUnderWay(flight.entry())) {
+    if (calls.isInFlight(flight.entry())) {
       entries.settle(flight.entry());
       calls.record(flight, attempt);
     }
@@ -187,18 +187,18 @@ public final class DueEntryProcessor {
   /// Called when the job of an entry changes.
   void changed(SlotEntry entry) {
     entries.changed(entry);
-    leftovers.changed(entry);
+    spilled.changed(entry);
   }
 
   /// Called when namespace limits change.
   void namespacesChanged() {
-    namespaces.refresh().forEach(entries::hasten);
-    entries.passOn(places.nextNamespace());
+    namespaces.refresh().forEach(entries::endDelay);
+    entries.offerPermit(callLimiter.nextNamespace());
   }
 
   /// Releases the lock of a command that the log has settled.
   void released(Command command) {
-    holds.release(command);
+    jobLocks.release(command);
     entries.unlock();
   }
 
@@ -213,19 +213,19 @@ public final class DueEntryProcessor {
   /// waiting or a limit is reached. In the latter case, the end of a call triggers the next step.
   @Nullable Instant start(Instant now, long epoch) {
     fastHosts.step(now);
-    for (int judged = 0; places.isFree(); judged++) {
+    for (int evaluated = 0; callLimiter.isFree(); evaluated++) {
       entries.refill(now);
       if (!entries.isDue(now)) {
-        return DispatchEntries.earliest(entries.nextAt(now), leftovers.step(now));
+        return DispatchEntries.earliest(entries.nextAt(now), spilled.step(now));
       }
       if (!fence.isOpen(epoch) || !tokens.isReady()) {
-        return now.plus(FENCED);
+        return now.plus(FENCE_POLL);
       }
-      if (judged == AT_ONCE) {
+      if (evaluated == MAX_ENTRIES_PER_STEP) {
         return now;
       }
-      if (outbox.isBusy() && !entries.isPunctual(now)) {
-        return DispatchEntries.earliest(now.plus(BUSY), entries.first());
+      if (commandSender.isBusy() && !entries.hasOnTimeDue(now)) {
+        return DispatchEntries.earliest(now.plus(BUSY_LOG_POLL), entries.first());
       }
       start(entries.next(now), now, epoch);
     }
@@ -233,27 +233,27 @@ public final class DueEntryProcessor {
   }
 
   private void start(DueQueue.Waiting due, Instant now, long epoch) {
-    String place = places.admitted(due.entry());
+    String scope = callLimiter.admitted(due.entry());
     String taken = null;
     try {
-      taken = starts(due, now, epoch);
+      taken = process(due, now, epoch);
     } catch (SearchDeferredException deferred) {
-      if (leftovers.keepsForSearch(due.entry(), deferred.job().namespace())) {
+      if (spilled.keepsForSearch(due.entry(), deferred.job().namespace())) {
         entries.awaitSearch(due.entry(), deferred);
       }
     }
-    if (place != null && !place.equals(taken)) {
-      entries.passOn(place);
+    if (scope != null && !scope.equals(taken)) {
+      entries.offerPermit(scope);
     }
   }
 
   /// Evaluates an entry and acts on the decision. Returns the host that is called, or null if no
   /// call starts. If the job was replaced while it waited for a permit, this can be a different
   /// host.
-  private @Nullable String starts(DueQueue.Waiting due, Instant now, long epoch) {
+  private @Nullable String process(DueQueue.Waiting due, Instant now, long epoch) {
     SlotEntry entry = due.entry();
     Job job = due.job() != null ? due.job() : reader.job(entry.job());
-    Grant grant = streams.grant(entry.slot());
+    Grant grant = slotReader.grant(entry.slot());
     if (job == null || grant == null) {
       settled(entry);
       return null;
@@ -268,25 +268,26 @@ public final class DueEntryProcessor {
       entries.lock(entry);
       return null;
     }
-    long index = dues.index();
+    long index = dueTimes.index();
     Standing standing = gate.standing(entry, job);
     QueueTicket ticket = standing == null ? null : standing.ticket();
-    DispatchDecision intent = judge.judge(entry, job, grant, ticket, now);
-    if (intent instanceof DispatchDecision.Wait
+    DispatchDecision decision = rules.evaluate(entry, job, grant, ticket, now);
+    if (decision instanceof DispatchDecision.Wait
         && ticket != null
         && ticket.stage() == QueueTicket.Stage.UP) {
       // Earlier occurrences may be waiting for the queue capacity that this one holds, so it waits
       // only for calls in flight.
-      intent = calls.isBusyBeside(entry, job) ? intent : new DispatchDecision.Deliver();
+      decision = calls.hasOtherCallInFlight(entry, job) ? decision : new DispatchDecision.Deliver();
     }
-    boolean goes =
-        intent instanceof DispatchDecision.Deliver || intent instanceof DispatchDecision.CatchUp;
-    if (goes && standing != null && !QueueGate.isUp(standing, job, now)) {
+    boolean delivers =
+        decision instanceof DispatchDecision.Deliver
+            || decision instanceof DispatchDecision.CatchUp;
+    if (delivers && standing != null && !QueueGate.isUp(standing, job, now)) {
       lineUp(entry, job, grant, index);
-    } else if (goes && !job.spec().target().isCalled()) {
+    } else if (delivers && !job.spec().target().isCalled()) {
       complete(entry, job, grant, index);
-    } else if (goes
-        && (intent instanceof DispatchDecision.Deliver || entries.catchUp().isLetGo(entry))) {
+    } else if (delivers
+        && (decision instanceof DispatchDecision.Deliver || entries.catchUp().isReleased(entry))) {
       Instant start =
           calls.canDeliver(job) ? gate.start(standing, entry, now) : now.plus(KEY_MISSING);
       start = start.isAfter(now) ? start : namespaces.start(job, entry, now);
@@ -309,24 +310,24 @@ public final class DueEntryProcessor {
               QueueGate.isPaced(standing));
       return deliver(flight, grant, now);
     } else {
-      put(intent, entry, job, grant, index);
+      applyDecision(decision, entry, job, grant, index);
     }
     return null;
   }
 
   private void lineUp(SlotEntry entry, Job job, Grant grant, long index) {
-    if (holds.isHeld(job.id())) {
+    if (jobLocks.isHeld(job.id())) {
       // The overlap policy isn't checked again later, so it must see a pending trigger.
       entries.lock(entry);
       return;
     }
-    Instant next = judge.next(job, entry);
+    Instant next = rules.next(job, entry);
     decide(entry, job, index, new Command.LineUp(entry, grant.fence(), next), next);
   }
 
   /// Completes the occurrence of a job without a URL, which makes no call.
   private void complete(SlotEntry entry, Job job, Grant grant, long index) {
-    Instant next = judge.next(job, entry);
+    Instant next = rules.next(job, entry);
     Command end =
         new Command.SkipOccurrences(entry, grant.fence(), List.of(), Outcome.COMPLETED, null, next);
     decide(entry, job, index, end, next);
@@ -334,10 +335,11 @@ public final class DueEntryProcessor {
 
   /// Carries out a decision other than a call.
   ///
-  /// @param index the log index from before `intent` was computed; see [DueTimes#reckoned]
-  private void put(DispatchDecision intent, SlotEntry entry, Job job, Grant grant, long index) {
+  /// @param index the log index from before `decision` was computed; see [DueTimes#reckoned]
+  private void applyDecision(
+      DispatchDecision decision, SlotEntry entry, Job job, Grant grant, long index) {
     long fence = grant.fence();
-    switch (intent) {
+    switch (decision) {
       case DispatchDecision.Skip(var others, var outcome, var reason, var next) -> {
         Command skip = new Command.SkipOccurrences(entry, fence, others, outcome, reason, next);
         decide(entry, job, index, skip, next);
@@ -352,7 +354,7 @@ public final class DueEntryProcessor {
       }
       case DispatchDecision.CatchUp(boolean isPaced) -> {
         String host = host(job);
-        if (leftovers.keeps(entry, host)) {
+        if (spilled.keeps(entry, host)) {
           entries.catchUp(entry, host, isPaced);
         }
       }
@@ -368,29 +370,29 @@ public final class DueEntryProcessor {
       SlotEntry entry, Job job, long index, Command command, @Nullable Instant next) {
     entries.settle(entry);
     deciding.add(entry);
-    outbox.send(dues.reckoned(index, job.spec(), command));
+    commandSender.send(dueTimes.reckoned(index, job.spec(), command));
     if (UnknownZones.stays(entry.due(), next)) {
-      outbox.send(UnknownZones.pause(job));
+      commandSender.send(UnknownZones.pause(job));
     }
   }
 
   /// Aborts the calls of the job's earlier occurrences, and ends those without a call through the
   /// log. An aborted call is ended by its own record, so its attempt appears in the ledger.
   private void endEarlier(SlotEntry entry, Job job, long fence, String reason) {
-    List<SlotEntry> earlier = judge.replacedBy(entry, job);
+    List<SlotEntry> earlier = rules.replacedBy(entry, job);
     earlier.forEach(each -> calls.replace(each, reason));
-    if (!earlier.stream().allMatch(calls::isUnderWay)) {
-      outbox.send(new Command.ReplaceOccurrences(job.id(), entry, fence, List.of(), reason));
+    if (!earlier.stream().allMatch(calls::isInFlight)) {
+      commandSender.send(new Command.ReplaceOccurrences(job.id(), entry, fence, List.of(), reason));
     }
   }
 
   private @Nullable String deliver(InFlightAttempt flight, Grant grant, Instant now) {
     SlotEntry entry = flight.entry();
     Invariant.check(!now.isBefore(entry.at()), "a call started before its scheduled time", entry);
-    String full = places.enter(flight);
+    String full = callLimiter.enter(flight);
     if (full != null) {
-      if (leftovers.keeps(entry, full)) {
-        entries.awaitPlace(entry, full);
+      if (spilled.keeps(entry, full)) {
+        entries.awaitPermit(entry, full);
       }
       return null;
     }
@@ -401,10 +403,10 @@ public final class DueEntryProcessor {
     entries.start(entry);
     gate.started(flight, now);
     fastHosts.started(entry, flight.host());
-    String namespace = namespaces.place(flight.job());
+    String namespace = namespaces.scopeOf(flight.job());
     if (namespace != null) {
       namespaces.started(namespace, entry, now);
-      entries.passOn(namespace);
+      entries.offerPermit(namespace);
     }
     return flight.host();
   }
@@ -413,11 +415,11 @@ public final class DueEntryProcessor {
   private boolean startCall(InFlightAttempt flight, Grant grant) {
     boolean started = false;
     try {
-      started = calls.start(flight, grant, streams.trace(flight.entry().slot()));
+      started = calls.start(flight, grant, slotReader.trace(flight.entry().slot()));
       return started;
     } finally {
       if (!started) {
-        var _ = places.leave(flight);
+        var _ = callLimiter.leave(flight);
       }
     }
   }
@@ -432,12 +434,12 @@ public final class DueEntryProcessor {
   }
 
   int inFlight() {
-    return places.inFlight();
+    return callLimiter.inFlight();
   }
 
-  /// Returns whether at least `many` on-time entries are due.
-  boolean hasDue(int many, Instant now) {
-    return entries.hasDue(many, now);
+  /// Returns whether at least `count` on-time entries are due.
+  boolean hasDue(int count, Instant now) {
+    return entries.hasDue(count, now);
   }
 
   /// Returns the number of entries in memory that haven't started.
@@ -448,9 +450,9 @@ public final class DueEntryProcessor {
   /// Returns when the oldest entry was due that waits for the cluster rather than for its receiver.
   @Nullable Instant firstReady() {
     Instant first = entries.first();
-    if (places.waiting() + entries.catchUp().waiting() > 0) {
+    if (callLimiter.waiting() + entries.catchUp().waiting() > 0) {
       for (String host : fastHosts.names()) {
-        first = DispatchEntries.earliest(first, places.oldestWaiting(host));
+        first = DispatchEntries.earliest(first, callLimiter.oldestWaiting(host));
         first = DispatchEntries.earliest(first, entries.catchUp().oldestUnpaced(host));
       }
     }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// budget; other jobs are read again when they are due.
 final class DueQueue {
   /// The size of a typical job: a URL and a few short fields.
-  private static final int USUAL = 256;
+  private static final int TYPICAL_JOB_BYTES = 256;
 
   private final long maxBytes;
   private final TreeMap<SlotEntry, Waiting> waiting = new TreeMap<>();
@@ -26,7 +26,7 @@ final class DueQueue {
 
   /// Returns by how much a job exceeds the typical size.
   static int bytes(Job job) {
-    return Math.max(0, job.spec().length() - USUAL);
+    return Math.max(0, job.spec().length() - TYPICAL_JOB_BYTES);
   }
 
   void add(SlotEntry entry, @Nullable Job job) {
@@ -47,10 +47,13 @@ final class DueQueue {
     return first.getValue();
   }
 
-  /// Returns whether at least `many` entries are due at `now`.
-  boolean hasDue(int many, Instant now) {
-    return waiting.size() >= many
-        && waiting.keySet().stream().skip(many - 1L).limit(1).noneMatch(it -> it.at().isAfter(now));
+  /// Returns whether at least `count` entries are due at `now`.
+  boolean hasDue(int count, Instant now) {
+    return waiting.size() >= count
+        && waiting.keySet().stream()
+            .skip(count - 1L)
+            .limit(1)
+            .noneMatch(it -> it.at().isAfter(now));
   }
 
   /// Returns whether the first entry is due at `now`.

@@ -28,13 +28,15 @@ final class FailureReporter {
 
   /// Logs a finished attempt if it is a final or persistent failure.
   void ended(InFlightAttempt flight, Attempt attempt, Verdict verdict, Instant now) {
-    if (verdict instanceof Verdict.Retry(Instant at) && isLasting(flight) && delays.takes(now)) {
+    if (verdict instanceof Verdict.Retry(Instant at)
+        && isLastQuickAttempt(flight)
+        && delays.tryAcquire(now)) {
       about("delivery-failing", flight, attempt, null)
           .with("next_attempt", at)
           .warn("an execution keeps failing and will be retried later");
     }
     if (verdict instanceof Verdict.Final(Outcome outcome, String reason) && isFailure(outcome)) {
-      if (failures.takes(now)) {
+      if (failures.tryAcquire(now)) {
         about("delivery-failed", flight, attempt, outcome)
             .with("reason", reason)
             .warn("an execution failed permanently");
@@ -44,7 +46,7 @@ final class FailureReporter {
 
   /// Logs that the server has paused a job.
   void paused(JobId job, @Nullable String reason, Instant now) {
-    if (pauses.takes(now)) {
+    if (pauses.tryAcquire(now)) {
       Event.of("job-paused").with("job", job.value()).warn(reason + ": the job is paused");
     }
   }
@@ -55,7 +57,7 @@ final class FailureReporter {
   }
 
   /// Returns whether this is the last quick attempt of a job that keeps retrying for longer.
-  private static boolean isLasting(InFlightAttempt flight) {
+  private static boolean isLastQuickAttempt(InFlightAttempt flight) {
     SlotEntry entry = flight.entry();
     return flight.job().spec().retry().isPatient()
         && entry.attempt() - entry.cause().before() == RetryPolicy.DEFAULT.maxAttempts();
@@ -89,8 +91,8 @@ final class FailureReporter {
     private final String summary;
     private final String message;
     private Instant begun = Instant.EPOCH;
-    private int told;
-    private long untold;
+    private int logged;
+    private long suppressed;
 
     Window(String summary, String message) {
       this.summary = summary;
@@ -98,16 +100,16 @@ final class FailureReporter {
     }
 
     /// Returns whether another event may be logged individually; if not, counts it.
-    boolean takes(Instant now) {
+    boolean tryAcquire(Instant now) {
       step(now);
-      if (told == 0) {
+      if (logged == 0) {
         begun = now;
       }
-      if (told < LINES) {
-        told++;
+      if (logged < LINES) {
+        logged++;
         return true;
       }
-      untold++;
+      suppressed++;
       return false;
     }
 
@@ -116,11 +118,11 @@ final class FailureReporter {
       if (!begun.isAfter(now) && now.isBefore(begun.plus(LENGTH))) {
         return;
       }
-      if (untold > 0) {
-        Event.of(summary).with("count", untold).warn(message);
+      if (suppressed > 0) {
+        Event.of(summary).with("count", suppressed).warn(message);
       }
-      told = 0;
-      untold = 0;
+      logged = 0;
+      suppressed = 0;
     }
   }
 }

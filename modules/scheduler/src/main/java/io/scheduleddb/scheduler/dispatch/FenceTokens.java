@@ -21,12 +21,12 @@ final class FenceTokens {
   private static final long NO_SLOT = -1;
 
   private final AppliedLog log;
-  private final CommandSender outbox;
+  private final CommandSender commandSender;
   private long lastLost = -1;
 
-  FenceTokens(AppliedLog log, CommandSender outbox) {
+  FenceTokens(AppliedLog log, CommandSender commandSender) {
     this.log = log;
-    this.outbox = outbox;
+    this.commandSender = commandSender;
   }
 
   /// Returns whether [#next] is higher than the value of every lost call.
@@ -47,7 +47,7 @@ final class FenceTokens {
   void lost(InFlightAttempt flight) {
     if (flight.fence() == log.index() && isReady()) {
       lastLost = flight.fence();
-      outbox.send(new Command.CloseSlot(NO_SLOT, flight.epoch()));
+      commandSender.send(new Command.CloseSlot(NO_SLOT, flight.epoch()));
     }
   }
 }

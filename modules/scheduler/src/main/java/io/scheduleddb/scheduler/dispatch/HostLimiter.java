@@ -22,16 +22,16 @@ import org.jspecify.annotations.Nullable;
 /// hosts can together use four fifths of the permits, and many hosts can use more.
 final class HostLimiter {
   /// With fewer active hosts than this, each gets a multiple of the free permits.
-  private static final int MANY = 4;
+  private static final int MANY_HOSTS = 4;
 
   /// How many hosts [#next] checks for a free permit.
-  private static final int LOOKS = 8;
+  private static final int MAX_HOSTS_CHECKED = 8;
 
   private final ToIntFunction<String> limits;
   private final Map<String, Host> hosts = new HashMap<>();
 
   /// The hosts that have waiting entries, in round-robin order.
-  private final SequencedSet<String> wanted = new LinkedHashSet<>();
+  private final SequencedSet<String> waitingHosts = new LinkedHashSet<>();
 
   private int waiting;
 
@@ -65,16 +65,16 @@ final class HostLimiter {
   }
 
   private boolean hasRoom(String host, Host at, int free) {
-    int share = Math.max(1, MANY / Math.max(1, hosts.size()));
+    int share = Math.max(1, MANY_HOSTS / Math.max(1, hosts.size()));
     return at.inFlight < Math.min(limits.applyAsInt(host), (long) share * free);
   }
 
   /// Returns a host that has waiting entries and a free permit, or null if there is none among the
   /// next few.
   @Nullable String next(int free) {
-    for (int looks = Math.min(LOOKS, wanted.size()); looks > 0; looks--) {
-      String host = wanted.removeFirst();
-      wanted.addLast(host);
+    for (int looks = Math.min(MAX_HOSTS_CHECKED, waitingHosts.size()); looks > 0; looks--) {
+      String host = waitingHosts.removeFirst();
+      waitingHosts.addLast(host);
       if (hasRoom(host, Objects.requireNonNull(hosts.get(host)), free)) {
         return host;
       }
@@ -85,7 +85,7 @@ final class HostLimiter {
   /// Queues an entry for a permit of `host`.
   void park(String host, SlotEntry entry) {
     hosts.computeIfAbsent(host, _ -> new Host()).queue.add(entry);
-    wanted.add(host);
+    waitingHosts.add(host);
     waiting++;
   }
 
@@ -112,7 +112,7 @@ final class HostLimiter {
     if (at != null && next != null) {
       waiting--;
       if (at.queue.isEmpty()) {
-        wanted.remove(host);
+        waitingHosts.remove(host);
       }
       forgetIfIdle(host, at);
     }
@@ -140,7 +140,7 @@ final class HostLimiter {
   void forgetWaiting() {
     hosts.values().forEach(host -> host.queue.clear());
     hosts.values().removeIf(host -> host.inFlight == 0);
-    wanted.clear();
+    waitingHosts.clear();
     waiting = 0;
   }
 }

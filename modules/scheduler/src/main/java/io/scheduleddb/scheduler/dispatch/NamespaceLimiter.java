@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// wait for a permit, like the entries that exceed the concurrency limit.
 final class NamespaceLimiter {
   /// The maximum number of entries per namespace that are given a start time.
-  private static final int NEXT = 256;
+  private static final int MAX_TIMED_ENTRIES = 256;
 
   /// Distinguishes a namespace from a host, which never contains a space.
   private static final String PREFIX = "namespace ";
@@ -30,14 +30,14 @@ final class NamespaceLimiter {
   private static final int PAGE = 1_000;
 
   private final NamespaceStore.Reader store;
-  private final HostLimiter places = new HostLimiter(this::limit);
+  private final HostLimiter permits = new HostLimiter(this::limit);
   private final RateLimiter rates = new RateLimiter();
-  private final Map<Call, String> underWay = new HashMap<>();
+  private final Map<Call, String> inFlight = new HashMap<>();
 
   /// The entries that have a start time, with their scopes, and their number per scope.
-  private final Map<SlotEntry, String> next = new HashMap<>();
+  private final Map<SlotEntry, String> timed = new HashMap<>();
 
-  private final Map<String, Integer> crowds = new HashMap<>();
+  private final Map<String, Integer> timedCounts = new HashMap<>();
   private Map<String, Quota> quotas = Map.of();
 
   /// Identifies a call. Two calls of different epochs can be in flight for the same entry.
@@ -64,93 +64,93 @@ final class NamespaceLimiter {
       page = store.namespaces(page.getLast().name().value(), PAGE);
     }
     quotas = all;
-    List<SlotEntry> waiting = List.copyOf(next.keySet());
+    List<SlotEntry> waiting = List.copyOf(timed.keySet());
     waiting.forEach(rates::settled);
-    next.clear();
-    crowds.clear();
+    timed.clear();
+    timedCounts.clear();
     return waiting;
   }
 
-  static boolean isNamespace(String place) {
-    return place.startsWith(PREFIX);
+  static boolean isNamespace(String scope) {
+    return scope.startsWith(PREFIX);
   }
 
   /// Returns the scope of a job's namespace, or null if the namespace doesn't limit calls.
-  @Nullable String place(Job job) {
+  @Nullable String scopeOf(Job job) {
     if (quotas.isEmpty()) {
       return null;
     }
-    String place = PREFIX + job.id().namespace();
-    return quotas.containsKey(place) ? place : null;
+    String scope = PREFIX + job.id().namespace();
+    return quotas.containsKey(scope) ? scope : null;
   }
 
   /// Returns the permits and waiting entries, which work as they do for hosts.
-  HostLimiter places() {
-    return places;
+  HostLimiter permits() {
+    return permits;
   }
 
-  private int limit(String place) {
-    Quota quota = quotas.get(place);
-    int most = quota == null || quota.concurrency() == 0 ? Integer.MAX_VALUE : quota.concurrency();
-    return isCrowded(place) ? 0 : most;
+  private int limit(String scope) {
+    Quota quota = quotas.get(scope);
+    int max = quota == null || quota.concurrency() == 0 ? Integer.MAX_VALUE : quota.concurrency();
+    return isTimedLimitReached(scope) ? 0 : max;
   }
 
-  private boolean isCrowded(String place) {
-    return crowds.getOrDefault(place, 0) >= NEXT;
+  private boolean isTimedLimitReached(String scope) {
+    return timedCounts.getOrDefault(scope, 0) >= MAX_TIMED_ENTRIES;
   }
 
   /// Returns when the rate limit of its namespace allows a call to start. If too many entries
   /// already have a start time, returns `now`, and the entry then waits for a permit.
   Instant start(Job job, SlotEntry entry, Instant now) {
-    String place = place(job);
-    Quota quota = place == null ? null : quotas.get(place);
+    String scope = scopeOf(job);
+    Quota quota = scope == null ? null : quotas.get(scope);
     Queue.Rate rate = quota == null ? null : quota.callRate();
-    if (place == null || rate == null) {
+    if (scope == null || rate == null) {
       return now;
     }
-    if (isCrowded(place) && !next.containsKey(entry)) {
+    if (isTimedLimitReached(scope) && !timed.containsKey(entry)) {
       return now;
     }
-    Instant start = rates.start(place, rate, entry, now);
+    Instant start = rates.start(scope, rate, entry, now);
     if (!start.isAfter(now)) {
       var _ = forget(entry);
-    } else if (next.put(entry, place) == null) {
-      crowds.merge(place, 1, Integer::sum);
+    } else if (timed.put(entry, scope) == null) {
+      timedCounts.merge(scope, 1, Integer::sum);
     }
     return start;
   }
 
   /// Drops the start time of an entry. Returns its scope, or null if it had no start time.
   private @Nullable String forget(SlotEntry entry) {
-    String place = next.remove(entry);
-    if (place != null) {
-      crowds.merge(place, -1, Integer::sum);
+    String scope = timed.remove(entry);
+    if (scope != null) {
+      timedCounts.merge(scope, -1, Integer::sum);
     }
-    return place;
+    return scope;
   }
 
   /// Acquires a permit for a call. Returns false if none is free.
-  boolean enter(String place, InFlightAttempt flight) {
-    boolean entered = places.enter(place, Integer.MAX_VALUE);
+  boolean enter(String scope, InFlightAttempt flight) {
+    boolean entered = permits.enter(scope, Integer.MAX_VALUE);
     if (entered) {
-      underWay.put(new Call(flight), place);
+      inFlight.put(new Call(flight), scope);
     }
     return entered;
   }
 
   /// Counts the start of a call against the rate limit.
-  void started(String place, SlotEntry entry, Instant now) {
-    rates.started(place, entry, now);
+  void started(String scope, SlotEntry entry, Instant now) {
+    rates.started(scope, entry, now);
   }
 
   /// Releases the permit of a call. Returns its scope, or null if it held none.
   @Nullable String leave(InFlightAttempt flight) {
     rates.ended(flight.entry());
-    String place = underWay.remove(new Call(flight));
-    if (place != null) {
-      places.leave(place);
+    String scope = inFlight.remove(new Call(flight));
+    if (scope != null) {
+      permits.leave(scope);
     }
-    return place;
+    return scope;
   }
 
   /// Forgets a settled entry. Returns the scope that now has room for another entry, if any.
@@ -161,7 +161,7 @@ final class NamespaceLimiter {
 
   /// Forgets the waiting entries. Calls in flight keep their permits until they end.
   void forgetWaiting() {
-    places.forgetWaiting();
+    permits.forgetWaiting();
     var _ = refresh();
     rates.clear();
   }

@@ -42,8 +42,8 @@ final class OnTimeQueue {
     return inOrder.isDue(now) || ahead.isDue(now);
   }
 
-  boolean hasDue(int many, Instant now) {
-    return inOrder.hasDue(many, now) || ahead.hasDue(many, now);
+  boolean hasDue(int count, Instant now) {
+    return inOrder.hasDue(count, now) || ahead.hasDue(count, now);
   }
 
   void remove(SlotEntry entry) {

@@ -49,7 +49,8 @@ public record SecretCourier(
     try {
       Target filled = filled(target, secrets::take);
       List<String> keys = signedBy == null ? List.of() : values(signedBy);
-      return courier.deliver(delivery.with(filled, keys), new Hiding(caller, secrets.taken()));
+      return courier.deliver(
+          delivery.with(filled, keys), new MaskingCaller(caller, secrets.taken()));
     } catch (ProblemException refusal) {
       fail(caller, refusal.problem().detail());
       return () -> {};
@@ -132,7 +133,7 @@ public record SecretCourier(
   }
 
   /// @param secrets the values that were sent
-  private record Hiding(Caller caller, List<String> secrets) implements Caller {
+  private record MaskingCaller(Caller caller, List<String> secrets) implements Caller {
     @Override
     public void ended(Attempt.Result result) {
       caller.ended(hidden(result));
@@ -180,8 +181,8 @@ public record SecretCourier(
   }
 
   @Override
-  public void drain(Duration patience) {
-    courier.drain(patience);
+  public void drain(Duration timeout) {
+    courier.drain(timeout);
   }
 
   @Override

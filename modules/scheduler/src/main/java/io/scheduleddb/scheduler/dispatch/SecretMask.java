@@ -11,7 +11,7 @@ final class SecretMask {
   private static final String HIDDEN = "***";
 
   /// Masking shorter matches would garble responses, and they reveal too little to guess a secret.
-  private static final int LEAST_HIDDEN = 4;
+  private static final int MIN_MATCH_LENGTH = 4;
 
   private static final HexFormat PERCENT_ENCODED = HexFormat.of().withPrefix("%");
 
@@ -47,7 +47,7 @@ final class SecretMask {
       }
       at += length == 0 ? Character.charCount(secret[found]) : length;
     }
-    return found < LEAST_HIDDEN ? start : at;
+    return found < MIN_MATCH_LENGTH ? start : at;
   }
 
   /// Returns the length of the possibly truncated escape of `character` at `at`, or 0 if there is

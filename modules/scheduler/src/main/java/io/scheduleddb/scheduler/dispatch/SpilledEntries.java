@@ -25,16 +25,16 @@ import org.jspecify.annotations.Nullable;
 final class SpilledEntries {
   /// The minimum delay between two scans. After a longer scan, the delay equals its duration, so
   /// scanning takes at most half of the time.
-  private static final Duration PAUSE = Duration.ofMillis(100);
+  private static final Duration MIN_SCAN_DELAY = Duration.ofMillis(100);
 
   /// Entries that wait for a background search are limited per namespace, like those of a host.
   private static final String SEARCHES = "searches ";
 
   private final DeferredSearches searches;
   private final SchedulerOptions options;
-  private final SlotReader streams;
+  private final SlotReader slotReader;
   private final DispatchEntries entries;
-  private final CallLimiter places;
+  private final CallLimiter callLimiter;
 
   /// The first spilled entry of each host. Any later entry may have been spilled, too.
   private final Map<String, SlotEntry> first = new HashMap<>();
@@ -48,15 +48,15 @@ final class SpilledEntries {
 
   SpilledEntries(
       SchedulerOptions options,
-      SlotReader streams,
+      SlotReader slotReader,
       DispatchEntries entries,
-      CallLimiter places,
+      CallLimiter callLimiter,
       DeferredSearches searches) {
     this.searches = searches;
     this.options = options;
-    this.streams = streams;
+    this.slotReader = slotReader;
     this.entries = entries;
-    this.places = places;
+    this.callLimiter = callLimiter;
   }
 
   /// Returns whether an entry may wait for `host` in memory. If not, spills it to the store.
@@ -79,7 +79,7 @@ final class SpilledEntries {
   }
 
   private int room(String host) {
-    int waiting = places.waiting() + entries.catchUp().waiting() + searches.size();
+    int waiting = callLimiter.waiting() + entries.catchUp().waiting() + searches.size();
     return options.maxBuffered() - waiting - waiting(host);
   }
 
@@ -87,12 +87,12 @@ final class SpilledEntries {
     if (host.startsWith(SEARCHES)) {
       return searches.size(new NamespaceName(host.substring(SEARCHES.length())));
     }
-    return places.waiting(host) + entries.catchUp().waiting(host);
+    return callLimiter.waiting(host) + entries.catchUp().waiting(host);
   }
 
   /// Takes back a spilled entry whose job has changed, because it may have a different host now.
   void changed(SlotEntry entry) {
-    if (!first.isEmpty() && !entries.isHeld(entry) && streams.passed(entry)) {
+    if (!first.isEmpty() && !entries.isHeld(entry) && slotReader.passed(entry)) {
       entries.take(entry, null);
     }
   }
@@ -111,7 +111,7 @@ final class SpilledEntries {
     }
     read(now);
     Duration reading = Duration.between(begun, now);
-    next = now.plus(reading.compareTo(PAUSE) > 0 ? reading : PAUSE);
+    next = now.plus(reading.compareTo(MIN_SCAN_DELAY) > 0 ? reading : MIN_SCAN_DELAY);
     return wanted.isEmpty() ? next : now;
   }
 
@@ -139,9 +139,9 @@ final class SpilledEntries {
 
   private void read(Instant now) {
     List<DueJob> page =
-        cursor == null ? List.of() : streams.reread(cursor, options.maxInFlightBytes());
+        cursor == null ? List.of() : slotReader.reread(cursor, options.maxInFlightBytes());
     for (DueJob due : page) {
-      String host = place(due.job());
+      String host = scopeOf(due.job());
       Integer room = entries.isHeld(due.entry()) ? null : wanted.get(host);
       if (room != null && room == 0) {
         first.put(host, due.entry());
@@ -161,17 +161,18 @@ final class SpilledEntries {
   }
 
   /// Returns the scope under which a job's entries were spilled, among the scopes being read.
-  private String place(Job job) {
+  private String scopeOf(Job job) {
     String search = SEARCHES + job.id().namespace();
     Target target = job.spec().target();
     // A job without a URL waits for no host.
     return wanted.containsKey(search)
         ? search
-        : places.place(job, target.isCalled() ? HostLimiter.host(target.url()) : "", wanted);
+        : callLimiter.scopeOf(job, target.isCalled() ? HostLimiter.host(target.url()) : "", wanted);
   }
 
   private void keepSlots() {
-    streams.keep(first.values().stream().mapToLong(SlotEntry::slot).min().orElse(Long.MAX_VALUE));
+    slotReader.keep(
+        first.values().stream().mapToLong(SlotEntry::slot).min().orElse(Long.MAX_VALUE));
   }
 
   void clear() {

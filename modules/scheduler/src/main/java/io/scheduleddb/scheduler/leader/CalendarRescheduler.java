@@ -41,12 +41,12 @@ public final class CalendarRescheduler {
   private static final int MAX_SINGLES = 4_096;
 
   /// When to check single jobs again that couldn't be moved, usually because a call is starting.
-  private static final Duration PAUSE = Duration.ofMillis(100);
+  private static final Duration RECHECK_DELAY = Duration.ofMillis(100);
 
   private final JobStore.Reader reader;
-  private final DueTimes dues;
+  private final DueTimes dueTimes;
   private final DeferredSearches searches;
-  private final CommandSender outbox;
+  private final CommandSender commandSender;
   private final Queue<Check> ready = new ArrayDeque<>();
   private final Map<NamespaceName, Page> pages = new LinkedHashMap<>();
 
@@ -80,11 +80,14 @@ public final class CalendarRescheduler {
   private record Check(long job, @Nullable Page page) {}
 
   public CalendarRescheduler(
-      JobStore.Reader reader, DueTimes dues, DeferredSearches searches, CommandSender outbox) {
+      JobStore.Reader reader,
+      DueTimes dueTimes,
+      DeferredSearches searches,
+      CommandSender commandSender) {
     this.reader = reader;
-    this.dues = dues;
+    this.dueTimes = dueTimes;
     this.searches = searches;
-    this.outbox = outbox;
+    this.commandSender = commandSender;
   }
 
   /// Forgets all work in progress: a new epoch begins with what the store has.
@@ -94,17 +97,17 @@ public final class CalendarRescheduler {
     singles.clear();
     sent.clear();
     singlesReadAt = Instant.MIN;
-    look();
+    requestScan();
   }
 
   /// Notes that the store may have new work.
-  public void look() {
+  public void requestScan() {
     scanAgain = true;
     singlesAt = Instant.MIN;
   }
 
   /// Handles the log's reply to a command. It refuses to move a job that has changed since.
-  public void answered(Command command, Reply reply) {
+  public void replied(Command command, Reply reply) {
     if (command instanceof Command.FollowCalendar) {
       scanAgain |= pages.values().removeIf(page -> page.open == 0 && page.progress.equals(command));
       return;
@@ -137,8 +140,8 @@ public final class CalendarRescheduler {
     if (singlesAt == null) {
       return;
     }
-    if (!now.isBefore(singlesReadAt) && now.isBefore(singlesReadAt.plus(PAUSE))) {
-      singlesAt = singlesReadAt.plus(PAUSE);
+    if (!now.isBefore(singlesReadAt) && now.isBefore(singlesReadAt.plus(RECHECK_DELAY))) {
+      singlesAt = singlesReadAt.plus(RECHECK_DELAY);
       return;
     }
     singlesAt = null;
@@ -185,13 +188,13 @@ public final class CalendarRescheduler {
     pages.put(NamespaceName.of(change.calendar()), page);
     users.forEach(job -> ready.add(new Check(job, page)));
     if (users.isEmpty()) {
-      outbox.send(page.progress);
+      commandSender.send(page.progress);
     }
   }
 
   private void check(Check check, Instant now) {
     Job job = reader.job(check.job);
-    long index = dues.index();
+    long index = dueTimes.index();
     Instant next;
     try {
       next = job == null ? null : next(job, now);
@@ -201,9 +204,9 @@ public final class CalendarRescheduler {
     }
     searches.release(check);
     if (job != null && (check.page == null || !Objects.equals(next, job.nextDue()))) {
-      Command move = dues.move(index, job, next);
+      Command move = dueTimes.move(index, job, next);
       sent.computeIfAbsent(move, _ -> new ArrayList<>(1)).add(check);
-      outbox.send(move);
+      commandSender.send(move);
     } else {
       finish(check);
     }
@@ -214,7 +217,7 @@ public final class CalendarRescheduler {
       singles.remove(check.job);
       singlesAt = Instant.MIN;
     } else if (--check.page.open == 0) {
-      outbox.send(check.page.progress);
+      commandSender.send(check.page.progress);
     }
   }
 
@@ -222,18 +225,18 @@ public final class CalendarRescheduler {
   private @Nullable Instant next(Job job, Instant now) {
     Instant pending = job.nextDue();
     boolean over = job.status().isFinal() && job.status() != JobStatus.COMPLETED;
-    long most = job.spec().bounds().maxOccurrences();
-    boolean used = pending == null && most > 0 && job.occurrences() >= most;
+    long max = job.spec().bounds().maxOccurrences();
+    boolean used = pending == null && max > 0 && job.occurrences() >= max;
     boolean comes = pending != null && !pending.isAfter(now);
     if (over || used || comes || !job.spec().schedule().recurring()) {
       return pending;
     }
     try {
-      if (dues.isFirstRun(job.spec(), pending)
-          && dues.exclusion(job.spec(), Objects.requireNonNull(pending)) == null) {
+      if (dueTimes.isFirstRun(job.spec(), pending)
+          && dueTimes.exclusion(job.spec(), Objects.requireNonNull(pending)) == null) {
         return pending;
       }
-      return dues.free(job, now, reader);
+      return dueTimes.free(job, now, reader);
     } catch (ZoneRulesException e) {
       return pending;
     }

@@ -20,28 +20,28 @@ import org.jspecify.annotations.Nullable;
 /// command may be applied twice; the second time, it is stale and has no effect.
 public final class CommandSender {
   /// The delay before resending. The most likely cause of a failure is an election in progress.
-  private static final Duration PAUSE = Duration.ofMillis(100);
+  private static final Duration RESEND_DELAY = Duration.ofMillis(100);
 
   /// The minimum time between two warnings about resent commands.
-  private static final Duration SILENCE = Duration.ofSeconds(10);
+  private static final Duration WARNING_INTERVAL = Duration.ofSeconds(10);
 
   /// Roughly the number of commands in one log entry.
-  private static final int MANY = 1_024;
+  private static final int BUSY_THRESHOLD = 1_024;
 
   private final Replicator replicator;
   private final Inbox inbox;
   private final List<Command> unsent = new ArrayList<>();
   private final Queue<Command.SendNotices> refusedNotices = new ConcurrentLinkedQueue<>();
-  private final AtomicInteger unanswered = new AtomicInteger();
+  private final AtomicInteger inFlight = new AtomicInteger();
   private @Nullable Instant sendAgainAt;
   private long term;
   private boolean granting = true;
 
   /// Why the last command wasn't logged. Thousands can fail at once for the same reason.
-  private volatile @Nullable String trouble;
+  private volatile @Nullable String lastFailure;
 
-  private int untold;
-  private Instant toldAt = Instant.EPOCH;
+  private int unreported;
+  private Instant reportedAt = Instant.EPOCH;
 
   public CommandSender(Replicator replicator, Inbox inbox) {
     this.replicator = replicator;
@@ -51,24 +51,24 @@ public final class CommandSender {
   /// Returns whether so many commands are in flight that non-urgent work should wait. More commands
   /// would only queue up in the log, time out and be resent, which adds to the load.
   public boolean isBusy() {
-    return unanswered.get() >= MANY;
+    return inFlight.get() >= BUSY_THRESHOLD;
   }
 
   public void send(Command command) {
     long sentIn = term;
-    unanswered.incrementAndGet();
+    inFlight.incrementAndGet();
     // The reply arrives through the inbox.
     var _ =
         PinnedCommands.submit(replicator, command)
             .whenComplete((reply, failure) -> {
-              unanswered.decrementAndGet();
+              inFlight.decrementAndGet();
               if (failure instanceof ProblemException refusal) {
-                trouble = refusal.problem().detail();
+                lastFailure = refusal.problem().detail();
                 inbox.put(new Inbox.Message.Unsent(command, sentIn));
               } else if (failure != null) {
                 inbox.put(new Inbox.Message.Broken(command, failure));
               } else {
-                answered(command, reply);
+                replied(command, reply);
               }
             });
   }
@@ -79,17 +79,17 @@ public final class CommandSender {
   }
 
   /// Sends a command without resending it on failure. The caller repeats it or can do without it.
-  public void mention(Command command) {
+  public void sendOnce(Command command) {
     var _ = replicator.submit(command);
   }
 
-  private void answered(Command command, Reply reply) {
+  private void replied(Command command, Reply reply) {
     switch (command) {
       case Command.PurgeHistory purge when reply instanceof Reply.Done done ->
           inbox.put(new Inbox.Message.Purged(done.count(), done.count() >= purge.limit()));
       case Command.Reckoned reckoned when !(reckoned.command() instanceof Command.Conditional) ->
-          answered(reckoned.command(), reply);
-      case Command.Conditional(_, _, Command.PauseJob pause) -> answered(pause, reply);
+          replied(reckoned.command(), reply);
+      case Command.Conditional(_, _, Command.PauseJob pause) -> replied(pause, reply);
       case Command.Reckoned _, Command.Conditional _, Command.FollowCalendar _ ->
           inbox.put(new Inbox.Message.Rescheduled(command, reply));
       case Command.SkipOccurrences skip -> inbox.put(new Inbox.Message.Decided(skip.entry()));
@@ -113,7 +113,7 @@ public final class CommandSender {
   public void unsent(Command command, long sentIn, Instant now) {
     if (sentIn == term && (granting || !(command instanceof Command.GrantSlot))) {
       unsent.add(command);
-      sendAgainAt = now.plus(PAUSE);
+      sendAgainAt = now.plus(RESEND_DELAY);
     }
   }
 
@@ -123,27 +123,27 @@ public final class CommandSender {
   /// A resend time that is further away than the delay means that the clock went back.
   public @Nullable Instant sendAgain(Instant now) {
     boolean waits = sendAgainAt != null;
-    if (waits && (!now.isBefore(sendAgainAt) || now.plus(PAUSE).isBefore(sendAgainAt))) {
+    if (waits && (!now.isBefore(sendAgainAt) || now.plus(RESEND_DELAY).isBefore(sendAgainAt))) {
       List<Command> again = List.copyOf(unsent);
       forget();
       // A leader that is shutting down expects the log to refuse commands during the transfer.
       if (granting) {
-        tell(again.size(), now);
+        logResends(again.size(), now);
       }
       again.forEach(this::send);
     }
     return sendAgainAt;
   }
 
-  private void tell(int more, Instant now) {
-    untold += more;
-    if (now.isBefore(toldAt) || !now.isBefore(toldAt.plus(SILENCE))) {
+  private void logResends(int more, Instant now) {
+    unreported += more;
+    if (now.isBefore(reportedAt) || !now.isBefore(reportedAt.plus(WARNING_INTERVAL))) {
       Event.of("commands-sent-again")
-          .with("count", untold)
-          .with("reason", trouble)
+          .with("count", unreported)
+          .with("reason", lastFailure)
           .warn("the log did not accept the scheduler's commands; resending them");
-      toldAt = now;
-      untold = 0;
+      reportedAt = now;
+      unreported = 0;
     }
   }
 
@@ -154,7 +154,7 @@ public final class CommandSender {
 
   /// Stops resending grants because this node is shutting down. A grant that was logged after
   /// `ReleaseGrants` would never be released.
-  public void grantNoMore() {
+  public void stopGranting() {
     granting = false;
     unsent.removeIf(Command.GrantSlot.class::isInstance);
   }

@@ -16,15 +16,15 @@ public record LeaderTasks(
   public static LeaderTasks of(
       SchedulerOptions options,
       JobStore.Reader reader,
-      DueTimes dues,
+      DueTimes dueTimes,
       DeferredSearches searches,
-      CommandSender outbox,
+      CommandSender commandSender,
       Capacity capacity) {
     return new LeaderTasks(
-        new CalendarRescheduler(reader, dues, searches, outbox),
-        new QueueReleaser(reader, outbox),
-        new PauseTimer(reader, outbox),
-        new NoticeSender(reader, outbox, options, capacity),
+        new CalendarRescheduler(reader, dueTimes, searches, commandSender),
+        new QueueReleaser(reader, commandSender),
+        new PauseTimer(reader, commandSender),
+        new NoticeSender(reader, commandSender, options, capacity),
         new DeliveryPauseWatch(reader));
   }
 }

@@ -52,7 +52,7 @@ record NoticeJobFactory(JobStore.Reader reader, @Nullable String publicUrl, bool
       new RetryPolicy(
           20, Duration.ofSeconds(1), 2, Duration.ofMinutes(10), true, Duration.ofHours(2));
 
-  private static final int NAMED = 10;
+  private static final int MAX_JOBS_IN_DIGEST = 10;
 
   /// Returns the job for one notification, or null if the job that it reports on no longer exists.
   Command.@Nullable CreateJob create(Notice notice, Instant now) {
@@ -100,7 +100,7 @@ record NoticeJobFactory(JobStore.Reader reader, @Nullable String publicUrl, bool
   Command.CreateJob digest(List<Notice> first, Waiting all, Instant now) {
     Set<String> ids = new LinkedHashSet<>();
     for (Notice notice : first) {
-      Job job = ids.size() < NAMED ? reader.job(notice.place().job()) : null;
+      Job job = ids.size() < MAX_JOBS_IN_DIGEST ? reader.job(notice.place().job()) : null;
       if (job != null) {
         ids.add(job.id().name());
       }

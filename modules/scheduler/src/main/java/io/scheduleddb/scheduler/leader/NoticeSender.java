@@ -24,27 +24,27 @@ import org.jspecify.annotations.Nullable;
 /// Turns pending notifications into jobs that deliver them.
 ///
 /// A receiver that is down makes thousands of jobs fail. Each URL therefore gets the first
-/// [#ONE_BY_ONE] failure notifications of a minute individually, and the rest as one digest at the
-/// end of that minute. Completion notifications are always sent individually. The exception is a
-/// namespace that is at a limit: all of its notifications go through one overflow job, as a digest
-/// per recipient ([NoticeLimits]).
+/// [#MAX_INDIVIDUAL] failure notifications of a minute individually, and the rest as one digest at
+/// the end of that minute. Completion notifications are always sent individually. The exception is
+/// a namespace that is at a limit: all of its notifications go through one overflow job, as a
+/// digest per recipient ([NoticeLimits]).
 public final class NoticeSender {
-  static final int ONE_BY_ONE = 10;
+  static final int MAX_INDIVIDUAL = 10;
   static final Duration WINDOW = Duration.ofMinutes(1);
 
   /// The number of recipients per step, and the maximum number of notifications per command.
-  private static final int AT_ONCE = 100;
+  private static final int BATCH_SIZE = 100;
 
   /// How soon to check again while the log hasn't applied the last command.
-  private static final Duration BUSY = Duration.ofMillis(50);
+  private static final Duration APPLY_POLL = Duration.ofMillis(50);
 
   /// How soon to look again at notifications that are held at a limit.
-  private static final Duration HELD = Duration.ofSeconds(1);
+  private static final Duration LIMIT_POLL = Duration.ofSeconds(1);
 
   private static final Duration NEXT_PAGE = Duration.ofMillis(5);
 
   private final JobStore.Reader reader;
-  private final CommandSender outbox;
+  private final CommandSender commandSender;
   private final SchedulerOptions.Notices options;
   private final NoticeJobFactory jobs;
   private final NoticeJobFactory overflowJobs;
@@ -64,16 +64,19 @@ public final class NoticeSender {
   private Instant next = Instant.MIN;
 
   /// The number of failure notifications that a URL has received individually since `begun`.
-  private record Window(Instant begun, int told) {
+  private record Window(Instant begun, int delivered) {
     boolean isOver(Instant now) {
       return now.isBefore(begun) || !now.isBefore(begun.plus(WINDOW));
     }
   }
 
   public NoticeSender(
-      JobStore.Reader reader, CommandSender outbox, SchedulerOptions options, Capacity capacity) {
+      JobStore.Reader reader,
+      CommandSender commandSender,
+      SchedulerOptions options,
+      Capacity capacity) {
     this.reader = reader;
-    this.outbox = outbox;
+    this.commandSender = commandSender;
     this.options = options.defaults().notices();
     this.jobs = new NoticeJobFactory(reader, this.options.publicUrl(), false);
     this.overflowJobs = new NoticeJobFactory(reader, this.options.publicUrl(), true);
@@ -90,24 +93,26 @@ public final class NoticeSender {
   }
 
   /// Notes that the store may have new notifications.
-  public void look() {
+  public void requestScan() {
     next = Instant.MIN;
   }
 
   /// Replicates this node's default notification settings. The log refuses the command until all
   /// nodes support notifications, so this must be called periodically.
-  public void mentionDefaults() {
+  public void replicateDefaults() {
     if (!reader.notices().defaults().equals(options.defaults())) {
-      outbox.mention(new Command.SetDefaultNotices(options.defaults()));
+      commandSender.sendOnce(new Command.SetDefaultNotices(options.defaults()));
     }
   }
 
   /// Takes back the commands that a quota has refused; their notifications are still stored.
   private void takeRefusals(Instant now) {
-    for (var send = outbox.pollRefusedNotices(); send != null; send = outbox.pollRefusedNotices()) {
+    for (var send = commandSender.pollRefusedNotices();
+        send != null;
+        send = commandSender.pollRefusedNotices()) {
       if (sent.remove(Recipient.of(send.last()), send.last())) {
         limits.refused(send.jobs().getFirst().spec().id().namespace(), now);
-        look();
+        requestScan();
       }
     }
   }
@@ -124,14 +129,14 @@ public final class NoticeSender {
       seen.clear();
       limits.beginPass(now);
     }
-    List<Recipient> page = reader.notices().recipients(cursor, AT_ONCE);
+    List<Recipient> page = reader.notices().recipients(cursor, BATCH_SIZE);
     JobNotices settings = page.isEmpty() ? JobNotices.NONE : reader.notices().defaults();
     for (Recipient recipient : page) {
       seen.add(recipient);
-      Instant again = tell(recipient, owner(recipient, settings), now);
+      Instant again = sendPending(recipient, owner(recipient, settings), now);
       next = again.isBefore(next) ? again : next;
     }
-    if (page.size() == AT_ONCE) {
+    if (page.size() == BATCH_SIZE) {
       cursor = page.getLast();
       return now.plus(NEXT_PAGE);
     }
@@ -159,11 +164,11 @@ public final class NoticeSender {
         oldestHeld.merge(owner, first, (a, b) -> a.at().isAfter(b.at()) ? b : a);
       }
     }
-    return now.plus(HELD);
+    return now.plus(LIMIT_POLL);
   }
 
   private void overflow(NamespaceName owner, Recipient recipient, Instant now) {
-    List<Notice> notices = unsent(recipient, ONE_BY_ONE);
+    List<Notice> notices = unsent(recipient, MAX_INDIVIDUAL);
     if (notices.isEmpty()) {
       return;
     }
@@ -174,7 +179,8 @@ public final class NoticeSender {
             : overflowJobs.digest(notices, all, now);
     limits.overflowed(owner, now);
     sent.put(recipient, all.last());
-    outbox.send(new Command.SendNotices(all.last(), job == null ? List.of() : List.of(job), true));
+    commandSender.send(
+        new Command.SendNotices(all.last(), job == null ? List.of() : List.of(job), true));
     Event.of("notifications-limited")
         .with("namespace", owner.value())
         .with("count", all.count())
@@ -192,33 +198,33 @@ public final class NoticeSender {
   }
 
   /// Sends a recipient's pending notifications, and returns when to check it again.
-  private Instant tell(Recipient recipient, NamespaceName owner, Instant now) {
+  private Instant sendPending(Recipient recipient, NamespaceName owner, Instant now) {
     long jobRoom = limits.room(owner);
     if (jobRoom <= 0) {
       return hold(recipient, owner, now);
     }
     Window open = windows.get(recipient);
     Window window = open == null || open.isOver(now) ? new Window(now, 0) : open;
-    int room = recipient.alarm() ? ONE_BY_ONE - window.told : AT_ONCE;
+    int room = recipient.alarm() ? MAX_INDIVIDUAL - window.delivered : BATCH_SIZE;
     if (room == 0) {
       return window.begun.plus(WINDOW);
     }
     List<Notice> notices = unsent(recipient, room + 1);
     if (notices.isEmpty()) {
-      return now.plus(BUSY);
+      return now.plus(APPLY_POLL);
     }
     boolean many = notices.size() > room;
     boolean merged = notices.getFirst().kind() == Notice.Kind.MERGED;
-    if (merged || (many && recipient.alarm() && window.told == 0 && open != null)) {
+    if (merged || (many && recipient.alarm() && window.delivered == 0 && open != null)) {
       digest(recipient, notices, now);
-      windows.put(recipient, new Window(now, ONE_BY_ONE));
+      windows.put(recipient, new Window(now, MAX_INDIVIDUAL));
     } else {
       List<Notice> first =
           notices.subList(0, (int) Math.min(Math.min(room, notices.size()), jobRoom));
       send(first.getLast().place(), recipient, createAll(first, now));
-      windows.put(recipient, new Window(window.begun, window.told + first.size()));
+      windows.put(recipient, new Window(window.begun, window.delivered + first.size()));
     }
-    return now.plus(BUSY);
+    return now.plus(APPLY_POLL);
   }
 
   private List<Command.CreateJob> createAll(List<Notice> notices, Instant now) {
@@ -240,6 +246,6 @@ public final class NoticeSender {
   private void send(Notice.Place last, Recipient recipient, List<Command.CreateJob> notices) {
     sent.put(recipient, last);
     limits.sent(notices.size());
-    outbox.send(new Command.SendNotices(last, notices));
+    commandSender.send(new Command.SendNotices(last, notices));
   }
 }

@@ -17,19 +17,19 @@ import org.jspecify.annotations.Nullable;
 /// applied yet is read again but not sent again. The command names the end time that was read, so
 /// neither a late command nor a second leader can end a different pause.
 public final class PauseTimer {
-  private static final int AT_ONCE = 1_000;
+  private static final int BATCH_SIZE = 1_000;
 
   /// How soon to check again while the log hasn't applied the last commands.
-  private static final Duration BUSY = Duration.ofMillis(50);
+  private static final Duration APPLY_POLL = Duration.ofMillis(50);
 
   private final JobStore.Reader reader;
-  private final CommandSender outbox;
+  private final CommandSender commandSender;
   private final Set<PauseEnd> sent = new HashSet<>();
   private Instant next = Instant.MIN;
 
-  public PauseTimer(JobStore.Reader reader, CommandSender outbox) {
+  public PauseTimer(JobStore.Reader reader, CommandSender commandSender) {
     this.reader = reader;
-    this.outbox = outbox;
+    this.commandSender = commandSender;
   }
 
   /// Starts a new epoch. Commands that were sent earlier may have been lost.
@@ -49,16 +49,18 @@ public final class PauseTimer {
     if (now.isBefore(next)) {
       return next;
     }
-    List<PauseEnd> first = reader.pauseEnds(AT_ONCE);
+    List<PauseEnd> first = reader.pauseEnds(BATCH_SIZE);
     List<PauseEnd> over = first.stream().filter(end -> !end.until().isAfter(now)).toList();
     for (PauseEnd end : over) {
       if (sent.add(end)) {
-        outbox.send(new Command.EndPause(end.job(), end.until(), null, null));
+        commandSender.send(new Command.EndPause(end.job(), end.until(), null, null));
       }
     }
     sent.retainAll(Set.copyOf(over));
     next =
-        over.isEmpty() ? first.isEmpty() ? Instant.MAX : first.getFirst().until() : now.plus(BUSY);
+        over.isEmpty()
+            ? first.isEmpty() ? Instant.MAX : first.getFirst().until()
+            : now.plus(APPLY_POLL);
     return next.equals(Instant.MAX) ? null : next;
   }
 }

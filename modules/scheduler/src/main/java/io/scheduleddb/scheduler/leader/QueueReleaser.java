@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
 public final class QueueReleaser {
   /// The maximum number of due entries, or of entries released from one queue, that may wait for
   /// their calls. Releasing more would gain nothing, and would lose their order in the queue.
-  public static final int ENOUGH = 2 * QueuePromoter.MOST;
+  public static final int MAX_WAITING = 2 * QueuePromoter.MOST;
 
-  private static final Duration PAUSE = Duration.ofMillis(50);
+  private static final Duration RECHECK_DELAY = Duration.ofMillis(50);
 
   /// The longest time for which a receiver can throttle a queue with `Retry-After`.
   private static final Duration LONGEST_HOLD = Duration.ofHours(1);
@@ -29,12 +29,12 @@ public final class QueueReleaser {
   private static final int UNAVAILABLE = 503;
 
   private final JobStore.Reader reader;
-  private final CommandSender outbox;
+  private final CommandSender commandSender;
   private final Map<String, Instant> next = new HashMap<>();
 
-  public QueueReleaser(JobStore.Reader reader, CommandSender outbox) {
+  public QueueReleaser(JobStore.Reader reader, CommandSender commandSender) {
     this.reader = reader;
-    this.outbox = outbox;
+    this.commandSender = commandSender;
   }
 
   /// Checks each queue once, because this node hasn't seen the messages to earlier leaders.
@@ -56,14 +56,14 @@ public final class QueueReleaser {
     if (queue != null && asked != null && asked.isPositive() && asks) {
       Duration hold = asked.compareTo(LONGEST_HOLD) < 0 ? asked : LONGEST_HOLD;
       // The log refuses this until all nodes support it. Then only the attempt is postponed.
-      outbox.mention(new Command.HoldQueue(queue, result.endedAt().plus(hold)));
+      commandSender.sendOnce(new Command.HoldQueue(queue, result.endedAt().plus(hold)));
     }
   }
 
   /// Releases occurrences from the queues that are ready. Entries that wait for a host count only
   /// against their own queue, so a host that hangs delays no other queue.
   ///
-  /// @param crowded whether [#ENOUGH] due entries are still waiting to be evaluated
+  /// @param crowded whether [#MAX_WAITING] due entries are still waiting to be evaluated
   /// @param inFlight the number of calls in flight, which don't count as waiting
   /// @return when to call again, or null if no queue is waiting
   public @Nullable Instant step(Instant now, BooleanSupplier crowded, int inFlight) {
@@ -74,11 +74,11 @@ public final class QueueReleaser {
       String queue = waiting.getKey();
       if (!at.isAfter(now)
           && !crowded.getAsBoolean()
-          && !reader.queues().hasUp(queue, ENOUGH + inFlight)) {
-        outbox.send(new Command.Proceed(queue));
+          && !reader.queues().hasUp(queue, MAX_WAITING + inFlight)) {
+        commandSender.send(new Command.Proceed(queue));
         it.remove();
       } else {
-        at = at.isAfter(now) ? at : now.plus(PAUSE);
+        at = at.isAfter(now) ? at : now.plus(RECHECK_DELAY);
         wake = wake == null || at.isBefore(wake) ? at : wake;
       }
     }

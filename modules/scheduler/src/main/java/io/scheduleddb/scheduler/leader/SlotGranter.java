@@ -31,8 +31,8 @@ public final class SlotGranter {
   private final Supplier<List<String>> owners;
   private final Slots slots;
   private final JobStore.Reader reader;
-  private final SlotReader streams;
-  private final CommandSender outbox;
+  private final SlotReader slotReader;
+  private final CommandSender commandSender;
   private final Tracing tracing;
   private final Map<Long, Tracing.Granting> asked = new HashMap<>();
   private final TreeSet<Long> behind = new TreeSet<>();
@@ -45,15 +45,15 @@ public final class SlotGranter {
   public SlotGranter(
       SchedulerOptions options,
       JobStore.Reader reader,
-      SlotReader streams,
-      CommandSender outbox,
+      SlotReader slotReader,
+      CommandSender commandSender,
       Tracing tracing,
       Supplier<List<String>> owners) {
     this.owners = owners;
     this.slots = options.slots();
     this.reader = reader;
-    this.streams = streams;
-    this.outbox = outbox;
+    this.slotReader = slotReader;
+    this.commandSender = commandSender;
     this.tracing = tracing;
   }
 
@@ -92,22 +92,22 @@ public final class SlotGranter {
 
   /// Returns the open slots.
   public List<Long> slots() {
-    return streams.slots();
+    return slotReader.slots();
   }
 
   /// See [SlotReader#passed].
   public boolean hasPassed(SlotEntry entry) {
-    return streams.passed(entry);
+    return slotReader.passed(entry);
   }
 
   /// See [SlotReader#isAhead].
   public boolean isAhead(SlotEntry entry) {
-    return streams.isAhead(entry);
+    return slotReader.isAhead(entry);
   }
 
   /// Forgets the open slots because this node is no longer the leader.
   public void follow() {
-    streams.clear();
+    slotReader.clear();
   }
 
   /// Opens a slot that the log has granted.
@@ -117,13 +117,13 @@ public final class SlotGranter {
       if (granting != null) {
         granting.granted(grant);
       }
-      streams.open(grant, granting == null ? null : granting.context());
+      slotReader.open(grant, granting == null ? null : granting.context());
     }
   }
 
   /// Requests the slot of a newly stored entry, if it is due and not granted yet.
   public void added(long slot, Instant now) {
-    if (slot <= slots.of(now.plus(LEAD)) && streams.grant(slot) == null) {
+    if (slot <= slots.of(now.plus(LEAD)) && slotReader.grant(slot) == null) {
       ask(slot);
     }
   }
@@ -137,21 +137,21 @@ public final class SlotGranter {
     }
     reached = last;
     for (long slot = current; slot <= last; slot++) {
-      if (streams.grant(slot) == null) {
+      if (slotReader.grant(slot) == null) {
         ask(slot);
       }
     }
     if (behind.isEmpty() && moreBehind) {
       readBehind(now);
     }
-    while (!behind.isEmpty() && streams.size() + asked.size() < MAX_OPEN) {
+    while (!behind.isEmpty() && slotReader.size() + asked.size() < MAX_OPEN) {
       long slot = behind.removeFirst();
-      if (streams.grant(slot) == null) {
+      if (slotReader.grant(slot) == null) {
         ask(slot);
       }
     }
-    for (Grant over : streams.over(now.minus(LAG), slots)) {
-      outbox.send(new Command.CloseSlot(over.slot(), epoch));
+    for (Grant over : slotReader.over(now.minus(LAG), slots)) {
+      commandSender.send(new Command.CloseSlot(over.slot(), epoch));
     }
     Instant opening = slots.start(last + 1).minus(LEAD);
     Instant closing = slots.end(slots.of(now.minus(LAG))).plus(LAG);
@@ -176,7 +176,7 @@ public final class SlotGranter {
   private void ask(long slot) {
     if (!asked.containsKey(slot)) {
       asked.put(slot, tracing.granting(slot, epoch));
-      outbox.send(new Command.GrantSlot(slot, epoch, owners.get()));
+      commandSender.send(new Command.GrantSlot(slot, epoch, owners.get()));
     }
   }
 }

@@ -34,7 +34,7 @@ import java.util.List;
 /// The delay is counted in short increments of the dispatcher's clock, so a clock change alters it
 /// by at most one increment. The sleep between two steps doesn't depend on that clock.
 public final class TakeoverDelay {
-  private static final Duration PIECE = Duration.ofMillis(20);
+  private static final Duration INCREMENT = Duration.ofMillis(20);
 
   private final String node;
   private final Duration wait;
@@ -54,9 +54,9 @@ public final class TakeoverDelay {
   /// Starts the delay for the epoch `next`.
   ///
   /// @param grants the grants in the store
-  /// @param helping how long delegates may still start calls that this process gave them
-  public void begin(long next, List<Grant> grants, Duration helping, Instant now) {
-    left = grants.stream().anyMatch(this::isOthers) ? wait : helping;
+  /// @param delegateLease how long delegates may still start calls that this process gave them
+  public void begin(long next, List<Grant> grants, Duration delegateLease, Instant now) {
+    left = grants.stream().anyMatch(this::isOthers) ? wait : delegateLease;
     leftForClock = DeliveryFence.CLOCKS_APART;
     counted = now;
     epoch = next;
@@ -77,7 +77,7 @@ public final class TakeoverDelay {
   /// Returns whether the delay has ended. If not, call this again no later than [#next].
   public boolean isOver(Instant now) {
     Duration passed =
-        now.isBefore(counted) ? Duration.ZERO : shorter(PIECE, Duration.between(counted, now));
+        now.isBefore(counted) ? Duration.ZERO : shorter(INCREMENT, Duration.between(counted, now));
     counted = now;
     if (left.isPositive()) {
       left = left.minus(passed);
@@ -89,7 +89,7 @@ public final class TakeoverDelay {
 
   public Instant next(Instant now) {
     Duration forClock = shorter(leftForClock, Duration.between(now, latest).plusMillis(1));
-    return now.plus(shorter(PIECE, left.isPositive() ? left : forClock));
+    return now.plus(shorter(INCREMENT, left.isPositive() ? left : forClock));
   }
 
   private static Duration shorter(Duration one, Duration other) {

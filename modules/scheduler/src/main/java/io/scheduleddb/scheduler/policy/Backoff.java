@@ -14,7 +14,7 @@ public final class Backoff {
   static final Duration MAX_RETRY_AFTER = Duration.ofHours(1);
 
   /// A delay is never divided by more than this. Otherwise the delays would keep getting shorter.
-  private static final int LEAST_PART = 16;
+  private static final int MAX_SHORTENING_FACTOR = 16;
 
   private final RandomGenerator random;
 
@@ -37,22 +37,22 @@ public final class Backoff {
     if (asked == null) {
       return Duration.ofMillis(millis);
     }
-    long most = Math.max(MAX_RETRY_AFTER.toMillis(), policy.maxBackoff().toMillis());
-    return Duration.ofMillis(Math.max(millis, Math.min(asked.toMillis(), most)));
+    long max = Math.max(MAX_RETRY_AFTER.toMillis(), policy.maxBackoff().toMillis());
+    return Duration.ofMillis(Math.max(millis, Math.min(asked.toMillis(), max)));
   }
 
   /// Applies jitter. A patient policy keeps at least half of each delay, so that a few short delays
   /// can't use up the attempts while the receiver is still down.
   private long jittered(RetryPolicy policy, long millis) {
-    long least = policy.isPatient() ? millis / 2 : 0;
-    return policy.jitter() ? least + random.nextLong(millis - least + 1) : millis;
+    long min = policy.isPatient() ? millis / 2 : 0;
+    return policy.jitter() ? min + random.nextLong(millis - min + 1) : millis;
   }
 
   /// Returns a time for one more attempt in the last quarter of the period up to `latest`, to
   /// replace a delay that would end later. Returns null if too little of that delay would remain.
-  @Nullable Instant shortened(Duration pause, Instant now, Instant latest) {
+  @Nullable Instant shortened(Duration delay, Instant now, Instant latest) {
     long left = Duration.between(now, latest).toMillis();
-    return left * LEAST_PART < pause.toMillis()
+    return left * MAX_SHORTENING_FACTOR < delay.toMillis()
         ? null
         : latest.minusMillis(random.nextLong(left / 4 + 1));
   }

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /// thread only.
 public final class DispatchRules {
   private final JobStore.Reader reader;
-  private final DueTimes dues;
+  private final DueTimes dueTimes;
   private final MisfireRules misfires;
   private final OverlapRules overlaps;
   private final OneTimeOverlapRules oneTimeOverlaps;
@@ -38,12 +38,13 @@ public final class DispatchRules {
   private Instant since = Instant.MAX;
   private Instant begun = Instant.EPOCH;
 
-  public DispatchRules(JobStore.Reader reader, DueTimes dues, JobLocks holds, AppliedLog log) {
+  public DispatchRules(
+      JobStore.Reader reader, DueTimes dueTimes, JobLocks jobLocks, AppliedLog log) {
     this.reader = reader;
-    this.dues = dues;
-    this.misfires = new MisfireRules(dues);
-    this.overlaps = new OverlapRules(reader, dues, holds);
-    this.oneTimeOverlaps = new OneTimeOverlapRules(reader, holds, log);
+    this.dueTimes = dueTimes;
+    this.misfires = new MisfireRules(dueTimes);
+    this.overlaps = new OverlapRules(reader, dueTimes, jobLocks);
+    this.oneTimeOverlaps = new OneTimeOverlapRules(reader, jobLocks, log);
   }
 
   /// Starts a new epoch. Earlier leaders never saw a job that was created after `since`, so its
@@ -84,7 +85,7 @@ public final class DispatchRules {
   /// Returns the decision for a due entry.
   ///
   /// @param ticket the occurrence's queue ticket, or null if it has none
-  public DispatchDecision judge(
+  public DispatchDecision evaluate(
       SlotEntry entry, Job job, Grant grant, @Nullable QueueTicket ticket, Instant now) {
     DispatchDecision decision = decide(entry, job, grant, ticket, now);
     if (oneTimeOverlaps.applyTo(job)) {
@@ -137,11 +138,11 @@ public final class DispatchRules {
     if (isUp && entry.isFirst()) {
       return waited(entry, job, now);
     }
-    DispatchDecision intent =
+    DispatchDecision decision =
         entry.isFirst() ? first(entry, job, now) : new DispatchDecision.Deliver();
     if (uncertain
         && entry.cause().origin() == Origin.TRIGGERED
-        && intent instanceof DispatchDecision.Skip(_, var outcome, _, _)
+        && decision instanceof DispatchDecision.Skip(_, var outcome, _, _)
         && outcome == Outcome.SKIPPED) {
       // It may have been delivered before an earlier occurrence was resumed, so don't skip it.
       return oneTimeOverlaps.applyTo(job)
@@ -151,9 +152,9 @@ public final class DispatchRules {
     boolean behind =
         MisfireRules.isLeftBehind(Duration.between(entry.at(), now))
             || (entry.isFirst() && entry.cause().origin().isRepair());
-    return intent instanceof DispatchDecision.Deliver && behind
+    return decision instanceof DispatchDecision.Deliver && behind
         ? new DispatchDecision.CatchUp()
-        : intent;
+        : decision;
   }
 
   /// Returns whether an uncertain occurrence must end as unknown even though its job has no URL.
@@ -173,7 +174,7 @@ public final class DispatchRules {
       return null;
     }
     // If this node doesn't know the time zone, trust the node that scheduled the occurrence.
-    return UnknownZones.known(() -> dues.exclusion(job.spec(), entry.due()));
+    return UnknownZones.known(() -> dueTimes.exclusion(job.spec(), entry.due()));
   }
 
   /// Returns when a possible earlier call for this entry has certainly timed out. Its concurrency
@@ -192,7 +193,7 @@ public final class DispatchRules {
     }
     if (entry.cause().origin() == Origin.TRIGGERED
         && !oneTimeOverlaps.applyTo(job)
-        && !(overlaps.judge(entry, job, now) instanceof DispatchDecision.Deliver)) {
+        && !(overlaps.evaluate(entry, job, now) instanceof DispatchDecision.Deliver)) {
       // A resumed job has produced an earlier occurrence in the meantime.
       return new DispatchDecision.Wait();
     }
@@ -215,23 +216,23 @@ public final class DispatchRules {
         (withheld.contains(entry) && job.spec().schedule().recurring())
             || entry.cause().equals(SlotEntry.Cause.DEFERRED);
     Misfire paused = scheduled ? job.missedAt(entry.due()) : null;
-    DispatchDecision intent =
+    DispatchDecision decision =
         paused != null
             ? misfires.afterPause(entry, job, paused)
             : scheduled && !isTakenUp && MisfireRules.isLeftBehind(late)
-                ? misfires.judge(entry, job, nominal)
+                ? misfires.evaluate(entry, job, nominal)
                 : new DispatchDecision.Deliver();
-    if (intent instanceof DispatchDecision.Skip) {
-      return intent;
+    if (decision instanceof DispatchDecision.Skip) {
+      return decision;
     }
     DispatchDecision overlap = overlap(entry, job, now);
-    return overlap instanceof DispatchDecision.Deliver ? intent : overlap;
+    return overlap instanceof DispatchDecision.Deliver ? decision : overlap;
   }
 
   private DispatchDecision overlap(SlotEntry entry, Job job, Instant now) {
     return oneTimeOverlaps.applyTo(job)
-        ? oneTimeOverlaps.judge(entry, job, now)
-        : overlaps.judge(entry, job, now);
+        ? oneTimeOverlaps.evaluate(entry, job, now)
+        : overlaps.evaluate(entry, job, now);
   }
 
   /// Returns the open occurrences that end after the decision [DispatchDecision.Replace].
@@ -253,11 +254,11 @@ public final class DispatchRules {
 
   /// Returns the due instant that follows an entry's occurrence, or null if there is none.
   public @Nullable Instant next(Job job, SlotEntry entry) {
-    return job.spec().schedule().recurring() ? dues.after(job, entry.due(), 0) : null;
+    return job.spec().schedule().recurring() ? dueTimes.after(job, entry.due(), 0) : null;
   }
 
   private DispatchDecision skip(
       Job job, SlotEntry entry, Outcome outcome, @Nullable String reason) {
-    return DispatchDecision.Skip.one(outcome, reason, dues.after(job, entry.due(), 0));
+    return DispatchDecision.Skip.one(outcome, reason, dueTimes.after(job, entry.due(), 0));
   }
 }

@@ -139,10 +139,10 @@ public final class DueTimes {
     Instant last = spec.bounds().last();
     if (start != null && at.isBefore(start)) {
       grounds.add(
-          Reason.of(Code.START, "start_date is later, at " + start).with("start_date", start));
+          Reason.of(Code.START, "it is before start_date " + start).with("start_date", start));
     }
     if (last != null && at.isAfter(last)) {
-      grounds.add(Reason.of(Code.END, "last_date was before, at " + last).with("last_date", last));
+      grounds.add(Reason.of(Code.END, "it is after last_date " + last).with("last_date", last));
     }
     String exclusion = exclusion(spec, at);
     if (exclusion != null) {
@@ -157,8 +157,8 @@ public final class DueTimes {
   /// @param passed the number of occurrences since the job's newest that have no entry
   public @Nullable Instant after(Job job, Instant due, int passed) {
     boolean recurring = job.spec().schedule().recurring();
-    long most = job.spec().bounds().maxOccurrences();
-    boolean used = most > 0 && job.occurrences() + passed >= most;
+    long max = job.spec().bounds().maxOccurrences();
+    boolean used = max > 0 && job.occurrences() + passed >= max;
     return !recurring || used ? null : UnknownZones.nextOr(due, () -> next(job.spec(), due));
   }
 

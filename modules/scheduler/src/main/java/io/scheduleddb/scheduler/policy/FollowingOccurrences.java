@@ -8,7 +8,7 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /// Looks up the occurrences of a recurring job that follow a given one.
-public record FollowingOccurrences(JobStore.Reader reader, DueTimes dues) {
+public record FollowingOccurrences(JobStore.Reader reader, DueTimes dueTimes) {
   /// Returns whether a later occurrence is due at `now` and is waiting for this one to end.
   boolean areWaiting(SlotEntry entry, Instant now) {
     return reader.entries(entry.job()).stream()
@@ -27,7 +27,7 @@ public record FollowingOccurrences(JobStore.Reader reader, DueTimes dues) {
     }
     // Subtract the job's offset to compare with due instants, which don't include jitter.
     Instant nominal = now.minus(job.spec().offset());
-    Instant next = newest.isAfter(nominal) ? newest : dues.after(job, nominal, 0);
+    Instant next = newest.isAfter(nominal) ? newest : dueTimes.after(job, nominal, 0);
     return next != null && next.isAfter(nominal) ? job.spec().startOf(next) : null;
   }
 }

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Applies the misfire policy to occurrences that are overdue after an outage or a pause.
-public record MisfireRules(DueTimes dues) {
+public record MisfireRules(DueTimes dueTimes) {
   /// An occurrence that is later than this is a misfire. The value exceeds the duration of a
   /// failover, so a failover only delays calls.
   public static final Duration GRACE = Duration.ofSeconds(10);
@@ -28,14 +28,14 @@ public record MisfireRules(DueTimes dues) {
 
   /// Returns whether an occurrence exceeds `misfire_max_age`, so that no policy delivers it.
   public static boolean isTooOld(Policies policies, Duration late) {
-    Duration most = policies.misfireMaxAge();
-    return most != null && isLeftBehind(late) && late.compareTo(most) > 0;
+    Duration max = policies.misfireMaxAge();
+    return max != null && isLeftBehind(late) && late.compareTo(max) > 0;
   }
 
   /// Decides on the first attempt of a misfired occurrence.
   ///
   /// @param now the current time minus the job's offset
-  DispatchDecision judge(SlotEntry entry, Job job, Instant now) {
+  DispatchDecision evaluate(SlotEntry entry, Job job, Instant now) {
     boolean recurring = job.spec().schedule().recurring();
     if (recurring && !entry.due().equals(job.nextDue())) {
       // The job has already advanced: this occurrence had started before the outage, or has waited
@@ -61,7 +61,7 @@ public record MisfireRules(DueTimes dues) {
   private DispatchDecision tooOld(SlotEntry entry, Job job, Instant now) {
     Policies policies = job.spec().policies();
     String reason = "older than misfire_max_age " + policies.misfireMaxAge();
-    DueTimes.Span span = dues.span(job.spec(), entry.due(), now);
+    DueTimes.Span span = dueTimes.span(job.spec(), entry.due(), now);
     List<Instant> old =
         span.dues().stream()
             .takeWhile(due -> isTooOld(policies, Duration.between(due, now)))
@@ -87,7 +87,7 @@ public record MisfireRules(DueTimes dues) {
   /// `max_occurrences`, because missed occurrences don't count.
   private DispatchDecision missed(
       SlotEntry entry, Job job, Misfire policy, Instant until, String reason) {
-    DueTimes.Span span = dues.span(job.spec(), entry.due(), until);
+    DueTimes.Span span = dueTimes.span(job.spec(), entry.due(), until);
     List<Instant> others = span.dues().subList(1, span.dues().size());
     if (policy == Misfire.SKIP) {
       return new DispatchDecision.Skip(others, Outcome.MISSED, reason, span.next());
@@ -107,14 +107,14 @@ public record MisfireRules(DueTimes dues) {
   }
 
   /// Returns the occurrences that a recurring job must catch up on before its schedule is replaced,
-  /// by the rules of [#judge]. Returns null if they don't fit into one log entry.
+  /// by the rules of [#evaluate]. Returns null if they don't fit into one log entry.
   public @Nullable Overdue overdue(Job job, Instant now) {
     Instant newest = job.nextDue();
     boolean running = !job.status().isFinal() && job.status() != JobStatus.PAUSED;
     if (!running || newest == null || newest.isAfter(now) || !job.spec().schedule().recurring()) {
       return Overdue.NOTHING;
     }
-    List<Instant> all = dues.span(job.spec(), newest, now).dues();
+    List<Instant> all = dueTimes.span(job.spec(), newest, now).dues();
     if (all.size() == DueTimes.MAX_AT_ONCE) {
       return null;
     }
@@ -129,8 +129,8 @@ public record MisfireRules(DueTimes dues) {
 
   /// Returns how many of `wanted` occurrences `max_occurrences` allows, including the pending one.
   private static int left(Job job, int wanted) {
-    long most = job.spec().bounds().maxOccurrences();
-    return most == 0 ? wanted : Math.clamp(most - job.occurrences() + 1, 0, wanted);
+    long max = job.spec().bounds().maxOccurrences();
+    return max == 0 ? wanted : Math.clamp(max - job.occurrences() + 1, 0, wanted);
   }
 
   /// Returns the due instants up to `now` that a job hasn't reached because deliveries are behind,
@@ -139,7 +139,7 @@ public record MisfireRules(DueTimes dues) {
     Overdue overdue = overdue(job, now);
     Instant newest = Objects.requireNonNullElse(job.nextDue(), now);
     return overdue == null
-        ? dues.passed(job, now)
+        ? dueTimes.passed(job, now)
         : Stream.concat(overdue.missed.stream(), overdue.due.stream())
             .filter(due -> due.isAfter(newest))
             .toList();

@@ -46,7 +46,7 @@ public record OneTimeOverlapRules(JobStore.Reader reader, JobLocks jobLocks, App
   }
 
   /// Decides on the first attempt of an execution that is due.
-  DispatchDecision judge(SlotEntry entry, Job job, Instant now) {
+  DispatchDecision evaluate(SlotEntry entry, Job job, Instant now) {
     Overlap overlap = entry.cause().overlapOr(job.spec().policies().overlap());
     if (overlap == Overlap.ALLOW
         || entry.cause().origin().isRepair()
@@ -99,7 +99,7 @@ public record OneTimeOverlapRules(JobStore.Reader reader, JobLocks jobLocks, App
   }
 
   /// Postpones a call while another call of the job is in flight. This covers the attempts that
-  /// [#judge] lets through or never sees: retries, redeliveries, and attempts that waited in a
+  /// [#evaluate] lets through or never sees: retries, redeliveries, and attempts that waited in a
   /// queue. A call whose delegate was lost still counts as in flight, and its repetition doesn't
   /// wait.
   DispatchDecision withoutOverlap(
@@ -110,7 +110,7 @@ public record OneTimeOverlapRules(JobStore.Reader reader, JobLocks jobLocks, App
     boolean overlaps =
         calls
             && entry.cause().overlap() != Overlap.ALLOW
-            && jobLocks.isInFlightBeside(job.id(), entry.due())
+            && jobLocks.hasOtherInFlight(job.id(), entry.due())
             && !jobLocks.isInFlight(job.id(), entry.due());
     return overlaps ? new DispatchDecision.Later(now.plus(POLL)) : decision;
   }

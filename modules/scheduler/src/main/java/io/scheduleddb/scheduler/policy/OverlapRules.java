@@ -40,20 +40,20 @@ public final class OverlapRules {
 
   /// An occurrence that is evaluated later than this was delayed by the scheduler, not by its
   /// predecessor.
-  private static final Duration PUNCTUAL = Duration.ofSeconds(1);
+  private static final Duration ON_TIME_TOLERANCE = Duration.ofSeconds(1);
 
   private final JobStore.Reader reader;
-  private final DueTimes dues;
-  private final JobLocks holds;
+  private final DueTimes dueTimes;
+  private final JobLocks jobLocks;
 
-  OverlapRules(JobStore.Reader reader, DueTimes dues, JobLocks holds) {
+  OverlapRules(JobStore.Reader reader, DueTimes dueTimes, JobLocks jobLocks) {
     this.reader = reader;
-    this.dues = dues;
-    this.holds = holds;
+    this.dueTimes = dueTimes;
+    this.jobLocks = jobLocks;
   }
 
   /// Decides on the first attempt of an occurrence that is due.
-  DispatchDecision judge(SlotEntry entry, Job job, Instant now) {
+  DispatchDecision evaluate(SlotEntry entry, Job job, Instant now) {
     Policies policies = job.spec().policies();
     Overlap wanted = entry.cause().requestedOverlap();
     Overlap overlap = entry.cause().overlapOr(policies.overlap());
@@ -76,7 +76,7 @@ public final class OverlapRules {
     if (!reader.hasOpenOccurrenceBefore(job.number(), entry.due())) {
       return new DispatchDecision.Deliver();
     }
-    if (job.spec().retry().isPatient() && areResting(entry, job, now)) {
+    if (job.spec().retry().isPatient() && areInLongBackoff(entry, job, now)) {
       return new DispatchDecision.Replace(replacedBy(entry.due()));
     }
     // A trigger that asks for `queue` waits in memory, because it doesn't hold up the schedule.
@@ -91,11 +91,11 @@ public final class OverlapRules {
       case SKIP ->
           DispatchDecision.Skip.one(
               Outcome.SKIPPED,
-              "an earlier occurrence " + whatItDid(entry, job),
-              dues.after(job, entry.due(), 0));
+              "an earlier occurrence " + describeEarlier(entry, job),
+              dueTimes.after(job, entry.due(), 0));
       case QUEUE ->
           new DispatchDecision.Defer(
-              "an earlier occurrence was still waiting", dues.after(job, entry.due(), 0));
+              "an earlier occurrence was still waiting", dueTimes.after(job, entry.due(), 0));
       case REPLACE -> new DispatchDecision.Replace(replacedBy(entry.due()));
       case ALLOW -> new DispatchDecision.Deliver();
     };
@@ -103,14 +103,14 @@ public final class OverlapRules {
 
   /// Returns whether every earlier open occurrence is only waiting for a later retry, possibly
   /// hours away. During its first few quick attempts, an occurrence still counts as running.
-  private boolean areResting(SlotEntry entry, Job job, Instant now) {
+  private boolean areInLongBackoff(SlotEntry entry, Job job, Instant now) {
     return reader.entries(entry.job()).stream()
         .filter(open -> open.due().isBefore(entry.due()))
         .filter(open -> !open.cause().origin().isRepair())
-        .allMatch(open -> isResting(open, now) && !holds.isInFlight(job.id(), open.due()));
+        .allMatch(open -> isInLongBackoff(open, now) && !jobLocks.isInFlight(job.id(), open.due()));
   }
 
-  private static boolean isResting(SlotEntry open, Instant now) {
+  private static boolean isInLongBackoff(SlotEntry open, Instant now) {
     boolean soon = open.isInLine() || !open.at().isAfter(now.plus(MisfireRules.GRACE));
     return !open.isFirst() && !open.isParked() && (isLate(open) || !soon);
   }
@@ -120,7 +120,7 @@ public final class OverlapRules {
     return entry.attempt() - entry.cause().before() > RetryPolicy.DEFAULT.maxAttempts();
   }
 
-  private String whatItDid(SlotEntry entry, Job job) {
+  private String describeEarlier(SlotEntry entry, Job job) {
     return reader.entries(job.number()).stream()
         .filter(open -> open.isInLine() && open.due().isBefore(entry.due()))
         .findFirst()
@@ -133,7 +133,7 @@ public final class OverlapRules {
   private static boolean isBehind(Overlap policy, Duration late) {
     return policy == Overlap.REPLACE
         ? MisfireRules.isLeftBehind(late)
-        : late.compareTo(PUNCTUAL) > 0;
+        : late.compareTo(ON_TIME_TOLERANCE) > 0;
   }
 
   /// Returns whether the job's newest occurrence is due and replaces this earlier one, which then
@@ -145,15 +145,15 @@ public final class OverlapRules {
     boolean keepsRetrying =
         overlap == Overlap.ALLOW
             || (overlap == Overlap.QUEUE && !job.spec().schedule().recurring());
-    boolean rests = job.spec().retry().isPatient() && !keepsRetrying && isLate(entry);
+    boolean inLongBackoff = job.spec().retry().isPatient() && !keepsRetrying && isLate(entry);
     return !entry.cause().origin().isRepair()
-        && (overlap == Overlap.REPLACE || rests)
+        && (overlap == Overlap.REPLACE || inLongBackoff)
         && job.status() != JobStatus.PAUSED
         && newest != null
         && entry.due().isBefore(newest)
         && job.missedAt(newest) == null
         && !newest.isAfter(nominal)
-        && (rests || !MisfireRules.isLeftBehind(Duration.between(newest, nominal)));
+        && (inLongBackoff || !MisfireRules.isLeftBehind(Duration.between(newest, nominal)));
   }
 
   static String replacedBy(Instant due) {

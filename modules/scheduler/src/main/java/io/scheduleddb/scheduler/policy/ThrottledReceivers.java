@@ -13,10 +13,10 @@ public record ThrottledReceivers(JobStore.Reader reader) {
   private static final int TOO_MANY_REQUESTS = 429;
 
   /// How long after an occurrence's first attempt the exemption applies.
-  static final Duration LONGEST = Duration.ofDays(1);
+  static final Duration MAX_EXEMPTION = Duration.ofDays(1);
 
   /// Returns whether the receiver responded with 429 and `Retry-After`.
-  static boolean isPutOff(Attempt.Result result) {
+  static boolean isThrottled(Attempt.Result result) {
     return result.httpStatus() == TOO_MANY_REQUESTS && result.retryAfter() != null;
   }
 
@@ -32,12 +32,12 @@ public record ThrottledReceivers(JobStore.Reader reader) {
                 .map(Attempt::result)
                 .toList();
     Instant first = earlier.isEmpty() ? result.startedAt() : earlier.getFirst().startedAt();
-    Instant end = first.plus(LONGEST);
-    int excused = isExcused(result, end) ? 1 : 0;
-    return made - excused - (int) earlier.stream().filter(each -> isExcused(each, end)).count();
+    Instant end = first.plus(MAX_EXEMPTION);
+    int exempt = isExempt(result, end) ? 1 : 0;
+    return made - exempt - (int) earlier.stream().filter(each -> isExempt(each, end)).count();
   }
 
-  private static boolean isExcused(Attempt.Result result, Instant end) {
-    return isPutOff(result) && result.endedAt().isBefore(end);
+  private static boolean isExempt(Attempt.Result result, Instant end) {
+    return isThrottled(result) && result.endedAt().isBefore(end);
   }
 }

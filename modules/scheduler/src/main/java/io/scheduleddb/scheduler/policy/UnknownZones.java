@@ -22,19 +22,19 @@ import org.jspecify.annotations.Nullable;
 public final class UnknownZones {
   private UnknownZones() {}
 
-  /// Returns the result of `reckoning`, or `due` itself if the time zone is unknown.
-  public static @Nullable Instant nextOr(Instant due, Supplier<@Nullable Instant> reckoning) {
+  /// Returns the result of `computation`, or `due` itself if the time zone is unknown.
+  public static @Nullable Instant nextOr(Instant due, Supplier<@Nullable Instant> computation) {
     try {
-      return reckoning.get();
+      return computation.get();
     } catch (ZoneRulesException e) {
       return due;
     }
   }
 
-  /// Returns the result of `reckoning`, or null if the time zone is unknown.
-  static <T> @Nullable T known(Supplier<@Nullable T> reckoning) {
+  /// Returns the result of `computation`, or null if the time zone is unknown.
+  static <T> @Nullable T known(Supplier<@Nullable T> computation) {
     try {
-      return reckoning.get();
+      return computation.get();
     } catch (ZoneRulesException e) {
       return null;
     }
@@ -57,12 +57,12 @@ public final class UnknownZones {
   /// Runs a computation for a user's request that needs the time zone of `spec`.
   ///
   /// @throws ProblemException if this node doesn't know the zone
-  public static <T extends @Nullable Object> T asked(JobSpec spec, Supplier<T> reckoning) {
+  public static <T extends @Nullable Object> T asked(JobSpec spec, Supplier<T> computation) {
     try {
-      return reckoning.get();
+      return computation.get();
     } catch (ZoneRulesException e) {
       throw new ProblemException(
-          Problem.Kind.CONFLICT, "the time-zone data of this node doesn't know " + zone(spec));
+          Problem.Kind.CONFLICT, "this node's time zone data does not include " + zone(spec));
     }
   }
 

@@ -27,11 +27,11 @@ import org.jspecify.annotations.Nullable;
 /// The calls that the leader offers to delegates, which poll for them. Thread-safe.
 final class CallPool {
   /// How long a call waits for a delegate before the leader makes it.
-  private static final long PATIENCE = 250_000_000;
+  private static final long MAX_WAIT_NANOS = 250_000_000;
 
   /// The smallest share of the waiting calls that a delegate gets, however many delegates there
   /// are.
-  private static final int FEW = 8;
+  private static final int MIN_SHARE = 8;
 
   /// The maximum payload size of one response, unless a single call is larger.
   private static final int MAX_LENGTH = 1 << 20;
@@ -39,7 +39,7 @@ final class CallPool {
   private final CallExchange exchange;
   private final SecretCipher cipher;
   private final InstantSource clock;
-  private final DelegateNodes helpers = new DelegateNodes();
+  private final DelegateNodes delegates = new DelegateNodes();
   private final Deque<SharedCall> waiting = new ArrayDeque<>();
   private long epoch = CallExchange.NOBODY;
   private boolean stopping;
@@ -68,7 +68,7 @@ final class CallPool {
   /// Returns whether a delegate may still start one of its calls.
   synchronized boolean isStarting() {
     long now = exchange.nanos();
-    return helpers.all().anyMatch(helper -> helper.mayStart(now));
+    return delegates.all().anyMatch(delegate -> delegate.mayStart(now));
   }
 
   synchronized long stillStarting() {
@@ -83,13 +83,13 @@ final class CallPool {
       epoch = CallExchange.NOBODY;
       waiting.forEach(call -> next.add(call.caller()::withheld));
       waiting.clear();
-      helpers
+      delegates
           .all()
-          .forEach(helper -> {
-            startingUntil = Math.max(startingUntil, helper.startsUntil());
-            lose(helper, next);
+          .forEach(delegate -> {
+            startingUntil = Math.max(startingUntil, delegate.startsUntil());
+            lose(delegate, next);
           });
-      helpers.clear();
+      delegates.clear();
     }
     next.run();
   }
@@ -103,9 +103,9 @@ final class CallPool {
     long now = exchange.nanos();
     int room = -waiting.size();
     int shared = waiting.size();
-    for (DelegateNode helper : helpers.asking()) {
-      shared += helper.calls.size();
-      room += delivery.others().contains(helper.node) ? helper.free(now) : 0;
+    for (DelegateNode delegate : delegates.asking()) {
+      shared += delegate.calls.size();
+      room += delivery.others().contains(delegate.node) ? delegate.free(now) : 0;
     }
     if (room <= 0 || shared < busy) {
       return null;
@@ -122,12 +122,12 @@ final class CallPool {
       if (waiting.remove(call)) {
         next.add(() -> call.caller().ended(aborted()));
       }
-      helpers
+      delegates
           .all()
-          .filter(helper -> helper.calls.containsKey(call.number()))
-          .forEach(helper -> {
-            helper.abort(call.number());
-            release(helper, next);
+          .filter(delegate -> delegate.calls.containsKey(call.number()))
+          .forEach(delegate -> {
+            delegate.abort(call.number());
+            release(delegate, next);
           });
     }
     next.run();
@@ -147,24 +147,24 @@ final class CallPool {
         return CompletableFuture.failedFuture(notLeading());
       }
       long now = exchange.nanos();
-      DelegateNode helper = helpers.of(ask, epoch, now, before -> dismiss(before, next));
-      if (!helper.heard(ask, now)) {
+      DelegateNode delegate = delegates.of(ask, epoch, now, before -> dismiss(before, next));
+      if (!delegate.heard(ask, now)) {
         return CompletableFuture.failedFuture(
             new ProblemException(Problem.Kind.CONFLICT, "the request belongs to an earlier round"));
       }
-      ask.reports().forEach(report -> take(report, helper, next));
+      ask.reports().forEach(report -> take(report, delegate, next));
       if (ask.kept() != null) {
-        recount(helper, ask.kept(), next);
+        recount(delegate, ask.kept(), next);
       }
       if (ask.soon()) {
-        byte[] message = message(helper, next);
+        byte[] message = message(delegate, next);
         next.add(() -> answer.complete(message));
       } else {
-        release(helper, next);
-        helper.hold(answer, now);
+        release(delegate, next);
+        delegate.hold(answer, now);
       }
-      if (isWorthAnswering(helper, now)) {
-        release(helper, next);
+      if (isWorthAnswering(delegate, now)) {
+        release(delegate, next);
       }
     }
     next.run();
@@ -173,39 +173,39 @@ final class CallPool {
 
   /// Returns whether a waiting call can go to this delegate now. An empty response would only make
   /// it poll again immediately.
-  private boolean isWorthAnswering(DelegateNode helper, long now) {
+  private boolean isWorthAnswering(DelegateNode delegate, long now) {
     return !waiting.isEmpty()
         && !stopping
-        && helper.free(now) > 0
-        && waiting.stream().anyMatch(call -> call.delivery().others().contains(helper.node))
+        && delegate.free(now) > 0
+        && waiting.stream().anyMatch(call -> call.delivery().others().contains(delegate.node))
         && exchange.confirmedFor() > 0;
   }
 
-  private static void take(Report report, DelegateNode helper, FollowUps next) {
-    SharedCall call = helper.calls.remove(report.number());
+  private static void take(Report report, DelegateNode delegate, FollowUps next) {
+    SharedCall call = delegate.calls.remove(report.number());
     if (call != null) {
       Attempt.Result result = report.result();
       next.add(
           result == null
               ? call.caller()::withheld
-              : () -> call.caller().endedElsewhere(result, helper.node, report.sent()));
+              : () -> call.caller().endedElsewhere(result, delegate.node, report.sent()));
     }
   }
 
   /// Withdraws the calls that a delegate doesn't have, which were in a response that was lost.
-  private static void recount(DelegateNode helper, Set<Long> kept, FollowUps next) {
-    dismiss(helper, next);
+  private static void recount(DelegateNode delegate, Set<Long> kept, FollowUps next) {
+    dismiss(delegate, next);
     List<SharedCall> missing =
-        helper.calls.values().stream().filter(call -> !kept.contains(call.number())).toList();
+        delegate.calls.values().stream().filter(call -> !kept.contains(call.number())).toList();
     for (SharedCall call : missing) {
-      helper.calls.remove(call.number());
+      delegate.calls.remove(call.number());
       next.add(call.caller()::withheld);
     }
   }
 
   /// Fails the delegate's pending request, if any, because it no longer waits for the response.
-  private static void dismiss(DelegateNode helper, FollowUps next) {
-    CompletableFuture<byte[]> held = helper.release();
+  private static void dismiss(DelegateNode delegate, FollowUps next) {
+    CompletableFuture<byte[]> held = delegate.release();
     if (held != null) {
       next.add(() ->
           held.completeExceptionally(
@@ -214,42 +214,42 @@ final class CallPool {
   }
 
   /// Responds to the delegate's pending request, if any.
-  private void release(DelegateNode helper, FollowUps next) {
-    CompletableFuture<byte[]> held = helper.release();
+  private void release(DelegateNode delegate, FollowUps next) {
+    CompletableFuture<byte[]> held = delegate.release();
     if (held != null) {
-      byte[] message = message(helper, next);
+      byte[] message = message(delegate, next);
       next.add(() -> held.complete(message));
     }
   }
 
-  private byte[] message(DelegateNode helper, FollowUps next) {
+  private byte[] message(DelegateNode delegate, FollowUps next) {
     // Read the lease before checking the calls' fences, so that it can't be from a later epoch.
     long lease = stopping ? 0 : exchange.confirmedFor();
     long now = exchange.nanos();
-    List<Order> orders = lease > 0 ? orders(helper, now, next) : List.of();
-    helper.leased(now + lease);
+    List<Order> orders = lease > 0 ? orders(delegate, now, next) : List.of();
+    delegate.leased(now + lease);
     return CallMessages.write(
         new Answer(
-            helper.session,
+            delegate.session,
             lease,
             clock.instant().truncatedTo(ChronoUnit.MILLIS),
             orders,
-            helper.takeAborted()),
+            delegate.takeAborted()),
         cipher);
   }
 
-  private List<Order> orders(DelegateNode helper, long now, FollowUps next) {
-    int share = Math.max(FEW, waiting.size() / helpers.asking().size() + 1);
-    int most = Math.min(helper.free(now), share);
+  private List<Order> orders(DelegateNode delegate, long now, FollowUps next) {
+    int share = Math.max(MIN_SHARE, waiting.size() / delegates.asking().size() + 1);
+    int max = Math.min(delegate.free(now), share);
     int length = 0;
     List<Order> orders = new ArrayList<>();
     for (Iterator<SharedCall> each = waiting.iterator();
-        each.hasNext() && orders.size() < most && length < MAX_LENGTH; ) {
+        each.hasNext() && orders.size() < max && length < MAX_LENGTH; ) {
       SharedCall call = each.next();
-      if (call.delivery().others().contains(helper.node)) {
+      if (call.delivery().others().contains(delegate.node)) {
         each.remove();
         if (call.caller().mayStart()) {
-          helper.calls.put(call.number(), call);
+          delegate.calls.put(call.number(), call);
           orders.add(new Order(call.number(), call.delivery()));
           length += call.length();
         } else {
@@ -268,13 +268,14 @@ final class CallPool {
     List<SharedCall> left = new ArrayList<>();
     synchronized (this) {
       long now = exchange.nanos();
-      helpers.removeGone(now).forEach(helper -> lose(helper, next));
-      for (DelegateNode helper : helpers.asking()) {
-        if (helper.isHeld() && (isWorthAnswering(helper, now) || now - helper.heldUntil() >= 0)) {
-          release(helper, next);
+      delegates.removeGone(now).forEach(delegate -> lose(delegate, next));
+      for (DelegateNode delegate : delegates.asking()) {
+        if (delegate.isHeld()
+            && (isWorthAnswering(delegate, now) || now - delegate.heldUntil() >= 0)) {
+          release(delegate, next);
         }
       }
-      while (!waiting.isEmpty() && now - waiting.element().since() >= PATIENCE) {
+      while (!waiting.isEmpty() && now - waiting.element().since() >= MAX_WAIT_NANOS) {
         left.add(waiting.remove());
       }
     }
@@ -282,18 +283,18 @@ final class CallPool {
     return left;
   }
 
-  private static void lose(DelegateNode helper, FollowUps next) {
-    dismiss(helper, next);
-    helper.calls.values().forEach(call -> next.add(() -> call.caller().lost(helper.node)));
-    helper.calls.clear();
+  private static void lose(DelegateNode delegate, FollowUps next) {
+    dismiss(delegate, next);
+    delegate.calls.values().forEach(call -> next.add(() -> call.caller().lost(delegate.node)));
+    delegate.calls.clear();
   }
 
   /// Returns the time until the next step is needed, in nanoseconds, unless an event occurs first.
-  synchronized long quiet() {
+  synchronized long idleNanos() {
     if (!waiting.isEmpty()) {
-      return PATIENCE;
+      return MAX_WAIT_NANOS;
     }
-    return helpers.haveCalls() ? DelegateNode.RENEWAL / 2 : Long.MAX_VALUE;
+    return delegates.haveCalls() ? DelegateNode.RENEWAL / 2 : Long.MAX_VALUE;
   }
 
   private static ProblemException notLeading() {

@@ -19,13 +19,13 @@ import java.util.random.RandomGenerator;
 /// records its result, but any node can make it.
 public final class CallSharing {
   /// The leader starts delegating when its calls in flight reach the maximum divided by this.
-  private static final int FEW = 64;
+  private static final int LOCAL_SHARE_DIVISOR = 64;
 
   private final CallExchange exchange;
   private final String node;
   private final CallPool pool;
   private final SharedCourier courier;
-  private final DelegatedCallRunner helping;
+  private final DelegatedCallRunner runner;
   private boolean leads;
 
   /// @param own makes this node's calls
@@ -40,9 +40,9 @@ public final class CallSharing {
     this.exchange = exchange;
     this.node = options.node();
     pool = new CallPool(exchange, cipher, clock);
-    courier = new SharedCourier(own, pool, options.maxInFlight() / FEW);
+    courier = new SharedCourier(own, pool, options.maxInFlight() / LOCAL_SHARE_DIVISOR);
     long process = random.nextLong(1, Long.MAX_VALUE);
-    helping =
+    runner =
         new DelegatedCallRunner(
             exchange,
             own,
@@ -82,7 +82,7 @@ public final class CallSharing {
   /// Stops starting calls for the leader, and stops delegates from starting this node's calls.
   public void stop() {
     pool.stop();
-    helping.stop();
+    runner.stop();
   }
 
   /// Returns whether a delegate may still start a call that it already has.
@@ -92,25 +92,25 @@ public final class CallSharing {
 
   /// Returns whether this node has reported the results of all its delegated calls to the leader.
   public boolean isDone() {
-    return helping.isDone();
+    return runner.isDone();
   }
 
   /// Returns the number of calls that this node is making for the leader.
   public int forLeader() {
-    return helping.calls();
+    return runner.calls();
   }
 
   /// Does the work that is ready, and returns the latest time to call again.
   public Instant step(Instant now) {
-    long quiet;
+    long idleNanos;
     if (leads) {
       pool.step().forEach(courier::takeBack);
-      quiet = pool.quiet();
+      idleNanos = pool.idleNanos();
     } else {
-      helping.step();
-      quiet = helping.quiet();
+      runner.step();
+      idleNanos = runner.idleNanos();
     }
-    return quiet == Long.MAX_VALUE ? Instant.MAX : now.plusNanos(quiet);
+    return idleNanos == Long.MAX_VALUE ? Instant.MAX : now.plusNanos(idleNanos);
   }
 
   /// Handles a delegate's request. Thread-safe.

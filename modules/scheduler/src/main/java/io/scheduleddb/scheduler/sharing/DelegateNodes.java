@@ -30,20 +30,20 @@ final class DelegateNodes {
     if (known != null && known.is(ask)) {
       return known;
     }
-    DelegateNode helper =
+    DelegateNode delegate =
         replaced.stream()
             .filter(each -> each.is(ask))
             .findFirst()
             .orElseGet(() ->
                 new DelegateNode(
                     ask.node(), ask.process(), new DelegationSession(epoch, ++sessions), now));
-    replaced.remove(helper);
+    replaced.remove(delegate);
     if (known != null) {
       dismiss.accept(known);
       replaced.add(known);
     }
-    asking.put(ask.node(), helper);
-    return helper;
+    asking.put(ask.node(), delegate);
+    return delegate;
   }
 
   /// Returns the current delegate of each node.
@@ -62,9 +62,9 @@ final class DelegateNodes {
     return haveCalls(asking.values()) || haveCalls(replaced);
   }
 
-  private static boolean haveCalls(Collection<DelegateNode> helpers) {
-    for (DelegateNode helper : helpers) {
-      if (!helper.calls.isEmpty()) {
+  private static boolean haveCalls(Collection<DelegateNode> delegates) {
+    for (DelegateNode delegate : delegates) {
+      if (!delegate.calls.isEmpty()) {
         return true;
       }
     }
@@ -74,19 +74,19 @@ final class DelegateNodes {
   /// Removes and returns the lost delegates.
   List<DelegateNode> removeGone(long now) {
     List<DelegateNode> gone = new ArrayList<>();
-    for (DelegateNode helper : asking.values()) {
-      if (helper.isGone(now)) {
-        gone.add(helper);
+    for (DelegateNode delegate : asking.values()) {
+      if (delegate.isGone(now)) {
+        gone.add(delegate);
       }
     }
-    for (DelegateNode helper : replaced) {
-      if (!helper.mayStart(now)) {
-        gone.add(helper);
+    for (DelegateNode delegate : replaced) {
+      if (!delegate.mayStart(now)) {
+        gone.add(delegate);
       }
     }
-    for (DelegateNode helper : gone) {
-      asking.remove(helper.node, helper);
-      replaced.remove(helper);
+    for (DelegateNode delegate : gone) {
+      asking.remove(delegate.node, delegate);
+      replaced.remove(delegate);
     }
     return gone;
   }

@@ -8,7 +8,7 @@ import java.time.Duration;
 
 /// A call that this node makes for the leader. Thread-safe.
 final class DelegatedCall implements Courier.Caller {
-  private final DelegatedCallRunner helping;
+  private final DelegatedCallRunner runner;
   private final DelegationSession session;
   private final Order order;
 
@@ -20,8 +20,8 @@ final class DelegatedCall implements Courier.Caller {
   private volatile boolean sent;
 
   DelegatedCall(
-      DelegatedCallRunner helping, DelegationSession session, Order order, Duration ahead) {
-    this.helping = helping;
+      DelegatedCallRunner runner, DelegationSession session, Order order, Duration ahead) {
+    this.runner = runner;
     this.session = session;
     this.order = order;
     this.ahead = ahead;
@@ -45,13 +45,13 @@ final class DelegatedCall implements Courier.Caller {
 
   @Override
   public boolean mayStart() {
-    sent = helping.mayStart(session);
+    sent = runner.mayStart(session);
     return sent;
   }
 
   @Override
   public void ended(Attempt.Result result) {
-    Attempt.Result told =
+    Attempt.Result adjusted =
         new Attempt.Result(
             result.startedAt().plus(ahead),
             result.endedAt().plus(ahead),
@@ -60,11 +60,11 @@ final class DelegatedCall implements Courier.Caller {
             result.errorType(),
             result.errorMessage(),
             result.retryAfter());
-    helping.report(this, new Report(number(), told, sent));
+    runner.report(this, new Report(number(), adjusted, sent));
   }
 
   @Override
   public void withheld() {
-    helping.report(this, new Report(number(), null, false));
+    runner.report(this, new Report(number(), null, false));
   }
 }

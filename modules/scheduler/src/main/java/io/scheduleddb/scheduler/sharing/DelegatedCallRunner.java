@@ -33,16 +33,16 @@ import org.jspecify.annotations.Nullable;
 /// travel in batches that grow with the load.
 final class DelegatedCallRunner {
   /// Longer than the leader holds a long poll.
-  private static final Duration IDLE_PATIENCE = Duration.ofSeconds(15);
+  private static final Duration LONG_POLL_TIMEOUT = Duration.ofSeconds(15);
 
-  private static final Duration PATIENCE = Duration.ofSeconds(2);
+  private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(2);
 
   /// The delays before the next request, in nanoseconds: when the leader gave no lease, after a
   /// failure, and when the two nodes are incompatible.
-  private static final long MOMENT = 20_000_000;
+  private static final long NO_LEASE_DELAY = 20_000_000;
 
-  private static final long PAUSE = 250_000_000;
-  private static final long LONG_PAUSE = 10_000_000_000L;
+  private static final long FAILURE_DELAY = 250_000_000;
+  private static final long INCOMPATIBLE_DELAY = 10_000_000_000L;
 
   /// The maximum number of results per request.
   private static final int MAX_REPORTS = 1_000;
@@ -56,9 +56,9 @@ final class DelegatedCallRunner {
   private List<DelegatedCall> unstarted = new ArrayList<>();
 
   /// The results in the request that is in flight, and those that haven't been sent yet.
-  private final List<Report> told = new ArrayList<>();
+  private final List<Report> reporting = new ArrayList<>();
 
-  private final List<Report> untold = new ArrayList<>();
+  private final List<Report> unreported = new ArrayList<>();
   private long leader = CallExchange.NOBODY;
   private DelegationSession session = new DelegationSession(CallExchange.NOBODY, 0);
   private long mayStartUntil;
@@ -81,9 +81,9 @@ final class DelegatedCallRunner {
   /// @param places how many calls it can make concurrently
   record Self(String node, long process, int places) {}
 
-  private record Question(long leader, long asked, Ask ask) {
-    Duration patience() {
-      return ask.soon() ? PATIENCE : IDLE_PATIENCE;
+  private record Request(long leader, long asked, Ask ask) {
+    Duration timeout() {
+      return ask.soon() ? REQUEST_TIMEOUT : LONG_POLL_TIMEOUT;
     }
   }
 
@@ -103,7 +103,7 @@ final class DelegatedCallRunner {
 
   /// Returns whether the leader has the results of all calls.
   synchronized boolean isDone() {
-    return calls.isEmpty() && untold.isEmpty() && told.isEmpty();
+    return calls.isEmpty() && unreported.isEmpty() && reporting.isEmpty();
   }
 
   synchronized int calls() {
@@ -111,10 +111,10 @@ final class DelegatedCallRunner {
   }
 
   /// Returns the time until the next step is needed, in nanoseconds, unless an event occurs first.
-  synchronized long quiet() {
+  synchronized long idleNanos() {
     return leader == CallExchange.NOBODY || !isUrgent()
         ? Long.MAX_VALUE
-        : Math.max(MOMENT, pausedUntil - exchange.nanos());
+        : Math.max(NO_LEASE_DELAY, pausedUntil - exchange.nanos());
   }
 
   /// Sends the requests that are due.
@@ -129,17 +129,17 @@ final class DelegatedCallRunner {
   }
 
   private void work() {
-    for (Question question = next(); question != null; question = next()) {
-      Question asked = question;
+    for (Request request = next(); request != null; request = next()) {
+      Request asked = request;
       var _ =
           exchange
-              .ask(CallMessages.write(asked.ask), asked.patience())
+              .ask(CallMessages.write(asked.ask), asked.timeout())
               .whenComplete((answer, failure) -> answered(asked, answer, failure))
-              .exceptionally(this::breakDown);
+              .exceptionally(this::saveFailure);
     }
   }
 
-  private synchronized @Nullable Question next() {
+  private synchronized @Nullable Request next() {
     long now = exchange.nanos();
     long term = exchange.leader();
     if (term != leader) {
@@ -156,17 +156,17 @@ final class DelegatedCallRunner {
     }
     if (!soonAsked && isUrgent()) {
       soonAsked = true;
-      return new Question(leader, now, ask(true));
+      return new Request(leader, now, ask(true));
     }
     if (!idleAsked && !uncounted && !stopping) {
       idleAsked = true;
-      return new Question(leader, now, ask(false));
+      return new Request(leader, now, ask(false));
     }
     return null;
   }
 
   private boolean isUrgent() {
-    return !untold.isEmpty() || !unstarted.isEmpty() || uncounted;
+    return !unreported.isEmpty() || !unstarted.isEmpty() || uncounted;
   }
 
   /// Starts a new session. The leader no longer waits for the calls of the previous one.
@@ -175,8 +175,8 @@ final class DelegatedCallRunner {
     mayStartUntil = now;
     calls.clear();
     unstarted.clear();
-    told.clear();
-    untold.clear();
+    reporting.clear();
+    unreported.clear();
   }
 
   /// Starts a new round, in which outstanding responses are ignored.
@@ -185,32 +185,32 @@ final class DelegatedCallRunner {
     uncounted = true;
     idleAsked = false;
     soonAsked = false;
-    untold.addAll(0, told);
-    told.clear();
+    unreported.addAll(0, reporting);
+    reporting.clear();
   }
 
   private Ask ask(boolean soon) {
     if (soon) {
-      List<Report> now = untold.subList(0, Math.min(untold.size(), MAX_REPORTS));
-      told.addAll(now);
+      List<Report> now = unreported.subList(0, Math.min(unreported.size(), MAX_REPORTS));
+      reporting.addAll(now);
       now.clear();
     }
     Set<Long> kept = null;
     if (uncounted) {
       kept = new HashSet<>(calls.keySet());
-      for (Report report : untold) {
+      for (Report report : unreported) {
         kept.add(report.number());
       }
     }
-    List<Report> reports = soon ? List.copyOf(told) : List.of();
+    List<Report> reports = soon ? List.copyOf(reporting) : List.of();
     return new Ask(self.node, self.process, stopping ? 0 : self.places, soon, round, kept, reports);
   }
 
-  private void answered(Question question, byte @Nullable [] bytes, @Nullable Throwable failure) {
+  private void answered(Request request, byte @Nullable [] bytes, @Nullable Throwable failure) {
     List<DelegatedCall> start = List.of();
     List<DelegatedCall> abort = List.of();
     synchronized (this) {
-      if (question.leader != leader || question.ask.round() != round) {
+      if (request.leader != leader || request.ask.round() != round) {
         return;
       }
       try {
@@ -218,17 +218,18 @@ final class DelegatedCallRunner {
           fail(pause(failure));
         } else {
           Answer answer = CallMessages.readAnswer(bytes, cipher);
-          close(question);
-          abort = take(question, answer);
+          close(request);
+          abort = take(request, answer);
           start = startable();
-          pausedUntil = unstarted.isEmpty() || answer.lease() > 0 ? pausedUntil : later(MOMENT);
+          pausedUntil =
+              unstarted.isEmpty() || answer.lease() > 0 ? pausedUntil : later(NO_LEASE_DELAY);
         }
       } catch (UnreadableMessageException | IllegalArgumentException | ProblemException e) {
         Event.of("calls-not-understood")
             .with("reason", String.valueOf(e.getMessage()))
             .warn(
                 "cannot read the leader's response; this node is not making calls for the leader");
-        fail(LONG_PAUSE);
+        fail(INCOMPATIBLE_DELAY);
       }
     }
     abort.forEach(DelegatedCall::abort);
@@ -237,7 +238,7 @@ final class DelegatedCallRunner {
   }
 
   /// Saves an unexpected failure for [#step] to throw. A failed request is expected and is ignored.
-  private byte[] breakDown(Throwable thrown) {
+  private byte[] saveFailure(Throwable thrown) {
     Throwable cause = thrown instanceof CompletionException ? thrown.getCause() : thrown;
     if (!(cause instanceof PeerLinkException || cause instanceof ProblemException)) {
       broken = cause instanceof RuntimeException known ? known : new IllegalStateException(cause);
@@ -245,11 +246,11 @@ final class DelegatedCallRunner {
     return new byte[0];
   }
 
-  private void close(Question question) {
-    if (question.ask.soon()) {
+  private void close(Request request) {
+    if (request.ask.soon()) {
       soonAsked = false;
       uncounted = false;
-      told.clear();
+      reporting.clear();
     } else {
       idleAsked = false;
     }
@@ -271,18 +272,18 @@ final class DelegatedCallRunner {
     boolean older =
         cause instanceof ProblemException refusal
             && refusal.problem().kind() == Problem.Kind.NOT_FOUND;
-    return older ? LONG_PAUSE : PAUSE;
+    return older ? INCOMPATIBLE_DELAY : FAILURE_DELAY;
   }
 
   /// Accepts the calls and the lease in a response. Returns the calls to abort.
-  private List<DelegatedCall> take(Question question, Answer answer) {
+  private List<DelegatedCall> take(Request request, Answer answer) {
     int order = answer.session().compareTo(session);
     if (order > 0) {
-      begin(answer.session(), question.asked);
+      begin(answer.session(), request.asked);
     } else if (order < 0) {
       return List.of();
     }
-    mayStartUntil = Math.max(mayStartUntil, question.asked + answer.lease());
+    mayStartUntil = Math.max(mayStartUntil, request.asked + answer.lease());
     Duration ahead =
         Duration.between(clock.instant().truncatedTo(ChronoUnit.MILLIS), answer.time());
     for (Order one : answer.orders()) {
@@ -313,7 +314,7 @@ final class DelegatedCallRunner {
       if (!call.session().equals(session) || calls.remove(call.number()) == null) {
         return;
       }
-      untold.add(report);
+      unreported.add(report);
     }
     work();
   }

@@ -11,24 +11,24 @@ import org.jspecify.annotations.Nullable;
 final class SharedCourier implements Courier {
   private final Courier own;
   private final CallPool pool;
-  private final int few;
-  private final AtomicInteger here = new AtomicInteger();
+  private final int threshold;
+  private final AtomicInteger localCalls = new AtomicInteger();
 
-  /// @param few the number of calls in flight below which delegating isn't worthwhile
-  SharedCourier(Courier own, CallPool pool, int few) {
-    this.few = few;
+  /// @param threshold the number of calls in flight below which delegating isn't worthwhile
+  SharedCourier(Courier own, CallPool pool, int threshold) {
+    this.threshold = threshold;
     this.own = own;
     this.pool = pool;
   }
 
   @Override
   public Ongoing deliver(Delivery delivery, Caller caller) {
-    SharedCall shared = pool.offer(delivery, caller, few - here.get());
+    SharedCall shared = pool.offer(delivery, caller, threshold - localCalls.get());
     return shared == null ? make(delivery, caller) : shared;
   }
 
   private Ongoing make(Delivery delivery, Caller caller) {
-    here.incrementAndGet();
+    localCalls.incrementAndGet();
     return own.deliver(delivery, new Counted(caller));
   }
 
@@ -52,13 +52,13 @@ final class SharedCourier implements Courier {
 
     @Override
     public void ended(Attempt.Result result) {
-      here.decrementAndGet();
+      localCalls.decrementAndGet();
       caller.ended(result);
     }
 
     @Override
     public void withheld() {
-      here.decrementAndGet();
+      localCalls.decrementAndGet();
       caller.withheld();
     }
   }
@@ -69,8 +69,8 @@ final class SharedCourier implements Courier {
   }
 
   @Override
-  public void drain(Duration patience) {
-    own.drain(patience);
+  public void drain(Duration timeout) {
+    own.drain(timeout);
   }
 
   @Override

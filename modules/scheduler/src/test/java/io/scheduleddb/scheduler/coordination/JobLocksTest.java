@@ -14,39 +14,39 @@ class JobLocksTest {
   private static final JobId JOB = new JobId("j");
   private static final Instant DUE = Instant.parse("2026-01-01T00:00:00Z");
 
-  private final JobLocks holds = new JobLocks();
+  private final JobLocks jobLocks = new JobLocks();
 
   private Command prepared() {
-    return holds.prepare(new Command.CancelJob(JOB, null, List.of()));
+    return jobLocks.prepare(new Command.CancelJob(JOB, null, List.of()));
   }
 
   @Test
   void eitherSeesAStartOrPreventsIt() {
-    assertTrue(holds.start(JOB, null, DUE));
+    assertTrue(jobLocks.start(JOB, null, DUE));
     Command cancel = prepared();
     assertEquals(new Command.CancelJob(JOB, null, List.of(DUE)), cancel);
-    assertFalse(holds.start(JOB, null, DUE.plusSeconds(1)));
-    holds.release(cancel);
-    assertTrue(holds.start(JOB, null, DUE.plusSeconds(1)));
+    assertFalse(jobLocks.start(JOB, null, DUE.plusSeconds(1)));
+    jobLocks.release(cancel);
+    assertTrue(jobLocks.start(JOB, null, DUE.plusSeconds(1)));
   }
 
   @Test
   void givesBackNoHoldButItsOwn() {
     Command givenUp = prepared();
     Command other = prepared();
-    holds.release(givenUp);
-    holds.release(givenUp);
-    assertFalse(holds.start(JOB, null, DUE), "the other still holds the job");
-    holds.release(other);
-    assertTrue(holds.start(JOB, null, DUE));
+    jobLocks.release(givenUp);
+    jobLocks.release(givenUp);
+    assertFalse(jobLocks.start(JOB, null, DUE), "the other still holds the job");
+    jobLocks.release(other);
+    assertTrue(jobLocks.start(JOB, null, DUE));
   }
 
   @Test
   void forgetsWhatIsSettled() {
-    assertTrue(holds.start(JOB, null, DUE));
-    assertTrue(holds.isInFlight(JOB));
-    holds.end(JOB, DUE);
-    assertFalse(holds.isInFlight(JOB));
+    assertTrue(jobLocks.start(JOB, null, DUE));
+    assertTrue(jobLocks.isInFlight(JOB));
+    jobLocks.end(JOB, DUE);
+    assertFalse(jobLocks.isInFlight(JOB));
     assertEquals(new Command.CancelJob(JOB, null, List.of()), prepared());
   }
 }

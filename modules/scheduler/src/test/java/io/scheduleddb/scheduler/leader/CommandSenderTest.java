@@ -20,26 +20,26 @@ class CommandSenderTest {
   private static final Command CHECK = new Command.CheckContent();
 
   private final List<Command> sent = new ArrayList<>();
-  private final CommandSender outbox = new CommandSender(new Log(), new Inbox());
+  private final CommandSender commandSender = new CommandSender(new Log(), new Inbox());
 
   @BeforeEach
   void turnAway() {
-    outbox.unsent(CHECK, 0, NOW);
+    commandSender.unsent(CHECK, 0, NOW);
   }
 
   @Test
   void sendsAgainAfterAPause() {
     Instant at = NOW.plusMillis(100);
-    assertEquals(at, outbox.sendAgain(NOW));
-    assertEquals(at, outbox.sendAgain(at.minusMillis(1)));
+    assertEquals(at, commandSender.sendAgain(NOW));
+    assertEquals(at, commandSender.sendAgain(at.minusMillis(1)));
     assertEquals(List.of(), sent);
-    assertEquals(null, outbox.sendAgain(at));
+    assertEquals(null, commandSender.sendAgain(at));
     assertEquals(List.of(CHECK), sent);
   }
 
   @Test
   void doesNotWaitUntilAClockThatWentBackCatchesUp() {
-    assertEquals(null, outbox.sendAgain(NOW.minusSeconds(3_600)));
+    assertEquals(null, commandSender.sendAgain(NOW.minusSeconds(3_600)));
     assertEquals(List.of(CHECK), sent);
   }
 
