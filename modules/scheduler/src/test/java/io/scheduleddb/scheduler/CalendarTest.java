@@ -397,6 +397,6 @@ class CalendarTest {
     assertEquals("/exclude_calendars: there is no calendar \"closed\"", missing.problem().detail());
     put(always());
     ProblemException never = assertThrows(ProblemException.class, () -> create("a", 0));
-    assertTrue(never.problem().detail().contains("is never due, with what is excluded"));
+    assertTrue(never.problem().detail().contains("is never due outside the excluded times"));
   }
 }

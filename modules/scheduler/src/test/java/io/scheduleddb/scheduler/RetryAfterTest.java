@@ -85,7 +85,7 @@ class RetryAfterTest {
     Explanation why =
         simulation.askServices(
             services -> services.insight().explain(new JobId("second"), in(12), Consistency.LOCAL));
-    assertTrue(why.reasons().toString().contains("put off until"), why.reasons().toString());
+    assertTrue(why.reasons().toString().contains("throttled until"), why.reasons().toString());
     advanceTo(42);
     assertEquals(1, simulation.arrivals("second").size());
   }

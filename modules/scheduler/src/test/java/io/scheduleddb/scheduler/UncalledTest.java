@@ -92,7 +92,7 @@ class UncalledTest {
         simulation.askServices(
             services -> services.insight().explain(id, in(10), Consistency.LOCAL));
     assertEquals(Explanation.Verdict.RAN, why.verdict());
-    assertTrue(why.reasons().toString().contains("nobody to call"), why.reasons().toString());
+    assertTrue(why.reasons().toString().contains("no call was made"), why.reasons().toString());
     simulation.ask(jobs -> jobs.cancel(id, null, Precondition.none()));
     advanceTo(60);
     assertEquals(Outcome.CANCELLED, simulation.outcomes("r").getLast());

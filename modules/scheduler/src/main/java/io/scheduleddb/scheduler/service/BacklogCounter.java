@@ -8,23 +8,23 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 
-/// Counts the entries that are pending about now, at most once a second, when somebody asks. Each
-/// number is a walk over as many rows side by side, which is why they end somewhere. Any thread.
+/// Counts the pending entries around the current time, on demand and at most once a second.
+/// Counting scans the rows, so each count is capped. Thread-safe.
 final class BacklogCounter {
   private static final Duration PERIOD = Duration.ofSeconds(1);
 
   private final JobStore.Reader reader;
   private final Slots slots;
-  private final CachedValue<Backlog> glance;
+  private final CachedValue<Backlog> cached;
 
   BacklogCounter(JobStore.Reader reader, Slots slots, InstantSource clock) {
     this.reader = reader;
     this.slots = slots;
-    this.glance = new CachedValue<>(PERIOD, clock, () -> count(slots.of(clock.instant())));
+    this.cached = new CachedValue<>(PERIOD, clock, () -> count(slots.of(clock.instant())));
   }
 
   Backlog now() {
-    return glance.now();
+    return cached.now();
   }
 
   private Backlog count(long slot) {

@@ -6,30 +6,28 @@ import java.time.InstantSource;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// What was seen when somebody last looked: good for a while, so that many who ask cost no more
-/// than one. Any thread.
+/// Caches a value for a fixed period, so that many callers cost no more than one. Thread-safe.
 final class CachedValue<T> {
   private final Duration period;
   private final InstantSource clock;
-  private final Supplier<T> look;
-  private volatile @Nullable Seen<T> latest;
+  private final Supplier<T> loader;
+  private volatile @Nullable Sample<T> latest;
 
-  private record Seen<T>(Instant at, T what) {}
+  private record Sample<T>(Instant at, T value) {}
 
-  /// @param period for how long what was seen is shown
-  CachedValue(Duration period, InstantSource clock, Supplier<T> look) {
+  CachedValue(Duration period, InstantSource clock, Supplier<T> loader) {
     this.period = period;
     this.clock = clock;
-    this.look = look;
+    this.loader = loader;
   }
 
   T now() {
     Instant now = clock.instant();
-    Seen<T> last = latest;
+    Sample<T> last = latest;
     if (last == null || now.isBefore(last.at) || !now.isBefore(last.at.plus(period))) {
-      last = new Seen<>(now, look.get());
+      last = new Sample<>(now, loader.get());
       latest = last;
     }
-    return last.what;
+    return last.value;
   }
 }

@@ -22,22 +22,21 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// What every service does with a user's request: changes go to the log, and their answers come
-/// back; questions are answered from the store once this node has caught up as far as the asker
-/// wants.
+/// Gives the services access to the log and the store. Writes are submitted to the log as commands.
+/// Reads are served from the local store once it has reached the requested consistency.
 ///
-/// Any thread; everything may block but [#propose]. What the log refuses is thrown as a
+/// Thread-safe. Every method except [#propose] may block. A refused command is thrown as a
 /// [ProblemException].
 public record CommandClient(Replicator replicator, JobStore.Reader reader) {
 
-  /// Waits until the store holds what `consistency` asks for.
+  /// Waits until the local store satisfies `consistency`.
   void catchUp(Consistency consistency) {
     await(() -> replicator.readable(consistency).join());
   }
 
-  /// The job as it is in the store.
+  /// Returns the stored job.
   ///
-  /// @throws ProblemException when there is none
+  /// @throws ProblemException if the job doesn't exist
   Job job(JobId id) {
     Job job = reader.job(id);
     if (job == null) {
@@ -54,26 +53,26 @@ public record CommandClient(Replicator replicator, JobStore.Reader reader) {
     return await(() -> propose(command).join());
   }
 
-  /// The same for a command that counts only while its job is as the client expects.
+  /// Submits a command that is applied only if its job satisfies `expected`.
   Reply submit(JobId id, Precondition expected, Command.Client command) {
     return submit(given(id, expected, command));
   }
 
-  /// A command that counts only while its job is as the client expects.
+  /// Wraps a command so that it is applied only if its job satisfies `expected`.
   static Command given(JobId id, Precondition expected, Command.Client command) {
     return expected instanceof Precondition.None
         ? command
         : new Command.Conditional(id, expected, command);
   }
 
-  /// Submits a command without waiting; a refusal fails the future. It must be one that any node
-  /// may be asked for: others don't find the way to the leader.
+  /// Submits a command without waiting; a refusal fails the future. It must be a client command,
+  /// because followers forward no others to the leader.
   CompletableFuture<Reply> propose(Command command) {
-    Invariant.check(command.isClients(), "a user's request that only the leader takes", command);
+    Invariant.check(command.isClients(), "not a client command", command);
     return PinnedCommands.submit(replicator, audited(command)).thenApply(CommandClient::accepted);
   }
 
-  /// With the request that it is from, where an audit log is kept.
+  /// Attaches the current request to the command, if the request is audited.
   private static Command audited(Command command) {
     return AuditedRequest.CURRENT.isBound()
         ? new Command.Audited(AuditedRequest.CURRENT.get(), command)
@@ -87,7 +86,7 @@ public record CommandClient(Replicator replicator, JobStore.Reader reader) {
     return reply;
   }
 
-  /// The result of a future that is joined, with its refusal as it was thrown.
+  /// Runs a supplier that joins a future, and unwraps a [ProblemException] from its failure.
   public static <T> T await(Supplier<T> future) {
     try {
       return future.get();
@@ -96,13 +95,13 @@ public record CommandClient(Replicator replicator, JobStore.Reader reader) {
     }
   }
 
-  /// A page of `limit` items out of what was found when one more was asked for.
+  /// Returns a page of at most `limit` items, given the result of a query for `limit + 1`.
   static <T> Page<T> page(List<T> found, int limit) {
     boolean more = found.size() > limit;
     return new Page<>(more ? found.subList(0, limit) : found, more);
   }
 
-  /// The span of the request that is served; null when nobody records it.
+  /// Returns the span of the current request, or null if it isn't sampled.
   static @Nullable TraceContext trace() {
     TraceContext request = Tracing.REQUEST.isBound() ? Tracing.REQUEST.get() : null;
     return request != null && request.isSampled() ? request : null;

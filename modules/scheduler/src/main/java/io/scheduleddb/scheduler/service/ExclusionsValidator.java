@@ -7,60 +7,64 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Reads [Exclusions] as a user said them into what is stored: zones exist, spans have a length,
-/// and rules have their normal form.
+/// Validates and normalizes the [Exclusions] of a request: zones must exist, ranges must not be
+/// empty, and rules are converted to their normal form.
 ///
-/// @param pointer where they stand in the request
-/// @param most how many times and rules there may be
-record ExclusionsValidator(String pointer, int most) {
-  /// In a calendar.
-  static final int MOST = 10_000;
+/// @param pointer the JSON pointer of the exclusions in the request
+/// @param limit the maximum total number of times and rules
+record ExclusionsValidator(String pointer, int limit) {
+  /// The limit for a calendar.
+  static final int MAX_PER_CALENDAR = 10_000;
 
-  /// In a job, which is read at each of its occurrences.
-  static final int MOST_OF_A_JOB = 100;
+  /// The limit for a job's own exclusions, which are read for each of its occurrences.
+  static final int MAX_PER_JOB = 100;
 
   /// Dates in the `except` of all rules of a job, which are parsed whenever the job is read.
-  private static final int MAX_EXCEPTIONS_OF_A_JOB = 1_000;
+  private static final int MAX_EXCEPTIONS_PER_JOB = 1_000;
 
-  /// Each is asked at each occurrence of each job.
-  private static final int MOST_RULES = 200;
+  /// Every rule is evaluated for every occurrence of every job that uses it.
+  private static final int MAX_RULES = 200;
 
-  /// @throws io.scheduleddb.api.Refusal naming the field
-  Exclusions read(Exclusions said) {
-    if (said.size() > most) {
-      throw JobAdmission.bad(pointer, "has " + said.size() + " times and rules, more than " + most);
-    }
-    if (said.rules().size() > MOST_RULES) {
+  /// Returns the normalized exclusions.
+  ///
+  /// @throws io.scheduleddb.api.ProblemException if a field is invalid
+  Exclusions read(Exclusions requested) {
+    if (requested.size() > limit) {
       throw JobAdmission.bad(
-          pointer + "/rules", "are " + said.rules().size() + ", more than " + MOST_RULES);
+          pointer, "has " + requested.size() + " times and rules, but the limit is " + limit);
     }
-    int exceptions = said.rules().stream().mapToInt(rule -> rule.except().size()).sum();
-    if (most == MOST_OF_A_JOB && exceptions > MAX_EXCEPTIONS_OF_A_JOB) {
+    if (requested.rules().size() > MAX_RULES) {
       throw JobAdmission.bad(
           pointer + "/rules",
-          "have %d entries in except, but a job allows %d in total; use a calendar instead"
-              .formatted(exceptions, MAX_EXCEPTIONS_OF_A_JOB));
+          "has " + requested.rules().size() + " rules, but the limit is " + MAX_RULES);
     }
-    String zone = said.isInJobZone() ? said.zone() : zone(pointer, said.zone());
-    for (int i = 0; i < said.hours().size(); i++) {
-      Exclusions.Hours hours = said.hours().get(i);
+    int exceptions = requested.rules().stream().mapToInt(rule -> rule.except().size()).sum();
+    if (limit == MAX_PER_JOB && exceptions > MAX_EXCEPTIONS_PER_JOB) {
+      throw JobAdmission.bad(
+          pointer + "/rules",
+          "has %d entries in except, but a job allows %d in total; use a calendar instead"
+              .formatted(exceptions, MAX_EXCEPTIONS_PER_JOB));
+    }
+    String zone = requested.isInJobZone() ? requested.zone() : zone(pointer, requested.zone());
+    for (int i = 0; i < requested.hours().size(); i++) {
+      Exclusions.Hours hours = requested.hours().get(i);
       if (hours.from().equals(hours.to())) {
-        throw JobAdmission.bad(pointer + "/hours/" + i, "end when they begin");
+        throw JobAdmission.bad(pointer + "/hours/" + i, "from and to must differ");
       }
     }
-    for (int i = 0; i < said.periods().size(); i++) {
-      if (!hasLength(said.periods().get(i))) {
-        throw JobAdmission.bad(pointer + "/periods/" + i, "ends before it begins");
+    for (int i = 0; i < requested.periods().size(); i++) {
+      if (!hasLength(requested.periods().get(i))) {
+        throw JobAdmission.bad(pointer + "/periods/" + i, "from must be before to");
       }
     }
     return new Exclusions(
         zone,
-        said.dates(),
-        said.yearly(),
-        said.weekdays(),
-        said.hours(),
-        said.periods(),
-        rules(said.rules()));
+        requested.dates(),
+        requested.yearly(),
+        requested.weekdays(),
+        requested.hours(),
+        requested.periods(),
+        rules(requested.rules()));
   }
 
   private static boolean hasLength(Exclusions.Period period) {
@@ -70,11 +74,11 @@ record ExclusionsValidator(String pointer, int most) {
     };
   }
 
-  private List<Exclusions.Rule> rules(List<Exclusions.Rule> said) {
-    List<Exclusions.Rule> rules = new ArrayList<>(said.size());
-    for (int i = 0; i < said.size(); i++) {
+  private List<Exclusions.Rule> rules(List<Exclusions.Rule> requested) {
+    List<Exclusions.Rule> rules = new ArrayList<>(requested.size());
+    for (int i = 0; i < requested.size(); i++) {
       String at = pointer + "/rules/" + i;
-      Exclusions.Rule rule = said.get(i);
+      Exclusions.Rule rule = requested.get(i);
       @Nullable String zone = rule.zone() == null ? null : zone(at, rule.zone());
       try {
         rules.add(ScheduleCalculator.rule(rule.in(zone)));

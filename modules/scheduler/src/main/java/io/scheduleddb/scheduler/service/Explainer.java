@@ -18,58 +18,63 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Says why a job did, didn't, will or won't run at an instant: what [DueTimes] says of the
-/// instant, and then what the ledger, the entries and the state of the job say of the occurrence.
+/// Explains why a job did, didn't, will or won't run at an instant. [DueTimes] determines whether
+/// the instant is scheduled; the ledger, the slot entries and the job's state show what happened to
+/// the occurrence.
 ///
-/// It knows the job as it is now. What it was like when the instant came is told by the ledger
-/// alone; where that has nothing, the answer is that nobody knows.
+/// Only the job's current definition is known. For a past instant that the ledger has no record of,
+/// the verdict is unknown.
 public final class Explainer {
   private final JobStore.Reader reader;
-  private final DueTimes dues;
-  private final OccurrenceExplainer fates;
+  private final DueTimes dueTimes;
+  private final OccurrenceExplainer occurrenceExplainer;
 
-  public Explainer(JobStore.Reader reader, DueTimes dues, OccurrenceExplainer fates) {
+  public Explainer(
+      JobStore.Reader reader, DueTimes dueTimes, OccurrenceExplainer occurrenceExplainer) {
     this.reader = reader;
-    this.dues = dues;
-    this.fates = fates;
+    this.dueTimes = dueTimes;
+    this.occurrenceExplainer = occurrenceExplainer;
   }
 
   /// Whether an instant is due, and why.
   ///
-  /// @param due null: nobody here can tell
-  private record Dueness(@Nullable Boolean due, List<Reason> reasons) {}
+  /// @param due null if this node can't determine it
+  private record DueStatus(@Nullable Boolean due, List<Reason> reasons) {}
 
   Explanation explain(Job job, Instant at, Instant now) {
-    // In this order, because an entry that is gone by then has left its outcome.
+    // Read the entry first: if it is already gone, its outcome is in the ledger.
     SlotEntry entry = entry(job, at);
     Execution execution = reader.execution(job.number(), at);
-    Dueness dueness = dueness(job.spec(), at);
+    DueStatus dueStatus = dueStatus(job.spec(), at);
     List<Reason> reasons = new ArrayList<>();
-    boolean due = Boolean.TRUE.equals(dueness.due);
+    boolean due = Boolean.TRUE.equals(dueStatus.due);
     boolean known = execution != null || entry != null;
     if (due || !known) {
-      reasons.addAll(dueness.reasons);
+      reasons.addAll(dueStatus.reasons);
     }
     if (known && (!due || origin(execution, entry) != Origin.SCHEDULED)) {
       reasons.add(
-          dues.isFirstRun(job.spec(), at)
-              ? Reason.of(Code.START, "it is the first run, as start_date says")
+          dueTimes.isFirstRun(job.spec(), at)
+              ? Reason.of(Code.START, "it is the first execution, set by start_date")
                   .with("start_date", at)
               : unscheduled(origin(execution, entry)));
     }
     Verdict verdict;
     if (execution != null && execution.outcome() != null) {
-      verdict = fates.settled(job, execution, execution.outcome(), now, reasons);
+      verdict = occurrenceExplainer.settled(job, execution, execution.outcome(), now, reasons);
     } else if (entry != null) {
-      verdict = fates.open(job, entry, execution, now, reasons);
+      verdict = occurrenceExplainer.open(job, entry, execution, now, reasons);
     } else if (due) {
-      verdict = fates.untouched(job, at, now, reasons);
+      verdict = occurrenceExplainer.withoutRecord(job, at, now, reasons);
     } else {
-      verdict = dueness.due == null ? fates.unreckoned(job, at, now, reasons) : Verdict.NOT_DUE;
+      verdict =
+          dueStatus.due == null
+              ? occurrenceExplainer.unknownSchedule(job, at, now, reasons)
+              : Verdict.NOT_DUE;
     }
-    Instant before = Boolean.FALSE.equals(dueness.due) ? before(job, at) : null;
-    Instant after = Boolean.FALSE.equals(dueness.due) ? dues.next(job.spec(), at) : null;
-    return new Explanation(job, at, verdict, dueness.due, reasons, execution, before, after);
+    Instant before = Boolean.FALSE.equals(dueStatus.due) ? before(job, at) : null;
+    Instant after = Boolean.FALSE.equals(dueStatus.due) ? dueTimes.next(job.spec(), at) : null;
+    return new Explanation(job, at, verdict, dueStatus.due, reasons, execution, before, after);
   }
 
   private @Nullable SlotEntry entry(Job job, Instant at) {
@@ -85,38 +90,40 @@ public final class Explainer {
         : execution == null ? Origin.SCHEDULED : execution.origin();
   }
 
-  /// Why there is an occurrence that the schedule, as it is now, doesn't have by itself.
+  /// Explains an occurrence that the current schedule doesn't produce.
   private static Reason unscheduled(Origin origin) {
     return origin == Origin.SCHEDULED
         ? Reason.of(
             Code.EARLIER_SCHEDULE,
-            "it was due by an earlier schedule of the job, or by other time-zone data")
-        : Reason.of(Code.REQUESTED, "a user asked for it").with("origin", origin.text());
+            "it was due under an earlier schedule or different time zone data")
+        : Reason.of(Code.REQUESTED, "a user requested it").with("origin", origin.text());
   }
 
-  private Dueness dueness(JobSpec spec, Instant at) {
+  private DueStatus dueStatus(JobSpec spec, Instant at) {
     try {
-      boolean due = dues.isDue(spec, at);
-      List<Reason> reasons = new ArrayList<>(dues.grounds(spec, at));
+      boolean due = dueTimes.isDue(spec, at);
+      List<Reason> reasons = new ArrayList<>(dueTimes.grounds(spec, at));
       if (due && spec.jitter() != null) {
         reasons.add(
-            Reason.of(Code.JITTER, "by its jitter it starts " + spec.offset() + " later")
+            Reason.of(Code.JITTER, "jitter delays its start by " + spec.offset())
                 .with("jitter_offset", spec.offset().toString())
                 .with("starts_at", spec.startOf(at)));
       }
-      return new Dueness(due, reasons);
+      return new DueStatus(due, reasons);
     } catch (ZoneRulesException e) {
       String zone = spec.schedule().zone();
-      String text = "the time-zone data of this node doesn't know " + zone;
-      return new Dueness(null, List.of(Reason.of(Code.ZONE_UNKNOWN, text).with("time_zone", zone)));
+      String text = "time zone " + zone + " is unknown to this node";
+      return new DueStatus(
+          null, List.of(Reason.of(Code.ZONE_UNKNOWN, text).with("time_zone", zone)));
     }
   }
 
-  /// The last due instant before `at` that the job, as it is, can have had. Schedules only look
-  /// ahead: a span before `at` is doubled until something is due in it, and then halved.
+  /// Returns the last due instant between the job's creation and `at`, or null. Schedules can only
+  /// be searched forward, so this doubles a window before `at` until it contains a due instant, and
+  /// then bisects it.
   private @Nullable Instant before(Job job, Instant at) {
     Instant first = job.createdAt().minusMillis(1);
-    Instant after = dues.next(job.spec(), at);
+    Instant after = dueTimes.next(job.spec(), at);
     Duration span = after == null ? Duration.ofDays(1) : Duration.between(at, after);
     Instant found = null;
     Instant from = at;
@@ -129,7 +136,7 @@ public final class Explainer {
     return found == null ? null : last(job, found, at);
   }
 
-  /// The last due instant before `at`, which `found` is one of.
+  /// Returns the last due instant before `at`, given any due instant `found` before `at`.
   private Instant last(Job job, Instant found, Instant at) {
     Instant last = found;
     Instant end = at;
@@ -146,7 +153,7 @@ public final class Explainer {
   }
 
   private @Nullable Instant dueBefore(Job job, Instant after, Instant at) {
-    Instant due = dues.next(job.spec(), after);
+    Instant due = dueTimes.next(job.spec(), after);
     return due != null && due.isBefore(at) ? due : null;
   }
 }

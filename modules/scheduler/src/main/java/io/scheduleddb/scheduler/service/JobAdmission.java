@@ -24,27 +24,29 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Turns what a client asked for into a complete job, or says which field stands in the way.
+/// Validates a client's draft and completes it into a job. Errors name the offending field.
 public final class JobAdmission {
-  /// Times between two occurrences that a jitter is held against.
+  /// The number of gaps between occurrences that a jitter is checked against.
   private static final int GAPS = 100;
 
   private final JobDefaults defaults;
   private final JobIdGenerator ids;
-  private final DueTimes dues;
-  private final CommandClient requests;
+  private final DueTimes dueTimes;
+  private final CommandClient commandClient;
   private final Courier courier;
 
-  /// @param courier knows which receivers may be called
+  /// Creates an instance.
+  ///
+  /// @param courier decides which receivers may be called
   public JobAdmission(
       SchedulerOptions.Defaults defaults,
       JobIdGenerator ids,
-      DueTimes dues,
-      CommandClient requests,
+      DueTimes dueTimes,
+      CommandClient commandClient,
       Courier courier) {
-    this.requests = requests;
+    this.commandClient = commandClient;
     this.courier = courier;
-    this.dues = dues;
+    this.dueTimes = dueTimes;
     this.defaults = new JobDefaults(defaults);
     this.ids = ids;
   }
@@ -52,23 +54,26 @@ public final class JobAdmission {
   /// A job that can be stored, with its first due instant.
   record Admitted(JobSpec spec, Instant firstDue) {}
 
-  /// @throws ProblemException naming the field
+  /// Validates and completes a draft.
+  ///
+  /// @throws ProblemException if a field is invalid
   Admitted admit(JobDraft draft, Instant now) {
     JobSpec spec = spec(draft, now);
     return new Admitted(spec, firstDue(draft, spec, now));
   }
 
-  /// When the job of a draft is due first: at its first run, at once when that is past.
+  /// Returns the first due instant of a draft's job. An explicit first run takes precedence over
+  /// the schedule, and is due immediately if it is in the past.
   ///
-  /// @param now behind it lies what a job is due at that isn't there yet
-  /// @throws ProblemException naming the field, when it never is
+  /// @param now a new recurring job is first due after this instant
+  /// @throws ProblemException if the job is never due
   Instant firstDue(JobDraft draft, JobSpec spec, Instant now) {
     Instant run = ScheduleParser.firstRun(draft);
     if (run == null) {
       return firstDue(spec, now);
     }
     checkEnd(spec.bounds(), now);
-    String exclusion = dues.exclusion(spec, run);
+    String exclusion = dueTimes.exclusion(spec, run);
     if (exclusion != null) {
       throw bad("/timestamp", exclusion + " excludes " + run);
     }
@@ -76,7 +81,7 @@ public final class JobAdmission {
     return first.isAfter(now) ? first : now.truncatedTo(ChronoUnit.MILLIS).plusMillis(1);
   }
 
-  /// The complete job alone, whether or not it is ever due.
+  /// Returns the complete spec, without checking that the job is ever due.
   JobSpec spec(JobDraft draft, Instant now) {
     Schedule schedule = new ScheduleParser(draft, now).schedule();
     checkType(draft, schedule);
@@ -108,17 +113,17 @@ public final class JobAdmission {
     }
   }
 
-  /// Whether there is a calendar of this name. One that is as new as the request may not have come
-  /// to this node yet.
+  /// Returns whether a calendar exists. Catches up before returning false, because a new calendar
+  /// may not have reached this node yet.
   private boolean isCalendar(String name) {
-    if (dues.knows(name)) {
+    if (dueTimes.knows(name)) {
       return true;
     }
-    requests.catchUp(Consistency.LINEARIZABLE);
-    return dues.knows(name);
+    commandClient.catchUp(Consistency.LINEARIZABLE);
+    return dueTimes.knows(name);
   }
 
-  /// A first run is where the schedule starts; what is due once needs no bounds.
+  /// Stores an explicit first run as the start date, and drops the bounds of a one-time job.
   private static void completeBounds(JobDraft draft, Schedule schedule, JobValues all) {
     Instant run = ScheduleParser.firstRun(draft);
     if (!schedule.recurring()) {
@@ -128,24 +133,25 @@ public final class JobAdmission {
     } else if (run != null) {
       if (all.get(JobSchema.START_DATE) != null) {
         throw bad(
-            "/start_date", "says the same as timestamp, the first run; a job has one of them");
+            "/start_date", "can't be combined with timestamp, which also sets the first execution");
       }
       all.set(JobSchema.START_DATE, run.truncatedTo(ChronoUnit.MILLIS));
     }
   }
 
-  /// An occurrence never starts after the next one is due. Looked at are as many as tell, for most
-  /// schedules, all there is to tell.
+  /// Ensures that an occurrence never starts after the next one is due. Checks the next [#GAPS]
+  /// gaps, which is enough for most schedules.
   private void checkJitter(JobSpec spec, Instant now) {
     Duration jitter = spec.jitter();
     if (jitter == null) {
       return;
     }
-    List<Instant> next = dues.next(spec, now, GAPS + 1);
+    List<Instant> next = dueTimes.next(spec, now, GAPS + 1);
     for (int i = 1; i < next.size(); i++) {
       Duration gap = Duration.between(next.get(i - 1), next.get(i));
       if (jitter.compareTo(gap) >= 0) {
-        throw bad("/jitter", jitter + " is not below the " + gap + " between two occurrences");
+        throw bad(
+            "/jitter", jitter + " must be shorter than the gap between executions (" + gap + ")");
       }
     }
   }
@@ -156,23 +162,24 @@ public final class JobAdmission {
       throw bad(
           "/type",
           schedule.recurring()
-              ? "one_time, but the job has a cron_expression, an interval or an rrule"
-              : "recurring, but the job has a timestamp or a delay");
+              ? "is one_time, but the job has a cron_expression, an interval or an rrule"
+              : "is recurring, but the job has a timestamp or a delay");
     }
     if (schedule instanceof Schedule.Once once) {
       checkOnce(draft, once.due());
     }
   }
 
-  /// Bounds that a single instant keeps, and exclusions that exclude nothing, are no mistake.
+  /// Rejects recurring-only fields on a one-time job, unless they have no effect: bounds that
+  /// include its instant, and empty exclusions.
   private static void checkOnce(JobDraft draft, Instant due) {
     Instant start = draft.get(JobSchema.START_DATE);
     if (start != null && start.isAfter(due)) {
-      throw bad("/start_date", start + " is after " + due + ", when the job is due once");
+      throw bad("/start_date", start + " is after the job's only scheduled time, " + due);
     }
     Instant last = draft.get(JobSchema.LAST_DATE);
     if (last != null && last.isBefore(due)) {
-      throw bad("/last_date", last + " is before " + due + ", when the job is due once");
+      throw bad("/last_date", last + " is before the job's only scheduled time, " + due);
     }
     refuseIf(draft.get(JobSchema.MAX_OCCURRENCES, 1L) > 1, JobSchema.MAX_OCCURRENCES);
     refuseIf(draft.get(JobSchema.PAUSE_AFTER_FAILURES) != null, JobSchema.PAUSE_AFTER_FAILURES);
@@ -182,8 +189,8 @@ public final class JobAdmission {
     refuseIf(own != null && own.size() > 0, JobSchema.EXCLUDE);
   }
 
-  /// An exact interval knows no zone: the one that the job names is kept with what it excludes,
-  /// since the days of its calendars may depend on it.
+  /// Validates the job's exclusions. An exact interval has no zone, so the job's zone is stored
+  /// with its exclusions: the dates in its calendars may depend on it.
   private void completeExclusions(Schedule schedule, JobValues all) {
     List<String> calendars = all.get(JobSchema.EXCLUDE_CALENDARS, List.of());
     if (calendars.isEmpty() && all.get(JobSchema.EXCLUDE) == null) {
@@ -197,22 +204,22 @@ public final class JobAdmission {
     String known = schedule.zone();
     String zone = known != null ? known : all.get(JobSchema.TIME_ZONE, "UTC");
     Exclusions own = all.get(JobSchema.EXCLUDE, Exclusions.none(zone)).forJobIn(zone);
-    boolean placesCalendars =
+    boolean calendarsNeedZone =
         schedule.zone() == null && !calendars.isEmpty() && !own.zone().equals("UTC");
-    ExclusionsValidator reading =
-        new ExclusionsValidator("/exclude", ExclusionsValidator.MOST_OF_A_JOB);
-    all.set(JobSchema.EXCLUDE, own.size() == 0 && !placesCalendars ? null : reading.read(own));
+    ExclusionsValidator validator =
+        new ExclusionsValidator("/exclude", ExclusionsValidator.MAX_PER_JOB);
+    all.set(JobSchema.EXCLUDE, own.size() == 0 && !calendarsNeedZone ? null : validator.read(own));
   }
 
-  private static void refuseIf(boolean promising, JobField<?> field) {
-    if (promising) {
-      throw bad("/" + field, "only a recurring job has this field");
+  private static void refuseIf(boolean hasEffect, JobField<?> field) {
+    if (hasEffect) {
+      throw bad("/" + field, "is allowed only for recurring jobs");
     }
   }
 
-  /// When a job is due first.
+  /// Returns the first due instant of the job's schedule.
   ///
-  /// @throws ProblemException naming the field, when it never is
+  /// @throws ProblemException if the job is never due
   Instant firstDue(JobSpec spec, Instant now) {
     if (spec.schedule() instanceof Schedule.Once once) {
       Duration late = Duration.between(once.due(), now);
@@ -223,13 +230,13 @@ public final class JobAdmission {
       if (MisfireRules.isTooOld(spec.policies(), late)) {
         throw bad(
             "/timestamp",
-            once.due() + " is longer past than misfire_max_age " + spec.policies().misfireMaxAge());
+            once.due() + " is older than misfire_max_age " + spec.policies().misfireMaxAge());
       }
       return once.due();
     }
     checkEnd(spec.bounds(), now);
     Instant last = spec.bounds().last();
-    Instant due = dues.next(spec, now);
+    Instant due = dueTimes.next(spec, now);
     if (due == null) {
       String field =
           switch (spec.schedule()) {
@@ -238,7 +245,7 @@ public final class JobAdmission {
             case Schedule.Once _, Schedule.Every _, Schedule.EveryPeriod _ -> "/interval";
           };
       String why = last == null ? "is never due" : "is not due before last_date " + last;
-      throw bad(field, spec.exclude().isNothing() ? why : why + ", with what is excluded");
+      throw bad(field, spec.exclude().isNothing() ? why : why + " outside the excluded times");
     }
     return due;
   }
@@ -247,7 +254,7 @@ public final class JobAdmission {
     Instant start = bounds.start();
     Instant last = bounds.last();
     if (last != null && (last.isBefore(now) || (start != null && last.isBefore(start)))) {
-      throw bad("/last_date", last + " is before now or before start_date");
+      throw bad("/last_date", last + " is in the past or before start_date");
     }
   }
 

@@ -12,20 +12,20 @@ import io.scheduleddb.scheduler.config.SchedulerOptions;
 import java.time.Duration;
 import java.util.List;
 
-/// What holds where a client says nothing of how a job is delivered.
+/// Supplies the defaults for the delivery settings that a client omits.
 ///
-/// @param options what the operator has set
+/// @param options the operator's settings
 record JobDefaults(SchedulerOptions.Defaults options) {
-  /// A payload that says nothing, where nothing can be carried.
+  /// The only payload that is accepted for a method without a request body.
   private static final String NULL = "null";
 
-  /// The fields that say how often, when and for how long.
-  private static final List<JobField<?>> TIMES_OF_RETRIES =
+  /// The retry fields that control the number and timing of attempts.
+  private static final List<JobField<?>> RETRY_TIMING_FIELDS =
       JobSchema.fields().stream()
           .filter(field -> field.group().equals(JobSchema.RETRIES) && field != JobSchema.RETRY_ON)
           .toList();
 
-  /// Fills in what isn't known yet; refuses what doesn't go together.
+  /// Fills in missing values, and rejects values that conflict.
   void complete(boolean recurring, JobValues all) {
     all.complete(JobSchema.MISFIRE_POLICY, () -> recurring ? Misfire.FIRE_LAST : Misfire.FIRE_ALL);
     all.complete(JobSchema.OVERLAP_POLICY, () -> Overlap.SKIP);
@@ -41,14 +41,14 @@ record JobDefaults(SchedulerOptions.Defaults options) {
     String method = all.get(JobSchema.WEBHOOK_METHOD, "");
     if (method.equals("GET") || method.equals("HEAD")) {
       if (!NULL.equals(all.get(JobSchema.PAYLOAD, NULL))) {
-        throw JobAdmission.bad("/payload", "a " + method + " request carries no payload");
+        throw JobAdmission.bad("/payload", "a " + method + " request can't have a payload");
       }
       all.set(JobSchema.PAYLOAD, null);
     }
   }
 
-  private static boolean saysTimes(JobValues all) {
-    for (JobField<?> field : TIMES_OF_RETRIES) {
+  private static boolean setsRetryTiming(JobValues all) {
+    for (JobField<?> field : RETRY_TIMING_FIELDS) {
       if (all.get(field) != null) {
         return true;
       }
@@ -56,12 +56,13 @@ record JobDefaults(SchedulerOptions.Defaults options) {
     return false;
   }
 
-  /// Who says nothing of retries has an outage of the receiver ridden out; but a concurrency key
-  /// isn't held for days, for others wait for it.
+  /// Completes the retry policy. A job without retry settings retries long enough to outlast an
+  /// outage of the receiver, unless it has a concurrency key, which would block other jobs for
+  /// days.
   private void completeRetry(JobValues all) {
     Integer attempts = options.maxAttempts();
-    boolean patient = attempts == null && all.get(JobSchema.CONCURRENCY_KEY) == null;
-    if (patient && !saysTimes(all)) {
+    boolean longRetries = attempts == null && all.get(JobSchema.CONCURRENCY_KEY) == null;
+    if (longRetries && !setsRetryTiming(all)) {
       all.complete(RetryPolicy.PATIENT);
       return;
     }
@@ -72,7 +73,8 @@ record JobDefaults(SchedulerOptions.Defaults options) {
         () -> initial.compareTo(standard.maxBackoff()) > 0 ? initial : standard.maxBackoff());
     Duration max = all.get(JobSchema.MAX_BACKOFF, initial);
     if (initial.compareTo(max) > 0) {
-      throw JobAdmission.bad("/retry/max_backoff", max + " is below initial_backoff " + initial);
+      throw JobAdmission.bad(
+          "/retry/max_backoff", max + " must be at least initial_backoff " + initial);
     }
     if (attempts != null) {
       all.complete(JobSchema.MAX_ATTEMPTS, () -> (long) attempts);

@@ -5,9 +5,9 @@ import java.time.InstantSource;
 import java.util.UUID;
 import java.util.random.RandomGenerator;
 
-/// Makes job ids: UUIDs of version 7 (RFC 9562, section 5.7), whose order is that of their making,
-/// so that new jobs are neighbours in the index. Within a millisecond a counter keeps the order
-/// (method 1 of section 6.2: 12 bits, started at random in the lower half).
+/// Generates job IDs as version 7 UUIDs (RFC 9562, section 5.7). They sort by creation time, so new
+/// jobs are adjacent in the index. Within a millisecond, a counter preserves the order (method 1 of
+/// section 6.2: 12 bits, starting at a random value in the lower half).
 public final class JobIdGenerator {
   private static final int COUNTER_LIMIT = 1 << 12;
 
@@ -21,7 +21,7 @@ public final class JobIdGenerator {
     this.random = random;
   }
 
-  /// A new id. Any thread.
+  /// Returns a new ID. Thread-safe.
   JobId next() {
     long high;
     synchronized (this) {
@@ -30,7 +30,7 @@ public final class JobIdGenerator {
         millis = now;
         counter = random.nextInt(COUNTER_LIMIT / 2);
       } else if (++counter == COUNTER_LIMIT) {
-        // More than the counter holds, or a clock that went back: borrow from the next millisecond.
+        // The counter overflowed, possibly after the clock was set back. Use the next millisecond.
         millis++;
         counter = 0;
       }

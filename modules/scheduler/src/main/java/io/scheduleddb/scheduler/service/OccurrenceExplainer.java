@@ -20,30 +20,30 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// What became of an occurrence, or is to become of it, with the reasons for that.
+/// Determines the verdict for a past or future occurrence, and collects the reasons for it.
 public final class OccurrenceExplainer {
-  /// How many occurrences ahead a limit of them is held against an instant.
-  private static final int COUNTED = 10_000;
+  /// The maximum number of future occurrences that are computed to check `max_occurrences`.
+  private static final int MAX_LOOKAHEAD = 10_000;
 
   private final SchedulerOptions options;
   private final JobStore.Reader reader;
-  private final DueTimes dues;
-  private final JobLocks holds;
-  private final QueueExplainer waits;
+  private final DueTimes dueTimes;
+  private final JobLocks jobLocks;
+  private final QueueExplainer queueExplainer;
 
   public OccurrenceExplainer(
-      SchedulerOptions options, JobStore.Reader reader, DueTimes dues, JobLocks holds) {
+      SchedulerOptions options, JobStore.Reader reader, DueTimes dueTimes, JobLocks jobLocks) {
     this.options = options;
     this.reader = reader;
-    this.dues = dues;
-    this.holds = holds;
-    this.waits = new QueueExplainer(reader.queues());
+    this.dueTimes = dueTimes;
+    this.jobLocks = jobLocks;
+    this.queueExplainer = new QueueExplainer(reader.queues());
   }
 
-  /// Of one that has its outcome, which a cancelled one may have before its time.
+  /// Explains an occurrence that has an outcome. A cancelled one may have it before it is due.
   Verdict settled(
       Job job, Execution execution, Outcome outcome, Instant now, List<Reason> reasons) {
-    waits.passed(job, execution, reasons);
+    queueExplainer.addPastWait(job, execution, reasons);
     attempted(execution, reasons);
     Reason reason =
         Reason.of(code(outcome), ended(job, execution, outcome)).with("outcome", outcome.text());
@@ -76,11 +76,11 @@ public final class OccurrenceExplainer {
     return switch (outcome) {
       case COMPLETED ->
           execution.attempts().isEmpty()
-              ? "the job has no webhook_url, so that there was nobody to call"
+              ? "the job has no webhook_url, so no call was made"
               : "it was delivered";
       case FAILED, TIMEOUT ->
           execution.attempts().size() < job.spec().retry().maxAttempts()
-              ? "it wasn't to be tried again"
+              ? "it was not retried"
               : "that was the last attempt";
       case CANCELLED, SKIPPED, MISSED, UNKNOWN -> outcome.text();
     };
@@ -88,30 +88,32 @@ public final class OccurrenceExplainer {
 
   private static Reason policy(Job job, Outcome outcome, Reason reason) {
     return switch (outcome) {
-      case SKIPPED -> reason.with("overlap_policy", word(job.spec().policies().overlap()));
-      case MISSED -> reason.with("misfire_policy", word(job.spec().policies().misfire()));
-      case UNKNOWN -> reason.with("delivery", word(job.spec().policies().delivery()));
+      case SKIPPED -> reason.with("overlap_policy", apiName(job.spec().policies().overlap()));
+      case MISSED -> reason.with("misfire_policy", apiName(job.spec().policies().misfire()));
+      case UNKNOWN -> reason.with("delivery", apiName(job.spec().policies().delivery()));
       case COMPLETED, FAILED, TIMEOUT, CANCELLED -> reason;
     };
   }
 
-  private static String word(Enum<?> policy) {
+  private static String apiName(Enum<?> policy) {
     return policy.name().toLowerCase(Locale.ROOT);
   }
 
-  /// The last attempt stands for all: the others are in the ledger.
+  /// Describes only the last attempt; the others are in the ledger.
   private static void attempted(@Nullable Execution execution, List<Reason> reasons) {
     if (execution == null || execution.attempts().isEmpty()) {
       return;
     }
     Attempt last = execution.attempts().getLast();
     Attempt.Result result = last.result();
-    String came =
+    String ending =
         result.httpStatus() != 0
-            ? "was answered " + result.httpStatus()
-            : "ended with " + (result.errorType() == null ? "no" : result.errorType().text());
+            ? "received HTTP " + result.httpStatus()
+            : "ended with "
+                + (result.errorType() == null ? "no response" : result.errorType().text());
     reasons.add(
-        Reason.of(Code.ATTEMPT, "attempt %d, by %s, %s".formatted(last.number(), last.node(), came))
+        Reason.of(
+                Code.ATTEMPT, "attempt %d from %s %s".formatted(last.number(), last.node(), ending))
             .with("attempt", last.number())
             .with("node_id", last.node())
             .with("fence", last.fence())
@@ -120,34 +122,33 @@ public final class OccurrenceExplainer {
             .with("error_type", result.errorType() == null ? null : result.errorType().text()));
   }
 
-  /// Of one that has an entry, and so no outcome yet.
+  /// Explains an occurrence that has an entry, and therefore no outcome yet.
   Verdict open(
       Job job, SlotEntry entry, @Nullable Execution execution, Instant now, List<Reason> reasons) {
-    waits.passed(job, execution, reasons);
+    queueExplainer.addPastWait(job, execution, reasons);
     attempted(execution, reasons);
     boolean deliveriesPaused =
-        !holds.isInFlight(job.id(), entry.due()) && addDeliveryPause(reasons);
+        !jobLocks.isInFlight(job.id(), entry.due()) && addDeliveryPause(reasons);
     if (entry.isParked()) {
       boolean held = job.status() == JobStatus.PAUSED;
       reasons.add(
           held
-              ? told(Code.PAUSED, "it waits until the job goes on", job)
-              : Reason.of(Code.OVERLAP, "it waits for an earlier occurrence to end"));
+              ? withJobReason(Code.PAUSED, "it is waiting for the job to be resumed", job)
+              : Reason.of(Code.OVERLAP, "it is waiting for an earlier execution to end"));
       return Verdict.OPEN;
     }
     if (entry.isInLine()) {
-      waits.inLine(job, entry, now, reasons);
+      queueExplainer.inLine(job, entry, now, reasons);
       return Verdict.OPEN;
     }
     boolean first = entry.isFirst();
     if (entry.at().isAfter(now)) {
-      String text =
-          first ? "it is to start at " : "attempt " + entry.attempt() + " is to start at ";
+      String text = first ? "it will start at " : "attempt " + entry.attempt() + " will start at ";
       reasons.add(
           Reason.of(first ? Code.SCHEDULED : Code.RETRY, text + entry.at())
               .with("attempt", entry.attempt())
               .with("starts_at", entry.at()));
-      waits.ahead(job, reasons);
+      queueExplainer.ahead(job, reasons);
       return first ? Verdict.WILL_RUN : Verdict.OPEN;
     }
     if (!deliveriesPaused) {
@@ -171,7 +172,7 @@ public final class OccurrenceExplainer {
     return true;
   }
 
-  /// Its time has come: who delivers it, and since which entry of the log.
+  /// Explains an entry that is due: which node delivers it, and under which grant.
   private void delivering(Job job, SlotEntry entry, List<Reason> reasons) {
     Grant grant =
         reader.grants().stream()
@@ -181,37 +182,38 @@ public final class OccurrenceExplainer {
     if (grant == null || grant.owners().isEmpty()) {
       reasons.add(
           Reason.of(
-              Code.GRANT, "no node has been told to deliver it yet, as while a leader is elected"));
+              Code.GRANT,
+              "it isn't assigned to a node yet, possibly because of a leader election"));
       return;
     }
     String owner = grant.owners().getFirst();
     reasons.add(
         Reason.of(
                 Code.GRANT,
-                "%s delivers it, by entry %d of the log".formatted(owner, grant.fence()))
+                "%s is delivering it (assigned at log index %d)".formatted(owner, grant.fence()))
             .with("node_id", owner)
             .with("fence", grant.fence())
             .with("epoch", grant.epoch()));
     if (grant.leavesUncertain(entry)) {
       reasons.add(
-          Reason.of(Code.UNCERTAIN, "a node that delivered before may have called already")
+          Reason.of(Code.UNCERTAIN, "a previous leader may already have made the call")
               .with("uncertain_until", grant.uncertainUntil()));
     }
-    waits.passed(job, entry, reasons);
-    reasons.add(Reason.of(Code.UNDER_WAY, underWay(job, entry, owner)));
+    queueExplainer.addPastWait(job, entry, reasons);
+    reasons.add(Reason.of(Code.UNDER_WAY, progress(job, entry, owner)));
   }
 
-  private String underWay(Job job, SlotEntry entry, String owner) {
-    if (holds.isInFlight(job.id(), entry.due())) {
-      return "its call is on its way";
+  private String progress(Job job, SlotEntry entry, String owner) {
+    if (jobLocks.isInFlight(job.id(), entry.due())) {
+      return "its call is in flight";
     }
     return owner.equals(options.node())
-        ? "it waits for its turn: for a place at its host, or behind what is on time"
-        : "its call is on its way, or waits for its turn, which " + owner + " knows";
+        ? "it is waiting because its host is at the concurrency limit or on-time calls go first"
+        : "its call is in flight or waiting to start (only " + owner + " knows which)";
   }
 
-  /// Of an instant that the job is due at, and that has left no trace.
-  Verdict untouched(Job job, Instant at, Instant now, List<Reason> reasons) {
+  /// Explains a due instant that has neither an entry nor an outcome.
+  Verdict withoutRecord(Job job, Instant at, Instant now, List<Reason> reasons) {
     if (at.isBefore(job.createdAt())) {
       reasons.add(
           Reason.of(Code.CREATION, "the job was created later, at " + job.createdAt())
@@ -228,16 +230,16 @@ public final class OccurrenceExplainer {
       return ahead(job, next, at, now, reasons);
     }
     if (at.isAfter(now)) {
-      reasons.add(next == null ? exhausted(job) : passedOver(next));
+      reasons.add(next == null ? exhausted(job) : notNext(next));
       return Verdict.WILL_NOT_RUN;
     }
     reasons.add(unrecorded(at, now));
     return Verdict.UNKNOWN;
   }
 
-  /// Of an instant of which nobody here can say whether the job is due then. One that stands still
-  /// doesn't run in any case.
-  Verdict unreckoned(Job job, Instant at, Instant now, List<Reason> reasons) {
+  /// Explains an instant for which this node can't evaluate the schedule. The verdict is known only
+  /// if the job is paused or finished.
+  Verdict unknownSchedule(Job job, Instant at, Instant now, List<Reason> reasons) {
     Reason stopped = stopped(job, at);
     if (stopped == null) {
       return Verdict.UNKNOWN;
@@ -247,66 +249,69 @@ public final class OccurrenceExplainer {
   }
 
   private static Reason exhausted(Job job) {
-    long most = job.spec().bounds().maxOccurrences();
-    return most > 0 && job.occurrences() >= most
-        ? Reason.of(Code.MAX_OCCURRENCES, "the job has had its " + most + " occurrences")
-            .with("max_occurrences", most)
-        : Reason.of(Code.OVER, "the job has had its last occurrence");
+    long limit = job.spec().bounds().maxOccurrences();
+    return limit > 0 && job.occurrences() >= limit
+        ? Reason.of(Code.MAX_OCCURRENCES, "the job has reached max_occurrences (" + limit + ")")
+            .with("max_occurrences", limit)
+        : Reason.of(Code.OVER, "the job has no more scheduled times");
   }
 
-  private static Reason passedOver(Instant next) {
-    String text = "the job goes on at " + next + ", as it was reckoned when it got there";
+  private static Reason notNext(Instant next) {
+    String text = "the job's next execution was already scheduled for " + next;
     return Reason.of(Code.RECKONED_OTHERWISE, text).with("next_due", next);
   }
 
-  /// Why a job that stands still doesn't come to an instant; null when it may have, or will.
+  /// Returns why a paused or finished job doesn't reach `at`, or null if it may reach it.
   private static @Nullable Reason stopped(Job job, Instant at) {
     Instant since = job.updatedAt();
     if (job.status() == JobStatus.PAUSED && job.nextDue() != null && !at.isBefore(job.nextDue())) {
-      return told(Code.PAUSED, "the job is paused", job).with("since", since);
+      return withJobReason(Code.PAUSED, "the job is paused", job).with("since", since);
     }
     if (!job.status().isFinal() || at.isBefore(since)) {
       return null;
     }
     return job.status() == JobStatus.CANCELLED
-        ? told(Code.CANCELLED, "the job was cancelled at " + since, job).with("since", since)
-        : told(Code.OVER, "the job was over at " + since, job).with("since", since);
+        ? withJobReason(Code.CANCELLED, "the job was cancelled at " + since, job)
+            .with("since", since)
+        : withJobReason(Code.OVER, "the job finished at " + since, job).with("since", since);
   }
 
-  private static Reason told(Code code, String text, Job job) {
+  private static Reason withJobReason(Code code, String text, Job job) {
     String reason = job.reason();
     return Reason.of(code, reason == null ? text : text + ": " + reason).with("reason", reason);
   }
 
   private Verdict ahead(Job job, Instant next, Instant at, Instant now, List<Reason> reasons) {
-    long most = job.spec().bounds().maxOccurrences();
-    long left = most - job.occurrences();
-    if (most > 0 && left < COUNTED && isBeyond(job, next, at, (int) left)) {
+    long limit = job.spec().bounds().maxOccurrences();
+    long left = limit - job.occurrences();
+    if (limit > 0 && left < MAX_LOOKAHEAD && isBeyond(job, next, at, (int) left)) {
       reasons.add(
-          Reason.of(Code.MAX_OCCURRENCES, "the job will have had its " + most + " occurrences")
-              .with("max_occurrences", most)
+          Reason.of(
+                  Code.MAX_OCCURRENCES, "the job will reach max_occurrences (" + limit + ") first")
+              .with("max_occurrences", limit)
               .with("occurrences", job.occurrences()));
       return Verdict.WILL_NOT_RUN;
     }
     var _ = addDeliveryPause(reasons);
     reasons.add(
-        Reason.of(Code.AHEAD, "the job comes to it after that of " + next).with("next_due", next));
-    waits.ahead(job, reasons);
+        Reason.of(Code.AHEAD, "it follows the job's next scheduled time, " + next)
+            .with("next_due", next));
+    queueExplainer.ahead(job, reasons);
     return at.isAfter(now) ? Verdict.WILL_RUN : Verdict.OPEN;
   }
 
   private boolean isBeyond(Job job, Instant next, Instant at, int left) {
-    List<Instant> rest = left <= 0 ? List.of() : dues.next(job.spec(), next, left);
+    List<Instant> rest = left <= 0 ? List.of() : dueTimes.next(job.spec(), next, left);
     return rest.isEmpty() || rest.getLast().isBefore(at);
   }
 
   private Reason unrecorded(Instant at, Instant now) {
     boolean old = at.isBefore(now.minus(options.retention()));
     return old
-        ? Reason.of(Code.NO_RECORD, "what is older than " + options.retention() + " isn't kept")
+        ? Reason.of(Code.NO_RECORD, "history is kept for only " + options.retention())
             .with("retention", options.retention().toString())
         : Reason.of(
             Code.NO_RECORD,
-            "nothing is recorded of it: the job was paused then, or had another schedule");
+            "the history has no record of it: the job was paused or had a different schedule");
   }
 }

@@ -10,22 +10,22 @@ import java.util.Queue;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Makes pages out of what the store has found when it was asked for one item more than a page has.
-/// One that is too large to be in memory is read part by part.
+/// Builds a page from the result of a query for one item more than the page size. A page that is
+/// too large for memory is read in parts.
 ///
-/// @param <T> an item
-/// @param <K> by what an item is found
-/// @param key that of an item
-/// @param read finds those with these keys, of which there is one at least: those at the beginning,
-///   as far as they still belong to the list, and the keys of the others
+/// @param <T> the item type
+/// @param <K> the key type
+/// @param key returns the key of an item
+/// @param read takes a non-empty list of keys and reads a prefix of it; returns the items that
+///   still belong to the listing, and the remaining keys
 record PageBuilder<T, K>(Function<T, K> key, Function<List<K>, PartialPage<T, K>> read) {
-  /// The most that is read of a page at once, roughly in bytes: a thousand ordinary jobs.
-  static final long AT_ONCE = 512 << 10;
+  /// The approximate limit for the first read of a page, in bytes: about 1,000 typical jobs.
+  static final long FIRST_READ_BYTES = 512 << 10;
 
-  /// The same once it is known to be too large.
-  static final long PART = 256 << 10;
+  /// The limit for each further read, in bytes.
+  static final long PART_BYTES = 256 << 10;
 
-  /// With items that are read one by one.
+  /// Returns a builder that reads the remaining items one at a time.
   static <T, K> PageBuilder<T, K> single(Function<T, K> key, Function<K, @Nullable T> read) {
     return new PageBuilder<>(
         key,
@@ -36,26 +36,26 @@ record PageBuilder<T, K>(Function<T, K> key, Function<List<K>, PartialPage<T, K>
         });
   }
 
-  /// The page of `limit` items, behind whose last one the list goes on.
+  /// Returns a page of at most `limit` items. Its cursor is the key of the last item.
   ResultPage<T, K> page(PartialPage<T, K> found, int limit) {
     boolean more = found.size() > limit;
     if (found.left().isEmpty()) {
       List<T> items = more ? found.items().subList(0, limit) : found.items();
       return new ResultPage<>(items, more ? key.apply(items.getLast()) : null);
     }
-    // The one that is too many is among those that aren't read.
+    // The extra item is the last of the unread keys.
     List<K> left = found.left().subList(0, found.left().size() - (more ? 1 : 0));
     K last = left.isEmpty() ? key.apply(found.items().getLast()) : left.getLast();
     return new ResultPage<>(items(found.items(), left), false, more ? last : null);
   }
 
-  /// What was read, and then the others, each part when it is asked for: a slow client may take
-  /// minutes.
+  /// Iterates over `found`, and then reads the remaining items lazily, because a slow client may
+  /// take minutes.
   Iterator<T> items(List<T> found, List<K> left) {
     return new Parts(new ArrayDeque<>(found), left);
   }
 
-  /// Forgets each item when it is taken.
+  /// Releases each item as it is returned.
   private final class Parts implements Iterator<T> {
     private final Queue<T> found;
     private List<K> left;

@@ -13,45 +13,51 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Records what a paused job has missed so far, when it isn't to go on from where it stands: it is
-/// about to be cancelled, or to get another schedule.
-record PauseSettler(CommandClient requests, DueTimes dues) {
-  /// Entries of the log for one request, each with a thousand instants.
-  private static final int MOST = 200;
+/// Records the occurrences that a paused job has missed so far, before the job is cancelled or gets
+/// a new schedule.
+record PauseSettler(CommandClient commandClient, DueTimes dueTimes) {
+  /// The maximum number of commands per request. Each covers up to 1,000 instants.
+  private static final int MAX_COMMANDS = 200;
 
-  /// @param expected of the job, as for what follows
+  /// Records the missed occurrences up to `until`.
+  ///
+  /// @param expected the precondition of the command that follows
   void settle(JobId id, Precondition expected, Instant until) {
-    for (int parts = 0; parts < MOST; parts++) {
-      Command.PassPause pass = part(requests.reader().job(id), until);
-      if (pass == null || !isPassed(id, expected, pass)) {
+    for (int parts = 0; parts < MAX_COMMANDS; parts++) {
+      Command.PassPause pass = part(commandClient.reader().job(id), until);
+      if (pass == null || !submit(id, expected, pass)) {
         return;
       }
     }
     throw new ProblemException(
         Problem.Kind.UNAVAILABLE,
-        "job \"" + id + "\" was paused for very long; ask again to go on recording it");
+        "job \""
+            + id
+            + "\" has too many missed executions to record in one request; retry to continue");
   }
 
-  /// Null when the job doesn't stand at an instant that is past, or nobody can tell what follows.
+  /// Returns the next command, or null if the job isn't paused at a past instant or its following
+  /// instants can't be computed.
   private Command.@Nullable PassPause part(@Nullable Job job, Instant until) {
     Instant first = job == null || job.status() != JobStatus.PAUSED ? null : job.nextDue();
     if (job == null || first == null || first.isAfter(until)) {
       return null;
     }
-    DueTimes.Span span = dues.span(job.spec(), first, until);
+    DueTimes.Span span = dueTimes.span(job.spec(), first, until);
     Instant last = span.dues().getLast();
     if (span.next() != null && span.next().isAfter(last)) {
       return new Command.PassPause(job.id(), span.dues(), span.next());
     }
-    // It stays at its last.
+    // There is no later instant, so the job stays at the last one.
     List<Instant> before = span.dues().subList(0, span.dues().size() - 1);
     return before.isEmpty() ? null : new Command.PassPause(job.id(), before, last);
   }
 
-  /// While the cluster is upgraded, pauses leave no trace, as before.
-  private boolean isPassed(JobId id, Precondition expected, Command.PassPause pass) {
+  /// Submits a command and returns whether it was applied. During a rolling upgrade, the missed
+  /// occurrences aren't recorded.
+  private boolean submit(JobId id, Precondition expected, Command.PassPause pass) {
     try {
-      return requests.submit(id, expected, pass) instanceof Reply.Done;
+      return commandClient.submit(id, expected, pass) instanceof Reply.Done;
     } catch (ProblemException refusal) {
       if (refusal.problem().kind() == Problem.Kind.NOT_UPGRADED) {
         return false;

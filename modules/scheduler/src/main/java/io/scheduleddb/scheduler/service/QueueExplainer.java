@@ -17,10 +17,10 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// How the queue of a job, and other jobs with its concurrency key, have its occurrences wait.
+/// Explains the delays that a job's queue or concurrency key causes.
 record QueueExplainer(QueueStore.Reader queues) {
 
-  /// Of an occurrence that stands in line: what it needs before it starts.
+  /// Explains what a queued occurrence is waiting for.
   void inLine(Job job, SlotEntry entry, Instant now, List<Reason> reasons) {
     QueuePlacement placement = job.spec().placement();
     Standing standing = queues.standing(placement, entry.job(), entry.due());
@@ -31,7 +31,7 @@ record QueueExplainer(QueueStore.Reader queues) {
         placement.key() != null && ticket != null && ticket.stage() == QueueTicket.Stage.KEY;
     if (byKey) {
       reasons.add(
-          Reason.of(Code.CONCURRENCY_KEY, "it waits for others with " + key(placement))
+          Reason.of(Code.CONCURRENCY_KEY, "it is waiting for other jobs with " + key(placement))
               .with("concurrency_key", placement.key())
               .with("queue", placement.queue())
               .with("key_concurrency", queue.keyConcurrency())
@@ -39,13 +39,13 @@ record QueueExplainer(QueueStore.Reader queues) {
     }
     if (!byKey || queue.paused()) {
       reasons.add(
-          Reason.of(Code.QUEUE, "it waits for " + limit(placement, standing, now))
+          Reason.of(Code.QUEUE, "it is waiting for " + limit(placement, standing, now))
               .with("queue", placement.queue())
               .with("since", since));
     }
   }
 
-  /// The limit that holds it up, as far as that can be told from here and now.
+  /// Describes the limit that currently blocks an occurrence.
   private String limit(QueuePlacement placement, Standing standing, Instant now) {
     Queue queue = standing.queue();
     if (placement.queue() == null) {
@@ -56,30 +56,30 @@ record QueueExplainer(QueueStore.Reader queues) {
       return name + ", which is paused" + (queue.reason() == null ? "" : ": " + queue.reason());
     }
     if (standing.isHeld(now)) {
-      return name + ", which a receiver has put off until " + standing.heldUntil();
+      return name + ", which a receiver has throttled until " + standing.heldUntil();
     }
-    int most = queue.concurrency();
-    if (most > 0 && queues.load(queue.name()).inFlight() >= most) {
-      return name + ", whose concurrency of " + most + " is used up";
+    int concurrency = queue.concurrency();
+    if (concurrency > 0 && queues.load(queue.name()).inFlight() >= concurrency) {
+      return name + ", which is at its concurrency limit of " + concurrency;
     }
     Queue.Rate rate = queue.rate();
     return rate == null
         ? name
-        : "%s, whose rate is %d in %s".formatted(name, rate.starts(), rate.period());
+        : "%s, which has a rate limit of %d per %s".formatted(name, rate.starts(), rate.period());
   }
 
-  /// Of an occurrence that is to come: whether its queue would have it wait as things are.
+  /// Adds a reason if a future occurrence would have to wait because its queue is paused.
   void ahead(Job job, List<Reason> reasons) {
     QueuePlacement placement = job.spec().placement();
     Queue queue = placement.queue() == null ? null : queues.queue(placement.queue());
     if (queue != null && queue.paused()) {
-      String text = name(placement) + " is paused, and it will wait until that goes on";
+      String text = name(placement) + " is paused, so it will wait until the queue is resumed";
       reasons.add(Reason.of(Code.QUEUE, text).with("queue", placement.queue()));
     }
   }
 
-  /// Of an occurrence whose call is to be made, or under way: how long it waited for that.
-  void passed(Job job, SlotEntry entry, List<Reason> reasons) {
+  /// Reports how long an attempt waited that has been released from its queue.
+  void addPastWait(Job job, SlotEntry entry, List<Reason> reasons) {
     QueuePlacement placement = job.spec().placement();
     QueueTicket ticket =
         placement.waits() ? queues.standing(placement, entry.job(), entry.due()).ticket() : null;
@@ -88,8 +88,8 @@ record QueueExplainer(QueueStore.Reader queues) {
     }
   }
 
-  /// Of one with attempts: the longest that one of them waited.
-  void passed(Job job, @Nullable Execution execution, List<Reason> reasons) {
+  /// Reports the longest wait among the recorded attempts.
+  void addPastWait(Job job, @Nullable Execution execution, List<Reason> reasons) {
     if (execution != null) {
       execution.attempts().stream()
           .max(Comparator.comparing(Attempt::waited))
@@ -97,22 +97,24 @@ record QueueExplainer(QueueStore.Reader queues) {
     }
   }
 
-  /// The ledger has how long an attempt waited, but not for which of the two.
+  /// The ledger records how long an attempt waited, but not whether for the queue or for the key.
   private static void waited(
       QueuePlacement placement, int attempt, Duration waited, List<Reason> reasons) {
     if (waited.isZero()) {
       return;
     }
-    String whom =
+    String cause =
         placement.key() == null
-            ? placement.queue() == null ? "a queue or a key that the job had then" : name(placement)
+            ? placement.queue() == null
+                ? "the job's former queue or concurrency key"
+                : name(placement)
             : placement.queue() == null
                 ? key(placement)
                 : name(placement) + " or " + key(placement);
     Code code =
         placement.queue() == null && placement.key() != null ? Code.CONCURRENCY_KEY : Code.QUEUE;
     reasons.add(
-        Reason.of(code, "attempt %d had waited %s for %s".formatted(attempt, waited, whom))
+        Reason.of(code, "attempt %d waited %s for %s".formatted(attempt, waited, cause))
             .with("attempt", attempt)
             .with("queue", placement.queue())
             .with("concurrency_key", placement.key())

@@ -11,11 +11,11 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/// Remembers for a moment that a namespace has reached a limit, so that whoever goes on asking
-/// costs the log nothing, and the others no time.
+/// Briefly caches that a namespace has reached a limit, so that further requests are rejected
+/// without a log entry and don't slow down other namespaces.
 final class RecentRefusals {
-  /// There may be room sooner than anybody could tell.
-  private static final Duration LONGEST = Duration.ofMillis(200);
+  /// Short, because capacity may become available earlier than the refusal predicts.
+  private static final Duration MAX_AGE = Duration.ofMillis(200);
 
   private final InstantSource clock;
   private final Map<NamespaceName, Refusal> refusals = new ConcurrentHashMap<>();
@@ -26,7 +26,9 @@ final class RecentRefusals {
     this.clock = clock;
   }
 
-  /// @throws ProblemException when a job of this namespace was refused a moment ago
+  /// Repeats the namespace's cached refusal, if there is one.
+  ///
+  /// @throws ProblemException if a job in this namespace was refused recently
   void check(NamespaceName namespace) {
     Refusal last = refusals.get(namespace);
     if (last == null) {
@@ -38,9 +40,9 @@ final class RecentRefusals {
     refusals.remove(namespace, last);
   }
 
-  /// What came of a job.
+  /// Records the result of creating a job.
   ///
-  /// @param failure null: it was stored
+  /// @param failure null if the job was stored
   void note(NamespaceName namespace, @Nullable Throwable failure) {
     Throwable refusal = failure instanceof CompletionException ? failure.getCause() : failure;
     if (refusal instanceof ProblemException known
@@ -49,8 +51,8 @@ final class RecentRefusals {
         // A smaller job may still fit.
         && !known.problem().detail().startsWith("max_bytes")) {
       Duration wait = known.problem().retryAfter();
-      Duration pause = wait.compareTo(LONGEST) < 0 ? wait : LONGEST;
-      refusals.put(namespace, new Refusal(known.problem(), clock.instant().plus(pause)));
+      Duration age = wait.compareTo(MAX_AGE) < 0 ? wait : MAX_AGE;
+      refusals.put(namespace, new Refusal(known.problem(), clock.instant().plus(age)));
     }
   }
 }

@@ -17,31 +17,28 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Makes the commands by which users give a job another spec.
-///
-/// @param admission completes drafts
-record ReplaceCommandFactory(JobAdmission admission, DueTimes dues) {
+/// Builds the commands that replace a job's spec.
+record ReplaceCommandFactory(JobAdmission admission, DueTimes dueTimes) {
 
-  /// What replaces `stored`, or what is stored when that is null.
+  /// Returns the command that replaces `stored`, or creates the job if `stored` is null.
   ///
-  /// @param from up to when the old schedule holds
+  /// @param from the last instant at which the old schedule applies
   /// @param trace the span of the request
-  /// @throws ProblemException naming the field
+  /// @throws ProblemException if a field is invalid
   Command.ReplaceJob replacement(
       JobDraft draft, @Nullable Job stored, Instant from, @Nullable TraceContext trace) {
-    JobSpec spec = likeStored(draft, admission.spec(draft, from), stored);
+    JobSpec spec = keepStoredSchedule(draft, admission.spec(draft, from), stored);
     boolean dueAsBefore = stored != null && spec.isDueAs(stored.spec());
     MisfireRules.@Nullable Overdue overdue =
         stored == null || dueAsBefore
             ? MisfireRules.Overdue.NOTHING
-            : new MisfireRules(dues).overdue(stored, from);
+            : new MisfireRules(dueTimes).overdue(stored, from);
     if (overdue == null) {
       throw new ProblemException(
           Problem.Kind.UNAVAILABLE,
           "job \""
               + spec.id()
-              + "\" is thousands of occurrences behind; ask again when they are"
-              + " recorded");
+              + "\" has thousands of overdue executions; retry after they are recorded");
     }
     Instant first =
         dueAsBefore ? asBefore(spec, from) : firstDue(draft, spec, stored, overdue, from);
@@ -53,16 +50,16 @@ record ReplaceCommandFactory(JobAdmission admission, DueTimes dues) {
         overdue.missed());
   }
 
-  /// A recurring job that is due as before needs no first instant, and may have none. A one-time
-  /// job may be over.
+  /// Returns the first due instant for an unchanged schedule. For a recurring job it is a
+  /// placeholder, because the job may never be due again. For a one-time job it may be in the past.
   private static Instant asBefore(JobSpec spec, Instant from) {
     return spec.schedule() instanceof Schedule.Once once ? once.due() : from;
   }
 
-  /// With the schedule that is stored, when the client asks for no other one. What was left open is
-  /// as it came out then: rules for changes of the clock, which clients are shown, and the start of
-  /// an interval, which would otherwise move each time the same request is made.
-  private static JobSpec likeStored(JobDraft draft, JobSpec spec, @Nullable Job stored) {
+  /// Returns `spec` with the stored schedule if the draft requests an equivalent one. Omitted
+  /// values keep their stored defaults: the DST rules, which clients see in responses, and the
+  /// anchor of an interval, which would otherwise move whenever the request is repeated.
+  private static JobSpec keepStoredSchedule(JobDraft draft, JobSpec spec, @Nullable Job stored) {
     if (stored == null) {
       return spec;
     }
@@ -70,12 +67,12 @@ record ReplaceCommandFactory(JobAdmission admission, DueTimes dues) {
     Instant start = start(same.schedule());
     Schedule asked = start == null ? spec.schedule() : new ScheduleParser(draft, start).schedule();
     boolean alike =
-        unsaid(asked).equals(unsaid(same.schedule()))
+        withoutDstRules(asked).equals(withoutDstRules(same.schedule()))
             && Objects.equals(ScheduleCalculator.dst(spec), ScheduleCalculator.dst(same));
     return alike ? same : spec;
   }
 
-  /// What the schedule is counted from; null when it is counted from nothing.
+  /// Returns the schedule's anchor, or null if it has none.
   private static @Nullable Instant start(Schedule schedule) {
     return switch (schedule) {
       case Schedule.Every every -> every.anchor();
@@ -85,7 +82,7 @@ record ReplaceCommandFactory(JobAdmission admission, DueTimes dues) {
     };
   }
 
-  private static Schedule unsaid(Schedule schedule) {
+  private static Schedule withoutDstRules(Schedule schedule) {
     return switch (schedule) {
       case Schedule.Cron cron ->
           new Schedule.Cron(cron.expression(), cron.zone(), cron.dialect(), DstRules.UNSAID);
@@ -101,21 +98,22 @@ record ReplaceCommandFactory(JobAdmission admission, DueTimes dues) {
       @Nullable Job stored,
       MisfireRules.Overdue overdue,
       Instant from) {
-    long most = spec.bounds().maxOccurrences();
+    long limit = spec.bounds().maxOccurrences();
     long scheduled = stored == null ? 0 : started(stored, overdue, from);
-    if (most > 0 && scheduled >= most) {
+    if (limit > 0 && scheduled >= limit) {
       throw JobAdmission.bad(
-          "/max_occurrences", most + " is not more than the " + scheduled + " that there were");
+          "/max_occurrences",
+          limit + " must be greater than the number of executions so far (" + scheduled + ")");
     }
-    // The first run of a job that is there already may be long over.
+    // The first run of an existing job may be long past.
     Instant run = spec.bounds().start();
     return stored == null || (run != null && run.isAfter(from))
         ? admission.firstDue(draft, spec, from)
         : admission.firstDue(spec, from);
   }
 
-  /// How many occurrences there were, and are to be made up for: without the one that is still to
-  /// come, and without those that are missed.
+  /// Counts the occurrences that have started or will be caught up, excluding the pending one and
+  /// those that are missed.
   private static long started(Job job, MisfireRules.Overdue overdue, Instant now) {
     Instant next = job.nextDue();
     boolean pending = next != null && (next.isAfter(now) || job.spec().schedule().recurring());

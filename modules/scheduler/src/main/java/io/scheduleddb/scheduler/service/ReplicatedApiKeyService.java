@@ -22,18 +22,18 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/// Takes users' requests about API keys, and recognises those who have one.
+/// Manages API keys and authenticates their tokens.
 public final class ReplicatedApiKeyService implements ApiKeyService {
-  /// How often the log is told that a key is used.
-  private static final Duration USE_NOTED = Duration.ofHours(1);
+  /// The minimum interval between log entries that record the use of a key.
+  private static final Duration USE_RECORD_INTERVAL = Duration.ofHours(1);
 
-  private final CommandClient requests;
+  private final CommandClient commandClient;
   private final InstantSource clock;
   private final SecureRandom random = new SecureRandom();
-  private final Map<String, Instant> noted = new ConcurrentHashMap<>();
+  private final Map<String, Instant> lastRecordedUse = new ConcurrentHashMap<>();
 
-  public ReplicatedApiKeyService(CommandClient requests, InstantSource clock) {
-    this.requests = requests;
+  public ReplicatedApiKeyService(CommandClient commandClient, InstantSource clock) {
+    this.commandClient = commandClient;
     this.clock = clock;
   }
 
@@ -61,7 +61,7 @@ public final class ReplicatedApiKeyService implements ApiKeyService {
   }
 
   private Issued issued(Command command, KeyToken token) {
-    return new Issued(((Reply.KeyStored) requests.submit(command)).key(), token);
+    return new Issued(((Reply.KeyStored) commandClient.submit(command)).key(), token);
   }
 
   private Instant now() {
@@ -70,14 +70,14 @@ public final class ReplicatedApiKeyService implements ApiKeyService {
 
   @Override
   public void delete(String id) {
-    requests.submit(new Command.DeleteKey(id));
-    noted.remove(id);
+    commandClient.submit(new Command.DeleteKey(id));
+    lastRecordedUse.remove(id);
   }
 
   @Override
   public ApiKey key(String id, Consistency consistency) {
-    requests.catchUp(consistency);
-    ApiKey key = requests.reader().apiKeys().key(id);
+    commandClient.catchUp(consistency);
+    ApiKey key = commandClient.reader().apiKeys().key(id);
     if (key == null) {
       throw new ProblemException(Problem.Kind.NOT_FOUND, ApiKeyTransitions.missing(id));
     }
@@ -86,47 +86,48 @@ public final class ReplicatedApiKeyService implements ApiKeyService {
 
   @Override
   public Page<ApiKey> keys(String after, int limit, Consistency consistency) {
-    requests.catchUp(consistency);
-    return CommandClient.page(requests.reader().apiKeys().keys(after, limit + 1), limit);
+    commandClient.catchUp(consistency);
+    return CommandClient.page(commandClient.reader().apiKeys().keys(after, limit + 1), limit);
   }
 
   @Override
   public Page<ApiKey> keys(NamespaceName owner, String after, int limit, Consistency consistency) {
-    requests.catchUp(consistency);
-    return CommandClient.page(requests.reader().apiKeys().keys(owner, after, limit + 1), limit);
+    commandClient.catchUp(consistency);
+    return CommandClient.page(
+        commandClient.reader().apiKeys().keys(owner, after, limit + 1), limit);
   }
 
-  /// A key that this node doesn't take may have been made, or got another token, a moment ago at
-  /// another node: then this one catches up and looks again.
+  /// Catches up and checks again before rejecting a token, because the key may have just been
+  /// created or rotated through another node.
   @Override
   public @Nullable ApiKey authenticate(KeyToken token) {
-    ApiKey key = accepting(token);
+    ApiKey key = findKey(token);
     if (key == null) {
-      requests.catchUp(Consistency.LEADER);
-      key = accepting(token);
+      commandClient.catchUp(Consistency.LEADER);
+      key = findKey(token);
     }
     if (key != null) {
-      noteUse(key);
+      recordUse(key);
     }
     return key;
   }
 
-  private @Nullable ApiKey accepting(KeyToken token) {
-    ApiKey key = requests.reader().apiKeys().key(token.id());
+  private @Nullable ApiKey findKey(KeyToken token) {
+    ApiKey key = commandClient.reader().apiKeys().key(token.id());
     return key != null && key.accepts(token, clock.instant()) ? key : null;
   }
 
-  /// Nobody waits for it, and it is tried again an hour later if it came to nothing.
-  private void noteUse(ApiKey key) {
+  /// Records the use of a key asynchronously. After a failure, the next try is an hour later.
+  private void recordUse(ApiKey key) {
     Instant now = now();
-    Instant before = now.minus(USE_NOTED);
+    Instant before = now.minus(USE_RECORD_INTERVAL);
     if (key.lastUsedAt() != null && key.lastUsedAt().isAfter(before)) {
       return;
     }
-    Instant last = noted.get(key.id());
+    Instant last = lastRecordedUse.get(key.id());
     if (last == null || !last.isAfter(before)) {
-      noted.put(key.id(), now);
-      var _ = requests.propose(new Command.NoteKeyUse(key.id(), now)).exceptionally(_ -> null);
+      lastRecordedUse.put(key.id(), now);
+      var _ = commandClient.propose(new Command.NoteKeyUse(key.id(), now)).exceptionally(_ -> null);
     }
   }
 }

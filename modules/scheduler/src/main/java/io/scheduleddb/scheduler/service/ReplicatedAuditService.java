@@ -8,18 +8,18 @@ import io.scheduleddb.api.service.AuditService;
 import io.scheduleddb.api.store.AuditStore;
 import java.util.List;
 
-/// Takes users' requests about the audit log.
-public record ReplicatedAuditService(CommandClient requests) implements AuditService {
+/// Reads and writes the audit log.
+public record ReplicatedAuditService(CommandClient commandClient) implements AuditService {
 
   @Override
   public AuditStore.Found records(
       AuditFilter filter, long before, int limit, Consistency consistency) {
-    requests.catchUp(consistency);
-    return requests.reader().audit().records(filter, before, limit);
+    commandClient.catchUp(consistency);
+    return commandClient.reader().audit().records(filter, before, limit);
   }
 
   @Override
   public void note(List<AuditEntry> entries) {
-    var _ = requests.propose(new Command.NoteAudit(entries)).exceptionally(_ -> null);
+    var _ = commandClient.propose(new Command.NoteAudit(entries)).exceptionally(_ -> null);
   }
 }

@@ -17,21 +17,24 @@ import java.time.LocalDateTime;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Where users' requests about calendars are taken.
-public record ReplicatedCalendarService(CommandClient requests) implements CalendarService {
+/// Serves requests for calendars.
+public record ReplicatedCalendarService(CommandClient commandClient) implements CalendarService {
 
   @Override
   public Reply.CalendarStored put(
       String name, Exclusions exclusions, @Nullable String description) {
-    Exclusions read = new ExclusionsValidator("", ExclusionsValidator.MOST).read(exclusions);
-    return (Reply.CalendarStored) requests.submit(new Command.PutCalendar(name, read, description));
+    Exclusions read =
+        new ExclusionsValidator("", ExclusionsValidator.MAX_PER_CALENDAR).read(exclusions);
+    return (Reply.CalendarStored)
+        commandClient.submit(new Command.PutCalendar(name, read, description));
   }
 
   @Override
   public Calendar preview(
       String name, Exclusions exclusions, @Nullable String description, Instant now) {
-    Exclusions read = new ExclusionsValidator("", ExclusionsValidator.MOST).read(exclusions);
-    Calendar stored = requests.reader().calendars().calendar(name);
+    Exclusions read =
+        new ExclusionsValidator("", ExclusionsValidator.MAX_PER_CALENDAR).read(exclusions);
+    Calendar stored = commandClient.reader().calendars().calendar(name);
     return stored == null
         ? new Calendar(name, read, description, 1, now, now)
         : new Calendar(name, read, description, stored.revision() + 1, stored.createdAt(), now);
@@ -39,19 +42,19 @@ public record ReplicatedCalendarService(CommandClient requests) implements Calen
 
   @Override
   public List<LocalDateTime> beginnings(
-      Exclusions.Rule rule, LocalDateTime from, LocalDateTime to, int most) {
-    return ScheduleCalculator.beginnings(rule, from, to, most);
+      Exclusions.Rule rule, LocalDateTime from, LocalDateTime to, int limit) {
+    return ScheduleCalculator.beginnings(rule, from, to, limit);
   }
 
   @Override
   public void delete(String name) {
-    requests.submit(new Command.DeleteCalendar(name));
+    commandClient.submit(new Command.DeleteCalendar(name));
   }
 
   @Override
   public Calendar calendar(String name, Consistency consistency) {
-    requests.catchUp(consistency);
-    Calendar calendar = requests.reader().calendars().calendar(name);
+    commandClient.catchUp(consistency);
+    Calendar calendar = commandClient.reader().calendars().calendar(name);
     if (calendar == null) {
       throw new ProblemException(Problem.Kind.NOT_FOUND, CalendarTransitions.missing(name));
     }
@@ -60,9 +63,9 @@ public record ReplicatedCalendarService(CommandClient requests) implements Calen
 
   @Override
   public ResultPage<Calendar, String> calendars(String after, int limit, Consistency consistency) {
-    requests.catchUp(consistency);
-    CalendarStore.Reader calendars = requests.reader().calendars();
+    commandClient.catchUp(consistency);
+    CalendarStore.Reader calendars = commandClient.reader().calendars();
     return PageBuilder.single(Calendar::name, calendars::calendar)
-        .page(calendars.calendars(after, limit + 1, PageBuilder.AT_ONCE), limit);
+        .page(calendars.calendars(after, limit + 1, PageBuilder.FIRST_READ_BYTES), limit);
   }
 }

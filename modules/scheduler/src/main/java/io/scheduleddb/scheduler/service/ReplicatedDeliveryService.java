@@ -13,35 +13,35 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Handles "retry now" and the cluster-wide delivery pause.
-public record ReplicatedDeliveryService(CommandClient requests) implements DeliveryService {
+public record ReplicatedDeliveryService(CommandClient commandClient) implements DeliveryService {
   @Override
   public Job retryNow(JobId id, @Nullable IdempotencyKey key, Precondition expected) {
-    Reply reply = requests.submit(id, expected, new Command.RetryJob(id, key, List.of()));
+    Reply reply = commandClient.submit(id, expected, new Command.RetryJob(id, key, List.of()));
     Job bare = ((Reply.Changed) reply).job();
-    Job stored = requests.reader().job(bare.number());
+    Job stored = commandClient.reader().job(bare.number());
     return stored == null ? bare : stored;
   }
 
   @Override
   public DeliveryState state(Consistency consistency) {
-    requests.catchUp(consistency);
-    return requests.reader().deliveryState();
+    commandClient.catchUp(consistency);
+    return commandClient.reader().deliveryState();
   }
 
   @Override
   public DeliveryState storedState() {
-    return requests.reader().deliveryState();
+    return commandClient.reader().deliveryState();
   }
 
   @Override
   public DeliveryState pause(@Nullable String reason) {
-    requests.submit(new Command.PauseDeliveries(reason, null));
-    return requests.reader().deliveryState();
+    commandClient.submit(new Command.PauseDeliveries(reason, null));
+    return commandClient.reader().deliveryState();
   }
 
   @Override
   public DeliveryState resume() {
-    requests.submit(new Command.ResumeDeliveries());
-    return requests.reader().deliveryState();
+    commandClient.submit(new Command.ResumeDeliveries());
+    return commandClient.reader().deliveryState();
   }
 }

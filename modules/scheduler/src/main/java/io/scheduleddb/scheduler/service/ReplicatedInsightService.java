@@ -12,9 +12,9 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.function.BiFunction;
 
-/// Where users ask what jobs do, and why.
+/// Serves explanations, simulations and time zone impact reports.
 public record ReplicatedInsightService(
-    CommandClient requests,
+    CommandClient commandClient,
     Explainer explainer,
     BiFunction<JobDraft, JobSimulation.Script, JobSimulation> simulator,
     ZoneRescheduler zones,
@@ -23,8 +23,8 @@ public record ReplicatedInsightService(
 
   @Override
   public Explanation explain(JobId id, Instant at, Consistency consistency) {
-    requests.catchUp(consistency);
-    Job job = requests.job(id);
+    commandClient.catchUp(consistency);
+    Job job = commandClient.job(id);
     return explainer.explain(job, at, clock.instant());
   }
 
@@ -35,13 +35,13 @@ public record ReplicatedInsightService(
 
   @Override
   public ZoneImpact zoneImpact(long after, int limit, Consistency consistency) {
-    requests.catchUp(consistency);
-    return zones.look(after, limit);
+    commandClient.catchUp(consistency);
+    return zones.findAffected(after, limit);
   }
 
   @Override
   public ZoneImpact applyZones(long after, int limit) {
-    requests.catchUp(Consistency.LINEARIZABLE);
+    commandClient.catchUp(Consistency.LINEARIZABLE);
     return zones.apply(after, limit);
   }
 }

@@ -44,47 +44,47 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Where users' requests are taken: changes become commands, questions are answered from the store
-/// once this node has caught up as far as the asker wants.
+/// Serves requests for jobs. Writes become commands, and reads are served from the local store at
+/// the requested consistency.
 public final class ReplicatedJobService implements JobService {
   private static final int MAX_SLOTS = 10_000;
 
-  /// How often a change is reckoned anew when the job has moved on meanwhile.
+  /// How many times a replacement is recomputed if the job keeps advancing concurrently.
   private static final int MAX_TRIES = 10;
 
   private final SchedulerOptions options;
-  private final CommandClient requests;
+  private final CommandClient commandClient;
   private final JobStore.Reader reader;
   private final Capacity capacity;
-  private final DueTimes dues;
-  private final PauseSettler pauses;
-  private final JobLocks holds;
+  private final DueTimes dueTimes;
+  private final PauseSettler pauseSettler;
+  private final JobLocks jobLocks;
   private final InstantSource clock;
   private final JobAdmission admission;
-  private final ReplaceCommandFactory amendments;
+  private final ReplaceCommandFactory replaceCommands;
   private final Supplier<Telemetry.Vitals> vitals;
   private final BacklogCounter backlog;
   private final RecentRefusals refusals;
 
   public ReplicatedJobService(
       SchedulerOptions options,
-      CommandClient requests,
+      CommandClient commandClient,
       Capacity capacity,
-      DueTimes dues,
-      JobLocks holds,
+      DueTimes dueTimes,
+      JobLocks jobLocks,
       InstantSource clock,
       JobAdmission admission,
       Supplier<Telemetry.Vitals> vitals) {
     this.options = options;
-    this.requests = requests;
-    this.reader = requests.reader();
+    this.commandClient = commandClient;
+    this.reader = commandClient.reader();
     this.capacity = capacity;
-    this.dues = dues;
-    this.pauses = new PauseSettler(requests, dues);
-    this.holds = holds;
+    this.dueTimes = dueTimes;
+    this.pauseSettler = new PauseSettler(commandClient, dueTimes);
+    this.jobLocks = jobLocks;
     this.clock = clock;
     this.admission = admission;
-    this.amendments = new ReplaceCommandFactory(admission, dues);
+    this.replaceCommands = new ReplaceCommandFactory(admission, dueTimes);
     this.vitals = vitals;
     this.refusals = new RecentRefusals(clock);
     this.backlog = new BacklogCounter(reader, options.slots(), clock);
@@ -98,11 +98,11 @@ public final class ReplicatedJobService implements JobService {
   @Override
   public CompletableFuture<Reply.Stored> propose(JobDraft draft) {
     refusals.check(draft.namespace());
-    long index = dues.index();
+    long index = dueTimes.index();
     Command.CreateJob create = command(draft);
     checkCapacity(1);
-    return requests
-        .propose(dues.reckoned(index, create.spec(), create))
+    return commandClient
+        .propose(dueTimes.reckoned(index, create.spec(), create))
         .thenApply(Reply.Stored.class::cast)
         .whenComplete((_, refusal) -> refusals.note(draft.namespace(), refusal));
   }
@@ -119,7 +119,7 @@ public final class ReplicatedJobService implements JobService {
 
   @Override
   public List<Reply.Stored> createAll(List<JobDraft> drafts, @Nullable IdempotencyKey key) {
-    long index = dues.index();
+    long index = dueTimes.index();
     List<Command.CreateJob> creates = new ArrayList<>(drafts.size());
     for (int i = 0; i < drafts.size(); i++) {
       try {
@@ -131,14 +131,14 @@ public final class ReplicatedJobService implements JobService {
     checkCapacity(creates.size());
     Command all = new Command.CreateJobs(creates, key);
     for (Command.CreateJob create : creates) {
-      all = all instanceof Command.Reckoned ? all : dues.reckoned(index, create.spec(), all);
+      all = all instanceof Command.Reckoned ? all : dueTimes.reckoned(index, create.spec(), all);
     }
-    return ((Reply.StoredAll) requests.submit(all)).jobs();
+    return ((Reply.StoredAll) commandClient.submit(all)).jobs();
   }
 
   @Override
   public void use(IdempotencyKey key) {
-    requests.submit(new Command.UseKey(key));
+    commandClient.submit(new Command.UseKey(key));
   }
 
   private void checkCapacity(int more) {
@@ -166,7 +166,7 @@ public final class ReplicatedJobService implements JobService {
   @Override
   public Preview previewReplacement(JobDraft draft, Precondition expected, int count) {
     JobId id = Objects.requireNonNull(draft.id());
-    requests.catchUp(Consistency.LINEARIZABLE);
+    commandClient.catchUp(Consistency.LINEARIZABLE);
     Job stored = reader.job(id);
     String objection = expected.objection(id, stored);
     if (objection != null) {
@@ -176,7 +176,7 @@ public final class ReplicatedJobService implements JobService {
       return preview(draft, count);
     }
     Instant from = clock.instant().truncatedTo(ChronoUnit.MILLIS);
-    Command.CreateJob job = amendments.replacement(draft, stored, from, null).job();
+    Command.CreateJob job = replaceCommands.replacement(draft, stored, from, null).job();
     boolean over = stored.nextDue() == null;
     List<Instant> next =
         job.spec().isDueAs(stored.spec())
@@ -188,7 +188,7 @@ public final class ReplicatedJobService implements JobService {
   @Override
   public Reply.Stored replace(JobDraft draft, Precondition expected) {
     JobId id = Objects.requireNonNull(draft.id());
-    requests.catchUp(Consistency.LINEARIZABLE);
+    commandClient.catchUp(Consistency.LINEARIZABLE);
     Instant from = clock.instant().truncatedTo(ChronoUnit.MILLIS);
     for (int tries = 0; tries < MAX_TRIES; tries++) {
       Job stored = reader.job(id);
@@ -196,52 +196,55 @@ public final class ReplicatedJobService implements JobService {
         checkCapacity(1);
       }
       try {
-        if (replace(draft, stored, from, expected) instanceof Reply.Stored answer) {
-          return answer;
+        if (replace(draft, stored, from, expected) instanceof Reply.Stored reply) {
+          return reply;
         }
-        // The leader's clock was ahead of this node's, or a deposed leader's may have been.
+        // Stale: the leader's clock is ahead of this node's, or a deposed leader's may be.
         from = from.plus(DeliveryFence.CLOCKS_APART);
       } catch (ProblemException refusal) {
         boolean deleted =
             refusal.problem().kind() == Problem.Kind.NOT_FOUND
                 && stored != null
                 && reader.job(stored.number()) == null;
-        // A replacement doesn't need the old job, unless the caller asked for that very one.
+        // Retry as a creation, unless the caller required that specific job.
         if (!deleted || expected instanceof Precondition.SameJob) {
           throw refusal;
         }
       }
     }
     throw new ProblemException(
-        Problem.Kind.UNAVAILABLE, "job \"" + id + "\" changes too fast; nothing was changed");
+        Problem.Kind.UNAVAILABLE,
+        "job \"" + id + "\" kept changing concurrently and was not replaced; retry the request");
   }
 
   private Reply replace(JobDraft draft, @Nullable Job stored, Instant from, Precondition expected) {
-    long index = dues.index();
-    Command.ReplaceJob replace = amendments.replacement(draft, stored, from, CommandClient.trace());
+    long index = dueTimes.index();
+    Command.ReplaceJob replace =
+        replaceCommands.replacement(draft, stored, from, CommandClient.trace());
     Precondition pinned = stored == null ? expected : expected.pinnedTo(stored);
     if (stored != null && !replace.job().spec().isDueAs(stored.spec())) {
-      pauses.settle(replace.id(), pinned, from);
+      pauseSettler.settle(replace.id(), pinned, from);
     }
     Command command = CommandClient.given(replace.id(), pinned, replace);
-    return requests.submit(dues.reckoned(index, replace.job().spec(), command));
+    return commandClient.submit(dueTimes.reckoned(index, replace.job().spec(), command));
   }
 
   @Override
   public Reply.Cancelled cancel(JobId id, @Nullable String reason, Precondition expected) {
-    // A node that lags would take the job for one that is on time.
-    requests.catchUp(Consistency.LINEARIZABLE);
-    Precondition pinned = expected.pinnedTo(requests.job(id));
-    pauses.settle(id, pinned, clock.instant());
-    // One that is stored only now may have instants behind it that this request knows nothing of.
-    List<Instant> passed = new MisfireRules(dues).passed(requests.job(id), clock.instant());
+    // Catch up first: on a lagging node, an overdue job could appear to be on time.
+    commandClient.catchUp(Consistency.LINEARIZABLE);
+    Precondition pinned = expected.pinnedTo(commandClient.job(id));
+    pauseSettler.settle(id, pinned, clock.instant());
+    // Read the job again: it may have passed more instants since this request began.
+    List<Instant> passed =
+        new MisfireRules(dueTimes).passed(commandClient.job(id), clock.instant());
     Command.CancelJob cancel = new Command.CancelJob(id, reason, List.of(), passed);
-    return (Reply.Cancelled) requests.submit(id, pinned, cancel);
+    return (Reply.Cancelled) commandClient.submit(id, pinned, cancel);
   }
 
   @Override
   public void delete(JobId id, Precondition expected) {
-    requests.submit(id, expected, new Command.DeleteJob(id));
+    commandClient.submit(id, expected, new Command.DeleteJob(id));
   }
 
   @Override
@@ -253,15 +256,16 @@ public final class ReplicatedJobService implements JobService {
       Precondition expected) {
     Job job = job(id, Consistency.LINEARIZABLE);
     Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
-    Instant at = Objects.requireNonNull(UnknownZones.nextOr(now, () -> beside(job.spec(), now)));
+    Instant at =
+        Objects.requireNonNull(UnknownZones.nextOr(now, () -> firstUnscheduled(job.spec(), now)));
     Command.TriggerJob trigger = new Command.TriggerJob(id, at, overlap, reason, key, List.of());
-    return (Reply.Placed) requests.submit(id, expected.pinnedTo(job), trigger);
+    return (Reply.Placed) commandClient.submit(id, expected.pinnedTo(job), trigger);
   }
 
-  /// The first millisecond from `at` on that the schedule doesn't name.
-  private Instant beside(JobSpec spec, Instant at) {
+  /// Returns the first millisecond at or after `at` that isn't a time of the schedule.
+  private Instant firstUnscheduled(JobSpec spec, Instant at) {
     Instant free = at;
-    while (dues.isNamed(spec, free)) {
+    while (dueTimes.isNamed(spec, free)) {
       free = free.plusMillis(1);
     }
     return free;
@@ -269,35 +273,37 @@ public final class ReplicatedJobService implements JobService {
 
   @Override
   public Job job(JobId id, Consistency consistency) {
-    requests.catchUp(consistency);
-    return seen(requests.job(id));
+    commandClient.catchUp(consistency);
+    return withLiveStatus(commandClient.job(id));
   }
 
-  /// What is on its way isn't in the store: only the node that delivers knows. Every other node,
-  /// and this one once it has learned that it leads no more, says `pending` until an attempt is
-  /// recorded.
-  private Job seen(Job job) {
-    boolean delivering = job.status() == JobStatus.PENDING && holds.isInFlight(job.id());
+  /// Reports a job with a call in flight as `in_progress`. Calls in flight aren't stored, so only
+  /// the delivering node knows of them. Other nodes, and a leader that has stepped down, report
+  /// `pending` until an attempt is recorded.
+  private Job withLiveStatus(Job job) {
+    boolean delivering = job.status() == JobStatus.PENDING && jobLocks.isInFlight(job.id());
     return delivering ? job.seenAs(JobStatus.IN_PROGRESS) : job;
   }
 
   @Override
   public ResultPage<Job, Long> jobs(
       JobFilter filter, long after, int limit, Consistency consistency) {
-    requests.catchUp(consistency);
-    PartialPage<Job, Long> found = reader.jobs(filter, after, limit + 1, PageBuilder.AT_ONCE);
+    commandClient.catchUp(consistency);
+    PartialPage<Job, Long> found =
+        reader.jobs(filter, after, limit + 1, PageBuilder.FIRST_READ_BYTES);
     return new PageBuilder<>(
-            Job::number, numbers -> shown(filter, reader.jobs(numbers, PageBuilder.PART)))
-        .page(seen(found), limit);
+            Job::number, numbers -> matching(filter, reader.jobs(numbers, PageBuilder.PART_BYTES)))
+        .page(withLiveStatus(found), limit);
   }
 
-  private PartialPage<Job, Long> seen(PartialPage<Job, Long> found) {
-    return new PartialPage<>(found.items().stream().map(this::seen).toList(), found.left());
+  private PartialPage<Job, Long> withLiveStatus(PartialPage<Job, Long> found) {
+    return new PartialPage<>(
+        found.items().stream().map(this::withLiveStatus).toList(), found.left());
   }
 
-  /// Without those that aren't in the list any more.
-  private PartialPage<Job, Long> shown(JobFilter filter, PartialPage<Job, Long> found) {
-    return seen(
+  /// Drops the jobs that no longer match the filter.
+  private PartialPage<Job, Long> matching(JobFilter filter, PartialPage<Job, Long> found) {
+    return withLiveStatus(
         new PartialPage<>(found.items().stream().filter(filter::shows).toList(), found.left()));
   }
 
@@ -309,30 +315,31 @@ public final class ReplicatedJobService implements JobService {
   @Override
   public ResultPage<Execution, Instant> executions(
       JobId id, @Nullable Instant before, int limit, Consistency consistency) {
-    requests.catchUp(consistency);
-    long job = requests.job(id).number();
-    return new PageBuilder<>(Execution::due, dues -> executions(job, dues))
-        .page(reader.executions(job, before, limit + 1, PageBuilder.AT_ONCE), limit);
+    commandClient.catchUp(consistency);
+    long job = commandClient.job(id).number();
+    return new PageBuilder<>(Execution::due, times -> executions(job, times))
+        .page(reader.executions(job, before, limit + 1, PageBuilder.FIRST_READ_BYTES), limit);
   }
 
-  /// Those at these instants. Others may have come between them.
-  private PartialPage<Execution, Instant> executions(long job, List<Instant> dues) {
-    Instant behind = dues.getFirst().plusMillis(1);
-    List<Execution> found = reader.executions(job, behind, dues.size(), PageBuilder.PART).items();
+  /// Reads the executions at these instants, skipping any that were added between them.
+  private PartialPage<Execution, Instant> executions(long job, List<Instant> times) {
+    Instant end = times.getFirst().plusMillis(1);
+    List<Execution> found =
+        reader.executions(job, end, times.size(), PageBuilder.PART_BYTES).items();
     if (found.isEmpty()) {
       return PartialPage.whole(found);
     }
-    Set<Instant> wanted = Set.copyOf(dues);
+    Set<Instant> wanted = Set.copyOf(times);
     Instant last = found.getLast().due();
     return new PartialPage<>(
         found.stream().filter(each -> wanted.contains(each.due())).toList(),
-        dues.stream().filter(due -> due.isBefore(last)).toList());
+        times.stream().filter(due -> due.isBefore(last)).toList());
   }
 
   @Override
   public List<Instant> next(JobId id, int count, Consistency consistency) {
-    requests.catchUp(consistency);
-    return coming(requests.job(id), count);
+    commandClient.catchUp(consistency);
+    return coming(commandClient.job(id), count);
   }
 
   @Override
@@ -356,19 +363,19 @@ public final class ReplicatedJobService implements JobService {
   }
 
   private List<Instant> coming(JobSpec spec, Instant first, long occurrences, int count) {
-    long most = spec.bounds().maxOccurrences();
-    int wanted = most == 0 ? count : (int) Math.min(count, most - occurrences + 1);
+    long limit = spec.bounds().maxOccurrences();
+    int wanted = limit == 0 ? count : (int) Math.min(count, limit - occurrences + 1);
     List<Instant> coming = new ArrayList<>(wanted);
     coming.add(first);
     if (spec.schedule().recurring() && wanted > 1) {
-      coming.addAll(UnknownZones.asked(spec, () -> dues.next(spec, first, wanted - 1)));
+      coming.addAll(UnknownZones.asked(spec, () -> dueTimes.next(spec, first, wanted - 1)));
     }
     return coming;
   }
 
   @Override
   public List<Load> slots(Instant from, Instant to, Consistency consistency) {
-    requests.catchUp(consistency);
+    commandClient.catchUp(consistency);
     Slots slots = options.slots();
     return reader.slots(slots.of(from), slots.of(to), MAX_SLOTS).stream()
         .map(load -> new Load(slots.start(load.slot()), slots.end(load.slot()), load.entries()))

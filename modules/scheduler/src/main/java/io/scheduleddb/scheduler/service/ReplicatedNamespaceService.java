@@ -18,23 +18,23 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Takes users' requests about namespaces.
-public record ReplicatedNamespaceService(CommandClient requests) implements NamespaceService {
+/// Serves requests for namespaces.
+public record ReplicatedNamespaceService(CommandClient commandClient) implements NamespaceService {
 
   @Override
   public Reply.NamespaceStored put(NamespaceName name, Quota quota) {
-    return (Reply.NamespaceStored) requests.submit(new Command.PutNamespace(name, quota));
+    return (Reply.NamespaceStored) commandClient.submit(new Command.PutNamespace(name, quota));
   }
 
   @Override
   public boolean delete(NamespaceName name, boolean whole) {
-    Reply reply = requests.submit(new Command.DeleteNamespace(name, whole));
+    Reply reply = commandClient.submit(new Command.DeleteNamespace(name, whole));
     return reply instanceof Reply.Done(int left) && left == 0;
   }
 
   @Override
   public Shown namespace(NamespaceName name, Consistency consistency) {
-    requests.catchUp(consistency);
+    commandClient.catchUp(consistency);
     Namespace namespace = found(name);
     if (namespace == null) {
       throw new ProblemException(Problem.Kind.NOT_FOUND, NamespaceTransitions.missing(name));
@@ -42,9 +42,9 @@ public record ReplicatedNamespaceService(CommandClient requests) implements Name
     return shown(namespace);
   }
 
-  /// The default one is there whether or not anything is set for it.
+  /// Returns a namespace, or null. The default namespace exists even if it isn't stored.
   private @Nullable Namespace found(NamespaceName name) {
-    Namespace namespace = requests.reader().namespaces().namespace(name);
+    Namespace namespace = commandClient.reader().namespaces().namespace(name);
     return namespace == null && name.isDefault()
         ? new Namespace(name, Quota.NONE, false, Instant.EPOCH, Instant.EPOCH)
         : namespace;
@@ -52,14 +52,14 @@ public record ReplicatedNamespaceService(CommandClient requests) implements Name
 
   private Shown shown(Namespace namespace) {
     long jobs = counts(namespace.name()).values().stream().mapToLong(Long::longValue).sum();
-    return new Shown(namespace, jobs, requests.reader().namespaces().usage(namespace.name()));
+    return new Shown(namespace, jobs, commandClient.reader().namespaces().usage(namespace.name()));
   }
 
   @Override
   public Page<Shown> namespaces(String after, int limit, Consistency consistency) {
-    requests.catchUp(consistency);
+    commandClient.catchUp(consistency);
     TreeMap<String, Namespace> found = new TreeMap<>();
-    requests
+    commandClient
         .reader()
         .namespaces()
         .namespaces(after, limit + 1)
@@ -74,7 +74,7 @@ public record ReplicatedNamespaceService(CommandClient requests) implements Name
 
   @Override
   public List<NamespaceName> names() {
-    return requests.reader().namespaces().namespaces("", Integer.MAX_VALUE).stream()
+    return commandClient.reader().namespaces().namespaces("", Integer.MAX_VALUE).stream()
         .map(Namespace::name)
         .filter(name -> !name.isDefault())
         .toList();
@@ -82,15 +82,16 @@ public record ReplicatedNamespaceService(CommandClient requests) implements Name
 
   @Override
   public boolean areMany() {
-    return requests.reader().namespaces().namespaces("", 2).stream()
+    return commandClient.reader().namespaces().namespaces("", 2).stream()
         .anyMatch(each -> !each.name().isDefault());
   }
 
-  /// One that was made a moment ago at another node may not have come to this one yet.
+  /// Catches up before failing, because the namespace may have just been created through another
+  /// node.
   @Override
   public void require(NamespaceName name) {
     if (found(name) == null) {
-      requests.catchUp(Consistency.LEADER);
+      commandClient.catchUp(Consistency.LEADER);
       if (found(name) == null) {
         throw new ProblemException(Problem.Kind.NOT_FOUND, NamespaceTransitions.missing(name));
       }
@@ -99,6 +100,6 @@ public record ReplicatedNamespaceService(CommandClient requests) implements Name
 
   @Override
   public Map<JobStatus, Long> counts(NamespaceName name) {
-    return requests.reader().namespaces().counts(name);
+    return commandClient.reader().namespaces().counts(name);
   }
 }

@@ -25,29 +25,29 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Where users ask what many jobs do together.
+/// Serves aggregate views of many jobs: upcoming executions, activity and the timeline.
 public final class ReplicatedOverviewService implements OverviewService {
-  /// How many entries a search looks at: some 50 ms.
-  private static final int MOST = 10_000;
+  /// The maximum number of entries that one search scans, which takes about 50 ms.
+  private static final int MAX_SCANNED = 10_000;
 
   private static final int BATCH = 256;
 
-  private final CommandClient requests;
+  private final CommandClient commandClient;
   private final Slots slots;
-  private final DueTimes dues;
+  private final DueTimes dueTimes;
   private final RecentDeliveries deliveries;
   private final InstantSource clock;
   private final Instant started;
 
   public ReplicatedOverviewService(
-      CommandClient requests,
+      CommandClient commandClient,
       Slots slots,
-      DueTimes dues,
+      DueTimes dueTimes,
       RecentDeliveries deliveries,
       InstantSource clock) {
-    this.requests = requests;
+    this.commandClient = commandClient;
     this.slots = slots;
-    this.dues = dues;
+    this.dueTimes = dueTimes;
     this.deliveries = deliveries;
     this.clock = clock;
     this.started = clock.instant();
@@ -61,13 +61,14 @@ public final class ReplicatedOverviewService implements OverviewService {
       @Nullable DuePlace after,
       int limit,
       Consistency consistency) {
-    requests.catchUp(consistency);
+    commandClient.catchUp(consistency);
     Instant end = to.isBefore(FarFuture.IN_LINE) ? to : FarFuture.IN_LINE;
     DuePlace place = after == null ? new DuePlace(from, Long.MIN_VALUE, Instant.EPOCH) : after;
     List<Job> found = new ArrayList<>();
-    long room = PageBuilder.AT_ONCE;
-    for (int seen = 0; seen < MOST; seen += BATCH) {
-      List<JobStore.DueJob> batch = requests.reader().coming(entry(place), BATCH, PageBuilder.PART);
+    long room = PageBuilder.FIRST_READ_BYTES;
+    for (int seen = 0; seen < MAX_SCANNED; seen += BATCH) {
+      List<JobStore.DueJob> batch =
+          commandClient.reader().coming(entry(place), BATCH, PageBuilder.PART_BYTES);
       for (JobStore.DueJob each : batch) {
         SlotEntry entry = each.entry();
         Job job = each.job();
@@ -75,9 +76,9 @@ public final class ReplicatedOverviewService implements OverviewService {
           return new ResultPage<>(found, null);
         }
         place = new DuePlace(entry.at(), entry.job(), entry.due());
-        // Retries and what makes up for the past have entries, too.
+        // Skip the entries of retries, redeliveries and backfills.
         if (entry.due().equals(job.nextDue())
-            && filter.shows(job, () -> requests.reader().nextRetry(job.number()) != null)) {
+            && filter.shows(job, () -> commandClient.reader().nextRetry(job.number()) != null)) {
           found.add(job);
           room -= job.spec().length();
         }
@@ -97,9 +98,9 @@ public final class ReplicatedOverviewService implements OverviewService {
   }
 
   @Override
-  public int count(JobFilter filter, int most, Consistency consistency) {
-    requests.catchUp(consistency);
-    return requests.reader().count(filter, most);
+  public int count(JobFilter filter, int limit, Consistency consistency) {
+    commandClient.catchUp(consistency);
+    return commandClient.reader().count(filter, limit);
   }
 
   @Override
@@ -109,14 +110,14 @@ public final class ReplicatedOverviewService implements OverviewService {
 
   @Override
   public Timeline timeline(Instant from, Instant to, Duration step, Consistency consistency) {
-    requests.catchUp(consistency);
-    return new TimelineReader(requests.reader(), slots, dues, from, to, step).read();
+    commandClient.catchUp(consistency);
+    return new TimelineReader(commandClient.reader(), slots, dueTimes, from, to, step).read();
   }
 
   @Override
   public List<LocalDate> excludedDays(String name, int year, Consistency consistency) {
-    requests.catchUp(consistency);
-    Calendar calendar = requests.reader().calendars().calendar(name);
+    commandClient.catchUp(consistency);
+    Calendar calendar = commandClient.reader().calendars().calendar(name);
     if (calendar == null) {
       throw new ProblemException(Problem.Kind.NOT_FOUND, CalendarTransitions.missing(name));
     }
@@ -125,7 +126,8 @@ public final class ReplicatedOverviewService implements OverviewService {
     return LocalDate.of(year, 1, 1)
         .datesUntil(LocalDate.of(year + 1, 1, 1))
         .filter(day ->
-            dues.excludes(name, zone.getId(), day.atTime(LocalTime.NOON).atZone(zone).toInstant()))
+            dueTimes.excludes(
+                name, zone.getId(), day.atTime(LocalTime.NOON).atZone(zone).toInstant()))
         .toList();
   }
 }

@@ -20,9 +20,9 @@ import java.time.InstantSource;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Takes the requests of users who stop jobs for a while.
-public record ReplicatedPauseService(CommandClient requests, DueTimes dues, InstantSource clock)
-    implements PauseService {
+/// Pauses and resumes jobs.
+public record ReplicatedPauseService(
+    CommandClient commandClient, DueTimes dueTimes, InstantSource clock) implements PauseService {
 
   @Override
   public Job pause(
@@ -32,46 +32,46 @@ public record ReplicatedPauseService(CommandClient requests, DueTimes dues, Inst
       @Nullable String reason,
       Precondition expected) {
     if (until != null && !until.isAfter(clock.instant())) {
-      throw JobAdmission.bad("/until", until + " is past");
+      throw JobAdmission.bad("/until", until + " is in the past");
     }
     Pause pause =
         until == null && misfire == null
             ? null
             : new Pause(until == null ? Pause.OPEN : until, misfire);
     return changed(
-        requests.submit(id, expected, new Command.PauseJob(id, reason, List.of(), pause)));
+        commandClient.submit(id, expected, new Command.PauseJob(id, reason, List.of(), pause)));
   }
 
-  /// The job as it is after the change, with what the reply leaves out.
+  /// Returns the changed job, with the spec that the reply omits.
   private Job changed(Reply reply) {
     Job changed = ((Reply.Changed) reply).job();
-    Job stored = requests.reader().job(changed.number());
+    Job stored = commandClient.reader().job(changed.number());
     return stored == null ? changed : changed.withSpec(stored.spec());
   }
 
   @Override
   public Job resume(
       JobId id, @Nullable Misfire misfire, @Nullable String reason, Precondition expected) {
-    requests.catchUp(Consistency.LINEARIZABLE);
-    Job job = requests.job(id);
+    commandClient.catchUp(Consistency.LINEARIZABLE);
+    Job job = commandClient.job(id);
     if (job.status() != JobStatus.PAUSED) {
       throw new ProblemException(
           Problem.Kind.CONFLICT, "job \"" + id + "\" is " + job.status().text() + ", not paused");
     }
-    long index = dues.index();
-    // A job whose zone nobody knows would stop again at once.
+    long index = dueTimes.index();
+    // Fail if the job's zone is unknown, because the job would pause again immediately.
     Instant next =
         job.spec().schedule() instanceof Schedule.Once once
             ? once.due()
-            : UnknownZones.asked(job.spec(), () -> dues.next(job.spec(), clock.instant()));
+            : UnknownZones.asked(job.spec(), () -> dueTimes.next(job.spec(), clock.instant()));
     try {
       Command.Client end = new Command.EndPause(id, null, misfire, reason);
-      return changed(requests.submit(id, expected.pinnedTo(job), end));
+      return changed(commandClient.submit(id, expected.pinnedTo(job), end));
     } catch (ProblemException refusal) {
       boolean upgrading = refusal.problem().kind() == Problem.Kind.NOT_UPGRADED;
       if (upgrading && misfire == null && next != null) {
         Command before = CommandClient.given(id, expected, new Command.ResumeJob(id, next));
-        return changed(requests.submit(dues.reckoned(index, job.spec(), before)));
+        return changed(commandClient.submit(dueTimes.reckoned(index, job.spec(), before)));
       }
       throw refusal;
     }

@@ -14,33 +14,33 @@ import java.time.InstantSource;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Takes users' requests about queues.
+/// Serves requests for queues.
 public final class ReplicatedQueueService implements QueueService {
-  /// Each queue costs a few series of metrics for each node.
-  static final int MOST_WATCHED = 100;
+  /// The maximum number of queues with metrics. Each adds a few time series per node.
+  static final int MAX_WATCHED = 100;
 
-  /// Those that wait are counted one by one: with 60 000 of them a scrape took up to 35 ms.
-  static final Duration WATCHED_EVERY = Duration.ofSeconds(5);
+  /// Waiting occurrences are counted row by row; with 60,000 of them, a scrape takes up to 35 ms.
+  static final Duration WATCH_INTERVAL = Duration.ofSeconds(5);
 
-  private final CommandClient requests;
+  private final CommandClient commandClient;
   private final InstantSource clock;
   private final CachedValue<Page<Shown>> watched;
 
-  public ReplicatedQueueService(CommandClient requests, InstantSource clock) {
-    this.requests = requests;
+  public ReplicatedQueueService(CommandClient commandClient, InstantSource clock) {
+    this.commandClient = commandClient;
     this.clock = clock;
-    this.watched = new CachedValue<>(WATCHED_EVERY, clock, this::watch);
+    this.watched = new CachedValue<>(WATCH_INTERVAL, clock, this::watch);
   }
 
   @Override
   public Reply.QueueSet put(Queue queue, @Nullable Boolean paused) {
     Queue wanted = queue.paused(paused != null && paused, queue.reason());
-    return (Reply.QueueSet) requests.submit(new Command.PutQueue(wanted, paused == null));
+    return (Reply.QueueSet) commandClient.submit(new Command.PutQueue(wanted, paused == null));
   }
 
   @Override
   public void delete(String name) {
-    requests.submit(new Command.DeleteQueue(name));
+    commandClient.submit(new Command.DeleteQueue(name));
   }
 
   @Override
@@ -54,21 +54,21 @@ public final class ReplicatedQueueService implements QueueService {
   }
 
   private Queue pause(Command.PauseQueue pause) {
-    return ((Reply.QueueSet) requests.submit(pause)).queue();
+    return ((Reply.QueueSet) commandClient.submit(pause)).queue();
   }
 
   @Override
   public Shown queue(String name, Consistency consistency) {
-    requests.catchUp(consistency);
-    JobStore.Reader reader = requests.reader();
+    commandClient.catchUp(consistency);
+    JobStore.Reader reader = commandClient.reader();
     Queue known = Objects.requireNonNullElse(reader.queues().queue(name), Queue.unlimited(name));
     return shown(known);
   }
 
   @Override
   public Page<Shown> queues(String after, int limit, Consistency consistency) {
-    requests.catchUp(consistency);
-    var found = requests.reader().queues().queues(after, limit + 1);
+    commandClient.catchUp(consistency);
+    var found = commandClient.reader().queues().queues(after, limit + 1);
     return CommandClient.page(found.stream().map(this::shown).toList(), limit);
   }
 
@@ -79,12 +79,12 @@ public final class ReplicatedQueueService implements QueueService {
 
   private Page<Shown> watch() {
     Page<Queue> found =
-        CommandClient.page(requests.reader().queues().watched(MOST_WATCHED + 1), MOST_WATCHED);
+        CommandClient.page(commandClient.reader().queues().watched(MAX_WATCHED + 1), MAX_WATCHED);
     return new Page<>(found.items().stream().map(this::shown).toList(), found.more());
   }
 
   private Shown shown(Queue queue) {
-    QueueStore.Load load = requests.reader().queues().load(queue.name());
+    QueueStore.Load load = commandClient.reader().queues().load(queue.name());
     Instant held = load.heldUntil();
     boolean over = held != null && !held.isAfter(clock.instant());
     return new Shown(

@@ -29,11 +29,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Takes the requests of users who make up for the past.
+/// Serves redelivery and backfill requests.
 public record ReplicatedRedeliveryService(
-    CommandClient requests, DueTimes dues, InstantSource clock) implements RedeliveryService {
-  /// How many instants of a plan are shown.
-  private static final int SHOWN = 100;
+    CommandClient commandClient, DueTimes dueTimes, InstantSource clock)
+    implements RedeliveryService {
+  /// The maximum number of instants that a plan lists.
+  private static final int MAX_LISTED = 100;
 
   @Override
   public Reply.Placed redeliver(
@@ -43,11 +44,11 @@ public record ReplicatedRedeliveryService(
       @Nullable IdempotencyKey key,
       Precondition expected) {
     Command.Client redeliver = new Command.RedeliverOccurrence(id, due, reason, key);
-    requests.catchUp(Consistency.LINEARIZABLE);
-    // Without a job, the log decides: it may know the idempotency key.
-    Job job = requests.reader().job(id);
+    commandClient.catchUp(Consistency.LINEARIZABLE);
+    // If the job is gone, the state machine decides: it may know the idempotency key.
+    Job job = commandClient.reader().job(id);
     Precondition pinned = job == null ? expected : expected.pinnedTo(job);
-    return (Reply.Placed) requests.submit(id, pinned, redeliver);
+    return (Reply.Placed) commandClient.submit(id, pinned, redeliver);
   }
 
   @Override
@@ -56,17 +57,18 @@ public record ReplicatedRedeliveryService(
       LedgerEntry.@Nullable Place after,
       int limit,
       Consistency consistency) {
-    LedgerEntry.Page found = settled(filter, after, limit, PageBuilder.AT_ONCE, consistency);
+    LedgerEntry.Page found =
+        settled(filter, after, limit, PageBuilder.FIRST_READ_BYTES, consistency);
     boolean whole = found.page().left().isEmpty();
     PageBuilder<LedgerEntry, LedgerEntry> pages =
-        PageBuilder.single(it -> it, it -> told(it, filter));
+        PageBuilder.single(it -> it, it -> reread(it, filter));
     return new ResultPage<>(
         pages.items(found.page().items(), found.page().left()), whole, found.next());
   }
 
-  /// An occurrence as it is now; null when the list doesn't show it any more.
-  private @Nullable LedgerEntry told(LedgerEntry settled, LedgerEntry.Filter filter) {
-    Execution now = requests.reader().execution(settled.job(), settled.execution().due());
+  /// Rereads an occurrence; returns null if it no longer matches the filter.
+  private @Nullable LedgerEntry reread(LedgerEntry settled, LedgerEntry.Filter filter) {
+    Execution now = commandClient.reader().execution(settled.job(), settled.execution().due());
     return now != null && now.outcome() != null && filter.outcomes().contains(now.outcome())
         ? settled.with(now)
         : null;
@@ -78,12 +80,12 @@ public record ReplicatedRedeliveryService(
       int limit,
       long maxBytes,
       Consistency consistency) {
-    requests.catchUp(consistency);
+    commandClient.catchUp(consistency);
     if (!filter.jobs().isEmpty()
-        && filter.jobs().stream().allMatch(job -> requests.reader().job(job) == null)) {
+        && filter.jobs().stream().allMatch(job -> commandClient.reader().job(job) == null)) {
       throw CommandClient.noJob(filter.jobs().iterator().next().name());
     }
-    return requests.reader().settled(filter, after, limit, maxBytes);
+    return commandClient.reader().settled(filter, after, limit, maxBytes);
   }
 
   @Override
@@ -92,7 +94,7 @@ public record ReplicatedRedeliveryService(
       LedgerEntry.@Nullable Place after,
       int limit,
       @Nullable String reason) {
-    // What was tried before doesn't matter.
+    // Earlier attempts aren't needed, so read none.
     LedgerEntry.Page found = settled(filter, after, limit, 0, Consistency.LINEARIZABLE);
     List<Command.Recorded> all =
         Stream.concat(found.page().items().stream(), found.page().left().stream())
@@ -101,7 +103,7 @@ public record ReplicatedRedeliveryService(
     if (all.isEmpty()) {
       return new Redelivered(0, 0, found.next());
     }
-    int taken = taken(requests.submit(new Command.RedeliverOccurrences(all, reason)));
+    int taken = taken(commandClient.submit(new Command.RedeliverOccurrences(all, reason)));
     return new Redelivered(taken, all.size() - taken, found.next());
   }
 
@@ -113,26 +115,26 @@ public record ReplicatedRedeliveryService(
     return ((Reply.Repaired) reply).count();
   }
 
-  /// In as many entries of the log as it takes. When one of them fails, those before it stand, and
-  /// the same request goes on from there: what is open isn't taken twice.
+  /// Splits the backfill into as many commands as needed. If one fails, the earlier ones remain
+  /// applied, and repeating the request continues from there, because open occurrences are skipped.
   @Override
   public Backfilled backfill(JobId id, Backfill backfill, Precondition expected) {
     Span span = span(id, backfill);
     int taken = 0;
-    for (int from = 0; from < span.dues.size(); from += DueTimes.MAX_AT_ONCE) {
-      int to = Math.min(span.dues.size(), from + DueTimes.MAX_AT_ONCE);
+    for (int from = 0; from < span.times.size(); from += DueTimes.MAX_AT_ONCE) {
+      int to = Math.min(span.times.size(), from + DueTimes.MAX_AT_ONCE);
       Command.Client part =
           new Command.BackfillJob(
               id,
-              span.dues.subList(from, to),
+              span.times.subList(from, to),
               backfill.overlap(),
               backfill.again(),
               backfill.reason());
       // The first part may change the revision that the client expects.
       Precondition condition = from == 0 ? expected : Precondition.none();
-      taken += taken(requests.submit(id, condition.pinnedTo(span.job), part));
+      taken += taken(commandClient.submit(id, condition.pinnedTo(span.job), part));
     }
-    return new Backfilled(taken, span.dues.size() - taken, span.next);
+    return new Backfilled(taken, span.times.size() - taken, span.next);
   }
 
   @Override
@@ -140,36 +142,36 @@ public record ReplicatedRedeliveryService(
     Span span = span(id, backfill);
     Job job = span.job;
     Set<Instant> open =
-        requests.reader().entries(job.number()).stream()
+        commandClient.reader().entries(job.number()).stream()
             .map(SlotEntry::due)
             .collect(Collectors.toSet());
-    Instant purgedThrough = requests.reader().earlyPurge().purgedThrough(id);
+    Instant purgedThrough = commandClient.reader().earlyPurge().purgedThrough(id);
     List<Instant> taken =
-        span.dues.stream()
+        span.times.stream()
             .filter(due -> !open.contains(due))
             .filter(due ->
                 RedeliveryTransitions.isMissing(
                     job,
                     due,
                     EarlyPurgeTransitions.presumedOutcome(
-                        requests.reader().outcome(job.number(), due), due, purgedThrough),
+                        commandClient.reader().outcome(job.number(), due), due, purgedThrough),
                     backfill.again()))
             .toList();
-    int most = Math.max(0, Backfill.MOST - open.size());
-    List<Instant> fitting = taken.size() > most ? taken.subList(0, most) : taken;
+    int room = Math.max(0, Backfill.MOST - open.size());
+    List<Instant> fitting = taken.size() > room ? taken.subList(0, room) : taken;
     return new Plan(
-        new Backfilled(fitting.size(), span.dues.size() - fitting.size(), span.next),
-        fitting.subList(0, Math.min(SHOWN, fitting.size())));
+        new Backfilled(fitting.size(), span.times.size() - fitting.size(), span.next),
+        fitting.subList(0, Math.min(MAX_LISTED, fitting.size())));
   }
 
-  /// What the schedule has in a span.
+  /// The scheduled instants in a period.
   ///
-  /// @param next the first instant that is too many; null when there is none
-  private record Span(Job job, List<Instant> dues, @Nullable Instant next) {}
+  /// @param next the first instant beyond the limit, or null if all of them fit
+  private record Span(Job job, List<Instant> times, @Nullable Instant next) {}
 
   private Span span(JobId id, Backfill backfill) {
-    requests.catchUp(Consistency.LINEARIZABLE);
-    Job job = requests.job(id);
+    commandClient.catchUp(Consistency.LINEARIZABLE);
+    Job job = commandClient.job(id);
     if (!job.spec().schedule().recurring()) {
       throw new ProblemException(
           Problem.Kind.CONFLICT,
@@ -179,14 +181,14 @@ public record ReplicatedRedeliveryService(
       throw new ProblemException(Problem.Kind.CONFLICT, "job \"" + id + "\" is cancelled");
     }
     if (backfill.to().isAfter(clock.instant())) {
-      throw JobAdmission.bad("/to", backfill.to() + " is still to come");
+      throw JobAdmission.bad("/to", backfill.to() + " is in the future");
     }
     return UnknownZones.asked(job.spec(), () -> span(job, backfill.from(), backfill.to()));
   }
 
   private Span span(Job job, Instant from, Instant to) {
     List<Instant> all = new ArrayList<>();
-    DueSource.Search search = dues.search(job.spec());
+    DueSource.Search search = dueTimes.search(job.spec());
     Instant next = search.next(from.minusMillis(1));
     while (next != null && next.isBefore(to) && all.size() < Backfill.MOST) {
       all.add(next);

@@ -20,9 +20,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Serves requests for secrets, and encrypts each value before it leaves this node.
 public record ReplicatedSecretService(
-    CommandClient requests, SecretCipher cipher, InstantSource clock) implements SecretService {
+    CommandClient commandClient, SecretCipher cipher, InstantSource clock)
+    implements SecretService {
 
-  /// How often a request is evaluated when other requests keep changing the same secret.
+  /// How many times a request is tried while other requests keep changing the same secret.
   private static final int MAX_ATTEMPTS = 5;
 
   @Override
@@ -41,8 +42,8 @@ public record ReplicatedSecretService(
   private Reply.SecretStored tryPut(String name, String value, @Nullable Duration overlap) {
     SecretCipher shared = cipher.forStorage(name);
     String sealed = shared.seal(name, value);
-    requests.catchUp(Consistency.LINEARIZABLE);
-    Secret stored = requests.reader().secrets().secret(name);
+    commandClient.catchUp(Consistency.LINEARIZABLE);
+    Secret stored = commandClient.reader().secrets().secret(name);
     Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
     Instant until = overlap == null ? now : now.plus(overlap);
     if (stored == null || !value.equals(openOrNull(name, stored.values().getFirst()))) {
@@ -85,18 +86,18 @@ public record ReplicatedSecretService(
   }
 
   private Reply.SecretStored submit(Command.PutSecret put) {
-    return (Reply.SecretStored) requests.submit(put);
+    return (Reply.SecretStored) commandClient.submit(put);
   }
 
   @Override
   public void delete(String name) {
-    requests.submit(new Command.DeleteSecret(name));
+    commandClient.submit(new Command.DeleteSecret(name));
   }
 
   @Override
   public Secret secret(String name, Consistency consistency) {
-    requests.catchUp(consistency);
-    Secret secret = requests.reader().secrets().secret(name);
+    commandClient.catchUp(consistency);
+    Secret secret = commandClient.reader().secrets().secret(name);
     if (secret == null) {
       throw new ProblemException(Problem.Kind.NOT_FOUND, SecretTransitions.missing(name));
     }
@@ -105,7 +106,7 @@ public record ReplicatedSecretService(
 
   @Override
   public Page<Secret> secrets(String after, int limit, Consistency consistency) {
-    requests.catchUp(consistency);
-    return CommandClient.page(requests.reader().secrets().secrets(after, limit + 1), limit);
+    commandClient.catchUp(consistency);
+    return CommandClient.page(commandClient.reader().secrets().secrets(after, limit + 1), limit);
   }
 }

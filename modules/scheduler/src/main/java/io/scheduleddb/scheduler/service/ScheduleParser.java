@@ -22,20 +22,20 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the fields that say when into a schedule: exactly one of `timestamp`, `delay`,
-/// `cron_expression`, `interval` and `rrule`, with the fields that go with it. Of the others, those
-/// that would change nothing are passed over, and those that promise something are refused. A
-/// `timestamp` beside the `cron_expression` of a job that is said to be recurring is its first run.
+/// Parses the schedule of a draft: exactly one of `timestamp`, `delay`, `cron_expression`,
+/// `interval` and `rrule`, and the fields that belong to it. Other schedule fields are ignored if
+/// they would have no effect, and rejected otherwise. If a job of type `recurring` has both a
+/// `cron_expression` and a `timestamp`, the timestamp is its first run.
 record ScheduleParser(JobDraft draft, Instant now) {
-  private static final Duration LEAST_INTERVAL = Duration.ofSeconds(1);
+  private static final Duration MIN_INTERVAL = Duration.ofSeconds(1);
 
-  /// Intervals longer than this are a slip of the pen.
-  private static final Duration MOST_INTERVAL = Duration.ofDays(366L * 10);
+  /// A longer interval is assumed to be a typo.
+  private static final Duration MAX_INTERVAL = Duration.ofDays(366L * 10);
 
   /// The last due instant that can be stored and written as RFC 3339.
   private static final Instant END = Instant.parse("9999-12-31T23:59:59.999Z");
 
-  /// The zone may stand before a unix expression, as some schedulers have it.
+  /// Matches a Unix expression with a time zone prefix, which some schedulers support.
   private static final Pattern ZONED = Pattern.compile("(?:CRON_)?TZ=(\\S+)\\s+(.+)");
 
   Schedule schedule() {
@@ -53,33 +53,35 @@ record ScheduleParser(JobDraft draft, Instant now) {
   }
 
   private void checkOne() {
-    List<String> said = new ArrayList<>(1);
+    List<String> present = new ArrayList<>(1);
     for (JobField<?> field : JobSchema.SCHEDULES) {
       boolean first = field == JobSchema.TIMESTAMP && firstRun(draft) != null;
       if (draft.get(field) != null && !first) {
-        said.add(field.name());
+        present.add(field.name());
       }
     }
-    String rule = "a job has exactly one of timestamp, delay, cron_expression, interval and rrule";
-    if (said.isEmpty()) {
+    String rule =
+        "a job needs exactly one of timestamp, delay, cron_expression, interval and rrule";
+    if (present.isEmpty()) {
       throw JobAdmission.bad("/timestamp", "is missing; " + rule);
     }
-    if (said.size() > 1) {
+    if (present.size() > 1) {
       throw new ProblemException(
           new Problem(
               Problem.Kind.INVALID_REQUEST,
-              String.join(" and ", said) + " exclude each other; " + rule,
-              said.stream().map(name -> collision(name, said)).toList()));
+              String.join(" and ", present) + " are mutually exclusive; " + rule,
+              present.stream().map(name -> collision(name, present)).toList()));
     }
   }
 
-  private static Problem.FieldError collision(String name, List<String> said) {
-    List<String> others = said.stream().filter(other -> !other.equals(name)).toList();
-    return new Problem.FieldError("/" + name, "can't stand beside " + String.join(" and ", others));
+  private static Problem.FieldError collision(String name, List<String> present) {
+    List<String> others = present.stream().filter(other -> !other.equals(name)).toList();
+    return new Problem.FieldError(
+        "/" + name, "can't be combined with " + String.join(" and ", others));
   }
 
-  /// An instant has no use for a zone; but its name must be one. When a job runs first, whatever
-  /// its expression says; null when the expression alone counts.
+  /// Returns the job's explicit first run, which need not match its cron expression, or null if it
+  /// has none.
   static @Nullable Instant firstRun(JobDraft draft) {
     boolean first =
         draft.get(JobSchema.TYPE, false) && draft.get(JobSchema.CRON_EXPRESSION) != null;
@@ -87,9 +89,9 @@ record ScheduleParser(JobDraft draft, Instant now) {
   }
 
   private Schedule once() {
-    only("/anchor", draft.get(JobSchema.ANCHOR), "interval or rrule");
+    rejectIfSet("/anchor", draft.get(JobSchema.ANCHOR), "interval or rrule");
     if (draft.get(JobSchema.TIME_ZONE) != null) {
-      zone();
+      zone(); // The zone is unused, but it must be valid.
     }
     Instant timestamp = draft.get(JobSchema.TIMESTAMP);
     if (timestamp != null) {
@@ -97,21 +99,22 @@ record ScheduleParser(JobDraft draft, Instant now) {
     }
     Duration delay = draft.get(JobSchema.DELAY, Duration.ZERO);
     if (delay.isNegative() || delay.compareTo(Duration.between(now, END)) > 0) {
-      throw JobAdmission.bad("/delay", delay + " is negative or leads beyond the year 9999");
+      throw JobAdmission.bad("/delay", delay + " must not be negative or end after the year 9999");
     }
     return new Schedule.Once(now.plus(delay).truncatedTo(ChronoUnit.MILLIS));
   }
 
   private Schedule cron(String expression) {
-    only("/anchor", draft.get(JobSchema.ANCHOR), "interval or rrule");
+    rejectIfSet("/anchor", draft.get(JobSchema.ANCHOR), "interval or rrule");
     Schedule.Dialect dialect = draft.get(JobSchema.CRON_DIALECT, Schedule.Dialect.UNIX);
     Matcher zoned = ZONED.matcher(expression.strip());
-    boolean names = dialect == Schedule.Dialect.UNIX && zoned.matches();
-    ZoneId zone = names ? ZoneNameParser.read("/cron_expression", zoned.group(1)) : zone();
-    if (names && draft.get(JobSchema.TIME_ZONE) != null && !zone.equals(zone())) {
-      throw JobAdmission.bad("/cron_expression", "names " + zone + ", but time_zone is " + zone());
+    boolean hasZonePrefix = dialect == Schedule.Dialect.UNIX && zoned.matches();
+    ZoneId zone = hasZonePrefix ? ZoneNameParser.read("/cron_expression", zoned.group(1)) : zone();
+    if (hasZonePrefix && draft.get(JobSchema.TIME_ZONE) != null && !zone.equals(zone())) {
+      throw JobAdmission.bad(
+          "/cron_expression", "specifies " + zone + ", but time_zone is " + zone());
     }
-    String times = names ? zoned.group(2) : expression.strip();
+    String times = hasZonePrefix ? zoned.group(2) : expression.strip();
     Schedule.Cron cron = new Schedule.Cron(times, zone.getId(), dialect, dst());
     try {
       return ScheduleCalculator.read(cron);
@@ -120,18 +123,18 @@ record ScheduleParser(JobDraft draft, Instant now) {
     }
   }
 
-  /// Counted from `anchor`, else from `start_date`, else from now.
+  /// Parses an interval. It starts at `anchor`, `start_date` or now, in that order of preference.
   private Schedule every(JobInterval interval) {
     Instant start = draft.get(JobSchema.ANCHOR, draft.get(JobSchema.START_DATE, now));
     Instant anchor = start.truncatedTo(ChronoUnit.MILLIS);
     String zone = zone().getId();
     return switch (interval) {
       case JobInterval.Exact(Duration exact) -> {
-        if (exact.compareTo(LEAST_INTERVAL) < 0 || exact.compareTo(MOST_INTERVAL) > 0) {
-          throw JobAdmission.bad("/interval", exact + " is not in PT1S to P3660D");
+        if (exact.compareTo(MIN_INTERVAL) < 0 || exact.compareTo(MAX_INTERVAL) > 0) {
+          throw JobAdmission.bad("/interval", exact + " must be between PT1S and P3660D");
         }
         if (exact.toNanosPart() % 1_000_000 != 0) {
-          throw JobAdmission.bad("/interval", exact + " has a fraction of a millisecond");
+          throw JobAdmission.bad("/interval", exact + " must be a whole number of milliseconds");
         }
         yield new Schedule.Every(exact, anchor);
       }
@@ -142,7 +145,8 @@ record ScheduleParser(JobDraft draft, Instant now) {
     };
   }
 
-  /// The rule starts at its own `DTSTART` or at `anchor`, else at `start_date`, else now.
+  /// Parses a rule. It starts at its `DTSTART` or `anchor`, at `start_date` or now, in that order
+  /// of preference.
   private Schedule recurrence(String rule) {
     try {
       RecurrenceRuleText text = RecurrenceRuleText.read(rule);
@@ -162,15 +166,15 @@ record ScheduleParser(JobDraft draft, Instant now) {
   private @Nullable Instant anchor(RecurrenceRuleText rule, ZoneId zone) {
     Instant anchor = draft.get(JobSchema.ANCHOR);
     if (anchor != null && anchor.getNano() != 0) {
-      throw JobAdmission.bad(
-          "/anchor", anchor + " has a fraction of a second, which an rrule can't");
+      throw JobAdmission.bad("/anchor", anchor + " must be a whole second when used with rrule");
     }
     if (rule.start() == null) {
       return anchor;
     }
     Instant start = rule.start().atZone(rule.utc() ? ZoneOffset.UTC : zone).toInstant();
     if (anchor != null && !anchor.equals(start)) {
-      throw JobAdmission.bad("/anchor", anchor + " is not the DTSTART of the rrule, " + start);
+      throw JobAdmission.bad(
+          "/anchor", anchor + " differs from the DTSTART of the rrule, " + start);
     }
     return start;
   }
@@ -181,27 +185,28 @@ record ScheduleParser(JobDraft draft, Instant now) {
     }
     ZoneId zone = ZoneNameParser.read("/rrule", rule.zone());
     if (draft.get(JobSchema.TIME_ZONE) != null && !zone().equals(zone)) {
-      throw JobAdmission.bad("/time_zone", zone() + " is not the TZID of the rrule, " + zone);
+      throw JobAdmission.bad("/time_zone", zone() + " differs from the TZID of the rrule, " + zone);
     }
     return zone;
   }
 
-  /// A rule has no choice there; what it does anyway may be said.
+  /// Rejects DST settings that differ from the fixed behavior of recurrence rules.
   private void checkDst(Schedule.Recurrence recurrence) {
-    DstRules does = ScheduleCalculator.dst(recurrence);
+    DstRules fixed = ScheduleCalculator.dst(recurrence);
     DstRules.Gap gap = draft.get(JobSchema.DST_GAP);
     DstRules.Overlap overlap = draft.get(JobSchema.DST_OVERLAP);
-    only("/dst_gap", gap == does.gap() ? null : gap, "cron_expression or a calendar interval");
-    only(
+    rejectIfSet(
+        "/dst_gap", gap == fixed.gap() ? null : gap, "cron_expression or a calendar interval");
+    rejectIfSet(
         "/dst_overlap",
-        overlap == does.overlap() ? null : overlap,
+        overlap == fixed.overlap() ? null : overlap,
         "cron_expression or a calendar interval");
   }
 
   private static void checkCivil(Period civil) {
     boolean mixed = civil.toTotalMonths() != 0 && civil.getDays() != 0;
     long days = civil.toTotalMonths() * 31 + civil.getDays();
-    if (mixed || days < 1 || days > MOST_INTERVAL.toDays() || civil.isNegative()) {
+    if (mixed || days < 1 || days > MAX_INTERVAL.toDays() || civil.isNegative()) {
       throw JobAdmission.bad(
           "/interval",
           civil + " must be whole days or weeks, or whole months or years, up to ten years");
@@ -218,9 +223,9 @@ record ScheduleParser(JobDraft draft, Instant now) {
     return ZoneNameParser.read("/time_zone", draft.get(JobSchema.TIME_ZONE, "UTC"));
   }
 
-  private static void only(String pointer, @Nullable Object value, String with) {
+  private static void rejectIfSet(String pointer, @Nullable Object value, String with) {
     if (value != null) {
-      throw JobAdmission.bad(pointer, "goes with " + with + " only");
+      throw JobAdmission.bad(pointer, "is allowed only with " + with);
     }
   }
 }

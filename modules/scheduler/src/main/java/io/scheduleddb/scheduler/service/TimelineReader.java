@@ -24,37 +24,42 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.stream.LongStream;
 
-/// Counts what is to come. The next occurrence of each job stands in the slots; those behind it are
-/// reckoned, once for all jobs that have the same schedule.
+/// Counts future occurrences. The next occurrence of each job is read from the slots. Later ones
+/// are computed, once for all jobs that share a schedule.
 final class TimelineReader {
   private static final JobFilter RECURRING =
       new JobFilter(Set.of(JobStatus.PENDING, JobStatus.IN_PROGRESS), true, Map.of());
 
-  /// So many jobs and instants are looked at, some 200 ms together; what is beyond is left out.
-  private static final int MOST_JOBS = 20_000;
+  /// These limits keep a request to about 200 ms. Jobs and instants beyond them are omitted.
+  private static final int MAX_JOBS = 20_000;
 
-  private static final int MOST_INSTANTS = 300_000;
+  private static final int MAX_INSTANTS = 300_000;
   private static final long MAX_STEPS = 20_000_000;
   private static final int PAGE = 500;
-  private static final int MOST_SLOTS = 100_000;
+  private static final int MAX_SLOTS = 100_000;
 
   private final JobStore.Reader reader;
   private final Slots slots;
-  private final DueTimes dues;
+  private final DueTimes dueTimes;
   private final Instant from;
   private final Instant to;
   private final long step;
   private final long[] runs;
   private final long[] frequent;
   private final Map<Schedule, List<Instant>> known = new HashMap<>();
-  private int reckoned;
+  private int computed;
   private long steps;
 
   TimelineReader(
-      JobStore.Reader reader, Slots slots, DueTimes dues, Instant from, Instant to, Duration step) {
+      JobStore.Reader reader,
+      Slots slots,
+      DueTimes dueTimes,
+      Instant from,
+      Instant to,
+      Duration step) {
     this.reader = reader;
     this.slots = slots;
-    this.dues = dues;
+    this.dueTimes = dueTimes;
     this.from = from;
     this.to = to;
     this.step = step.toMillis();
@@ -64,18 +69,18 @@ final class TimelineReader {
 
   Timeline read() {
     reader
-        .slots(slots.of(from), slots.of(to.minusMillis(1)), MOST_SLOTS)
+        .slots(slots.of(from), slots.of(to.minusMillis(1)), MAX_SLOTS)
         .forEach(load -> add(runs, slots.start(load.slot()), load.entries()));
     long after = 0;
     int jobs = 0;
-    List<Job> page = reader.jobs(RECURRING, after, PAGE, PageBuilder.AT_ONCE).items();
-    while (!page.isEmpty() && jobs < MOST_JOBS && reckoned < MOST_INSTANTS) {
+    List<Job> page = reader.jobs(RECURRING, after, PAGE, PageBuilder.FIRST_READ_BYTES).items();
+    while (!page.isEmpty() && jobs < MAX_JOBS && computed < MAX_INSTANTS) {
       if (!add(page)) {
         break;
       }
       jobs += page.size();
       after = page.getLast().number();
-      page = reader.jobs(RECURRING, after, PAGE, PageBuilder.AT_ONCE).items();
+      page = reader.jobs(RECURRING, after, PAGE, PageBuilder.FIRST_READ_BYTES).items();
     }
     return new Timeline(
         from, Duration.ofMillis(step), boxed(runs), boxed(frequent), page.isEmpty());
@@ -131,8 +136,8 @@ final class TimelineReader {
     all.stream().filter(due -> due.isAfter(next)).forEach(due -> add(counts, due, 1));
   }
 
-  /// Whether all jobs with its schedule are due at the same instants. A `~` in a cron expression
-  /// stands for another time in each job.
+  /// Returns whether all jobs with this schedule are due at the same instants. A `~` in a cron
+  /// expression resolves to a different time for each job.
   private static boolean isCommon(JobSpec spec) {
     return spec.exclude().equals(JobExclusions.NOTHING)
         && spec.bounds().equals(Bounds.NONE)
@@ -142,9 +147,9 @@ final class TimelineReader {
   private List<Instant> within(JobSpec spec) {
     List<Instant> within = new ArrayList<>();
     Instant last = from.minusMillis(1);
-    DueSource.Search search = dues.search(spec);
-    while (reckoned < MOST_INSTANTS) {
-      reckoned++;
+    DueSource.Search search = dueTimes.search(spec);
+    while (computed < MAX_INSTANTS) {
+      computed++;
       Instant after = last;
       Instant due = UnknownZones.nextOr(after, () -> search.next(after));
       if (due == null || !due.isAfter(last) || !due.isBefore(to)) {

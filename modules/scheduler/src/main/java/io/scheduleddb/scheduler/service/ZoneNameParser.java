@@ -3,12 +3,14 @@ package io.scheduleddb.scheduler.service;
 import io.scheduleddb.api.ZoneParser;
 import java.time.ZoneId;
 
-/// Reads the name of a time zone into the one that is stored.
+/// Parses the name of a time zone in a request.
 final class ZoneNameParser {
   private ZoneNameParser() {}
 
-  /// @param pointer the field that has it
-  /// @throws io.scheduleddb.api.Refusal when there is no such zone
+  /// Returns the zone with this name.
+  ///
+  /// @param pointer the JSON pointer of the field
+  /// @throws io.scheduleddb.api.ProblemException if the zone doesn't exist
   static ZoneId read(String pointer, String name) {
     ZoneId zone = ZoneParser.parse(name);
     if (zone == null) {

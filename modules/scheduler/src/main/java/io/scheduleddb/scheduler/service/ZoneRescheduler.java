@@ -21,27 +21,27 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
-/// Holds the coming occurrences of jobs against this node's time-zone data, and reschedules them
-/// when somebody wants that. No node does so by itself: while nodes of two versions take turns in
-/// leading, jobs would go to and fro between them.
-public record ZoneRescheduler(CommandClient requests, DueTimes dues, InstantSource clock) {
-  /// How many numbers of jobs one query looks through.
+/// Checks the next occurrences of jobs against this node's time zone data, and reschedules them on
+/// request. This is never automatic: while nodes of two versions alternate as leader, jobs would
+/// move back and forth.
+public record ZoneRescheduler(CommandClient commandClient, DueTimes dueTimes, InstantSource clock) {
+  /// The range of job numbers that one query scans.
   private static final int WINDOW = 20_000;
 
-  /// How many jobs are read at once.
+  /// The number of jobs that one query returns.
   private static final int PAGE = 50;
 
-  /// After this long the answer is what was found so far.
-  private static final Duration PATIENCE = Duration.ofSeconds(1);
+  /// After this time, a search returns what it has found so far.
+  private static final Duration TIME_LIMIT = Duration.ofSeconds(1);
 
-  ZoneImpact look(long after, int limit) {
+  ZoneImpact findAffected(long after, int limit) {
     Instant now = clock.instant();
     List<Affected> found = new ArrayList<>();
     long reached = after;
     boolean more = true;
-    while (more && found.size() < limit && clock.instant().isBefore(now.plus(PATIENCE))) {
+    while (more && found.size() < limit && clock.instant().isBefore(now.plus(TIME_LIMIT))) {
       long last = reached + WINDOW;
-      List<ZonedJob> page = requests.reader().zoned(reached, last, PAGE);
+      List<ZonedJob> page = commandClient.reader().zoned(reached, last, PAGE);
       boolean whole = page.size() < PAGE;
       for (ZonedJob each : page) {
         if (found.size() == limit) {
@@ -55,7 +55,7 @@ public record ZoneRescheduler(CommandClient requests, DueTimes dues, InstantSour
         }
       }
       reached = whole ? last : reached;
-      List<Job> next = requests.reader().jobs(JobFilter.ALL, reached, 1);
+      List<Job> next = commandClient.reader().jobs(JobFilter.ALL, reached, 1);
       more = !next.isEmpty();
       if (more) {
         // Job numbers have gaps: between namespaces, and where jobs were deleted.
@@ -65,7 +65,7 @@ public record ZoneRescheduler(CommandClient requests, DueTimes dues, InstantSour
     return new ZoneImpact(found, reached, more);
   }
 
-  /// Null when the job is where this node would have it, or its time has come.
+  /// Returns null if this node computes the same next occurrence, or if that is already due.
   private @Nullable Affected affected(ZonedJob zoned, Instant now) {
     Job job = zoned.job();
     try {
@@ -74,8 +74,8 @@ public record ZoneRescheduler(CommandClient requests, DueTimes dues, InstantSour
       if (next == null || !next.isAfter(now) || job.status() == JobStatus.PAUSED) {
         return null;
       }
-      Instant due = dues.free(job, now, requests.reader());
-      return next.equals(due) || dues.isFirstRun(job.spec(), next)
+      Instant due = dueTimes.free(job, now, commandClient.reader());
+      return next.equals(due) || dueTimes.isFirstRun(job.spec(), next)
           ? null
           : new Affected(job, zoned.zoneData(), true, due, null);
     } catch (ZoneRulesException e) {
@@ -84,9 +84,9 @@ public record ZoneRescheduler(CommandClient requests, DueTimes dues, InstantSour
   }
 
   ZoneImpact apply(long after, int limit) {
-    long index = dues.index();
-    ZoneImpact found = look(after, limit);
-    // All at once, so that they share entries of the log.
+    long index = dueTimes.index();
+    ZoneImpact found = findAffected(after, limit);
+    // Propose all moves before waiting, so that they share log entries.
     List<CompletableFuture<Affected>> moves =
         found.jobs().stream().map(each -> move(each, index)).toList();
     List<Affected> moved = moves.stream().map(each -> CommandClient.await(each::join)).toList();
@@ -97,15 +97,15 @@ public record ZoneRescheduler(CommandClient requests, DueTimes dues, InstantSour
     if (!affected.known()) {
       return CompletableFuture.completedFuture(affected.moved(false));
     }
-    return requests
-        .propose(dues.move(index, affected.job(), affected.due()))
+    return commandClient
+        .propose(dueTimes.move(index, affected.job(), affected.due()))
         .thenApply(reply -> affected.moved(reply instanceof Reply.Done))
         .exceptionally(failure -> unmoved(affected, failure));
   }
 
-  /// A job that has changed since it was looked at stays where it is now.
+  /// Reports a job as not moved if it was changed or deleted after the search.
   ///
-  /// @throws CompletionException when that isn't what kept it there
+  /// @throws CompletionException for any other failure
   private static Affected unmoved(Affected affected, Throwable failure) {
     if (failure.getCause() instanceof ProblemException refusal
         && (refusal.problem().kind() == Problem.Kind.PRECONDITION_FAILED

@@ -1,2 +1,2 @@
-/// Takes what users ask for: changes go to the log, questions to the store.
+/// Implements the user-facing services: writes go to the log, and reads go to the store.
 package io.scheduleddb.scheduler.service;
