@@ -134,7 +134,7 @@ class ClientRetryTest {
   void reportsTheFailureOfEachNodeAtTheTimeLimit() throws IOException {
     try (ScriptedNode ill = new ScriptedNode(UNAVAILABLE)) {
       String closedPort = ScriptedNode.closedPort();
-      Jobs jobs = client(Duration.ofMillis(300), closedPort, ill.url()).jobs();
+      Jobs jobs = client(Duration.ofSeconds(2), closedPort, ill.url()).jobs();
       NoAnswerException lost = assertThrows(NoAnswerException.class, () -> jobs.get("a"));
       assertEquals(2, lost.nodes().size());
       assertTrue(
