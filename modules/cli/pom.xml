@@ -10,7 +10,7 @@
   </parent>
   <artifactId>scheduled-db-cli</artifactId>
   <name>Scheduled-DB :: cli</name>
-  <description>The commands of users</description>
+  <description>The command-line client</description>
 
   <properties>
     <module.name>io.scheduleddb.cli</module.name>
@@ -39,7 +39,7 @@
       <scope>runtime</scope>
     </dependency>
     <dependency>
-      <!-- What our reading of crontabs is compared with. -->
+      <!-- A reference implementation for testing the crontab parser. -->
       <groupId>io.scheduleddb</groupId>
       <artifactId>scheduled-db-schedule</artifactId>
       <scope>test</scope>

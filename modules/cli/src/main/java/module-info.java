@@ -1,4 +1,4 @@
-/// The commands of users: they ask a server that runs somewhere.
+/// The command-line client for a running server.
 @org.jspecify.annotations.NullMarked
 module io.scheduleddb.cli {
   requires info.picocli;

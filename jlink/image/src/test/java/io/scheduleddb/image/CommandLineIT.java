@@ -140,7 +140,7 @@ class CommandLineIT {
             """
                 .formatted(port),
             0);
-    assertTrue(imported.contains("line 3 is left out: @reboot has no time"), imported);
+    assertTrue(imported.contains("line 3 skipped: @reboot is not a schedule"), imported);
     assertTrue(imported.endsWith("job/echo created\n"), imported);
     assertEquals("600\n", run("stat -c %a commands.yaml", 0));
     Process receiver =

@@ -29,20 +29,20 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/// The commands of users, who drive a server that runs somewhere.
+/// The entry point of the commands that users run against a server.
 public final class CommandLineClient {
-  /// The environment variables that commands read, and that mean nothing to a node.
+  /// The environment variables that the CLI reads and a node ignores.
   public static final Set<String> VARIABLES = ClientVariables.ALL;
 
   private static final String PROGRAM = "scheduled-db";
 
-  /// What all commands have in common that ask a server.
+  /// Help for the connection options, which every command that contacts a server accepts.
   private static final String CONNECTION =
       """
 
-        They take --server URL, --key-file FILE and --ca-file FILE, or SCHEDULED_DB_URL,
-        SCHEDULED_DB_KEY_FILE and SCHEDULED_DB_CA_FILE, or a --context that was set before.
-        -n NAME or SCHEDULED_DB_NAMESPACE chooses a namespace.
+        These commands accept --server URL, --key-file FILE and --ca-file FILE, or SCHEDULED_DB_URL,
+        SCHEDULED_DB_KEY_FILE and SCHEDULED_DB_CA_FILE, or a saved --context NAME.
+        -n NAME or SCHEDULED_DB_NAMESPACE selects a namespace.
       """;
 
   private final Map<String, Supplier<CommandSpec>> commands = CommandTree.all();
@@ -72,7 +72,7 @@ public final class CommandLineClient {
     return root;
   }
 
-  /// A line for each command, for the help of the program.
+  /// Returns one line per command, for the program's top-level help.
   public String summary() {
     StringBuilder text = new StringBuilder();
     commands.forEach((name, command) ->
@@ -80,15 +80,15 @@ public final class CommandLineClient {
     return text.append(CONNECTION).toString();
   }
 
-  /// Whether a command line that begins with this option is one for [#run].
+  /// Returns whether a command line that starts with this option belongs to [#run].
   public static boolean takes(String option) {
     return LeadingOptions.contain(option);
   }
 
-  /// Runs a command, and returns its exit code.
+  /// Runs a command and returns its exit code.
   ///
-  /// @param out gets the results
-  /// @param err gets everything else
+  /// @param out receives the results
+  /// @param err receives errors and status messages
   public int run(
       List<String> arguments,
       Map<String, String> environment,
@@ -107,7 +107,7 @@ public final class CommandLineClient {
   }
 
   int run(List<String> words, Terminal terminal) {
-    List<String> arguments = LeadingOptions.behind(words);
+    List<String> arguments = LeadingOptions.moveAfterCommand(words);
     CommandLine parser =
         new CommandLine(root(arguments.getFirst()))
             .setExpandAtFiles(false)
@@ -120,20 +120,20 @@ public final class CommandLineClient {
       }
       return run(result, terminal);
     } catch (ParameterException e) {
-      String what =
+      String message =
           e instanceof UnmatchedArgumentException unmatched
-              ? "\"" + unmatched.getUnmatched().getFirst() + "\" is not expected here"
+              ? "unexpected argument \"" + unmatched.getUnmatched().getFirst() + "\""
               : e.getMessage();
-      terminal.say(PROGRAM + ": " + what);
-      StringWriter more = new StringWriter();
-      if (!UnmatchedArgumentException.printSuggestions(e, new PrintWriter(more, true))) {
+      terminal.say(PROGRAM + ": " + message);
+      StringWriter hints = new StringWriter();
+      if (!UnmatchedArgumentException.printSuggestions(e, new PrintWriter(hints, true))) {
         String command = e.getCommandLine().getCommandSpec().qualifiedName();
-        more.append("Run ").append(command).append(" --help to see what there is.\n");
+        hints.append("Run ").append(command).append(" --help for usage.\n");
       }
       if (e.getCommandLine().getParent() == null) {
-        more.append("Without a command, ").append(PROGRAM).append(" runs a node.\n");
+        hints.append("Without a command, ").append(PROGRAM).append(" runs a node.\n");
       }
-      terminal.err().print(more);
+      terminal.err().print(hints);
       return CliException.USAGE;
     } finally {
       terminal.out().flush();

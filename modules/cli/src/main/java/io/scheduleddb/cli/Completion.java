@@ -17,15 +17,15 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/// Completes command lines in a shell. The shells have a few lines each, which ask the program
-/// itself what may come next, and so know the jobs of the server as well.
+/// Shell completion. Each shell script is a few lines that ask this program for the candidates, so
+/// they can include names from the server, such as job IDs.
 final class Completion {
-  /// The command that the shells call.
+  /// The hidden command that the scripts call.
   static final String HIDDEN = "__complete";
 
-  private static final int MOST = 100;
+  private static final int MAX_CANDIDATES = 100;
 
-  /// Where the names are that go behind a command, by the word before it.
+  /// For each top-level command, the list endpoint and the field that supply its candidates.
   private static final Map<String, List<String>> LISTS =
       Map.of(
           "jobs", List.of("jobs", "id"),
@@ -67,9 +67,9 @@ final class Completion {
 
   private Completion() {}
 
-  /// `completion bash`: what a shell reads at its start.
+  /// Returns the `completion` command, which prints the script for a shell.
   static CommandSpec script() {
-    return CommandBuilder.named("completion", "Print what a shell needs to complete commands.")
+    return CommandBuilder.named("completion", "Print a shell completion script.")
         .arguments("SHELL", "bash, zsh or fish", 1, 1)
         .examples(
             "source <(scheduled-db completion bash)",
@@ -77,17 +77,20 @@ final class Completion {
         .runs(invocation -> {
           String script = SCRIPTS.get(invocation.arguments().getFirst());
           if (script == null) {
-            throw CliException.usage("there is completion for bash, zsh and fish");
+            throw CliException.usage(
+                "unsupported shell \""
+                    + invocation.arguments().getFirst()
+                    + "\"; expected bash, zsh or fish");
           }
           invocation.terminal().out().print(script);
           return 0;
         });
   }
 
-  /// What may stand in the place of the last word.
+  /// Returns the hidden command that prints the candidates for the last word.
   static CommandSpec candidates(CommandSpec root) {
     CommandSpec command =
-        CommandBuilder.named(HIDDEN, "Print what may come next.")
+        CommandBuilder.named(HIDDEN, "Print completion candidates.")
             .arguments("WORD...", "the command line so far", 0, Integer.MAX_VALUE)
             .asks(invocation -> {
               List<String> words = invocation.arguments();
@@ -103,7 +106,8 @@ final class Completion {
     String last = words.isEmpty() ? "" : words.getLast();
     CommandSpec command = root;
     String group = "";
-    for (String word : LeadingOptions.behind(words.subList(0, Math.max(0, words.size() - 1)))) {
+    for (String word :
+        LeadingOptions.moveAfterCommand(words.subList(0, Math.max(0, words.size() - 1)))) {
       CommandLine next = command.subcommands().get(word);
       if (next != null) {
         group = group.isEmpty() ? word : group;
@@ -128,7 +132,7 @@ final class Completion {
     return sorted;
   }
 
-  /// Whether a word is the option behind which a namespace stands.
+  /// Returns whether a word is the namespace option of this command.
   private static boolean isNamespace(String word, CommandSpec command) {
     OptionSpec option = command.findOption(word);
     return option == null
@@ -136,7 +140,7 @@ final class Completion {
         : option.longestName().equals(Invocation.NAMESPACE);
   }
 
-  /// The namespace that the command line names; null: none.
+  /// Returns the namespace on the command line, or null if there is none.
   private static @Nullable String namespace(List<String> words, CommandSpec command) {
     for (int i = 1; i < words.size(); i++) {
       if (isNamespace(words.get(i - 1), command)) {
@@ -146,24 +150,24 @@ final class Completion {
     return null;
   }
 
-  /// The things that the server has. Without a server there are none to offer.
+  /// Fetches resource names from the server. Offers none if the request fails.
   private static void names(
       String group,
-      String begun,
+      String prefix,
       @Nullable String namespace,
       Invocation invocation,
       Consumer<String> found) {
     List<String> list = LISTS.getOrDefault(group, List.of());
     RequestUrl url = RequestUrl.of(list.getFirst());
-    if (list.getFirst().equals("jobs") && !begun.isEmpty()) {
-      url.with("q", begun);
+    if (list.getFirst().equals("jobs") && !prefix.isEmpty()) {
+      url.with("q", prefix);
     }
     Consumer<JsonObject> each = item -> found.accept(JsonFields.text(item, list.getLast()));
     try {
       if (namespace != null) {
         url.in(namespace);
       }
-      invocation.server().forEach(url, list.getFirst(), MOST, each);
+      invocation.server().forEach(url, list.getFirst(), MAX_CANDIDATES, each);
     } catch (CliException | RefusedException e) {
       found.accept("");
     }

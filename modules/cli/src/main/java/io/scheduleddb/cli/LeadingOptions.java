@@ -5,23 +5,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/// Options that all commands take may also stand before the command: `-n billing jobs list`.
+/// Lets the common options precede the command, as in `-n billing jobs list`.
 final class LeadingOptions {
   private static final Set<String> NAMES =
       Set.of("-n", Invocation.NAMESPACE, "-s", "--server", "--context", "--key-file", "--ca-file");
 
-  /// Those without a value.
+  /// The common options that have no value.
   private static final Set<String> FLAGS = Set.of("-A", Invocation.ALL_NAMESPACES);
 
   private LeadingOptions() {}
 
-  /// Whether a word is one of them, with or without its value.
+  /// Returns whether a word is a common option, with or without an attached value.
   static boolean contain(String word) {
     return FLAGS.contains(word) || NAMES.contains(word.replaceFirst("=.*", ""));
   }
 
-  /// The same command line with all of them behind the command.
-  static List<String> behind(List<String> words) {
+  /// Returns the command line with its leading options moved after the command.
+  static List<String> moveAfterCommand(List<String> words) {
     int command = 0;
     while (command < words.size() && contain(words.get(command))) {
       String word = words.get(command);
@@ -32,7 +32,7 @@ final class LeadingOptions {
     }
     List<String> ordered = new ArrayList<>(words.subList(command, words.size()));
     int end = ordered.indexOf("--");
-    // The short name has another meaning for some commands.
+    // Some commands use -n for another option, so switch to the long name.
     List<String> moved = new ArrayList<>(words.subList(0, command));
     moved.replaceAll(word -> word.replaceFirst("^-n(?==|$)", Invocation.NAMESPACE));
     ordered.addAll(end < 0 ? ordered.size() : end, moved);

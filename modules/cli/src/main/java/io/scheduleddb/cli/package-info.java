@@ -1,2 +1,2 @@
-/// The commands of users: they ask a server that runs somewhere.
+/// The command-line client for a running server.
 package io.scheduleddb.cli;

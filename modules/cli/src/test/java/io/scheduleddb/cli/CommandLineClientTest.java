@@ -14,12 +14,12 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What users type, what is asked of a server, and what they see.
+/// Checks the requests and the output of commands.
 class CommandLineClientTest extends CommandLineTest {
   @Test
-  void aJobRunsByTheClockOfItsUser() {
+  void aTimeWithoutAnOffsetIsInTheUsersZone() {
     assertEquals(64, run("jobs", "create", "--url", "http://h/"));
-    assertTrue(err().contains("say when it runs, by one of --at"), this::err);
+    assertTrue(err().contains("missing schedule: specify one of --at"), this::err);
     run("jobs", "create", "--url", "http://h/", "--at", "2030-07-01 09:00");
     Instant due =
         LocalDateTime.parse("2030-07-01T09:00").atZone(ZoneId.systemDefault()).toInstant();
@@ -27,7 +27,7 @@ class CommandLineClientTest extends CommandLineTest {
   }
 
   @Test
-  void aListIsATableOrWhatProgramsRead() {
+  void printsAListInEachFormat() {
     answers.put(
         "GET /jobs?label=team%3Aa&limit=500",
         "{\"jobs\":[{\"id\":\"a\",\"status\":\"pending\",\"interval\":\"PT15M\","
@@ -45,9 +45,9 @@ class CommandLineClientTest extends CommandLineTest {
     assertTrue(out().startsWith("{\"id\":\"a\","), this::out);
   }
 
-  /// Others choose ids, and `-sexample.com` would have the next command send the key there.
+  /// IDs are untrusted: `-sexample.com` would make the next command send the API key to that host.
   @Test
-  void noIdIsAnOptionOfTheNextCommand() {
+  void printedIdsCannotBeParsedAsOptions() {
     answers.put("GET /jobs?limit=500", "{\"jobs\":[{\"id\":\"-sexample.com\"},{\"id\":\"b\"}]}");
     answers.put("POST /jobs/-sexample.com/pause", "{}");
     answers.put("POST /jobs/b/pause", "{}");
@@ -59,7 +59,7 @@ class CommandLineClientTest extends CommandLineTest {
   }
 
   @Test
-  void whatOthersWroteDoesNothingToTheTerminal() {
+  void removesControlCharactersFromJobFields() {
     answers.put(
         "GET /jobs/a/explain?at=2026-01-01T00%3A00%3A00Z",
         "{\"summary\":\"paused: \\u001b[2J\",\"reasons\":[{\"text\":\"a\\u001b]0;b\\u0007\"}]}");
@@ -108,7 +108,7 @@ class CommandLineClientTest extends CommandLineTest {
   }
 
   @Test
-  void theJobsOfAFileAreCreatedAtOnce(@TempDir Path folder) throws IOException {
+  void createsTheJobsOfAFileInOneBatch(@TempDir Path folder) throws IOException {
     Path file =
         Files.writeString(folder.resolve("a.jsonl"), "{\"id\":\"a\"}\n{\"payload\":1}\n{}\n");
     answers.put(
@@ -124,15 +124,15 @@ class CommandLineClientTest extends CommandLineTest {
         "POST /jobs/batch [{\"id\":\"a\",\"delay\":\"0s\"},{\"payload\":1,\"delay\":\"0s\"},{\"delay\":\"0s\"}]",
         requests.getFirst());
     assertEquals("1 job created\n", out());
-    assertEquals("job 3: /delay is wrong\n1 job there already\n1 job refused\n", err());
+    assertEquals("job 3: /delay is wrong\n1 job already existed\n1 job refused\n", err());
     run("jobs", "create", "-f", file.toString(), "-o", "name");
     assertEquals("a\nb\n", out());
     assertEquals(64, run("jobs", "create", "one", "-f", file.toString()));
   }
 
-  /// What is stored by then isn't stored again.
+  /// Jobs that the first attempt stored are not stored again.
   @Test
-  void aBatchOfWhichAPartIsUncertainIsSentAgain(@TempDir Path folder) throws IOException {
+  void retriesABatchWithUncertainResults(@TempDir Path folder) throws IOException {
     Path file = Files.writeString(folder.resolve("a.json"), "[{},{}]");
     first.put(
         "POST /jobs/batch", "{\"results\":[{\"status\":201},{\"status\":503,\"problem\":{}}]}");
@@ -146,7 +146,7 @@ class CommandLineClientTest extends CommandLineTest {
   }
 
   @Test
-  void progressWaitsForWhatIsOpenAndTellsHowItEnded() {
+  void progressWaitsForOpenJobsAndReportsTheirStatuses() {
     String jobs = "GET /jobs?label=a%3Ab&type=one_time&status=";
     String open = jobs + "pending%2Cin_progress%2Cpaused&limit=1";
     List.of("completed", "failed", "timeout", "cancelled", "pending", "in_progress", "paused")
@@ -165,23 +165,23 @@ class CommandLineClientTest extends CommandLineTest {
   }
 
   @Test
-  void exitCodesTellWhoseFaultItWas() {
+  void exitCodesDistinguishKindsOfErrors() {
     assertEquals(1, run("jobs", "get", "none"));
     assertEquals("scheduled-db: there is no such thing\n", err());
     assertEquals(64, run("jobs", "lst"));
     assertTrue(err().contains("Did you mean") && err().contains("jobs list"), this::err);
     assertEquals(64, run("jobs", "pause"));
     assertEquals(64, run("jobs", "explain", "a"));
-    assertEquals("scheduled-db: expected: ID TIME; --help says more\n", err());
+    assertEquals("scheduled-db: missing argument: expected ID TIME; see --help\n", err());
     assertEquals(65, run("apply", "-f", "/no/such/file.yaml"));
-    assertEquals("scheduled-db: there is no file /no/such/file.yaml\n", err());
+    assertEquals("scheduled-db: file not found: /no/such/file.yaml\n", err());
     environment.put("SCHEDULED_DB_URL", "127.0.0.1:1");
     assertEquals(69, run("jobs", "list"));
     assertEquals("", out());
   }
 
   @Test
-  void whoeverIsNotLetInIsToldHowToSendAKey() {
+  void anAuthenticationErrorExplainsHowToSendAKey() {
     answers.put("GET /debug/cluster", "401 {\"detail\":\"this needs the cluster's token\"}");
     assertEquals(1, run("cluster", "status"));
     assertEquals(
@@ -199,12 +199,12 @@ class CommandLineClientTest extends CommandLineTest {
             + "\"http_address\":\"h:1\"}]}");
     assertEquals(0, run("cluster", "status"), this::err);
     assertTrue(out().contains("n1     leader   0"), this::out);
-    assertEquals("1 job; n1 leads\n", err());
+    assertEquals("1 job; the leader is n1\n", err());
   }
 
-  /// Otherwise a job might run twice.
+  /// Otherwise, a retry could run a job twice.
   @Test
-  void aRepeatedRequestHasTheKeyOfTheFirst() {
+  void aRetryReusesTheIdempotencyKey() {
     answers.put("POST /jobs/a/trigger", "{}");
     busy.set(1);
     assertEquals(0, run("jobs", "trigger", "a"), this::err);

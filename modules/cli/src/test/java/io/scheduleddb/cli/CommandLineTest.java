@@ -16,15 +16,15 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
-/// Runs commands against a server that answers as a test says.
+/// Runs commands against a server with scripted responses.
 abstract class CommandLineTest {
   final ByteArrayOutputStream out = new ByteArrayOutputStream();
   final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
-  /// What each request is answered, with status 200 unless another one stands before it.
+  /// The response to each request. The status is 200 unless the text starts with another.
   final Map<String, String> answers = new HashMap<>();
 
-  /// What the first such request is answered, in place of that.
+  /// Overrides the response to the first occurrence of a request.
   final Map<String, String> first = new HashMap<>();
 
   final List<String> requests = new ArrayList<>();

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// People who sign in, and what their commands show to the server then.
+/// Checks signing in, and the tokens that later commands send.
 class LoginTest {
   private static final String ANNA =
       "{\"signed_in\":true,\"name\":\"anna\",\"scopes\":[\"read\"],\"namespaces\":[\"billing\"]}";
@@ -59,7 +59,7 @@ class LoginTest {
     return err.toString(StandardCharsets.UTF_8);
   }
 
-  /// A file as this version writes it, which later ones must read.
+  /// Writes a token file in the current format, which later versions must be able to read.
   private void signedIn(String idToken, Instant expires) throws IOException {
     Files.createDirectories(tokens.getParent());
     Files.writeString(
@@ -109,7 +109,7 @@ class LoginTest {
     assertEquals(1, server.requests.size());
   }
 
-  /// Its clock counts.
+  /// The server's clock decides whether a token has expired.
   @Test
   void aTokenThatTheServerRefusesIsRenewed() throws IOException {
     signedIn("old", Instant.now().plusSeconds(300));
@@ -121,23 +121,23 @@ class LoginTest {
   }
 
   @Test
-  void whoeverCantBeRenewedSignsInAgain() throws IOException {
+  void aFailedRefreshAsksTheUserToSignInAgain() throws IOException {
     signedIn("old", Instant.now());
     server.add("/token", 400, "{\"error\":\"invalid_grant\",\"error_description\":\"Revoked\"}");
     assertEquals(1, run("queues", "list"));
     assertEquals(
-        "scheduled-db: your sign-in to %s has ended (Revoked). Sign in again with scheduled-db login\n"
+        "scheduled-db: your session with %s has ended (Revoked). Sign in again with scheduled-db login\n"
             .formatted(server.url()),
         err());
     server.set("/token", 503, "");
     assertEquals(69, run("queues", "list"));
-    assertTrue(err().contains("can't answer now"), this::err);
+    assertTrue(err().contains("is unavailable"), this::err);
     server.set("/revoke", 400, "{\"error\":\"invalid_token\"}");
     assertEquals(0, run("logout"), this::err);
   }
 
   @Test
-  void saysWhyNobodyCanSignIn() {
+  void explainsWhySignInIsNotPossible() {
     server.set("/session", 200, "{\"signed_in\":false}");
     assertEquals(1, run("login"));
     assertTrue(err().contains("has no identity provider"), this::err);
@@ -147,16 +147,18 @@ class LoginTest {
         200,
         "{\"identity_provider\":{\"issuer\":\"http://127.0.0.1:1\",\"client_id\":\"cli\"}}");
     assertEquals(69, run("login"));
-    assertTrue(err().contains("http://127.0.0.1:1 can't be reached"), this::err);
+    assertTrue(err().contains("http://127.0.0.1:1 is unreachable"), this::err);
   }
 
   @Test
-  void aServerWhoseClockIsWrongIsNamed() {
+  void reportsClockSkewWhenATokenIsRejected() {
     server.add("/session", 401, "{\"detail\":\"the token has expired\"}");
     Instant later = Instant.now().plusSeconds(3630);
     server.add("/token", 200, ScriptedServer.tokens("first", later, 300));
     assertEquals(1, run("login"));
-    assertTrue(err().contains("the token has expired. Its clock is 1h behind that of "), this::err);
+    assertTrue(
+        err().contains("the token has expired. The server's clock is 1h behind the clock of "),
+        this::err);
     assertFalse(Files.exists(tokens));
   }
 }

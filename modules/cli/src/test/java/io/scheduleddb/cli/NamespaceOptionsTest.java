@@ -11,13 +11,13 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Which namespace a command is about, and what is said when that is a mistake.
+/// Checks how commands select a namespace, and the errors for a wrong one.
 class NamespaceOptionsTest extends CommandLineTest {
   private static final String BILLING = "GET /namespaces/billing/jobs?limit=500";
 
   @TempDir private Path folder;
 
-  /// The namespace of the first request.
+  /// Runs a command and returns the namespace of its first request.
   private String asked(String... words) {
     requests.clear();
     answers.put("GET /jobs?limit=500", "{}");
@@ -29,7 +29,7 @@ class NamespaceOptionsTest extends CommandLineTest {
   }
 
   @Test
-  void theCommandLineWinsOverTheVariableAndThisOverTheContext() {
+  void theOptionOverridesTheVariableWhichOverridesTheContext() {
     environment.put("SCHEDULED_DB_CONFIG", folder.resolve("config.yaml").toString());
     String url = String.valueOf(environment.remove("SCHEDULED_DB_URL"));
     assertEquals(0, run("contexts", "set", "a", "-s", url, "-n", "billing"));
@@ -45,7 +45,7 @@ class NamespaceOptionsTest extends CommandLineTest {
   }
 
   @Test
-  void whatTheClusterHasOnceIsInNoNamespace() {
+  void clusterWideResourcesIgnoreTheNamespace() {
     environment.put("SCHEDULED_DB_NAMESPACE", "billing");
     answers.put("GET /session", "{\"name\":\"anna\",\"scopes\":[\"read\"]}");
     assertEquals(0, run("whoami"), this::err);
@@ -54,7 +54,7 @@ class NamespaceOptionsTest extends CommandLineTest {
   }
 
   @Test
-  void aListOfAllNamespacesBeginsWithThem() {
+  void aListOfAllNamespacesStartsWithANamespaceColumn() {
     answers.put(
         "GET /namespaces/-/secrets?limit=500",
         "{\"secrets\":[{\"name\":\"crm\"},{\"name\":\"crm\",\"namespace\":\"billing\"}]}");
@@ -68,33 +68,34 @@ class NamespaceOptionsTest extends CommandLineTest {
         out());
     assertEquals(0, run("-A", "secrets", "list"), this::err);
     assertEquals(64, run("secrets", "list", "-A", "-n", "billing"));
-    // Another command would take them for those of its own namespace.
+    // Another command would look these names up in its own namespace.
     assertEquals(64, run("secrets", "list", "-A", "-o", "name"));
   }
 
   @Test
-  void aNamespaceThatIsNotThereIsToldWithThoseThatAre() {
+  void anUnknownNamespaceErrorListsTheExistingOnes() {
     answers.put("GET /namespaces?limit=21", "{\"namespaces\":[{\"name\":\"billing\"}]}");
     assertEquals(1, run("jobs", "pause", "a", "b", "-n", "biling"));
-    assertEquals("scheduled-db: there is no namespace \"biling\". There are: billing\n", err());
+    assertEquals(
+        "scheduled-db: namespace \"biling\" not found. Available namespaces: billing\n", err());
     assertEquals(64, run("jobs", "list", "-n", "Billing"));
-    assertTrue(err().contains("lower-case"), this::err);
+    assertTrue(err().contains("lowercase"), this::err);
     assertEquals(64, run("jobs", "next", "a", "-n", "billing"));
     assertTrue(err().contains("--namespace"), this::err);
   }
 
   @Test
-  void aKeyForAnotherNamespaceIsToldWhichItIs() {
+  void anAccessErrorNamesTheNamespacesOfTheKey() {
     answers.put("GET /jobs?limit=500", "403 {\"detail\":\"not here\"}");
     answers.put("GET /session", "{\"namespaces\":[\"billing\"]}");
     assertEquals(1, run("jobs", "list"));
     assertEquals(
-        "scheduled-db: you have no access to the namespace \"default\". Add -n billing\n", err());
+        "scheduled-db: you have no access to namespace \"default\". Add -n billing\n", err());
   }
 
-  /// Whoever forgets -n would have the jobs twice.
+  /// Otherwise, forgetting -n would duplicate the jobs in another namespace.
   @Test
-  void filesOfOtherNamespacesNeedToBeSentOnPurpose() throws IOException {
+  void aFileFromAnotherNamespaceRequiresTheOption() throws IOException {
     Path file = Files.writeString(folder.resolve("a.yaml"), "{id: a, namespace: billing}");
     assertEquals(65, run("apply", "-f", file.toString()));
     assertEquals(65, run("jobs", "create", "-f", file.toString()));
@@ -122,7 +123,7 @@ class NamespaceOptionsTest extends CommandLineTest {
   }
 
   @Test
-  void limitsThatAreNotNamedStay() {
+  void omittedLimitsAreKept() {
     String billing = "{\"name\":\"billing\",\"jobs\":3,\"max_jobs\":9,\"concurrency\":2}";
     answers.put("GET /namespaces/billing", billing);
     answers.put("PUT /namespaces/billing", "{}");
@@ -139,7 +140,7 @@ class NamespaceOptionsTest extends CommandLineTest {
   }
 
   @Test
-  void aNamespaceWithJobsIsDeletedOnPurposeOnly() {
+  void deletingANamespaceWithJobsRequiresForce() {
     answers.put("GET /namespaces/billing", "{\"jobs\":3}");
     assertEquals(1, run("namespaces", "delete", "billing"));
     assertTrue(err().contains("3 jobs. Add --force"), this::err);
@@ -164,7 +165,7 @@ class NamespaceOptionsTest extends CommandLineTest {
   }
 
   @Test
-  void completesNamespacesAndWhatTheyHave() {
+  void completesNamespacesAndTheirResources() {
     answers.put(
         "GET /namespaces?limit=100",
         "{\"namespaces\":[{\"name\":\"billing\"},{\"name\":\"shop\"}]}");
@@ -176,7 +177,7 @@ class NamespaceOptionsTest extends CommandLineTest {
   }
 
   @Test
-  void jobsOfAFileFollowAtThePaceOfTheirNamespace() throws IOException {
+  void createsJobsAtTheRateThatTheNamespaceAllows() throws IOException {
     Path file = Files.writeString(folder.resolve("a.json"), "[{\"id\":\"a\"},{\"id\":\"b\"}]");
     String url = "POST /namespaces/billing/jobs/batch";
     String early = "{\"status\":429,\"problem\":{\"detail\":\"/1: create_rate is 1 in PT1S\"}}";
@@ -185,7 +186,8 @@ class NamespaceOptionsTest extends CommandLineTest {
     answers.put("GET /namespaces/billing", "{\"max_jobs\":3,\"jobs\":1}");
     assertEquals(0, run("jobs", "create", "-f", file.toString(), "-n", "billing"), this::err);
     assertEquals("2 jobs created\n", out());
-    assertEquals("create_rate is 1 in PT1S. The others follow as it allows\n", err());
+    assertEquals(
+        "create_rate is 1 in PT1S. Sending the remaining jobs at the allowed rate\n", err());
     assertEquals(url + " [{\"id\":\"b\"}]", requests.getLast());
 
     answers.put("GET /namespaces/billing", "{\"max_jobs\":3,\"jobs\":3}");
@@ -195,7 +197,7 @@ class NamespaceOptionsTest extends CommandLineTest {
   }
 
   @Test
-  void aRequestWaitsForTheNamespaceOnce() {
+  void retriesARateLimitedRequest() {
     first.put(BILLING, "429 {\"detail\":\"create_rate\"}");
     answers.put(BILLING, "{}");
     assertEquals(0, run("jobs", "list", "-n", "billing"), this::err);

@@ -13,29 +13,28 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Model.CommandSpec;
 
-/// `apply`: the server becomes as files say.
+/// The `apply` command, which updates the server to match a set of files.
 public final class ApplyCommand {
   private final Invocation invocation;
   private final Terminal terminal;
-  private final boolean dry;
+  private final boolean dryRun;
   private boolean failed;
 
   private ApplyCommand(Invocation invocation) {
     this.invocation = invocation;
     this.terminal = invocation.terminal();
-    this.dry = invocation.has("--dry-run");
+    this.dryRun = invocation.has("--dry-run");
   }
 
   public static CommandSpec command() {
-    return CommandBuilder.named(
-            "apply", "Create and change jobs, queues and calendars as files say.")
+    return CommandBuilder.named("apply", "Create or update jobs, queues and calendars from files.")
         .options(
             "-f, --file",
             "FILE",
-            "JSON or YAML, or a folder with such files; - is standard" + " input")
-        .flag("--dry-run", "only show what would change")
-        .option("--set", "NAME", "mark the jobs as those of a set, by the label apply-set")
-        .flag("--prune", "delete jobs of the set that the files don't have")
+            "JSON or YAML file, or a directory of them (- for standard input); repeatable")
+        .flag("--dry-run", "show the changes without applying them")
+        .option("--set", "NAME", "assign the jobs to this set, using the label apply-set")
+        .flag("--prune", "delete the set's jobs that are not in the files; requires --set")
         .examples(
             "scheduled-db apply -f jobs/ --dry-run",
             "scheduled-db apply -f jobs/ --set billing --prune")
@@ -45,11 +44,11 @@ public final class ApplyCommand {
   private int run() {
     List<String> paths = invocation.options("--file");
     if (paths.isEmpty()) {
-      throw CliException.usage("-f says which files");
+      throw CliException.usage("missing -f: specify the files to apply");
     }
     String set = invocation.option("--set");
     if (set == null && invocation.has("--prune")) {
-      throw CliException.usage("--prune deletes jobs of a set: name it by --set");
+      throw CliException.usage("--prune requires --set, which names the set of jobs to prune");
     }
     List<Resource> resources = ResourceFiles.read(paths, invocation);
     ChangePlanner planner = new ChangePlanner(invocation, set);
@@ -58,23 +57,24 @@ public final class ApplyCommand {
       planner.refusals().forEach(terminal::say);
       throw new CliException(CliException.REFUSED, "nothing was changed");
     }
-    List<String> gone = set != null && invocation.has("--prune") ? gone(set, resources) : List.of();
+    List<String> obsolete =
+        set != null && invocation.has("--prune") ? obsolete(set, resources) : List.of();
     changes.forEach(this::apply);
-    gone.forEach(this::delete);
+    obsolete.forEach(this::delete);
     return failed ? CliException.REFUSED : 0;
   }
 
   private void apply(Change change) {
     try {
-      if (!dry && change.isNeeded()) {
+      if (!dryRun && change.isNeeded()) {
         put(change);
       }
-      tell(change.resource().title(), change.verb());
+      report(change.resource().title(), change.verb());
       change.differences().forEach(line -> terminal.show("  " + line));
     } catch (RefusedException e) {
       failed = true;
-      String why = e.isChanged() ? "somebody else has changed it meanwhile" : e.detail();
-      terminal.say(change.resource().title() + ": " + why);
+      String reason = e.isChanged() ? "modified concurrently by another client" : e.detail();
+      terminal.say(change.resource().title() + ": " + reason);
     }
   }
 
@@ -90,12 +90,13 @@ public final class ApplyCommand {
     }
   }
 
-  private void tell(String title, String verb) {
-    terminal.out().println(title + " " + verb + (dry ? " (dry run)" : ""));
+  private void report(String title, String verb) {
+    terminal.out().println(title + " " + verb + (dryRun ? " (dry run)" : ""));
   }
 
-  /// The jobs of the set that aren't in the files. Files without any job are taken for a mistake.
-  private List<String> gone(String set, List<Resource> resources) {
+  /// Returns the IDs of the set's jobs that are not in the files. Files without any job are assumed
+  /// to be a mistake.
+  private List<String> obsolete(String set, List<Resource> resources) {
     Set<String> kept =
         resources.stream()
             .filter(each -> each.kind() == Resource.Kind.JOB)
@@ -103,9 +104,9 @@ public final class ApplyCommand {
             .collect(Collectors.toSet());
     if (kept.isEmpty()) {
       throw CliException.badData(
-          "the files have no job, and --prune would delete all of the set; nothing was changed");
+          "the files contain no jobs, so --prune would delete the whole set; nothing was changed");
     }
-    List<String> gone = new ArrayList<>();
+    List<String> obsolete = new ArrayList<>();
     RequestUrl url = RequestUrl.of("jobs").with("label", ChangePlanner.SET_LABEL + ":" + set);
     invocation
         .server()
@@ -116,18 +117,18 @@ public final class ApplyCommand {
             job -> {
               String id = JsonFields.text(job, "id");
               if (!kept.contains(id)) {
-                gone.add(id);
+                obsolete.add(id);
               }
             });
-    return gone;
+    return obsolete;
   }
 
   private void delete(String id) {
     try {
-      if (!dry) {
+      if (!dryRun) {
         invocation.server().send("DELETE", RequestUrl.of("jobs", id), null);
       }
-      tell("job/" + id, "deleted");
+      report("job/" + id, "deleted");
     } catch (RefusedException e) {
       if (!e.isNotFound()) {
         failed = true;

@@ -4,18 +4,18 @@ import jakarta.json.JsonObject;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What applying one thing comes to.
+/// The planned effect of applying one resource.
 ///
-/// @param revision of the job that is there, as `If-Match` has it
-/// @param before what the server has; null when it has none
-/// @param after what it will have
+/// @param revision the stored job's revision, for `If-Match`
+/// @param before the stored resource, or null if it doesn't exist
+/// @param after the resource after the change
 record Change(Resource resource, String revision, @Nullable JsonObject before, JsonObject after) {
 
   List<String> differences() {
     return before == null ? List.of() : FieldDifferences.between(before, after);
   }
 
-  /// What is told of it.
+  /// Returns the word that reports this change.
   String verb() {
     if (before == null) {
       return "created";

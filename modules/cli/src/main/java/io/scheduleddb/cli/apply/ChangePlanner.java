@@ -20,9 +20,9 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Finds out what would change, and what the server would refuse. Changes nothing.
+/// Uses dry runs to determine what `apply` would change and what the server would reject.
 final class ChangePlanner {
-  /// The label by which a set knows its jobs.
+  /// The label that assigns a job to a set.
   static final String SET_LABEL = "apply-set";
 
   private final ServerConnection server;
@@ -30,13 +30,13 @@ final class ChangePlanner {
   private final Set<String> newCalendars = new HashSet<>();
   private final List<String> refusals = new ArrayList<>();
 
-  /// @param set the name of the set that the jobs belong to; null: of none
+  /// @param set the set that the jobs belong to, or null for none
   ChangePlanner(Invocation invocation, @Nullable String set) {
     this.server = invocation.server();
     this.set = set;
   }
 
-  /// What the server would refuse, and why.
+  /// Returns a message for each resource that was rejected.
   List<String> refusals() {
     return refusals;
   }
@@ -85,7 +85,8 @@ final class ChangePlanner {
         calendar, "", stored == null ? null : JsonDocuments.without(stored.body(), times), after);
   }
 
-  /// A queue is there as soon as it is named. Whether it is paused is left to those who pause it.
+  /// Plans a queue. Queues exist implicitly, so this is never a creation. Runtime state, including
+  /// the pause, is not compared.
   private Change queue(Resource queue) {
     ServerAnswer stored = stored(queue);
     JsonObject before = stored == null ? JsonValue.EMPTY_JSON_OBJECT : stored.body();
@@ -99,19 +100,19 @@ final class ChangePlanner {
   private Change job(Resource job) {
     ServerAnswer stored = stored(job);
     JsonObject before = stored == null ? null : JobDocuments.editable(stored.body());
-    JsonObject body = owned(job, before);
+    JsonObject body = withSetLabel(job, before);
     JsonObject preview = preview(job, withoutNewCalendars(body)).getJsonObject("job");
     JsonObject after = withCalendarsOf(body, JobDocuments.editable(preview));
     return new Change(job.with(body), stored == null ? "" : stored.revision(), before, after);
   }
 
-  /// The job with the label of its set. One that isn't applied as part of a set stays in its own.
-  private JsonObject owned(Resource job, @Nullable JsonObject before) {
+  /// Returns the job with its set label. Without `--set`, a stored job keeps its current set.
+  private JsonObject withSetLabel(Resource job, @Nullable JsonObject before) {
     String owner =
         before == null ? "" : JsonFields.text(JsonFields.object(before, "labels"), SET_LABEL);
     if (set != null && !owner.isEmpty() && !owner.equals(set)) {
       throw RefusedException.conflict(
-          "it belongs to the set \"" + owner + "\"; take its label " + SET_LABEL + " away first");
+          "the job belongs to set \"" + owner + "\"; remove its " + SET_LABEL + " label first");
     }
     String label = set == null ? owner : set;
     if (label.isEmpty()) {
@@ -124,7 +125,7 @@ final class ChangePlanner {
     return JsonDocuments.JSON.createObjectBuilder(job.body()).add("labels", labels).build();
   }
 
-  /// The server doesn't know calendars yet that are created together with the job.
+  /// Removes references to calendars that this `apply` creates, which a dry run would reject.
   private JsonObject withoutNewCalendars(JsonObject body) {
     if (newCalendars.isEmpty() || !(body.get("exclude_calendars") instanceof JsonArray names)) {
       return body;

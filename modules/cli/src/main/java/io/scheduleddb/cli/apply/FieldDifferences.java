@@ -11,14 +11,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// What differs between two states of a thing, field by field.
+/// Compares two versions of a resource field by field.
 final class FieldDifferences {
-  private static final int LONGEST = 100;
+  private static final int MAX_VALUE_LENGTH = 100;
   private static final String HEADERS = "webhook_headers.";
 
   private FieldDifferences() {}
 
-  /// A line for each field: `retry.max_attempts: 5 -> 3`.
+  /// Returns one line per changed field, such as `~ retry.max_attempts: 5 -> 3`.
   static List<String> between(JsonObject before, JsonObject after) {
     Map<String, JsonValue> old = flat(before);
     Map<String, JsonValue> now = flat(after);
@@ -29,11 +29,11 @@ final class FieldDifferences {
       JsonValue from = old.get(name);
       JsonValue to = now.get(name);
       if (from == null && to != null) {
-        lines.add("+ " + name + ": " + shown(name, to));
+        lines.add("+ " + name + ": " + format(name, to));
       } else if (from != null && to == null) {
-        lines.add("- " + name + ": " + shown(name, from));
+        lines.add("- " + name + ": " + format(name, from));
       } else if (from != null && to != null && !from.equals(to)) {
-        lines.add("~ " + name + ": " + shown(name, from) + " -> " + shown(name, to));
+        lines.add("~ " + name + ": " + format(name, from) + " -> " + format(name, to));
       }
     }
     return lines;
@@ -55,13 +55,13 @@ final class FieldDifferences {
     });
   }
 
-  /// These lines end up in the logs of pipelines, so they have no passwords.
-  private static String shown(String field, JsonValue value) {
+  /// Formats a value. Confidential headers are masked, because the output ends up in CI logs.
+  private static String format(String field, JsonValue value) {
     String text = CellText.clean(JsonFields.text(value));
     if (field.startsWith(HEADERS)
         && new Target.Header(CellText.clean(field), text).isConfidential()) {
       return Target.Header.MASK;
     }
-    return text.length() > LONGEST ? text.substring(0, LONGEST - 1) + "…" : text;
+    return text.length() > MAX_VALUE_LENGTH ? text.substring(0, MAX_VALUE_LENGTH - 1) + "…" : text;
   }
 }

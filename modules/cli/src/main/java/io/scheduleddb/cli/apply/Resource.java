@@ -2,25 +2,25 @@ package io.scheduleddb.cli.apply;
 
 import jakarta.json.JsonObject;
 
-/// One thing that a file describes.
+/// A job, queue or calendar that is defined in a file.
 ///
-/// @param name by which the server knows it
-/// @param file where it stands
+/// @param name its name or ID on the server
+/// @param file the file that defines it
 record Resource(Kind kind, String name, JsonObject body, String file) {
 
-  /// What there may be in files, in the order in which it is applied: jobs use the others.
+  /// The kinds of resources, in the order in which they are applied. Jobs depend on the others.
   enum Kind {
     CALENDAR("calendar", "calendars", "name"),
     QUEUE("queue", "queues", "name"),
     JOB("job", "jobs", "id");
 
-    /// How one is called.
+    /// The singular name, for messages.
     final String word;
 
-    /// How they are called in files and in paths.
+    /// The plural name, used in files and URL paths.
     final String list;
 
-    /// The field by which they are told apart.
+    /// The field that identifies a resource.
     final String id;
 
     Kind(String word, String list, String id) {
@@ -30,7 +30,7 @@ record Resource(Kind kind, String name, JsonObject body, String file) {
     }
   }
 
-  /// As changes are told: `job/report`.
+  /// Returns the name used in output, such as `job/report`.
   String title() {
     return kind.word + "/" + name;
   }

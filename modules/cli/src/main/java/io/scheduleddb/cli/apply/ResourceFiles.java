@@ -24,13 +24,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Reads what files describe. A file has a job, a list of jobs, or `jobs`, `queues` and
-/// `calendars`; of a folder, all files with JSON and YAML are read, those in its folders, too.
+/// Reads resources from files. A document is a job, a list of jobs, or an object with `jobs`,
+/// `queues` and `calendars`. Directories are searched recursively for JSON and YAML files.
 final class ResourceFiles {
-  private static final Set<String> ENDINGS = Set.of("yaml", "yml", "json", "jsonl", "ndjson");
+  private static final Set<String> EXTENSIONS = Set.of("yaml", "yml", "json", "jsonl", "ndjson");
 
-  /// What the server tells of queues and calendars beside what is set.
-  private static final List<String> SHOWN =
+  /// The read-only fields that the server adds to queues and calendars.
+  private static final List<String> READ_ONLY_FIELDS =
       List.of(
           "namespace",
           "waiting",
@@ -49,9 +49,9 @@ final class ResourceFiles {
     this.invocation = invocation;
   }
 
-  /// Everything in these files and folders, in the order in which it is applied.
+  /// Returns the resources in these files and directories, in the order in which to apply them.
   ///
-  /// @throws CliException when something in them is wrong; each mistake has been told by then
+  /// @throws CliException if any is invalid, after printing every error
   static List<Resource> read(List<String> paths, Invocation invocation) {
     Terminal terminal = invocation.terminal();
     ResourceFiles files = new ResourceFiles(invocation);
@@ -60,7 +60,7 @@ final class ResourceFiles {
         DocumentFile.read(file, terminal).forEach(document -> files.add(document, file));
       }
     }
-    files.findTwins();
+    files.findDuplicates();
     if (!files.errors.isEmpty()) {
       files.errors.forEach(terminal::say);
       throw CliException.badData("nothing was changed");
@@ -80,11 +80,11 @@ final class ResourceFiles {
           .sorted()
           .toList();
     } catch (IOException | UncheckedIOException e) {
-      throw CliException.badData(path + " can't be read: " + e.getMessage());
+      throw CliException.badData("cannot read " + path + ": " + e.getMessage());
     }
   }
 
-  /// Hidden files and those in hidden folders are of other programs.
+  /// Returns whether to read a file. Hidden files and directories belong to other tools.
   private static boolean isWanted(Path file) {
     for (Path part : file) {
       if (part.toString().startsWith(".")) {
@@ -92,7 +92,7 @@ final class ResourceFiles {
       }
     }
     String name = String.valueOf(file.getFileName());
-    return ENDINGS.contains(name.substring(name.lastIndexOf('.') + 1));
+    return EXTENSIONS.contains(name.substring(name.lastIndexOf('.') + 1));
   }
 
   private void add(JsonValue document, String file) {
@@ -111,7 +111,8 @@ final class ResourceFiles {
         object.keySet().stream()
             .filter(name -> !known.contains(name) && !name.equals("next_cursor"))
             .forEach(name ->
-                errors.add(file + ": \"" + name + "\" must be one of jobs, queues and calendars"));
+                errors.add(
+                    file + ": unknown field \"" + name + "\"; expected jobs, queues or calendars"));
       }
       default -> add(Resource.Kind.JOB, document, file);
     }
@@ -124,33 +125,33 @@ final class ResourceFiles {
 
   private void add(Resource.Kind kind, JsonValue value, String file) {
     if (!(value instanceof JsonObject object)) {
-      errors.add(file + ": " + value + " is no " + kind.word);
+      errors.add(file + ": expected a " + kind.word + " object, but found " + value);
       return;
     }
     String name = JsonFields.text(object, kind.id);
     if (name.isEmpty()) {
-      errors.add(file + ": a " + kind.word + " has no " + kind.id + ", by which it is known again");
+      errors.add(file + ": a " + kind.word + " is missing the required field " + kind.id);
       return;
     }
     if (kind == Resource.Kind.JOB && object.containsKey("delay")) {
       errors.add(
-          file + ": job/" + name + ": delay counts from the moment of each apply; say a timestamp");
+          file + ": job/" + name + ": delay would restart with every apply; use timestamp instead");
       return;
     }
     invocation.checkNamespace(object, file + ": " + kind.word + "/" + name);
     JsonObject body =
         kind == Resource.Kind.JOB
             ? JobDocuments.editable(object)
-            : JsonDocuments.without(object, SHOWN);
+            : JsonDocuments.without(object, READ_ONLY_FIELDS);
     resources.add(new Resource(kind, name, body, file));
   }
 
-  private void findTwins() {
+  private void findDuplicates() {
     Map<String, String> files = new HashMap<>();
     for (Resource each : resources) {
       String other = files.put(each.title(), each.file());
       if (other != null) {
-        errors.add(each.title() + " is there twice: in " + other + " and in " + each.file());
+        errors.add(each.title() + " is defined twice: in " + other + " and in " + each.file());
       }
     }
   }

@@ -1,2 +1,2 @@
-/// Makes the server be as files say.
+/// The `apply` command, which updates the server to match a set of files.
 package io.scheduleddb.cli.apply;

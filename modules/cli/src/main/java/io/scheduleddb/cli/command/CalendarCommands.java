@@ -23,8 +23,8 @@ import picocli.CommandLine.Model.CommandSpec;
 final class CalendarCommands {
   private static final int CREATED = 201;
 
-  /// A calendar may have thousands of days.
-  private static final int PAGE = 100;
+  /// A small page size, because a calendar can list thousands of days.
+  private static final int PAGE_SIZE = 100;
 
   private static final Listing CALENDARS =
       new Listing(
@@ -44,20 +44,23 @@ final class CalendarCommands {
             .ofAllNamespaces()
             .printing()
             .asks(CalendarCommands::list),
-        CommandBuilder.named("get", "Show what a calendar excludes.")
-            .arguments("NAME", "the calendar", 1, 1)
-            .option("-o, --output", "FORMAT", "yaml (default) or json")
+        CommandBuilder.named("get", "Show a calendar's exclusion rules.")
+            .arguments("NAME", "calendar name", 1, 1)
+            .option("-o, --output", "FORMAT", "output format: yaml or json (default: yaml)")
             .asks(CalendarCommands::get),
-        CommandBuilder.named("days", "List the days of a year on which jobs don't run.")
-            .arguments("NAME [YEAR]", "the calendar, and the year; default: this one", 1, 2)
+        CommandBuilder.named("days", "List the days that a calendar excludes in a year.")
+            .arguments("NAME [YEAR]", "calendar name and year (default: the current year)", 1, 2)
             .asks(CalendarCommands::days),
-        CommandBuilder.named("set", "Create a calendar, or replace it.")
-            .arguments("NAME", "the calendar", 1, 1)
-            .option("-f, --file", "FILE", "iCalendar, JSON or YAML; - is standard input")
+        CommandBuilder.named("set", "Create or replace a calendar.")
+            .arguments("NAME", "calendar name", 1, 1)
+            .option(
+                "-f, --file",
+                "FILE",
+                "iCalendar (.ics), JSON or YAML file (- for JSON or YAML on standard input)")
             .examples("scheduled-db calendars set holidays -f holidays.ics")
             .asks(CalendarCommands::set),
-        CommandBuilder.named("delete", "Remove a calendar that no job uses.")
-            .arguments("NAME", "the calendar", 1, 1)
+        CommandBuilder.named("delete", "Delete a calendar that no job uses.")
+            .arguments("NAME", "calendar name", 1, 1)
             .asks(DeleteAction.of("calendars", "calendar")));
   }
 
@@ -72,7 +75,8 @@ final class CalendarCommands {
   private static int list(Invocation invocation) {
     try (ResultPrinter printer = invocation.printer(CALENDARS)) {
       RequestUrl url = RequestUrl.of("calendars");
-      if (invocation.server().forEach(url, "calendars", Long.MAX_VALUE, PAGE, printer::add) == 0) {
+      if (invocation.server().forEach(url, "calendars", Long.MAX_VALUE, PAGE_SIZE, printer::add)
+          == 0) {
         invocation.terminal().say("No calendars found.");
       }
     }
@@ -96,8 +100,8 @@ final class CalendarCommands {
                 LocalDate.ofInstant(invocation.terminal().now(), invocation.terminal().zone())
                     .getYear());
     RequestUrl url = RequestUrl.of("calendars", words.getFirst(), "days").with("year", year);
-    JsonObject answer = invocation.server().get(url).body();
-    for (JsonValue day : answer.getJsonArray("days")) {
+    JsonObject response = invocation.server().get(url).body();
+    for (JsonValue day : response.getJsonArray("days")) {
       LocalDate date = LocalDate.parse(JsonFields.text(day));
       invocation.terminal().out().printf("%s %ta%n", date, date);
     }
@@ -108,24 +112,24 @@ final class CalendarCommands {
     String name = invocation.arguments().getFirst();
     String file = invocation.option("--file");
     if (file == null) {
-      throw CliException.usage("-f says where the calendar is");
+      throw CliException.usage("missing -f: specify the calendar file");
     }
     RequestUrl url = RequestUrl.of("calendars", name);
     String text = file.endsWith(".ics") ? TextFile.read(file, invocation.terminal()) : "";
-    ServerAnswer answer;
+    ServerAnswer response;
     if (text.isEmpty()) {
       List<JsonValue> documents = DocumentFile.read(file, invocation.terminal());
       if (documents.size() != 1) {
-        throw CliException.badData(file + " must have one calendar");
+        throw CliException.badData(file + " must contain exactly one calendar");
       }
       if (documents.getFirst() instanceof JsonObject calendar) {
         invocation.checkNamespace(calendar, "calendar/" + name);
       }
-      answer = invocation.server().send("PUT", url, documents.getFirst());
+      response = invocation.server().send("PUT", url, documents.getFirst());
     } else {
-      answer = invocation.server().sendText("PUT", url, "text/calendar; charset=utf-8", text);
+      response = invocation.server().sendText("PUT", url, "text/calendar; charset=utf-8", text);
     }
-    String done = answer.status() == CREATED ? " created" : " changed";
+    String done = response.status() == CREATED ? " created" : " changed";
     invocation.terminal().out().println("calendar/" + name + done);
     return 0;
   }

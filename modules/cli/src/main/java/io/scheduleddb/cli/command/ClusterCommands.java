@@ -23,20 +23,21 @@ final class ClusterCommands {
 
   static List<CommandSpec> all() {
     return List.of(
-        CommandBuilder.named("status", "Show the nodes, and how far they are behind.")
+        CommandBuilder.named("status", "Show the nodes with their roles and replication lag.")
             .printing()
             .asks(ClusterCommands::status),
-        CommandBuilder.named("lead", "Hand the leadership over.")
-            .arguments("NODE", "who is to lead; default: whoever is fit", 0, 1)
+        CommandBuilder.named("lead", "Transfer leadership to another node.")
+            .arguments("NODE", "ID of the new leader (default: any healthy node)", 0, 1)
             .asks(ClusterCommands::lead),
-        CommandBuilder.named("remove", "Remove a node for good. It goes on running, without work.")
-            .arguments("NODE", "the node", 1, 1)
+        CommandBuilder.named(
+                "remove", "Remove a node permanently. Its process keeps running, idle.")
+            .arguments("NODE", "node ID", 1, 1)
             .asks(ClusterCommands::remove));
   }
 
   private static int status(Invocation invocation) {
     JsonObject cluster = invocation.server().get(RequestUrl.of("debug", "cluster")).body();
-    if (!invocation.format().isForPeople()) {
+    if (!invocation.format().isTable()) {
       ResultPrinter.document(invocation.format(), cluster, invocation.terminal().out());
       return 0;
     }
@@ -48,8 +49,8 @@ final class ClusterCommands {
             List.of(
                 TableColumn.field("NODE", "id"),
                 TableColumn.field("ROLE", "role"),
-                TableColumn.of("BEHIND", node -> behind(node, committed)),
-                TableColumn.of("LAST-HEARD", ClusterCommands::heard),
+                TableColumn.of("BEHIND", node -> lag(node, committed)),
+                TableColumn.of("LAST-HEARD", ClusterCommands::lastContact),
                 TableColumn.field("ADDRESS", "http_address")));
     try (ResultPrinter printer = invocation.printer(nodes)) {
       JsonFields.objects(cluster, "servers").forEach(printer::add);
@@ -60,21 +61,21 @@ final class ClusterCommands {
         .say(
             CountText.of(JsonFields.number(cluster, "job_count"), "job")
                 + "; "
-                + (leader.isEmpty() ? "no leader is known" : leader + " leads"));
-    if (!leader.isEmpty() && !JsonFields.truth(cluster, "is_leader")) {
-      invocation.terminal().say("Ask " + leader + " for how far the others are behind.");
+                + (leader.isEmpty() ? "no known leader" : "the leader is " + leader));
+    if (!leader.isEmpty() && !JsonFields.isTrue(cluster, "is_leader")) {
+      invocation.terminal().say("To see replication lag, run this command against " + leader + ".");
     }
     return 0;
   }
 
-  /// In entries of the log. Only the leader knows it of others.
-  private static String behind(JsonObject node, long committed) {
+  /// Returns a node's lag in log entries. Only the leader knows the lag of other nodes.
+  private static String lag(JsonObject node, long committed) {
     return node.containsKey("match_index")
         ? String.valueOf(Math.max(0, committed - JsonFields.number(node, "match_index")))
         : "";
   }
 
-  private static String heard(JsonObject node) {
+  private static String lastContact(JsonObject node) {
     Duration since = DurationParser.parse(JsonFields.text(node, "last_contact"));
     return since == null ? "" : TimeText.milliseconds(since.toMillis()) + " ago";
   }
@@ -91,9 +92,9 @@ final class ClusterCommands {
     if (!invocation.arguments().isEmpty()) {
       body.add("node_id", invocation.arguments().getFirst());
     }
-    JsonObject answer =
+    JsonObject response =
         invocation.server().send("POST", RequestUrl.of("cluster", "leader"), body.build()).body();
-    invocation.terminal().out().println(JsonFields.text(answer, "leader") + " leads");
+    invocation.terminal().out().println(JsonFields.text(response, "leader") + " leads");
     return 0;
   }
 }

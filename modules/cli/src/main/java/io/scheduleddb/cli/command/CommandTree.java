@@ -14,29 +14,30 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 
-/// All commands that ask a server about one kind of thing.
+/// The top-level commands that work with the server's resources.
 public final class CommandTree {
   private CommandTree() {}
 
-  /// By their first word; each is made when it is needed, since all of them take longer than most
-  /// answers of a server.
+  /// Returns the commands by name. They are built lazily, because building all of them takes longer
+  /// than a typical request.
   public static Map<String, Supplier<CommandSpec>> all() {
     Map<String, Supplier<CommandSpec>> all = new LinkedHashMap<>();
     all.put("jobs", CommandTree::jobs);
-    group("failures", "See what failed, and have it called again.", FailureCommands::all, all);
+    group("failures", "List and redeliver failed executions.", FailureCommands::all, all);
     group("queues", "Limit, pause and resume queues.", QueueCommands::all, all);
-    group("calendars", "Say on which days jobs don't run.", CalendarCommands::all, all);
+    group("calendars", "Manage calendars of excluded dates.", CalendarCommands::all, all);
     all.put("simulate", SimulateCommand::command);
     all.put("watch", CommandTree::watch);
-    group("keys", "Say who may use the server.", KeyCommands::all, all);
-    group("secrets", "Store what calls need and nobody may read.", SecretCommands::all, all);
+    group("keys", "Manage API keys.", KeyCommands::all, all);
+    group("secrets", "Manage encrypted secrets.", SecretCommands::all, all);
     all.put("namespaces", NamespaceCommands::command);
-    group("cluster", "See the nodes, remove one, or choose who leads.", ClusterCommands::all, all);
+    group(
+        "cluster", "Show nodes, remove a node or transfer leadership.", ClusterCommands::all, all);
     group("deliveries", "Pause and resume all deliveries.", DeliveryCommands::all, all);
     all.put("login", LoginCommands::login);
     all.put("logout", LoginCommands::logout);
     all.put("whoami", WhoamiCommand::command);
-    group("contexts", "Choose the server that commands talk to.", ContextCommands::all, all);
+    group("contexts", "Manage saved server connections.", ContextCommands::all, all);
     return all;
   }
 
@@ -51,17 +52,17 @@ public final class CommandTree {
   private static CommandSpec jobs() {
     return CommandBuilder.group(
         "jobs",
-        "Create, find and change jobs.",
+        "Create, inspect and manage jobs.",
         Stream.of(JobReadCommands.all(), JobWriteCommands.all(), JobChangeCommands.all())
             .flatMap(List::stream)
             .toList());
   }
 
   private static CommandSpec watch() {
-    return CommandBuilder.named("watch", "Show runs as they end.")
-        .options("-l, --selector", "KEY=VALUE", "of jobs with this label")
-        .option("--job", "ID", "of this job")
-        .option("--status", "OUTCOME", "only those that ended so, such as failed,timeout")
+    return CommandBuilder.named("watch", "Print executions as they finish.")
+        .options("-l, --selector", "KEY=VALUE", "filter by job label; repeat to require several")
+        .option("--job", "ID", "filter by job ID")
+        .option("--status", "OUTCOME", "filter by outcomes, such as failed,timeout (default: all)")
         .ofAllNamespaces()
         .printing()
         .asks(ListWatch::executions);

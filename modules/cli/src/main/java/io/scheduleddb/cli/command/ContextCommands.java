@@ -10,29 +10,29 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 
-/// `contexts list`, `set`, `use` and `delete`: the servers that a user works with.
+/// `contexts list`, `set`, `use` and `delete`, which manage saved server connections.
 final class ContextCommands {
   private ContextCommands() {}
 
   static List<CommandSpec> all() {
     return List.of(
-        CommandBuilder.named("list", "List contexts; * is the current one.")
+        CommandBuilder.named("list", "List contexts. The current context is marked with *.")
             .runs(ContextCommands::list),
-        CommandBuilder.named("set", "Add a context, or change it.")
-            .arguments("NAME", "the context", 1, 1)
-            .option("-s, --server", "URL", "the server")
-            .option("--key-file", "FILE", "file with the API key")
-            .option("--ca-file", "FILE", "authorities that sign the server's certificate, in PEM")
-            .option("-n, --namespace", "NAME", "where commands work that name none")
+        CommandBuilder.named("set", "Create or update a context.")
+            .arguments("NAME", "context name", 1, 1)
+            .option("-s, --server", "URL", "server URL; required for a new context")
+            .option("--key-file", "FILE", "file that contains the API key")
+            .option("--ca-file", "FILE", "PEM file with the CA certificates to trust")
+            .option("-n, --namespace", "NAME", "default namespace for commands")
             .examples(
                 "scheduled-db contexts set production --server https://scheduler.example.com \\\n"
                     + "--key-file ~/scheduler.key")
             .runs(ContextCommands::set),
-        CommandBuilder.named("use", "Make a context the current one.")
-            .arguments("NAME", "the context", 1, 1)
+        CommandBuilder.named("use", "Switch to a context.")
+            .arguments("NAME", "context name", 1, 1)
             .runs(ContextCommands::use),
-        CommandBuilder.named("delete", "Forget a context.")
-            .arguments("NAME", "the context", 1, 1)
+        CommandBuilder.named("delete", "Delete a context.")
+            .arguments("NAME", "context name", 1, 1)
             .runs(ContextCommands::delete));
   }
 
@@ -59,7 +59,7 @@ final class ContextCommands {
         file.all().stream().filter(each -> each.name().equals(name)).findFirst().orElse(null);
     String url = invocation.option("--server", old == null ? "" : old.url());
     if (url.isEmpty()) {
-      throw CliException.usage("--server says where it is");
+      throw CliException.usage("missing --server: a new context requires a server URL");
     }
     String namespace = invocation.option("--namespace");
     if (namespace != null) {
@@ -78,9 +78,9 @@ final class ContextCommands {
     return 0;
   }
 
-  /// Whole, since the next command may come from another directory.
-  private static @Nullable String path(@Nullable String said, @Nullable String old) {
-    return said == null ? old : Path.of(said).toAbsolutePath().normalize().toString();
+  /// Makes a path absolute, because later commands may run in another directory.
+  private static @Nullable String path(@Nullable String given, @Nullable String old) {
+    return given == null ? old : Path.of(given).toAbsolutePath().normalize().toString();
   }
 
   private static int use(Invocation invocation) {

@@ -3,12 +3,12 @@ package io.scheduleddb.cli.command;
 import io.scheduleddb.cli.connection.RequestUrl;
 import io.scheduleddb.cli.invocation.Action;
 
-/// Removes one thing that goes by a name.
+/// Deletes one resource by name.
 final class DeleteAction {
   private DeleteAction() {}
 
-  /// @param list where the server has such things
-  /// @param word how one is called
+  /// @param list the collection's path segment, such as `queues`
+  /// @param word the singular name, for the output
   static Action of(String list, String word) {
     return invocation -> {
       String name = invocation.arguments().getFirst();

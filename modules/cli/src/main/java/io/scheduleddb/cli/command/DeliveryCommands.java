@@ -51,9 +51,9 @@ final class DeliveryCommands {
   }
 
   private static int print(JsonObject state, Invocation invocation) {
-    if (!invocation.format().isForPeople()) {
+    if (!invocation.format().isTable()) {
       ResultPrinter.document(invocation.format(), state, invocation.terminal().out());
-    } else if (JsonFields.truth(state, "paused")) {
+    } else if (JsonFields.isTrue(state, "paused")) {
       String since =
           TimeText.local(JsonFields.instant(state, "paused_at"), invocation.terminal().zone());
       String reason = CellText.clean(JsonFields.text(state, "reason"));

@@ -27,25 +27,30 @@ final class KeyCommands {
   static List<CommandSpec> all() {
     return List.of(
         CommandBuilder.named("list", "List API keys.").printing().asks(KeyCommands::list),
-        CommandBuilder.named("create", "Create an API key, and print it. It is shown only now.")
-            .arguments("NAME", "what it is for", 1, 1)
-            .option("--scope", "SCOPES", "read (default), write, trigger, admin; with commas")
-            .option("--role", "ROLE", "viewer, operator, editor or admin, in place of --scope")
-            .options("--queue", "NAME", "only for jobs of this queue")
-            .options("-l, --label", "KEY=VALUE", "only for jobs with this label")
+        CommandBuilder.named(
+                "create", "Create an API key and print it. The key is shown only once.")
+            .arguments("NAME", "name that describes the key's purpose", 1, 1)
+            .option(
+                "--scope",
+                "SCOPES",
+                "comma-separated scopes: read, write, trigger, admin (default: read)")
+            .option("--role", "ROLE", "viewer, operator, editor or admin, instead of --scope")
+            .options("--queue", "NAME", "restrict the key to jobs in this queue; repeatable")
+            .options(
+                "-l, --label", "KEY=VALUE", "restrict the key to jobs with this label; repeatable")
             .option(
                 "--for-namespaces",
                 "NAMES",
-                "for these namespaces, with commas; '*': for all. Default: for that of -n")
-            .option("--expires", "TIME", "a time, or a duration from now on, such as 90d")
+                "comma-separated namespaces, or '*' for all (default: the current namespace)")
+            .option("--expires", "TIME", "expiry time, or a duration from now such as 90d")
             .examples("scheduled-db keys create billing --scope read,write -l team=billing > key")
             .asks(KeyCommands::create),
-        CommandBuilder.named("rotate", "Replace an API key by a new one, and print that.")
-            .arguments("ID", "the id that the list shows", 1, 1)
-            .option("--overlap", "DURATION", "how long the old one is still good; default: 24h")
+        CommandBuilder.named("rotate", "Replace an API key and print the new key.")
+            .arguments("ID", "key ID, as shown by keys list", 1, 1)
+            .option("--overlap", "DURATION", "how long the old key remains valid (default: 24h)")
             .asks(KeyCommands::rotate),
-        CommandBuilder.named("delete", "Delete an API key. It is refused from then on.")
-            .arguments("ID", "the id that the list shows", 1, 1)
+        CommandBuilder.named("delete", "Delete an API key, revoking its access.")
+            .arguments("ID", "key ID, as shown by keys list", 1, 1)
             .asks(DeleteAction.of("keys", "key")));
   }
 
@@ -71,7 +76,8 @@ final class KeyCommands {
                 })));
   }
 
-  /// Where it counts that names none: for everything, that is everywhere.
+  /// Returns the key's namespaces. A key that lists none applies to all namespaces if it has the
+  /// admin scope, and otherwise to the default namespace.
   private static String namespaces(JsonObject key) {
     String named = JsonFields.list(key, "namespaces");
     boolean all = JsonFields.list(key, "scopes").contains("admin");
@@ -96,15 +102,15 @@ final class KeyCommands {
     addBinding(key, invocation);
     String expires = invocation.option("--expires");
     if (expires != null) {
-      key.add("expires_at", TimeArgument.coming(expires, invocation));
+      key.add("expires_at", TimeArgument.future(expires, invocation));
     }
     RequestUrl url = RequestUrl.of("keys");
     String namespaces = invocation.option("--for-namespaces");
     if (namespaces != null) {
       if (invocation.has(Invocation.NAMESPACE)) {
-        throw CliException.usage("-n and --for-namespaces both say where the key counts");
+        throw CliException.usage("-n and --for-namespaces cannot be used together");
       }
-      // Keys for several are made in the default one.
+      // Keys that list their namespaces are created in the default namespace.
       url.in(Namespaces.DEFAULT);
       key.add("namespaces", JsonDocuments.JSON.createArrayBuilder(List.of(namespaces.split(","))));
     }
@@ -118,7 +124,7 @@ final class KeyCommands {
       String[] scopes = invocation.option("--scope", "read").split(",");
       key.add("scopes", JsonDocuments.JSON.createArrayBuilder(List.of(scopes)));
     } else if (invocation.has("--scope")) {
-      throw CliException.usage("--role stands for some scopes; give one of them");
+      throw CliException.usage("--role and --scope cannot be used together");
     } else {
       key.add("role", role);
     }
@@ -149,11 +155,11 @@ final class KeyCommands {
     return 0;
   }
 
-  /// The key alone is the result, so that it can go into a file.
+  /// Prints only the key to standard output, so that it can be redirected to a file.
   private static void show(JsonObject key, String done, Invocation invocation) {
     invocation
         .terminal()
-        .say("key/" + JsonFields.text(key, "id") + " " + done + "; this is shown only now:");
+        .say("key/" + JsonFields.text(key, "id") + " " + done + "; the key is shown only once:");
     invocation.terminal().out().println(JsonFields.text(key, "key"));
   }
 }

@@ -8,14 +8,14 @@ import io.scheduleddb.cli.terminal.TimeText;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 
-/// Limits on the command line and in tables: numbers, and rates such as `600/1m`.
+/// Parses and formats limits: numbers, sizes and rates such as `600/1m`.
 final class Limits {
-  /// Takes a limit away.
+  /// The option value that removes a limit.
   private static final String NONE = "none";
 
   private Limits() {}
 
-  /// `600/1m` for a field of an answer; empty when there is no such limit.
+  /// Formats a rate field of a response, such as `600/1m`; empty if the limit is not set.
   static String rate(JsonObject limits, String field) {
     JsonObject rate = JsonFields.object(limits, field);
     return rate.isEmpty()
@@ -23,7 +23,7 @@ final class Limits {
         : JsonFields.text(rate, "starts") + "/" + TimeText.brief(JsonFields.text(rate, "per"));
   }
 
-  /// Changes a field as the option says, if it is there.
+  /// Sets or removes a rate limit if its option is present.
   static void setRate(
       String option, String field, JsonObjectBuilder limits, Invocation invocation) {
     String rate = invocation.option(option);
@@ -34,11 +34,12 @@ final class Limits {
     }
   }
 
-  /// `100/s` is as good as `100/1s`.
+  /// Parses a rate. `100/s` is short for `100/1s`.
   private static JsonObject read(String option, String rate) {
     String[] parts = rate.split("/", 2);
     if (parts.length < 2 || !parts[0].matches("\\d{1,9}")) {
-      throw CliException.usage(option + ": \"" + rate + "\" must be like 600/1m");
+      throw CliException.usage(
+          option + ": \"" + rate + "\" must be a rate such as 600/1m, or none");
     }
     return JsonDocuments.JSON
         .createObjectBuilder()
@@ -47,7 +48,7 @@ final class Limits {
         .build();
   }
 
-  /// The same for a limit in bytes.
+  /// Sets or removes a size limit if its option is present.
   static void setSize(
       String option, String field, JsonObjectBuilder limits, Invocation invocation) {
     String size = invocation.option(option);
@@ -58,7 +59,7 @@ final class Limits {
     }
   }
 
-  /// The same for a limit that is a number.
+  /// Sets or removes a numeric limit if its option is present.
   static void setNumber(
       String option, String field, JsonObjectBuilder limits, Invocation invocation) {
     if (NONE.equals(invocation.option(option))) {

@@ -23,12 +23,12 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 
-/// `login` and `logout`: people who sign in with the identity provider of their company.
+/// `login` and `logout`, for users who sign in with their organization's identity provider.
 final class LoginCommands {
-  /// Clocks that are further apart may be why a server refuses a new token.
-  private static final Duration APART = Duration.ofSeconds(30);
+  /// Clock skew of this much or more is reported as a possible reason for a rejected token.
+  private static final Duration MAX_CLOCK_SKEW = Duration.ofSeconds(30);
 
-  /// A token that nobody can do anything about.
+  /// A fixed token that cannot be renewed and offers no advice when it is rejected.
   private record NewToken(@Nullable String token) implements Credentials {
     @Override
     public String advice() {
@@ -39,14 +39,14 @@ final class LoginCommands {
   private LoginCommands() {}
 
   static CommandSpec login() {
-    return CommandBuilder.named("login", "Sign in with the account of your company.")
+    return CommandBuilder.named("login", "Sign in with your organization's identity provider.")
         .printing()
         .examples("scheduled-db login", "scheduled-db login --server https://scheduler.example.com")
         .asks(LoginCommands::login);
   }
 
   static CommandSpec logout() {
-    return CommandBuilder.named("logout", "Sign out, and forget your tokens.")
+    return CommandBuilder.named("logout", "Sign out and delete your stored tokens.")
         .asks(LoginCommands::logout);
   }
 
@@ -54,19 +54,19 @@ final class LoginCommands {
     ServerSettings settings = invocation.settings();
     Terminal terminal = invocation.terminal();
     TokenFile file = new TokenFile(terminal);
-    // What would fail at the end fails before anybody types a code in vain.
+    // Check these now, so that the user doesn't complete a sign-in that would fail at the end.
     invocation.format();
     file.check();
     ServerAnswer server;
-    try (ServerConnection nobody = new ServerConnection(settings, new NewToken(null))) {
-      server = nobody.get(WhoamiCommand.SESSION);
+    try (ServerConnection anonymous = new ServerConnection(settings, new NewToken(null))) {
+      server = anonymous.get(WhoamiCommand.SESSION);
     }
     Duration ahead = server.date() == null ? null : Duration.between(terminal.now(), server.date());
     TokenSet tokens = signIn(settings, server.body(), terminal);
     if (ahead != null) {
       ahead = ahead.plus(Duration.between(tokens.issuedAt(), terminal.now()));
     }
-    JsonObject session = accepted(settings, tokens, ahead);
+    JsonObject session = verify(settings, tokens, ahead);
     file.put(settings.url(), tokens);
     welcome(settings, session, terminal);
     WhoamiCommand.show(session, invocation);
@@ -76,53 +76,53 @@ final class LoginCommands {
   private static void welcome(ServerSettings settings, JsonObject session, Terminal terminal) {
     terminal.say("Signed in to " + settings.url());
     if (settings.key() != null) {
-      terminal.say("Commands go on using your API key for as long as there is one.");
+      terminal.say("An API key is configured and takes precedence over this sign-in.");
     }
     if (JsonFields.list(session, "scopes").isEmpty()) {
-      terminal.say("This server allows you nothing yet: ask its administrator.");
+      terminal.say("You have no permissions on this server yet. Ask its administrator.");
     }
   }
 
   private static TokenSet signIn(ServerSettings settings, JsonObject session, Terminal terminal) {
-    OidcClient program = OidcClient.of(JsonFields.object(session, "identity_provider"));
-    if (program == null) {
+    OidcClient client = OidcClient.of(JsonFields.object(session, "identity_provider"));
+    if (client == null) {
       throw new CliException(
           CliException.REFUSED,
-          settings.url() + " has no identity provider to sign in with. Use an API key");
+          settings.url() + " has no identity provider configured. Use an API key");
     }
-    try (ProviderConnection provider = new ProviderConnection(program, settings.authorities())) {
+    try (ProviderConnection provider = new ProviderConnection(client, settings.authorities())) {
       return new DeviceFlow(provider, terminal, pause -> LockSupport.parkNanos(pause.toNanos()))
           .signIn();
     }
   }
 
-  /// What the server says to a new token.
+  /// Verifies a new token with the server and returns the session.
   ///
-  /// @param ahead how far the clock of the server is before that of the provider; null: unknown
-  private static JsonObject accepted(
+  /// @param ahead how far the server's clock is ahead of the provider's, or null if unknown
+  private static JsonObject verify(
       ServerSettings settings, TokenSet tokens, @Nullable Duration ahead) {
-    String refusal = "it doesn't say why";
+    String refusal = "no reason given";
     try (ServerConnection server = new ServerConnection(settings, new NewToken(tokens.idToken()))) {
       JsonObject session = server.get(WhoamiCommand.SESSION).body();
-      if (JsonFields.truth(session, "signed_in")) {
+      if (JsonFields.isTrue(session, "signed_in")) {
         return session;
       }
-      // It says why only where it needs to know who asks.
+      // Only an endpoint that requires authentication reports why the token is rejected.
       server.get(RequestUrl.of("jobs").with("limit", 1));
     } catch (RefusedException e) {
       refusal = e.detail();
     }
     String clocks =
-        ahead == null || ahead.abs().compareTo(APART) < 0
+        ahead == null || ahead.abs().compareTo(MAX_CLOCK_SKEW) < 0
             ? ""
-            : ". Its clock is %s %s that of %s: correct it"
+            : ". The server's clock is %s %s the clock of %s; synchronize them"
                 .formatted(
                     TimeText.span(ahead.abs()),
                     ahead.isNegative() ? "behind" : "ahead of",
                     tokens.client().issuer());
     throw new CliException(
         CliException.REFUSED,
-        "you have signed in, but %s refuses your token: %s%s"
+        "you signed in, but %s rejected your token: %s%s"
             .formatted(settings.url(), refusal, clocks));
   }
 
@@ -130,7 +130,7 @@ final class LoginCommands {
     ServerSettings settings = invocation.settings();
     TokenSet tokens = new TokenFile(invocation.terminal()).remove(settings.url());
     if (tokens == null) {
-      invocation.terminal().say("You aren't signed in to " + settings.url());
+      invocation.terminal().say("You are not signed in to " + settings.url());
       return 0;
     }
     try (ProviderConnection provider =
@@ -139,7 +139,7 @@ final class LoginCommands {
     } catch (CliException e) {
       throw new CliException(
           e.exitCode(),
-          "your tokens are deleted here, but %s may still renew them: %s"
+          "your tokens were deleted locally, but could not be revoked at %s: %s"
               .formatted(tokens.client().issuer(), e.text()));
     }
     invocation.terminal().out().println("signed out of " + settings.url());

@@ -16,7 +16,7 @@ import jakarta.json.JsonValue;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 
-/// `namespaces`, and `get`, `set` and `delete` below it.
+/// `namespaces` and its subcommands `list`, `get`, `set` and `delete`.
 final class NamespaceCommands {
   private static final int CREATED = 201;
 
@@ -27,7 +27,7 @@ final class NamespaceCommands {
           List.of(
               TableColumn.field("NAME", "name"),
               TableColumn.of(
-                  "STATUS", each -> JsonFields.truth(each, "deleting") ? "deleting" : "active"),
+                  "STATUS", each -> JsonFields.isTrue(each, "deleting") ? "deleting" : "active"),
               TableColumn.field("JOBS", "jobs"),
               TableColumn.field("MAX-JOBS", "max_jobs"),
               TableColumn.of("CREATE-RATE", each -> Limits.rate(each, "create_rate")),
@@ -36,15 +36,15 @@ final class NamespaceCommands {
               TableColumn.of("BYTES", each -> ByteSizes.format(each, "bytes")),
               TableColumn.of("MAX-BYTES", each -> ByteSizes.format(each, "max_bytes"))));
 
-  /// What the server tells beside what is set.
-  private static final List<String> SHOWN =
+  /// The read-only fields of a namespace.
+  private static final List<String> READ_ONLY_FIELDS =
       List.of("name", "jobs", "bytes", "bytes_by_kind", "deleting", "created_at", "updated_at");
 
   private NamespaceCommands() {}
 
   static CommandSpec command() {
     CommandSpec all =
-        CommandBuilder.named("namespaces", "List namespaces, each with jobs and limits of its own.")
+        CommandBuilder.named("namespaces", "List and manage namespaces and their quotas.")
             .printing()
             .asks(NamespaceCommands::list);
     CommandBuilder.below(
@@ -54,17 +54,21 @@ final class NamespaceCommands {
                 .printing()
                 .asks(NamespaceCommands::list),
             CommandBuilder.named("get", "Show a namespace.")
-                .arguments("NAME", "the namespace", 1, 1)
+                .arguments("NAME", "namespace name", 1, 1)
                 .printing()
                 .asks(NamespaceCommands::get),
-            CommandBuilder.named("set", "Create a namespace, or change its limits.")
+            CommandBuilder.named(
+                    "set", "Create a namespace or update its quotas. Omitted quotas are kept.")
                 .alias("put")
-                .arguments("NAME", "the namespace", 1, 1)
-                .option("--max-jobs", "N", "how many jobs it may have; none: as many as there are")
-                .option("--max-bytes", "SIZE", "maximum stored data, such as 2GiB; none: no limit")
-                .option("--create-rate", "N/DURATION", "new jobs in a time, such as 100/1s")
-                .option("--call-rate", "N/DURATION", "calls in a time, such as 600/1m")
-                .option("--concurrency", "N", "calls at once")
+                .arguments("NAME", "namespace name", 1, 1)
+                .option("--max-jobs", "N", "maximum number of jobs, or none for no limit")
+                .option("--max-bytes", "SIZE", "maximum stored data, such as 2GiB, or none")
+                .option(
+                    "--create-rate",
+                    "N/DURATION",
+                    "maximum job creation rate, such as 100/1s, or none")
+                .option("--call-rate", "N/DURATION", "maximum call rate, such as 600/1m, or none")
+                .option("--concurrency", "N", "maximum number of concurrent calls, or none")
                 .examples(
                     "scheduled-db namespaces set billing --max-jobs 100000 --create-rate 100/1s")
                 .asks(NamespaceCommands::set),
@@ -83,7 +87,7 @@ final class NamespaceCommands {
 
   private static int get(Invocation invocation) {
     JsonObject namespace = invocation.server().get(url(invocation)).body();
-    if (!invocation.format().isForPeople() && invocation.format() != OutputFormat.NAME) {
+    if (!invocation.format().isTable() && invocation.format() != OutputFormat.NAME) {
       ResultPrinter.document(invocation.format(), namespace, invocation.terminal().out());
       return 0;
     }
@@ -95,7 +99,8 @@ final class NamespaceCommands {
 
   private static int set(Invocation invocation) {
     JsonObjectBuilder limits =
-        JsonDocuments.JSON.createObjectBuilder(JsonDocuments.without(stored(invocation), SHOWN));
+        JsonDocuments.JSON.createObjectBuilder(
+            JsonDocuments.without(stored(invocation), READ_ONLY_FIELDS));
     Limits.setNumber("--max-jobs", "max_jobs", limits, invocation);
     Limits.setSize("--max-bytes", "max_bytes", limits, invocation);
     Limits.setRate("--create-rate", "create_rate", limits, invocation);
@@ -107,7 +112,7 @@ final class NamespaceCommands {
     return 0;
   }
 
-  /// What isn't named stays as it is.
+  /// Returns the stored namespace, so that limits without an option keep their values.
   private static JsonObject stored(Invocation invocation) {
     try {
       return invocation.server().get(url(invocation)).body();

@@ -14,20 +14,20 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Model.CommandSpec;
 
-/// `namespaces delete`: waits until all is gone, which a server removes in steps.
+/// `namespaces delete`, which waits while the server deletes the contents in batches.
 final class NamespaceDeletion {
-  private static final int UNDER_WAY = 202;
-  private static final Duration PAUSE = Duration.ofMillis(200);
+  private static final int ACCEPTED = 202;
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
-  /// How often to tell how much is left.
-  private static final Duration TOLD = Duration.ofSeconds(2);
+  /// How often the number of remaining jobs is reported.
+  private static final Duration REPORT_INTERVAL = Duration.ofSeconds(2);
 
   private NamespaceDeletion() {}
 
   static CommandSpec command() {
-    return CommandBuilder.named("delete", "Remove a namespace with all that it has.")
-        .arguments("NAME", "the namespace", 1, 1)
-        .flag("--force", "also when it has jobs")
+    return CommandBuilder.named("delete", "Delete a namespace and all its contents.")
+        .arguments("NAME", "namespace name", 1, 1)
+        .flag("--force", "delete the namespace even if it contains jobs")
         .asks(NamespaceDeletion::run);
   }
 
@@ -38,13 +38,13 @@ final class NamespaceDeletion {
     if (jobs > 0 && !invocation.has("--force")) {
       throw new CliException(
           CliException.REFUSED,
-          "namespace/%s has %s. Add --force to delete %s with it"
+          "namespace/%s has %s. Add --force to delete %s too"
               .formatted(name, CountText.of(jobs, "job"), jobs == 1 ? "it" : "them"));
     }
     RequestUrl deletion =
         RequestUrl.of("namespaces", name).with("force", invocation.has("--force") ? true : null);
-    ServerAnswer answer = invocation.server().send("DELETE", deletion, null);
-    if (answer.status() == UNDER_WAY) {
+    ServerAnswer response = invocation.server().send("DELETE", deletion, null);
+    if (response.status() == ACCEPTED) {
       await(url, invocation);
     }
     invocation
@@ -58,19 +58,19 @@ final class NamespaceDeletion {
     return 0;
   }
 
-  /// It goes on without this command, too.
+  /// Waits for the deletion, which continues on the server even if this command exits.
   private static void await(RequestUrl url, Invocation invocation) {
     Terminal terminal = invocation.terminal();
-    long told = System.nanoTime();
+    long lastReport = System.nanoTime();
     try {
       JsonObject namespace = invocation.server().get(url).body();
-      // It may be created again meanwhile.
-      while (JsonFields.truth(namespace, "deleting")) {
-        if (System.nanoTime() - told >= TOLD.toNanos()) {
-          told = System.nanoTime();
+      // Check the flag, because the namespace may be recreated between two polls.
+      while (JsonFields.isTrue(namespace, "deleting")) {
+        if (System.nanoTime() - lastReport >= REPORT_INTERVAL.toNanos()) {
+          lastReport = System.nanoTime();
           terminal.say("  " + CountText.of(JsonFields.number(namespace, "jobs"), "job") + " left");
         }
-        LockSupport.parkNanos(PAUSE.toNanos());
+        LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         if (Thread.currentThread().isInterrupted()) {
           throw new CliException(CliException.UNAVAILABLE, "interrupted");
         }

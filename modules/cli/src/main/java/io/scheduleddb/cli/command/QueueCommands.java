@@ -20,7 +20,7 @@ final class QueueCommands {
           List.of(
               TableColumn.field("NAME", "name"),
               TableColumn.of(
-                  "STATUS", queue -> JsonFields.truth(queue, "paused") ? "paused" : "open"),
+                  "STATUS", queue -> JsonFields.isTrue(queue, "paused") ? "paused" : "open"),
               TableColumn.field("WAITING", "waiting"),
               TableColumn.field("IN-FLIGHT", "in_flight"),
               TableColumn.field("CONCURRENCY", "concurrency"),
@@ -31,26 +31,30 @@ final class QueueCommands {
 
   static List<CommandSpec> all() {
     return List.of(
-        CommandBuilder.named("list", "List queues, with what waits in them.")
+        CommandBuilder.named("list", "List queues with their limits and waiting executions.")
             .ofAllNamespaces()
             .printing()
             .asks(QueueCommands::list),
-        CommandBuilder.named("set", "Limit a queue. What isn't named stays as it is.")
-            .arguments("NAME", "the queue", 1, 1)
-            .option("--concurrency", "N", "calls at once; none: as many as there are")
-            .option("--rate", "N/DURATION", "calls in a time, such as 600/1m; none: no limit")
-            .option("--key-concurrency", "N", "calls at once with the same concurrency_key")
+        CommandBuilder.named("set", "Set a queue's limits. Omitted limits are kept.")
+            .arguments("NAME", "queue name", 1, 1)
+            .option(
+                "--concurrency", "N", "maximum number of concurrent calls, or none for no limit")
+            .option("--rate", "N/DURATION", "maximum call rate, such as 600/1m, or none")
+            .option(
+                "--key-concurrency",
+                "N",
+                "maximum concurrent calls per concurrency_key (default: 1)")
             .examples("scheduled-db queues set mail --concurrency 10 --rate 600/1m")
             .asks(QueueCommands::set),
-        CommandBuilder.named("pause", "Start no call of a queue until it is resumed.")
-            .arguments("NAME", "the queue", 1, 1)
-            .option("--reason", "TEXT", "why; it is shown")
+        CommandBuilder.named("pause", "Pause a queue. No calls start until it is resumed.")
+            .arguments("NAME", "queue name", 1, 1)
+            .option("--reason", "TEXT", "reason for the pause, shown with the queue")
             .asks(invocation -> control("pause", "paused", invocation)),
-        CommandBuilder.named("resume", "Go on with a queue.")
-            .arguments("NAME", "the queue", 1, 1)
+        CommandBuilder.named("resume", "Resume a paused queue.")
+            .arguments("NAME", "queue name", 1, 1)
             .asks(invocation -> control("resume", "resumed", invocation)),
-        CommandBuilder.named("delete", "Forget the limits of a queue. Its jobs stay in it.")
-            .arguments("NAME", "the queue", 1, 1)
+        CommandBuilder.named("delete", "Delete a queue's settings. Its jobs remain in the queue.")
+            .arguments("NAME", "queue name", 1, 1)
             .asks(DeleteAction.of("queues", "queue")));
   }
 

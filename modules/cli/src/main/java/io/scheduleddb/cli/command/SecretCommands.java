@@ -27,13 +27,13 @@ final class SecretCommands {
             .ofAllNamespaces()
             .printing()
             .asks(SecretCommands::list),
-        CommandBuilder.named("set", "Store a secret, or give it another value.")
-            .arguments("NAME", "the secret", 1, 1)
-            .option("-f, --file", "FILE", "file with the value; default: standard input")
+        CommandBuilder.named("set", "Create or update a secret.")
+            .arguments("NAME", "secret name", 1, 1)
+            .option("-f, --file", "FILE", "file that contains the value (default: standard input)")
             .examples("printf 'Bearer 4f9a' | scheduled-db secrets set crm")
             .asks(SecretCommands::set),
-        CommandBuilder.named("delete", "Remove a secret. Calls that need it fail from then on.")
-            .arguments("NAME", "the secret", 1, 1)
+        CommandBuilder.named("delete", "Delete a secret. Calls that use it will fail.")
+            .arguments("NAME", "secret name", 1, 1)
             .asks(DeleteAction.of("secrets", "secret")));
   }
 
@@ -41,7 +41,8 @@ final class SecretCommands {
     return invocation.list(SECRETS, RequestUrl.of("secrets"), Long.MAX_VALUE, "No secrets found.");
   }
 
-  /// On the command line the value would be seen by others, and kept in the shell's history.
+  /// Reads the value from a file or standard input. As an argument, it would be visible to other
+  /// users and saved in the shell history.
   private static int set(Invocation invocation) {
     String name = invocation.arguments().getFirst();
     String value =

@@ -13,7 +13,7 @@ import jakarta.json.JsonObject;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 
-/// `whoami`: as whom the server knows the user.
+/// `whoami`, which shows the caller's identity and permissions.
 final class WhoamiCommand {
   static final RequestUrl SESSION = RequestUrl.of("session");
 
@@ -26,36 +26,36 @@ final class WhoamiCommand {
               TableColumn.of("SCOPES", session -> JsonFields.list(session, "scopes")),
               TableColumn.of("NAMESPACES", session -> JsonFields.list(session, "namespaces")),
               TableColumn.of(
-                  "ONLY", session -> JsonFields.truth(session, "bound") ? "some jobs" : "")));
+                  "ONLY", session -> JsonFields.isTrue(session, "bound") ? "some jobs" : "")));
 
   private WhoamiCommand() {}
 
   static CommandSpec command() {
-    return CommandBuilder.named("whoami", "Show who you are to the server, and what you may do.")
+    return CommandBuilder.named("whoami", "Show your identity and permissions.")
         .printing()
         .asks(WhoamiCommand::run);
   }
 
   private static int run(Invocation invocation) {
     JsonObject session = invocation.server().get(SESSION).body();
-    if (!isKnown(session)) {
+    if (!isAuthenticated(session)) {
       throw new CliException(
           CliException.REFUSED,
-          "%s doesn't know you. %s"
+          "you are not authenticated with %s. %s"
               .formatted(invocation.settings().url(), invocation.server().advice()));
     }
     show(session, invocation);
     return 0;
   }
 
-  /// Whether the server lets somebody in: a user, a program with a key, or anyone.
-  static boolean isKnown(JsonObject session) {
+  /// Returns whether the server accepts the caller: as a user, by API key or anonymously.
+  static boolean isAuthenticated(JsonObject session) {
     return session.containsKey("name");
   }
 
   static void show(JsonObject session, Invocation invocation) {
     OutputFormat format = invocation.format();
-    if (!format.isForPeople() && format != OutputFormat.NAME) {
+    if (!format.isTable() && format != OutputFormat.NAME) {
       ResultPrinter.document(format, session, invocation.terminal().out());
       return;
     }

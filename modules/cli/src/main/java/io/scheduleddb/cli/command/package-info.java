@@ -1,2 +1,2 @@
-/// Commands about all but jobs, and the table of all commands.
+/// The command tree, and the commands for all resources except jobs.
 package io.scheduleddb.cli.command;

@@ -17,18 +17,18 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// The servers that a user works with, by name, and which of them is meant when nothing is said.
+/// The user's saved server connections by name, and the current one.
 public final class ContextFile {
   private final Path file;
   private final Map<String, Context> contexts = new LinkedHashMap<>();
   private @Nullable String current;
 
-  /// A server with what it takes to be let in.
+  /// A server with its credentials.
   ///
-  /// @param keyFile file with the API key
+  /// @param keyFile the file that contains the API key
   /// @param key the API key itself
-  /// @param caFile file with the authorities that sign the server's certificate
-  /// @param namespace where commands work that name none
+  /// @param caFile the file with the CA certificates to trust
+  /// @param namespace the default namespace for commands
   public record Context(
       String name,
       String url,
@@ -41,7 +41,7 @@ public final class ContextFile {
     this.file = file;
   }
 
-  /// The file of this user; empty when there is none.
+  /// Loads the user's context file. A missing file has no contexts.
   public static ContextFile of(Terminal terminal) {
     ContextFile contexts = new ContextFile(path(terminal));
     try {
@@ -53,12 +53,12 @@ public final class ContextFile {
     } catch (NoSuchFileException e) {
       return contexts;
     } catch (IOException e) {
-      throw CliException.usage(contexts.file + " can't be read");
+      throw CliException.usage("cannot read " + contexts.file);
     }
     return contexts;
   }
 
-  /// Where the file of this user is, or would be.
+  /// Returns the path of the user's context file, whether or not it exists.
   public static Path path(Terminal terminal) {
     String said = terminal.variable(ClientVariables.CONFIG);
     if (said != null) {
@@ -104,23 +104,27 @@ public final class ContextFile {
     return current;
   }
 
-  /// The context of this name, or the current one when that is null; null when there is none.
+  /// Returns the named context, or the current one if `name` is null. Returns null if there is no
+  /// current context.
   @Nullable Context chosen(@Nullable String name) {
     String chosen = name == null ? current : name;
     return chosen == null ? null : context(chosen);
   }
 
-  /// @throws CliException when there is none of this name
+  /// @throws CliException if no context has this name
   public Context context(String name) {
     Context context = contexts.get(name);
     if (context == null) {
-      String known = contexts.isEmpty() ? "there are none" : String.join(", ", contexts.keySet());
-      throw CliException.usage("there is no context \"" + name + "\" in " + file + ": " + known);
+      String known =
+          contexts.isEmpty()
+              ? "it has no contexts"
+              : "available contexts: " + String.join(", ", contexts.keySet());
+      throw CliException.usage("context \"" + name + "\" not found in " + file + "; " + known);
     }
     return context;
   }
 
-  /// Adds a context, or puts it in the place of the one with its name. The first one is current.
+  /// Adds or replaces a context. It becomes the current context if there is none.
   public void put(Context context) {
     contexts.put(context.name(), context);
     current = current == null ? context.name() : current;
@@ -135,8 +139,7 @@ public final class ContextFile {
     current = context(name).name();
   }
 
-  /// Writes the file so that nobody else can read it, since it may have keys, and so that it is
-  /// always whole.
+  /// Writes the file atomically. Only its owner can read it, because it may contain keys.
   public void save() {
     Map<String, Object> root = new LinkedHashMap<>();
     if (current != null) {
@@ -156,7 +159,7 @@ public final class ContextFile {
     try {
       PrivateFile.write(file, YamlDocuments.write(root));
     } catch (IOException e) {
-      throw CliException.usage(file + " can't be written");
+      throw CliException.usage("cannot write " + file);
     }
   }
 

@@ -2,18 +2,18 @@ package io.scheduleddb.cli.connection;
 
 import org.jspecify.annotations.Nullable;
 
-/// By what a server knows who asks: an API key, or the ID token of somebody who has signed in.
+/// Authenticates requests with an API key or a signed-in user's ID token.
 @FunctionalInterface
 public interface Credentials {
-  /// What is sent as `Authorization: Bearer`; null: nothing.
+  /// Returns the token for `Authorization: Bearer`, or null to send none.
   @Nullable String token();
 
-  /// Gets another token in place of one that was refused. Returns whether there is one.
+  /// Replaces a rejected token, and returns whether a new one is available.
   default boolean renew() {
     return false;
   }
 
-  /// What a user can do about a refusal; empty: nothing.
+  /// Returns what the user can do about a rejection, or an empty string.
   default String advice() {
     return "Set SCHEDULED_DB_KEY or SCHEDULED_DB_KEY_FILE, or sign in with scheduled-db login";
   }

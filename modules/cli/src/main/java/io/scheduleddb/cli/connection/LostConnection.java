@@ -5,19 +5,19 @@ import java.net.ConnectException;
 import java.nio.channels.UnresolvedAddressException;
 import java.security.cert.CertPathBuilderException;
 
-/// Says why there is no answer.
+/// Describes why a request received no response.
 public final class LostConnection {
   private LostConnection() {}
 
-  /// In a few words, for the end of a sentence.
+  /// Returns a short reason, suitable for the end of a message.
   public static String reason(IOException lost) {
     if (lost instanceof ConnectException) {
       return isCausedBy(UnresolvedAddressException.class, lost)
-          ? "no such host is known"
-          : "nobody listens there";
+          ? "unknown host"
+          : "connection refused";
     }
     if (isCausedBy(CertPathBuilderException.class, lost)) {
-      return "its certificate is signed by an unknown authority. Name that by --ca-file";
+      return "the certificate is signed by an unknown CA. Specify the CA with --ca-file";
     }
     Throwable cause = lost;
     while (cause.getMessage() == null && cause.getCause() != null) {

@@ -6,10 +6,9 @@ import jakarta.json.JsonArray;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Finds out whether the server refuses a request because of the namespace that the user has
-/// chosen, and then says which there are.
+/// Determines whether the selected namespace caused a rejection, and if so, lists the alternatives.
 final class NamespaceCheck {
-  /// Names that a message has.
+  /// The maximum number of namespaces in a message.
   private static final int SHOWN = 20;
 
   private final ServerConnection server;
@@ -22,9 +21,10 @@ final class NamespaceCheck {
     this.passed = chosen.equals(Namespaces.ALL);
   }
 
-  /// Asks once: many requests for jobs that aren't there yet are refused.
+  /// Checks the namespace after a rejection. It does so only once, because a command may request
+  /// many jobs that don't exist yet.
   ///
-  /// @throws CliException when nothing in the namespace can be asked for
+  /// @throws CliException if the namespace doesn't exist or is not accessible
   void after(RefusedException refusal) {
     if (!passed && refusal.isNotFound()) {
       requireExistence();
@@ -44,7 +44,7 @@ final class NamespaceCheck {
     } catch (RefusedException e) {
       if (e.isNotFound()) {
         throw new CliException(
-            CliException.REFUSED, "there is no namespace \"" + chosen + "\"" + others());
+            CliException.REFUSED, "namespace \"" + chosen + "\" not found" + others());
       }
     }
   }
@@ -58,21 +58,21 @@ final class NamespaceCheck {
           SHOWN + 1,
           each -> names.add(JsonFields.text(each, "name")));
     } catch (RefusedException e) {
-      return e.isNotFound() ? ": this server is of a release without them" : "";
+      return e.isNotFound() ? ": this server's release doesn't support namespaces" : "";
     }
     return names.size() > SHOWN
-        ? ". Run scheduled-db namespaces to see which there are"
-        : ". There are: " + String.join(", ", names);
+        ? ". Run scheduled-db namespaces to list the namespaces"
+        : ". Available namespaces: " + String.join(", ", names);
   }
 
-  /// A key or a person that counts elsewhere only.
+  /// Fails if the key or user has access only to other namespaces.
   private void requireAccess() {
     if (server.get(RequestUrl.of("session")).body().get("namespaces") instanceof JsonArray names) {
       List<String> open = names.stream().map(JsonFields::text).toList();
       if (!open.isEmpty() && !open.contains("*") && !open.contains(chosen)) {
         throw new CliException(
             CliException.REFUSED,
-            "you have no access to the namespace \"%s\". Add -n %s"
+            "you have no access to namespace \"%s\". Add -n %s"
                 .formatted(chosen, String.join(" or -n ", open)));
       }
     }

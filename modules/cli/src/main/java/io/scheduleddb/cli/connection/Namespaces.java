@@ -5,27 +5,27 @@ import io.scheduleddb.cli.terminal.CliException;
 import io.scheduleddb.cli.terminal.JsonFields;
 import jakarta.json.JsonObject;
 
-/// The words for namespaces on the command line and in paths.
+/// Namespace names on the command line and in URL paths.
 public final class Namespaces {
-  /// Where everything is that names no namespace.
+  /// The namespace that is used when none is specified.
   public static final String DEFAULT = NamespaceName.DEFAULT.value();
 
-  /// Stands for all of them in a path.
+  /// The path segment that selects all namespaces.
   public static final String ALL = "-";
 
   private Namespaces() {}
 
-  /// A name that a user gave.
+  /// Validates a name that the user supplied, and returns it.
   public static String checked(String name) {
     if (!NamespaceName.isValid(name)) {
       throw CliException.usage(
-          "no namespace can be called \"%s\": names have lower-case letters, digits and -, and at most %d of them"
+          "invalid namespace name \"%s\": use at most %d lowercase letters, digits and hyphens"
               .formatted(name, NamespaceName.MAX_LENGTH));
     }
     return name;
   }
 
-  /// The namespace of something that the server shows.
+  /// Returns the namespace of a resource in a response.
   public static String of(JsonObject shown) {
     String namespace = JsonFields.text(shown, "namespace");
     return namespace.isEmpty() ? DEFAULT : namespace;

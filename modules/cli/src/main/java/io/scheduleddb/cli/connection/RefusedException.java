@@ -1,6 +1,6 @@
 package io.scheduleddb.cli.connection;
 
-/// A refusal of what was asked for, mostly by the server, in its words.
+/// A rejected request. The message usually comes from the server.
 public final class RefusedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -16,7 +16,7 @@ public final class RefusedException extends RuntimeException {
     this.status = status;
   }
 
-  /// Of what this program itself finds to be in conflict with what the server has.
+  /// Returns an exception for a conflict with the server's state that the CLI itself detected.
   public static RefusedException conflict(String detail) {
     return new RefusedException(CONFLICT, detail);
   }
@@ -29,7 +29,7 @@ public final class RefusedException extends RuntimeException {
     return status == FORBIDDEN;
   }
 
-  /// Whether somebody else was faster.
+  /// Returns whether another client modified the resource first.
   public boolean isChanged() {
     return status == CHANGED;
   }

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// A path with its parameters, encoded piece by piece. It leads to the namespace that the user has
-/// chosen, unless it says another one.
+/// A URL path and query, with each component encoded. It addresses the user's selected namespace
+/// unless another is set.
 public final class RequestUrl {
-  /// What the cluster has once, and no namespace for itself.
+  /// The resources that belong to the cluster rather than to a namespace.
   private static final Set<String> OF_CLUSTER =
       Set.of("cluster", "debug", "deliveries", "namespaces", "session");
 
@@ -21,7 +21,7 @@ public final class RequestUrl {
     this.namespace = namespace;
   }
 
-  /// Of segments, such as `jobs`, an id and `pause`.
+  /// Returns a URL with these path segments, such as `jobs`, an ID and `pause`.
   public static RequestUrl of(String... segments) {
     RequestUrl url = new RequestUrl(OF_CLUSTER.contains(segments[0]) ? Namespaces.DEFAULT : null);
     for (String segment : segments) {
@@ -30,13 +30,13 @@ public final class RequestUrl {
     return url;
   }
 
-  /// In this namespace, whichever the user has chosen.
+  /// Addresses this namespace instead of the selected one.
   public RequestUrl in(String other) {
     namespace = Namespaces.checked(other);
     return this;
   }
 
-  /// With a parameter; without it when its value is null.
+  /// Adds a query parameter, unless its value is null.
   public RequestUrl with(String name, @Nullable Object value) {
     if (value != null) {
       text.append(asked ? '&' : '?').append(name).append('=').append(encoded(value.toString()));
@@ -45,13 +45,13 @@ public final class RequestUrl {
     return this;
   }
 
-  /// With a parameter for each of the values.
+  /// Adds a query parameter for each value.
   public RequestUrl withAll(String name, List<String> values) {
     values.forEach(value -> with(name, value));
     return this;
   }
 
-  /// The same with one parameter more.
+  /// Returns a copy with one more query parameter.
   RequestUrl and(String name, @Nullable Object value) {
     RequestUrl copy = new RequestUrl(namespace);
     copy.text.append(text);
@@ -63,9 +63,9 @@ public final class RequestUrl {
     return namespace == null;
   }
 
-  /// What follows the address of the server.
+  /// Returns the path and query to append to the server's URL.
   ///
-  /// @param chosen the namespace that the user has chosen
+  /// @param chosen the user's selected namespace
   String path(String chosen) {
     String in = namespace == null ? chosen : namespace;
     return in.equals(Namespaces.DEFAULT) ? text.toString() : "/namespaces/" + in + text;

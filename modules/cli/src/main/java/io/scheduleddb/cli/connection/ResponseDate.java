@@ -6,11 +6,11 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import org.jspecify.annotations.Nullable;
 
-/// What the clock of a server shows.
+/// Reads a server's clock from the `Date` header.
 public final class ResponseDate {
   private ResponseDate() {}
 
-  /// Null when the answer doesn't say.
+  /// Returns the response's date, or null if it is missing or invalid.
   public static @Nullable Instant of(HttpResponse<?> response) {
     String date = response.headers().firstValue("Date").orElse("");
     try {

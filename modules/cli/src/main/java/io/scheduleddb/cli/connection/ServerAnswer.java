@@ -4,9 +4,9 @@ import jakarta.json.JsonObject;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// What the server answered to a request that it took.
+/// A successful response.
 ///
-/// @param revision the `ETag`, as it is sent back in `If-Match`; empty when there is none
-/// @param date the time by the clock of the server; null when it doesn't say
-/// @param body empty when there is none
+/// @param revision the `ETag`, for use in `If-Match`; empty if there is none
+/// @param date the time on the server's clock, or null if unknown
+/// @param body the body; empty if there is none
 public record ServerAnswer(int status, String revision, @Nullable Instant date, JsonObject body) {}

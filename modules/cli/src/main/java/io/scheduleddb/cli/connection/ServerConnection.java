@@ -25,21 +25,22 @@ import java.util.function.Consumer;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/// Sends requests to a server, and reads its answers.
+/// Sends requests to a server and reads the responses.
 public final class ServerConnection implements AutoCloseable {
-  /// On a machine that has much to do, a process that has just started may need seconds for its
-  /// first connection, and more with TLS.
+  /// The connect timeout. On a busy machine, a new process can take seconds to open its first
+  /// connection, especially with TLS.
   private static final Duration CONNECTING = Duration.ofSeconds(10);
 
-  /// Longer than any request takes by design: a thousand jobs that are changed at once among them.
+  /// The response timeout. It exceeds the slowest normal request, such as a bulk change of 1,000
+  /// jobs.
   private static final Duration ANSWERING = Duration.ofMinutes(2);
 
-  /// Tries of a request that a server can't do now: a new leader is there within two seconds.
+  /// The maximum number of attempts per request. A failover takes up to two seconds.
   private static final int TRIES = 4;
 
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
-  /// Items of a list that are asked for at a time.
+  /// The default page size for lists.
   private static final int PAGE = 500;
 
   private static final int LIMITED = 429;
@@ -51,7 +52,7 @@ public final class ServerConnection implements AutoCloseable {
   private final HttpClient client;
   private final NamespaceCheck namespace;
 
-  /// Shows the key of the settings, if they have one.
+  /// Creates a connection that authenticates with the API key in the settings, if any.
   public ServerConnection(ServerSettings settings) {
     this(settings, settings::key);
   }
@@ -73,22 +74,22 @@ public final class ServerConnection implements AutoCloseable {
     client = builder.build();
   }
 
-  /// @throws RefusedException when the server refuses
+  /// @throws RefusedException if the server rejects the request
   public ServerAnswer get(RequestUrl url) {
     return send("GET", url, null);
   }
 
-  /// @param body null: none
-  /// @param headers names and values, in turns
-  /// @throws RefusedException when the server refuses
+  /// @param body the body, or null for none
+  /// @param headers alternating names and values
+  /// @throws RefusedException if the server rejects the request
   public ServerAnswer send(
       String method, RequestUrl url, @Nullable JsonValue body, String... headers) {
     return answer(exchange(url, request(method, url, body, headers)));
   }
 
-  /// A body that isn't JSON.
+  /// Sends a body that is not JSON.
   ///
-  /// @throws RefusedException when the server refuses
+  /// @throws RefusedException if the server rejects the request
   public ServerAnswer sendText(String method, RequestUrl url, String type, String body) {
     HttpRequest.Builder request = request(url).method(method, BodyPublishers.ofString(body));
     return answer(exchange(url, request.header("Content-Type", type).build()));
@@ -110,16 +111,16 @@ public final class ServerConnection implements AutoCloseable {
     }
   }
 
-  /// Calls `each` for the items of a list, over all its pages. Only one of them is in memory at a
-  /// time. Returns how many there were.
+  /// Passes the items of a paginated list to `each`, and returns their number. Only one item is in
+  /// memory at a time.
   ///
-  /// @param list the field of the answer that has them
-  /// @param most how many are wanted
+  /// @param list the response field that contains the items
+  /// @param most the maximum number of items
   public long forEach(RequestUrl url, String list, long most, Consumer<JsonObject> each) {
     return forEach(url, list, most, PAGE, each);
   }
 
-  /// The same for a list that has smaller pages.
+  /// Iterates over a list with a custom page size.
   public long forEach(RequestUrl url, String list, long most, int size, Consumer<JsonObject> each) {
     long[] count = {0};
     String cursor = "";
@@ -163,7 +164,7 @@ public final class ServerConnection implements AutoCloseable {
     }
   }
 
-  /// The answer to a request that was taken.
+  /// Sends a request and returns its successful response.
   private HttpResponse<InputStream> exchange(RequestUrl url, HttpRequest request) {
     try {
       return exchange(request);
@@ -201,7 +202,8 @@ public final class ServerConnection implements AutoCloseable {
     }
   }
 
-  /// How long to wait before asking again; null: that's of no use, or takes ten seconds and more.
+  /// Returns the delay before a retry, or null if a retry is pointless or the delay would be ten
+  /// seconds or more.
   private static @Nullable Duration pause(HttpResponse<?> response) {
     if (response.statusCode() != LIMITED) {
       return response.statusCode() == UNAVAILABLE ? PAUSE : null;
@@ -210,7 +212,7 @@ public final class ServerConnection implements AutoCloseable {
     return seconds.matches("\\d") ? Duration.ofSeconds(Long.parseLong(seconds)) : null;
   }
 
-  /// The answer to a request with a token: with another one, if the first is refused.
+  /// Sends a request with the token. If the token is rejected, renews it and retries once.
   private HttpResponse<InputStream> authorized(HttpRequest request)
       throws IOException, InterruptedException {
     HttpResponse<InputStream> response =
@@ -242,7 +244,7 @@ public final class ServerConnection implements AutoCloseable {
       request.header("Content-Type", "application/json");
     }
     if (method.equals("POST")) {
-      // A request that is repeated does nothing twice.
+      // Makes retries safe.
       request.header("Idempotency-Key", UUID.randomUUID().toString());
     }
     for (int i = 0; i < headers.length; i += 2) {
@@ -257,7 +259,7 @@ public final class ServerConnection implements AutoCloseable {
         .timeout(ANSWERING);
   }
 
-  /// What the server says is wrong: each field, when several are.
+  /// Returns the server's error message, which lists each field if several are invalid.
   private String refusal(HttpResponse<InputStream> response) throws IOException {
     try (InputStream in = response.body()) {
       byte[] bytes = in.readAllBytes();
@@ -278,28 +280,28 @@ public final class ServerConnection implements AutoCloseable {
           ? (detail + ". " + advice()).replaceFirst("\\. $", "")
           : detail;
     } catch (JsonException e) {
-      return "the answer is status " + response.statusCode() + ", and no JSON";
+      return "the server responded with status " + response.statusCode() + " and no JSON body";
     }
   }
 
-  /// What the user can do when the server doesn't let them in; may be empty.
+  /// Returns what the user can do about an authentication failure; may be empty.
   public String advice() {
     return credentials.advice();
   }
 
   private CliException strange() {
     return new CliException(
-        CliException.UNAVAILABLE, settings.url() + " gave an answer that is no JSON");
+        CliException.UNAVAILABLE, settings.url() + " returned a response that is not valid JSON");
   }
 
   private CliException lost(IOException e) {
     String hint =
         settings.url().equals(ServerSettings.STANDARD) && !(e instanceof SSLException)
-            ? ". Name another server by SCHEDULED_DB_URL or --server"
+            ? ". To use another server, set SCHEDULED_DB_URL or --server"
             : "";
     return new CliException(
         CliException.UNAVAILABLE,
-        "no answer from %s: %s%s".formatted(settings.url(), LostConnection.reason(e), hint));
+        "no response from %s: %s%s".formatted(settings.url(), LostConnection.reason(e), hint));
   }
 
   @Override

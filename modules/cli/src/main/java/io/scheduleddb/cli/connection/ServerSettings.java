@@ -10,24 +10,23 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Where the server is, and how it knows the client.
+/// The server's address and the client's credentials.
 ///
-/// @param key the API key; null: none is sent
-/// @param authorities file with the authorities that sign the server's certificate; null: those
-///   that the platform knows
-/// @param namespace which one commands are about
+/// @param key the API key, or null to send none
+/// @param authorities the file with the CA certificates to trust, or null for the platform's
+/// @param namespace the namespace that commands use
 public record ServerSettings(
     URI url, @Nullable String key, @Nullable Path authorities, String namespace) {
   static final URI STANDARD = URI.create("http://localhost:8080");
 
   public ServerSettings {
-    // The HTTP client would refuse it, too, and print it.
+    // The HTTP client would reject such a key too, but would print it in the error.
     if (key != null && key.chars().anyMatch(c -> Character.isISOControl(c) || c > 0xff)) {
-      throw CliException.usage("the API key has a line break or another character that no key has");
+      throw CliException.usage("the API key contains a line break or another invalid character");
     }
   }
 
-  /// What was said on the command line; null: nothing.
+  /// The connection options on the command line. An absent option is null.
   public record Flags(
       @Nullable String server,
       @Nullable String keyFile,
@@ -35,8 +34,8 @@ public record ServerSettings(
       @Nullable String context,
       @Nullable String namespace) {}
 
-  /// From the command line, else from variables, else from the current context. The key of a
-  /// context is sent to its server alone.
+  /// Resolves the settings from options, then environment variables, then the current context. A
+  /// context's key is sent only to that context's server.
   public static ServerSettings of(Flags flags, Terminal terminal) {
     ContextFile.Context base = context(flags, terminal);
     String keyFile = flags.keyFile() == null ? base.keyFile() : flags.keyFile();
@@ -49,13 +48,12 @@ public record ServerSettings(
         Namespaces.checked(namespace(flags, base, terminal)));
   }
 
-  /// The same for all namespaces.
+  /// Returns a copy that addresses all namespaces.
   public ServerSettings ofAll() {
     return new ServerSettings(url, key, authorities, Namespaces.ALL);
   }
 
-  /// A context that is named on the command line wins over the variable, as all does that stands
-  /// there.
+  /// Resolves the namespace. Like any option, `--context` takes precedence over the variable.
   private static String namespace(Flags flags, ContextFile.Context base, Terminal terminal) {
     String said = flags.namespace();
     if (said == null && flags.context() != null) {
@@ -75,7 +73,7 @@ public record ServerSettings(
     String name =
         flags.context() == null ? terminal.variable(ClientVariables.CONTEXT) : flags.context();
     if (flags.server() != null && flags.context() != null) {
-      throw CliException.usage("--server and --context both name a server; give one of them");
+      throw CliException.usage("--server and --context cannot be used together");
     }
     if (flags.context() != null || url == null) {
       ContextFile.Context context = ContextFile.of(terminal).chosen(name);
@@ -92,8 +90,8 @@ public record ServerSettings(
         null);
   }
 
-  /// The first key in a file. That of the administrator has two while it is replaced, and may have
-  /// comments.
+  /// Returns the first key in a file. The admin key file may contain comments, and has two keys
+  /// during a rotation.
   private static String key(Path file) {
     try {
       return Files.readAllLines(file).stream()
@@ -102,11 +100,11 @@ public record ServerSettings(
           .findFirst()
           .orElse("");
     } catch (IOException e) {
-      throw CliException.usage("the key file " + file + " can't be read");
+      throw CliException.usage("cannot read the key file " + file);
     }
   }
 
-  /// An address with or without its scheme.
+  /// Parses a server address. The scheme defaults to `http`.
   static URI url(String said) {
     try {
       URI url = URI.create(said.contains("://") ? said : "http://" + said);
@@ -115,12 +113,13 @@ public record ServerSettings(
         return url;
       }
     } catch (IllegalArgumentException e) {
-      // Said below.
+      // Reported below.
     }
-    throw CliException.usage("\"" + said + "\" must be like https://scheduler.example.com");
+    throw CliException.usage(
+        "\"" + said + "\" must be a server URL such as https://scheduler.example.com");
   }
 
-  /// Without the key, which must get into no message.
+  /// Omits the key, which must never appear in a message.
   @Override
   public String toString() {
     return "ServerSettings[" + url + "]";

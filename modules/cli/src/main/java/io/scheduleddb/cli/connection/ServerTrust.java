@@ -18,16 +18,16 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
-/// By what a server is known.
+/// Creates the TLS contexts that verify a server's certificate.
 public final class ServerTrust {
   private ServerTrust() {}
 
-  /// Believes the authorities of a PEM file, and no others.
+  /// Trusts only the CAs in a PEM file.
   static SSLContext of(Path authorities) {
     return of(authorities, List.of());
   }
 
-  /// Believes the authorities of a PEM file, and those that the platform knows.
+  /// Trusts the CAs in a PEM file in addition to the platform's.
   public static SSLContext withPlatform(Path authorities) {
     try {
       List<Certificate> known = new ArrayList<>();
@@ -38,7 +38,7 @@ public final class ServerTrust {
       }
       return of(authorities, known);
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("no authorities in this runtime", e);
+      throw new IllegalStateException("cannot load the platform's CA certificates", e);
     }
   }
 
@@ -49,7 +49,7 @@ public final class ServerTrust {
               CertificateFactory.getInstance("X.509")
                   .generateCertificates(new ByteArrayInputStream(Files.readAllBytes(authorities))));
       if (all.isEmpty()) {
-        throw CliException.usage(authorities + " has no certificate");
+        throw CliException.usage(authorities + " contains no certificates");
       }
       all.addAll(others);
       KeyStore store = KeyStore.getInstance("PKCS12");
@@ -59,24 +59,23 @@ public final class ServerTrust {
       }
       return context(managers(store));
     } catch (IOException | GeneralSecurityException e) {
-      throw CliException.usage(authorities + " has no certificates that can be read");
+      throw CliException.usage("cannot read certificates from " + authorities);
     }
   }
 
-  /// @param store null: what the platform believes
+  /// @param store the trust store, or null for the platform's
   private static TrustManager[] managers(@Nullable KeyStore store) throws GeneralSecurityException {
     TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
     factory.init(store);
     return factory.getTrustManagers();
   }
 
-  /// For a connection without TLS: believes nobody, and saves the time to read all authorities that
-  /// the platform knows.
+  /// Trusts no CA. This saves the time to load the platform's CAs when TLS is not used.
   static SSLContext none() {
     try {
       return context(new TrustManager[0]);
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("no TLS in this runtime", e);
+      throw new IllegalStateException("TLS is not available in this runtime", e);
     }
   }
 

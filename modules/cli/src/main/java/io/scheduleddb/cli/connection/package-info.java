@@ -1,2 +1,2 @@
-/// The server that is asked, and how it is reached.
+/// Connection settings and the HTTP client for the server's API.
 package io.scheduleddb.cli.connection;

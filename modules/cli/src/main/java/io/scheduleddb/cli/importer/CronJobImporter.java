@@ -15,19 +15,20 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Reads Kubernetes CronJobs, as `kubectl get cronjobs -o yaml` shows them. Those that only call a
-/// URL become jobs that call it; others are started where they are, by `kubectl create job`.
+/// Imports Kubernetes CronJobs from the output of `kubectl get cronjobs -o yaml`. A CronJob that
+/// only calls a URL becomes a job that calls it. Any other is started in its cluster with `kubectl
+/// create job`.
 final class CronJobImporter {
-  /// Of old objects, since new ones can't have it.
+  /// A time zone prefix in the schedule, which only older CronJobs can have.
   private static final Pattern ZONED = Pattern.compile("(?:CRON_)?TZ=(\\S+)\\s+(.*)");
 
-  private static final int LEAST_AGE = 10;
+  private static final int MIN_MISFIRE_AGE_SECONDS = 10;
 
   private final String zone;
   private final CommandTarget target;
   private final ImportResult result = new ImportResult();
 
-  /// @param zone that of the cluster's controller
+  /// @param zone the time zone of the cluster's controller
   CronJobImporter(String zone, CommandTarget target) {
     this.zone = zone;
     this.target = target;
@@ -47,36 +48,36 @@ final class CronJobImporter {
     String name = JsonFields.text(JsonFields.object(object, "metadata"), "name");
     String kind = JsonFields.text(object, "kind");
     if (!kind.equals("CronJob")) {
-      result.leaveOut((kind.isEmpty() ? "an object" : kind) + " " + name, "it is no CronJob");
+      result.skip((kind.isEmpty() ? "an object" : kind) + " " + name, "it is not a CronJob");
       return;
     }
     try {
       add(object, name);
     } catch (CliException e) {
-      result.leaveOut("CronJob " + name, e.text());
+      result.skip("CronJob " + name, e.text());
     }
   }
 
   private void add(JsonObject object, String name) {
     JsonObject spec = JsonFields.object(object, "spec");
     String origin = "CronJob " + name;
-    if (JsonFields.truth(spec, "suspend")) {
-      result.leaveOut(origin, "it is suspended");
+    if (JsonFields.isTrue(spec, "suspend")) {
+      result.skip(origin, "it is suspended");
       return;
     }
-    String times = JsonFields.text(spec, "schedule");
-    String zoned = JsonFields.text(spec, "timeZone");
-    Matcher old = ZONED.matcher(times);
+    String schedule = JsonFields.text(spec, "schedule");
+    String timeZone = JsonFields.text(spec, "timeZone");
+    Matcher old = ZONED.matcher(schedule);
     if (old.matches()) {
-      zoned = old.group(1);
-      times = old.group(2);
+      timeZone = old.group(1);
+      schedule = old.group(2);
     }
-    zoned = zoned.isEmpty() ? zone : zoned;
+    timeZone = timeZone.isEmpty() ? zone : timeZone;
     HttpCommand call = call(spec);
     if (call == null && target.url() == null) {
-      result.leaveOut(
+      result.skip(
           origin,
-          "it runs a container. Name a machine with kubectl by --receiver; see run-commands --help");
+          "it runs a container, which requires a --receiver with kubectl; see run-commands --help");
       return;
     }
     String id = result.id(name);
@@ -87,28 +88,31 @@ final class CronJobImporter {
     JsonObject fields = call == null ? target.fields(id) : call.fields();
     List<String> notes = new ArrayList<>(call == null ? List.of() : call.notes());
     if (call == null) {
-      notes.add("suspend the CronJob when this job is there, or both will start it");
+      notes.add("suspend the CronJob after applying this job, or it will run twice");
     }
-    result.add(new ImportedJob(origin, job(id, times, zoned, spec, fields), times, zoned, notes));
+    result.add(
+        new ImportedJob(
+            origin, job(id, schedule, timeZone, spec, fields), schedule, timeZone, notes));
   }
 
-  /// The command for a shell, which may get only what Kubernetes takes for a name.
+  /// Returns the shell command that starts a CronJob. Only valid Kubernetes names may reach the
+  /// shell.
   private static String start(String name, String namespace) {
     if (!(name + namespace).matches("[a-z0-9.-]+")) {
-      throw CliException.badData("its name and its namespace may only have a-z, 0-9, . and -");
+      throw CliException.badData("its name and namespace may contain only a-z, 0-9, . and -");
     }
     String where = namespace.isEmpty() ? "" : " --namespace " + namespace;
     return "kubectl create job" + where + " --from=cronjob/" + name + " " + name + "-$(date +%s)";
   }
 
   private static JsonObject job(
-      String id, String times, String zoned, JsonObject spec, JsonObject call) {
+      String id, String schedule, String timeZone, JsonObject spec, JsonObject call) {
     JsonObjectBuilder job =
         JsonDocuments.JSON
             .createObjectBuilder()
             .add("id", id)
-            .add("cron_expression", times.strip().replaceAll("\\s+", " "))
-            .add("time_zone", zoned)
+            .add("cron_expression", schedule.strip().replaceAll("\\s+", " "))
+            .add("time_zone", timeZone)
             .add(
                 "overlap_policy",
                 switch (JsonFields.text(spec, "concurrencyPolicy")) {
@@ -118,13 +122,13 @@ final class CronJobImporter {
                 });
     if (spec.containsKey("startingDeadlineSeconds")) {
       long age = JsonFields.number(spec, "startingDeadlineSeconds");
-      job.add("misfire_max_age", Math.max(age, LEAST_AGE) + "s");
+      job.add("misfire_max_age", Math.max(age, MIN_MISFIRE_AGE_SECONDS) + "s");
     }
     call.forEach(job::add);
     return job.build();
   }
 
-  /// The call that is all that its only container does.
+  /// Returns the HTTP call of a CronJob whose only container does nothing else, or null.
   private static @Nullable HttpCommand call(JsonObject spec) {
     JsonObject pod =
         Stream.of("jobTemplate", "spec", "template", "spec")
@@ -142,8 +146,8 @@ final class CronJobImporter {
     }
     boolean shell =
         words.size() == 3 && words.get(0).matches("(.*/)?(ba)?sh") && words.get(1).equals("-c");
-    List<String> said = shell ? ShellWords.of(words.get(2).strip()) : words;
+    List<String> command = shell ? ShellWords.of(words.get(2).strip()) : words;
     boolean variables = words.stream().anyMatch(word -> word.contains("$("));
-    return said == null || said.isEmpty() || variables ? null : HttpCommand.of(said);
+    return command == null || command.isEmpty() || variables ? null : HttpCommand.of(command);
   }
 }

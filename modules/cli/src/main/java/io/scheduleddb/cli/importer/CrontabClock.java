@@ -13,8 +13,8 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// When cron itself runs something: it looks at its clock every minute. Reckoned here in that very
-/// way, and not by the server's rules, to be held against what the server makes of a schedule.
+/// Computes when cron itself would run an entry, by checking every minute as cron does. It is
+/// independent of the server's schedule code, so that the two can be compared.
 final class CrontabClock {
   private static final String MONTHS = "jan feb mar apr may jun jul aug sep oct nov dec";
   private static final String DAYS = "sun mon tue wed thu fri sat";
@@ -29,7 +29,7 @@ final class CrontabClock {
           "@midnight", "0 0 * * *",
           "@hourly", "0 * * * *");
 
-  /// How far ahead is looked: a 29th of February comes within eight years.
+  /// How far ahead to search. February 29 occurs at least every eight years.
   private static final int DAYS_AHEAD = 9 * 366;
 
   private final BitSet minutes;
@@ -51,38 +51,38 @@ final class CrontabClock {
     eitherDay = !fields[2].startsWith("*") && !fields[4].startsWith("*");
   }
 
-  /// The five fields of a macro; others as they are.
+  /// Expands a macro to five fields, and returns any other expression unchanged.
   static String expanded(String expression) {
     return MACROS.getOrDefault(expression.toLowerCase(Locale.ROOT), expression);
   }
 
-  /// Null for what isn't plain cron, such as a value that is drawn.
+  /// Parses an expression. Returns null if it uses an extension, such as a random value.
   ///
-  /// @throws CliException when cron couldn't read it either
+  /// @throws CliException if cron would reject it too
   static @Nullable CrontabClock of(String expression) {
     String[] fields = expanded(expression.strip()).split("\\s+");
-    boolean drawn = !expression.matches("[-0-9A-Za-z*/,@\\s]+");
+    boolean random = !expression.matches("[-0-9A-Za-z*/,@\\s]+");
     boolean last = expression.matches(".*(?<![A-Za-z])[LW](?![A-Za-z]).*");
-    if (fields.length != 5 || drawn || last) {
+    if (fields.length != 5 || random || last) {
       return null;
     }
     return new CrontabClock(fields);
   }
 
-  private static BitSet set(String field, int least, int most, String names) {
+  private static BitSet set(String field, int min, int max, String names) {
     BitSet set = new BitSet();
     for (String part : field.split(",", -1)) {
       String[] stepped = part.split("/", 2);
       int step = stepped.length == 1 ? 1 : number(stepped[1], "");
-      int from = least;
-      int to = most;
+      int from = min;
+      int to = max;
       if (!stepped[0].equals("*")) {
         String[] ends = stepped[0].split("-", 2);
         from = number(ends[0], names);
-        to = ends.length == 2 ? number(ends[1], names) : stepped.length == 1 ? from : most;
+        to = ends.length == 2 ? number(ends[1], names) : stepped.length == 1 ? from : max;
       }
-      if (from < least || to > most || from > to || step < 1) {
-        throw CliException.badData("\"" + field + "\" is no field of cron");
+      if (from < min || to > max || from > to || step < 1) {
+        throw CliException.badData("\"" + field + "\" is not a valid cron field");
       }
       for (int i = from; i <= to; i += step) {
         set.set(i);
@@ -97,12 +97,12 @@ final class CrontabClock {
     }
     int at = text.length() == 3 ? names.indexOf(text.toLowerCase(Locale.ROOT)) : -1;
     if (at < 0) {
-      throw CliException.badData("\"" + text + "\" is no value of cron");
+      throw CliException.badData("\"" + text + "\" is not a valid cron value");
     }
     return at / 4 + (names.equals(MONTHS) ? 1 : 0);
   }
 
-  /// The next runs behind `after`.
+  /// Returns the next scheduled times after `after`.
   List<ZonedDateTime> next(Instant after, ZoneId zone, int count) {
     List<ZonedDateTime> next = new ArrayList<>();
     LocalDate day = after.atZone(zone).toLocalDate();

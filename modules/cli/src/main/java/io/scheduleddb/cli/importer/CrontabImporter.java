@@ -13,12 +13,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Reads a crontab, as cronie and Debian's cron do.
+/// Imports a crontab, interpreting it as cronie and Debian's cron do.
 final class CrontabImporter {
   private static final Pattern VARIABLE =
       Pattern.compile("\\s*(?:\"([^\"]+)\"|'([^']+)'|([A-Za-z_]\\w*))\\s*=\\s*(.*?)\\s*");
 
-  /// A macro, or five fields; a minus sign before them only spares a line in a log.
+  /// A macro or five fields. A leading minus sign only suppresses cron's log line.
   private static final String TIMES = "-?(@\\w+|(?:\\S+\\s+){4}\\S+)";
 
   private static final Pattern ENTRY = Pattern.compile("\\s*" + TIMES + "\\s+(\\S.*)");
@@ -31,8 +31,8 @@ final class CrontabImporter {
   private final ImportResult result = new ImportResult();
   private final Map<String, String> variables = new LinkedHashMap<>();
 
-  /// @param system whether a user stands before each command
-  /// @param zone that of the machine on which cron runs
+  /// @param system whether entries have a user column
+  /// @param zone the time zone of the machine that runs cron
   CrontabImporter(boolean system, String zone, CommandTarget target) {
     this.system = system;
     this.zone = zone;
@@ -50,7 +50,7 @@ final class CrontabImporter {
     if (!text.isEmpty() && !text.endsWith("\n")) {
       result
           .notes()
-          .add("line " + lines.size() + ": cron passes over a last line without a line break");
+          .add("line " + lines.size() + ": cron ignores a last line that has no line break");
     }
     return result;
   }
@@ -64,14 +64,14 @@ final class CrontabImporter {
     }
     Matcher entry = (system ? SYSTEM_ENTRY : ENTRY).matcher(line);
     if (!entry.matches()) {
-      result.leaveOut(origin, "it is no entry of a crontab");
+      result.skip(origin, "it is not a valid crontab entry");
       return;
     }
     String user = system ? entry.group(2) : "";
     try {
       add(entry.group(1), user, entry.group(system ? 3 : 2), origin);
     } catch (CliException e) {
-      result.leaveOut(origin, e.text());
+      result.skip(origin, e.text());
     }
   }
 
@@ -91,51 +91,51 @@ final class CrontabImporter {
               origin
                   + ": no mail is sent to "
                   + value
-                  + "; scheduled-db failures list shows what failed, with its output");
+                  + "; scheduled-db failures list shows failures with their output");
     }
     variables.put(name, value);
   }
 
   private void add(String times, String user, String command, String origin) {
     if (times.startsWith("@") && CrontabClock.expanded(times).equals(times)) {
-      result.leaveOut(
+      result.skip(
           origin,
           times.toLowerCase(Locale.ROOT).equals("@reboot")
-              ? "@reboot has no time; a service of the system is started with it"
-              : times + " isn't known");
+              ? "@reboot is not a schedule; use a system service instead"
+              : "unknown macro " + times);
       return;
     }
-    String zoned = variables.getOrDefault("CRON_TZ", zone);
+    String timeZone = variables.getOrDefault("CRON_TZ", zone);
     List<String> notes = new ArrayList<>();
     StringBuilder input = new StringBuilder();
-    String said = split(command, input);
-    List<String> words = input.isEmpty() ? ShellWords.of(said) : null;
+    String shellCommand = split(command, input);
+    List<String> words = input.isEmpty() ? ShellWords.of(shellCommand) : null;
     HttpCommand call = words == null ? null : HttpCommand.of(words);
     if (call == null && target.url() == null) {
-      result.leaveOut(origin, CommandTarget.MISSING);
+      result.skip(origin, CommandTarget.MISSING);
       return;
     }
-    String id = result.id(call == null ? name(said) : call.name());
+    String id = result.id(call == null ? name(shellCommand) : call.name());
     if (call == null) {
-      result.run(id, said, input.toString(), environment());
+      result.run(id, shellCommand, input.toString(), environment());
       if (!user.isEmpty()) {
-        notes.add("it ran as " + user + ", and now as the user of run-commands");
+        notes.add("it ran as " + user + ", but will run as the user who starts run-commands");
       }
     } else {
       notes.addAll(call.notes());
     }
-    JsonObject job = job(id, times, zoned, call == null ? target.fields(id) : call.fields());
-    result.add(new ImportedJob(origin, job, times, zoned, notes));
+    JsonObject job = job(id, times, timeZone, call == null ? target.fields(id) : call.fields());
+    result.add(new ImportedJob(origin, job, times, timeZone, notes));
   }
 
-  private JsonObject job(String id, String times, String zoned, JsonObject call) {
+  private JsonObject job(String id, String times, String timeZone, JsonObject call) {
     JsonObjectBuilder job =
         JsonDocuments.JSON
             .createObjectBuilder()
             .add("id", id)
             .add("cron_expression", times.replaceAll("\\s+", " "))
-            .add("time_zone", zoned)
-            // Cron doesn't ask whether the last run has ended.
+            .add("time_zone", timeZone)
+            // Cron doesn't wait for the previous run to finish.
             .add("overlap_policy", "allow");
     String delay = variables.get("RANDOM_DELAY");
     if (delay != null && delay.matches("[1-9]\\d{0,3}")) {
@@ -145,32 +145,32 @@ final class CrontabImporter {
     return job.build();
   }
 
-  /// The first percent sign ends the command: what follows is its input, with a line break for each
-  /// further one. With a backslash before it, it is a percent sign.
+  /// Splits a command at its first percent sign. The rest is standard input, in which further
+  /// percent signs are line breaks. `\%` is a literal percent sign.
   private static String split(String command, StringBuilder input) {
-    StringBuilder said = new StringBuilder();
-    StringBuilder now = said;
+    StringBuilder shellCommand = new StringBuilder();
+    StringBuilder current = shellCommand;
     for (int i = 0; i < command.length(); i++) {
       char each = command.charAt(i);
       boolean escaped = each == '\\' && i + 1 < command.length() && command.charAt(i + 1) == '%';
       if (escaped) {
-        now.append('%');
+        current.append('%');
         i++;
       } else if (each != '%') {
-        now.append(each);
-      } else if (now == said) {
-        now = input;
+        current.append(each);
+      } else if (current == shellCommand) {
+        current = input;
       } else {
-        now.append('\n');
+        current.append('\n');
       }
     }
-    if (now == input) {
+    if (current == input) {
       input.append('\n');
     }
-    return said.toString().strip();
+    return shellCommand.toString().strip();
   }
 
-  /// What of the variables concerns the command.
+  /// Returns the variables for the command's environment, without those that configure cron.
   private Map<String, String> environment() {
     Map<String, String> environment = new LinkedHashMap<>(variables);
     List.of("MAILTO", "MAILFROM", "CRON_TZ", "RANDOM_DELAY", "CONTENT_TYPE")
@@ -178,7 +178,7 @@ final class CrontabImporter {
     return environment;
   }
 
-  /// The program that the command runs, without its folder and its ending.
+  /// Returns the name of the program that a command runs, without directory or extension.
   private static String name(String command) {
     @Nullable String program = null;
     for (String word : command.split("[\\s;|&()]+")) {

@@ -14,73 +14,74 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Reads jobs of Dkron, as its `GET /v1/jobs` answers them. Those of its executor `http` become
-/// calls, and those of `shell` commands.
+/// Imports Dkron jobs from the response to `GET /v1/jobs`. Jobs with the `http` executor become
+/// calls, and jobs with the `shell` executor become commands.
 final class DkronImporter {
   private final String zone;
   private final CommandTarget target;
   private final ImportResult result = new ImportResult();
 
-  /// @param zone that of Dkron's servers
+  /// @param zone the time zone of the Dkron servers
   DkronImporter(String zone, CommandTarget target) {
     this.zone = zone;
     this.target = target;
   }
 
   ImportResult read(List<JsonValue> documents) {
-    result.carryOver(documents, job -> "job " + JsonFields.text(job, "name"), this::add);
+    result.importEach(documents, job -> "job " + JsonFields.text(job, "name"), this::add);
     return result;
   }
 
   private void add(JsonObject job, String origin) {
-    if (JsonFields.truth(job, "disabled")) {
+    if (JsonFields.isTrue(job, "disabled")) {
       throw CliException.badData("it is disabled");
     }
     if (!JsonFields.text(job, "parent_job").isEmpty()) {
       throw CliException.badData(
-          "it runs after " + JsonFields.text(job, "parent_job") + ", and not at a time");
+          "it runs after " + JsonFields.text(job, "parent_job") + " instead of on a schedule");
     }
-    String said = JsonFields.text(job, "timezone");
-    String zoned = said.isEmpty() ? zone : said;
+    String given = JsonFields.text(job, "timezone");
+    String timeZone = given.isEmpty() ? zone : given;
     String times = JsonFields.text(job, "schedule").strip();
-    JsonObjectBuilder schedule = schedule(times, zoned);
+    JsonObjectBuilder schedule = schedule(times, timeZone);
     List<String> notes = new ArrayList<>();
     if (times.contains("~")) {
-      notes.add("~ draws another value here than there, where it follows from the name");
+      notes.add(
+          "~ resolves to a different value than in Dkron, which derives it from the job name");
     }
     String id = result.id(JsonFields.text(job, "name"));
-    JsonObjectBuilder made = JsonDocuments.JSON.createObjectBuilder().add("id", id);
-    JsonDocuments.add(made, "name", JsonFields.text(job, "displayname"));
-    schedule.build().forEach(made::add);
+    JsonObjectBuilder imported = JsonDocuments.JSON.createObjectBuilder().add("id", id);
+    JsonDocuments.add(imported, "name", JsonFields.text(job, "displayname"));
+    schedule.build().forEach(imported::add);
     boolean forbidden = JsonFields.text(job, "concurrency").equals("forbid");
-    made.add("overlap_policy", forbidden ? "skip" : "allow");
-    JsonDocuments.add(made, "start_date", JsonFields.text(job, "starts_at"));
-    JsonDocuments.add(made, "last_date", JsonFields.text(job, "expires_at"));
+    imported.add("overlap_policy", forbidden ? "skip" : "allow");
+    JsonDocuments.add(imported, "start_date", JsonFields.text(job, "starts_at"));
+    JsonDocuments.add(imported, "last_date", JsonFields.text(job, "expires_at"));
     if (job.containsKey("retries")) {
       long attempts = 1 + JsonFields.number(job, "retries");
-      made.add("retry", JsonDocuments.JSON.createObjectBuilder().add("max_attempts", attempts));
+      imported.add("retry", JsonDocuments.JSON.createObjectBuilder().add("max_attempts", attempts));
     }
-    call(job, id).forEach(made::add);
-    result.add(new ImportedJob(origin, made.build(), times, zoned, notes));
+    call(job, id).forEach(imported::add);
+    result.add(new ImportedJob(origin, imported.build(), times, timeZone, notes));
   }
 
-  private static JsonObjectBuilder schedule(String times, String zoned) {
+  private static JsonObjectBuilder schedule(String times, String timeZone) {
     JsonObjectBuilder schedule = JsonDocuments.JSON.createObjectBuilder();
     String[] words = times.split("\\s+", 2);
     String rest = words.length > 1 ? words[1] : "";
     switch (words[0].toLowerCase(Locale.ROOT)) {
       case "@every" -> schedule.add("interval", rest);
       case "@at" -> schedule.add("timestamp", rest);
-      case "@manually" -> throw CliException.badData("it runs only when somebody asks for it");
-      case "@after" -> throw CliException.badData("@after isn't known here");
-      case "@minutely" -> schedule.add("cron_expression", "* * * * *").add("time_zone", zoned);
-      default -> cron(times, schedule).add("time_zone", zoned);
+      case "@manually" -> throw CliException.badData("it runs only when triggered manually");
+      case "@after" -> throw CliException.badData("@after is not supported");
+      case "@minutely" -> schedule.add("cron_expression", "* * * * *").add("time_zone", timeZone);
+      default -> cron(times, schedule).add("time_zone", timeZone);
     }
     return schedule;
   }
 
-  /// Dkron's six fields begin with the second. Days match either day field when both are
-  /// restricted, as with five fields, and not as in the dialect `spring`.
+  /// Converts a cron expression. Dkron's six fields start with seconds. If both day fields are
+  /// restricted, a day matches either one, as in five-field cron but unlike the `spring` dialect.
   private static JsonObjectBuilder cron(String times, JsonObjectBuilder schedule) {
     String[] fields = times.split("\\s+");
     if (fields.length != 6) {
@@ -91,7 +92,7 @@ final class DkronImporter {
     }
     boolean both = !fields[3].matches("[*?].*") && !fields[5].matches("[*?].*");
     if (both || times.contains("~")) {
-      throw CliException.badData("\"" + times + "\" can't be said here");
+      throw CliException.badData("\"" + times + "\" has no equivalent schedule");
     }
     return schedule.add("cron_expression", times).add("cron_dialect", "spring");
   }
@@ -103,7 +104,7 @@ final class DkronImporter {
       return http(config);
     }
     if (!executor.equals("shell")) {
-      throw CliException.badData("its executor is " + executor);
+      throw CliException.badData("its executor \"" + executor + "\" is not supported");
     }
     if (target.url() == null) {
       throw CliException.badData(CommandTarget.MISSING);
@@ -126,13 +127,13 @@ final class DkronImporter {
     String method = JsonFields.text(config, "method");
     call.add("webhook_method", method.isEmpty() ? "GET" : method.toUpperCase(Locale.ROOT));
     JsonObjectBuilder headers = JsonDocuments.JSON.createObjectBuilder();
-    String said = JsonFields.text(config, "headers");
-    JsonValue list = said.isEmpty() ? null : JsonDocuments.read(said, "its headers");
+    String given = JsonFields.text(config, "headers");
+    JsonValue list = given.isEmpty() ? null : JsonDocuments.read(given, "its headers");
     headers(list, headers);
     String body = JsonFields.text(config, "body");
     if (!body.isEmpty()) {
       call.add("webhook_body", "raw").add("payload", body);
-      if (!said.toLowerCase(Locale.ROOT).contains("content-type")) {
+      if (!given.toLowerCase(Locale.ROOT).contains("content-type")) {
         headers.add("Content-Type", "text/plain");
       }
     }
@@ -145,7 +146,7 @@ final class DkronImporter {
     return call.build();
   }
 
-  /// `["Name: value"]`, as text within the JSON.
+  /// Adds the headers in a list of the form `["Name: value"]`, which Dkron stores as a JSON string.
   private static void headers(@Nullable JsonValue list, JsonObjectBuilder headers) {
     if (list instanceof JsonArray lines) {
       for (JsonValue line : lines) {

@@ -13,8 +13,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Reads schedules of Amazon EventBridge Scheduler, as `aws scheduler get-schedule` prints them.
-/// They have no URL but an ARN: some of these can be started by a command of the AWS CLI.
+/// Imports Amazon EventBridge Scheduler schedules from the output of `aws scheduler get-schedule`.
+/// Their targets are ARNs rather than URLs, so the supported targets become AWS CLI commands.
 final class EventBridgeImporter {
   private static final Pattern EXPRESSION = Pattern.compile("(cron|rate|at)\\((.*)\\)");
 
@@ -28,7 +28,7 @@ final class EventBridgeImporter {
   }
 
   ImportResult read(List<JsonValue> documents) {
-    result.carryOver(
+    result.importEach(
         documents, schedule -> "schedule " + JsonFields.text(schedule, "Name"), this::add);
     return result;
   }
@@ -37,8 +37,8 @@ final class EventBridgeImporter {
     if (JsonFields.text(schedule, "State").equals("DISABLED")) {
       throw CliException.badData("it is disabled");
     }
-    String said = JsonFields.text(schedule, "ScheduleExpressionTimezone");
-    String zone = said.isEmpty() ? "UTC" : said;
+    String given = JsonFields.text(schedule, "ScheduleExpressionTimezone");
+    String zone = given.isEmpty() ? "UTC" : given;
     String times = JsonFields.text(schedule, "ScheduleExpression");
     JsonObject when = when(times, zone);
     String command = command(JsonFields.object(schedule, "Target"));
@@ -56,7 +56,7 @@ final class EventBridgeImporter {
     JsonDocuments.add(job, "start_date", JsonFields.text(schedule, "StartDate"));
     JsonDocuments.add(job, "last_date", JsonFields.text(schedule, "EndDate"));
     if (when.containsKey("interval") && !schedule.containsKey("StartDate")) {
-      notes.add("its rate counts from now on, and not from when the schedule was made");
+      notes.add("its interval counts from now, not from when the schedule was created");
     }
     long window =
         JsonFields.number(
@@ -73,12 +73,12 @@ final class EventBridgeImporter {
     Matcher parts = EXPRESSION.matcher(times.strip());
     JsonObjectBuilder when = JsonDocuments.JSON.createObjectBuilder();
     if (!parts.matches()) {
-      throw CliException.badData("\"" + times + "\" is no expression of EventBridge");
+      throw CliException.badData("\"" + times + "\" is not a valid EventBridge expression");
     }
     String inner = parts.group(2).strip();
     switch (parts.group(1)) {
       case "cron" ->
-          // Quartz has the same fields behind one for the second.
+          // Quartz has the same fields, preceded by seconds.
           when.add("cron_expression", "0 " + inner)
               .add("cron_dialect", "quartz")
               .add("time_zone", zone);
@@ -86,9 +86,9 @@ final class EventBridgeImporter {
       default -> {
         Matcher rate = RATE.matcher(inner);
         if (!rate.matches()) {
-          throw CliException.badData("\"" + times + "\" is no rate");
+          throw CliException.badData("\"" + times + "\" is not a valid rate expression");
         }
-        // A day of 24 hours, whatever the clocks do.
+        // A day is 24 hours, regardless of daylight saving time.
         long hours = rate.group(2).equals("day") ? 24 : 1;
         String unit = rate.group(2).equals("minute") ? "m" : "h";
         when.add("interval", Long.parseLong(rate.group(1)) * hours + unit);
@@ -109,7 +109,8 @@ final class EventBridgeImporter {
     }
   }
 
-  /// The command that does the same; it finds the input of the schedule on its standard input.
+  /// Returns the AWS CLI command that invokes a target. It reads the schedule's input from standard
+  /// input.
   private static String command(JsonObject called) {
     String arn = JsonFields.text(called, "Arn");
     String[] parts = arn.split(":", 6);
@@ -132,7 +133,7 @@ final class EventBridgeImporter {
         };
     if (command == null || !arn.matches("[\\w:./-]+")) {
       throw CliException.badData(
-          "its target " + arn + " can't be started by a command that is known here");
+          "its target " + arn + " is not a supported Lambda, Step Functions, SNS or SQS ARN");
     }
     return command;
   }

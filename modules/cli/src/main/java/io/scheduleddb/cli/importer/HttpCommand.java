@@ -18,11 +18,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Reads calls of `curl` and `wget`: a job can make them itself. An option that isn't known here
-/// may matter, and so the command stays a command.
+/// Converts a `curl` or `wget` command to an HTTP call that a job can make itself. A command with
+/// an unknown option is not converted, because the option may matter.
 final class HttpCommand {
-  /// Options that change nothing for a call whose answer nobody reads.
-  private static final Set<String> PLAIN =
+  /// Options that have no effect on a call whose response is discarded.
+  private static final Set<String> IGNORED =
       Set.of(
           "--fail",
           "--silent",
@@ -90,7 +90,7 @@ final class HttpCommand {
 
   private HttpCommand() {}
 
-  /// Null when the command is another one, or does more than a job can.
+  /// Parses a command. Returns null if it is not `curl` or `wget`, or does more than a job can.
   static @Nullable HttpCommand of(List<String> words) {
     String program = words.getFirst().replaceFirst(".*/", "");
     if (!program.equals("curl") && !program.equals("wget")) {
@@ -108,7 +108,7 @@ final class HttpCommand {
     return command;
   }
 
-  /// A job takes no name and password in its URL: they become a header, as those of `--user` do.
+  /// Moves credentials from the URL, where jobs don't allow them, to a header, as for `--user`.
   private void moveCredentials(String address) {
     Matcher parts = CREDENTIALS.matcher(address);
     if (parts.matches()) {
@@ -146,13 +146,13 @@ final class HttpCommand {
     int equals = word.indexOf('=');
     String name = equals < 0 ? word : word.substring(0, equals);
     if (!VALUED.contains(name)) {
-      return equals < 0 && take(name, "");
+      return equals < 0 && applyOption(name, "");
     }
     String value = equals < 0 ? words.pollFirst() : word.substring(equals + 1);
-    return value != null && take(name, value);
+    return value != null && applyOption(name, value);
   }
 
-  /// `-fsS`, `-m10`, `-m 10`, `-qO-`.
+  /// Parses short options, such as `-fsS`, `-m10`, `-m 10` and `-qO-`.
   private boolean readShort(String word, Deque<String> words, Map<Character, String> letters) {
     for (int i = 0; i < word.length(); i++) {
       String name = letters.get(word.charAt(i));
@@ -161,18 +161,18 @@ final class HttpCommand {
       }
       if (VALUED.contains(name)) {
         String value = i + 1 < word.length() ? word.substring(i + 1) : words.pollFirst();
-        return value != null && take(name, value);
+        return value != null && applyOption(name, value);
       }
-      if (!take(name, "")) {
+      if (!applyOption(name, "")) {
         return false;
       }
     }
     return true;
   }
 
-  private boolean take(String name, String value) {
+  private boolean applyOption(String name, String value) {
     switch (name) {
-      case "--location" -> notes.add("redirects aren't followed: the URL must be the last one");
+      case "--location" -> notes.add("redirects are not followed; use the final URL");
       case "--head", "--spider" -> method = "HEAD";
       case "--max-time", "--timeout" -> timeout = value + "s";
       case "--connect-timeout" -> {}
@@ -199,7 +199,7 @@ final class HttpCommand {
         return value.equals("/dev/null") || value.equals("-");
       }
       default -> {
-        return PLAIN.contains(name);
+        return IGNORED.contains(name);
       }
     }
     return attempts == null || attempts > 0;
@@ -209,19 +209,19 @@ final class HttpCommand {
     return value.matches("\\d{1,2}") ? Integer.parseInt(value) + more : 0;
   }
 
-  /// What isn't as it was.
+  /// Returns notes on how the job behaves differently from the command.
   List<String> notes() {
     return notes;
   }
 
-  /// A name for the job: what the URL ends with.
+  /// Returns a name for the job, based on the last segment of the URL.
   String name() {
     String address = String.valueOf(url).replaceFirst("^\\w+://", "").replaceFirst("[?#].*", "");
     String last = address.replaceFirst("/+$", "").replaceFirst(".*/", "");
     return last.replaceFirst("[.](php|html?|aspx?|jsp|cgi|pl|py)$", "");
   }
 
-  /// The fields of a job that makes the call.
+  /// Returns the fields of a job that makes this call.
   JsonObject fields() {
     JsonObjectBuilder job = JsonDocuments.JSON.createObjectBuilder();
     job.add("webhook_url", String.valueOf(url));

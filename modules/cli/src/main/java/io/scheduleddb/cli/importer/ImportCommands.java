@@ -20,19 +20,19 @@ import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 
-/// `import crontab` and the like. They change nothing: what they print is for `apply`.
+/// The `import` commands. They change nothing on the server; their output is input for `apply`.
 public final class ImportCommands {
   private ImportCommands() {}
 
   public static CommandSpec command() {
     return CommandBuilder.group(
         "import",
-        "Make jobs from the schedules of other programs.",
+        "Convert the schedules of other schedulers to jobs.",
         List.of(
             common(
-                    CommandBuilder.named("crontab", "Print the jobs that a crontab comes to.")
-                        .arguments("FILE", "a crontab; - is standard input", 1, 1)
-                        .flag("--system", "a user stands before each command, as in /etc/crontab"))
+                    CommandBuilder.named("crontab", "Convert a crontab to jobs and print them.")
+                        .arguments("FILE", "crontab file (- for standard input)", 1, 1)
+                        .flag("--system", "entries have a user column, as in /etc/crontab"))
                 .examples(
                     "crontab -l | scheduled-db import crontab - > jobs.yaml",
                     "scheduled-db apply -f jobs.yaml")
@@ -45,14 +45,14 @@ public final class ImportCommands {
                         new CronJobImporter(zone(invocation), target(invocation))
                             .read(documents(invocation)),
                         invocation)),
-            documents("dkron", "jobs of Dkron")
+            documents("dkron", "Dkron jobs")
                 .examples("curl -s dkron:8080/v1/jobs | scheduled-db import dkron - > jobs.yaml")
                 .asks(invocation ->
                     show(
                         new DkronImporter(zone(invocation), target(invocation))
                             .read(documents(invocation)),
                         invocation)),
-            documents("eventbridge", "schedules of EventBridge Scheduler")
+            documents("eventbridge", "EventBridge Scheduler schedules")
                 .examples(
                     "aws scheduler get-schedule --name report | scheduled-db import eventbridge -"
                         + " \\\n--receiver http://10.0.0.7:9100 --commands commands.yaml > jobs.yaml")
@@ -60,21 +60,31 @@ public final class ImportCommands {
                     show(
                         new EventBridgeImporter(target(invocation)).read(documents(invocation)),
                         invocation)),
-            CommandBuilder.named("quartz", "Print the jobs that triggers of Quartz come to.")
-                .arguments("FILE", "rows of its tables, as JSON; - is standard input", 1, 1)
-                .option("--url", "URL", "what is called in place of a class; {job}: its name")
-                .option("--zone", "ZONE", "where times hold that name no zone; default: here")
-                .option("-o, --output", "FORMAT", "yaml (default) or json")
+            CommandBuilder.named("quartz", "Convert Quartz triggers to jobs and print them.")
+                .arguments(
+                    "FILE",
+                    "JSON file with the rows of the trigger tables (- for standard input)",
+                    1,
+                    1)
+                .option(
+                    "--url",
+                    "URL",
+                    "URL to call instead of the job class, with {job} for the job name; required")
+                .option(
+                    "--zone",
+                    "ZONE",
+                    "time zone for schedules that specify none (default: your time zone)")
+                .option("-o, --output", "FORMAT", "output format: yaml or json (default: yaml)")
                 .examples(
                     "scheduled-db import quartz triggers.json"
                         + " --url http://billing:8080/jobs/{job} > jobs.yaml")
                 .asks(ImportCommands::quartz)));
   }
 
-  private static CommandBuilder documents(String name, String things) {
+  private static CommandBuilder documents(String name, String source) {
     return common(
-        CommandBuilder.named(name, "Print the jobs that " + things + " come to.")
-            .arguments("FILE", "YAML or JSON; - is standard input", 1, 1));
+        CommandBuilder.named(name, "Convert " + source + " to jobs and print them.")
+            .arguments("FILE", "YAML or JSON file (- for standard input)", 1, 1));
   }
 
   private static List<JsonValue> documents(Invocation invocation) {
@@ -83,11 +93,18 @@ public final class ImportCommands {
 
   private static CommandBuilder common(CommandBuilder command) {
     return command
-        .option("--zone", "ZONE", "where times hold that name no zone; default: here")
-        .option("--receiver", "URL", "where scheduled-db run-commands listens")
-        .option("--signing-secret", "NAME", "secret that signs calls to it; default: run-commands")
-        .option("--commands", "FILE", "write the commands that it is to run to this new file")
-        .option("-o, --output", "FORMAT", "yaml (default) or json");
+        .option(
+            "--zone", "ZONE", "time zone for schedules that specify none (default: your time zone)")
+        .option(
+            "--receiver",
+            "URL",
+            "URL of the scheduled-db run-commands receiver, for shell commands")
+        .option(
+            "--signing-secret",
+            "NAME",
+            "secret that signs calls to the receiver (default: run-commands)")
+        .option("--commands", "FILE", "write the receiver's commands to this new file")
+        .option("-o, --output", "FORMAT", "output format: yaml or json (default: yaml)");
   }
 
   private static String zone(Invocation invocation) {
@@ -112,7 +129,7 @@ public final class ImportCommands {
     String url = invocation.option("--url");
     if (url == null) {
       throw CliException.usage(
-          "--url says what is called in place of a class, such as http://billing:8080/jobs/{job}");
+          "missing --url: specify the URL to call, such as http://billing:8080/jobs/{job}");
     }
     return show(new QuartzImporter(zone(invocation), url).read(documents(invocation)), invocation);
   }
@@ -123,7 +140,7 @@ public final class ImportCommands {
     writeCommands(result, invocation);
     RunComparison comparison = new RunComparison(invocation.server(), terminal);
     if (!result.jobs().isEmpty()) {
-      terminal.say("Next runs, as they were and as they will be:");
+      terminal.say("Next scheduled times, before and after the import:");
     }
     result.jobs().forEach(comparison::show);
     result.notes().forEach(terminal::say);
@@ -140,7 +157,8 @@ public final class ImportCommands {
       return;
     }
     if (file == null) {
-      throw CliException.usage("--commands says where the commands go that --receiver is to run");
+      throw CliException.usage(
+          "missing --commands: specify a file for the commands that the receiver will run");
     }
     JsonObjectBuilder commands = JsonDocuments.JSON.createObjectBuilder();
     result.commands().forEach(commands::add);
@@ -148,12 +166,12 @@ public final class ImportCommands {
     try {
       Path path = Path.of(file);
       if (Files.exists(path)) {
-        throw CliException.usage(file + " is there already");
+        throw CliException.usage(file + " already exists");
       }
-      // The environment of a command may have passwords.
+      // A command's environment may contain passwords.
       PrivateFile.write(path, YamlDocuments.write(YamlDocuments.plain(document.build())));
     } catch (IOException e) {
-      throw CliException.usage(file + " can't be written: " + e.getMessage());
+      throw CliException.usage("cannot write " + file + ": " + e.getMessage());
     }
   }
 }

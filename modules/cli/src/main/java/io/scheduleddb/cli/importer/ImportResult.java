@@ -15,9 +15,9 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
-/// What came of a file of another program.
+/// The jobs, commands and notes that result from an import.
 final class ImportResult {
-  private static final int LONGEST_ID = 100;
+  private static final int MAX_ID_LENGTH = 100;
 
   private final List<ImportedJob> jobs = new ArrayList<>();
   private final Map<String, JsonObject> commands = new LinkedHashMap<>();
@@ -28,21 +28,21 @@ final class ImportResult {
     return jobs;
   }
 
-  /// What `run-commands` is to run, by the id of the job.
+  /// Returns the commands for `run-commands`, by job ID.
   Map<String, JsonObject> commands() {
     return commands;
   }
 
-  /// What couldn't be carried over, and why.
+  /// Returns notes on entries and settings that could not be imported.
   List<String> notes() {
     return notes;
   }
 
-  /// An id that is like `wanted`, and nobody else's.
+  /// Reserves and returns a valid, unique ID based on `wanted`.
   String id(String wanted) {
     String clean = wanted.replaceAll("[^A-Za-z0-9._~-]+", "-").replaceAll("^-+|-+$", "");
     clean = clean.isEmpty() ? "job" : clean;
-    clean = clean.substring(0, Math.min(clean.length(), LONGEST_ID));
+    clean = clean.substring(0, Math.min(clean.length(), MAX_ID_LENGTH));
     String id = clean;
     for (int i = 2; !ids.add(id); i++) {
       id = clean + "-" + i;
@@ -54,14 +54,14 @@ final class ImportResult {
     jobs.add(job);
   }
 
-  /// Has a command run for a job.
+  /// Adds the command that a job runs.
   ///
-  /// @param input what it reads from standard input; empty for nothing
+  /// @param input the command's standard input; may be empty
   void run(String id, String command, String input, Map<String, String> environment) {
     run(id, command, input, environment, "");
   }
 
-  /// The same in a directory; empty: in that of the receiver.
+  /// Adds a command with a working directory. If that is empty, the receiver's is used.
   void run(
       String id, String command, String input, Map<String, String> environment, String directory) {
     JsonObjectBuilder entry = JsonDocuments.JSON.createObjectBuilder().add("run", command);
@@ -75,10 +75,10 @@ final class ImportResult {
     commands.put(id, entry.build());
   }
 
-  /// Has `add` carry over each object of some documents. What it refuses is left out.
+  /// Passes each object in the documents to `add`, and skips with a note those that it rejects.
   ///
-  /// @param origin how an object is called
-  void carryOver(
+  /// @param origin returns an object's name for messages
+  void importEach(
       List<JsonValue> documents,
       Function<JsonObject, String> origin,
       BiConsumer<JsonObject, String> add) {
@@ -89,14 +89,14 @@ final class ImportResult {
           try {
             add.accept(object, name);
           } catch (CliException e) {
-            leaveOut(name, e.text());
+            skip(name, e.text());
           }
         }
       }
     }
   }
 
-  void leaveOut(String origin, String why) {
-    notes.add(origin + " is left out: " + why);
+  void skip(String origin, String reason) {
+    notes.add(origin + " skipped: " + reason);
   }
 }

@@ -3,13 +3,13 @@ package io.scheduleddb.cli.importer;
 import jakarta.json.JsonObject;
 import java.util.List;
 
-/// A job that was made from an entry of another program.
+/// A job that was converted from an entry of another scheduler.
 ///
-/// @param origin where the entry stands, such as `line 4`
-/// @param job its fields, as `apply` takes them
-/// @param expression the entry's own schedule, in five fields
-/// @param zone where that holds
-/// @param notes what isn't as it was
+/// @param origin the entry's location, such as `line 4`
+/// @param job the job's fields, in the format that `apply` accepts
+/// @param expression the entry's original schedule
+/// @param zone the time zone of that schedule
+/// @param notes how the job behaves differently from the entry
 record ImportedJob(
     String origin, JsonObject job, String expression, String zone, List<String> notes) {
   ImportedJob {

@@ -14,22 +14,22 @@ import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
 
-/// Reads triggers of Quartz: rows of its tables as JSON, in any case of letters. What they run is a
-/// Java class, and so the application has to offer a URL in its place.
+/// Imports Quartz triggers from table rows in JSON, with case-insensitive column names. Quartz runs
+/// Java classes, so the application must expose a URL for each job instead.
 final class QuartzImporter {
   static final String QUERY =
       "SELECT * FROM QRTZ_TRIGGERS t LEFT JOIN QRTZ_CRON_TRIGGERS c USING (SCHED_NAME,"
           + " TRIGGER_NAME, TRIGGER_GROUP) LEFT JOIN QRTZ_SIMPLE_TRIGGERS s USING (SCHED_NAME,"
           + " TRIGGER_NAME, TRIGGER_GROUP)";
 
-  private static final String STANDARD_GROUP = "DEFAULT";
+  private static final String DEFAULT_GROUP = "DEFAULT";
 
   private final String zone;
   private final String url;
   private final ImportResult result = new ImportResult();
 
-  /// @param zone that of the application
-  /// @param url with `{job}` where the name of a job goes
+  /// @param zone the application's time zone
+  /// @param url the URL to call, with `{job}` as a placeholder for the job name
   QuartzImporter(String zone, String url) {
     this.zone = zone;
     this.url = url;
@@ -41,7 +41,7 @@ final class QuartzImporter {
             .flatMap(document -> DocumentFile.items(document).stream())
             .map(row -> row instanceof JsonObject object ? lowered(object) : row)
             .toList();
-    result.carryOver(
+    result.importEach(
         triggers, each -> "trigger " + JsonFields.text(each, "trigger_name"), this::add);
     return result;
   }
@@ -59,34 +59,35 @@ final class QuartzImporter {
     if (List.of("PAUSED", "PAUSED_BLOCKED", "COMPLETE", "ERROR").contains(state)) {
       throw CliException.badData("its state is " + state);
     }
-    String said = JsonFields.text(trigger, "time_zone_id");
-    String zoned = said.isEmpty() ? zone : said;
+    String given = JsonFields.text(trigger, "time_zone_id");
+    String timeZone = given.isEmpty() ? zone : given;
     String times = JsonFields.text(trigger, "cron_expression");
     JsonObjectBuilder when = JsonDocuments.JSON.createObjectBuilder();
     if (!times.isEmpty()) {
-      when.add("cron_expression", times).add("cron_dialect", "quartz").add("time_zone", zoned);
+      when.add("cron_expression", times).add("cron_dialect", "quartz").add("time_zone", timeZone);
       JsonDocuments.add(when, "start_date", time(trigger, "start_time"));
     } else if (trigger.containsKey("repeat_interval")
         && trigger.get("repeat_interval").getValueType() != JsonValue.ValueType.NULL) {
       simple(trigger, when);
     } else {
       throw CliException.badData(
-          "it has neither a cron_expression nor a repeat_interval; this gives the rows: " + QUERY);
+          "it has neither a cron_expression nor a repeat_interval; export the rows with: " + QUERY);
     }
     String group = JsonFields.text(trigger, "trigger_group");
     String name = JsonFields.text(trigger, "trigger_name");
     String id =
-        result.id(group.isEmpty() || group.equals(STANDARD_GROUP) ? name : group + "." + name);
+        result.id(group.isEmpty() || group.equals(DEFAULT_GROUP) ? name : group + "." + name);
     JsonObjectBuilder job = JsonDocuments.JSON.createObjectBuilder().add("id", id);
     when.build().forEach(job::add);
     JsonDocuments.add(job, "last_date", time(trigger, "end_time"));
     String called = URLEncoder.encode(JsonFields.text(trigger, "job_name"), StandardCharsets.UTF_8);
     job.add("overlap_policy", "allow")
         .add("webhook_url", url.replace("{job}", called.replace("+", "%20")));
-    result.add(new ImportedJob(origin, job.build(), times, zoned, List.of()));
+    result.add(new ImportedJob(origin, job.build(), times, timeZone, List.of()));
   }
 
-  /// A simple trigger runs at its start, and so many times after that; -1: for ever.
+  /// Converts a simple trigger, which fires at its start time and then `repeat_count` more times,
+  /// or forever if that is -1.
   private static void simple(JsonObject trigger, JsonObjectBuilder when) {
     long repeats = JsonFields.number(trigger, "repeat_count");
     if (repeats == 0) {
@@ -106,7 +107,7 @@ final class QuartzImporter {
     }
   }
 
-  /// From milliseconds; empty for none, which is 0 there.
+  /// Converts epoch milliseconds to a timestamp. Returns an empty string for 0, which means unset.
   private static String time(JsonObject trigger, String field) {
     long millis = JsonFields.number(trigger, field);
     return millis <= 0 ? "" : Instant.ofEpochMilli(millis).toString();

@@ -19,7 +19,8 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// Shows the next runs of imported jobs, by the program that they come from and by the server.
+/// Prints the next scheduled times of imported jobs, according to both the original scheduler and
+/// the server.
 final class RunComparison {
   private static final int SHOWN = 3;
   private static final DateTimeFormatter TIME =
@@ -27,7 +28,7 @@ final class RunComparison {
 
   private final ServerConnection server;
   private final Terminal terminal;
-  private @Nullable String missing;
+  private @Nullable String connectionError;
 
   RunComparison(ServerConnection server, Terminal terminal) {
     this.server = server;
@@ -49,9 +50,9 @@ final class RunComparison {
         terminal.say("    %-27s %s%s".formatted(text(before, i), now, mark));
       }
     } catch (DateTimeException e) {
-      terminal.say("    there is no time zone " + job.zone());
+      terminal.say("    unknown time zone " + job.zone());
     } catch (RefusedException e) {
-      terminal.say("    the server refuses it: " + e.detail());
+      terminal.say("    rejected by the server: " + e.detail());
     }
     job.notes().forEach(note -> terminal.say("    " + note));
   }
@@ -60,25 +61,25 @@ final class RunComparison {
     return index < times.size() ? TIME.format(times.get(index)) : "-";
   }
 
-  /// Empty when there is no server to ask.
+  /// Returns the next times according to the server, or an empty list if it is unreachable.
   private List<ZonedDateTime> after(JsonObject job, ZoneId zone) {
-    if (missing != null) {
+    if (connectionError != null) {
       return List.of();
     }
     try {
-      JsonObject asked = JsonDocuments.without(job, List.of("signing_secret"));
-      JsonObject answer =
-          server.send("POST", RequestUrl.of("jobs").with("dry_run", true), asked).body();
+      JsonObject request = JsonDocuments.without(job, List.of("signing_secret"));
+      JsonObject response =
+          server.send("POST", RequestUrl.of("jobs").with("dry_run", true), request).body();
       List<ZonedDateTime> next = new ArrayList<>();
-      if (answer.get("next") instanceof JsonArray times) {
+      if (response.get("next") instanceof JsonArray times) {
         times.stream()
             .limit(SHOWN)
             .forEach(each -> next.add(Instant.parse(JsonFields.text(each)).atZone(zone)));
       }
       return next;
     } catch (CliException e) {
-      missing = e.text();
-      terminal.say("Only the times of the other program are shown, since there is " + missing);
+      connectionError = e.text();
+      terminal.say("Showing only the original scheduler's times: " + connectionError);
       return List.of();
     }
   }

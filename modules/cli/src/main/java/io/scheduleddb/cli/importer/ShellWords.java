@@ -4,22 +4,22 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Takes a simple shell command apart.
+/// Splits a simple shell command into words.
 final class ShellWords {
-  /// What a shell does more with than to pass it on.
+  /// Characters that have a special meaning to the shell.
   private static final String SPECIAL = "$`\\;|&<>()*?[]{}~#!\n";
 
   private static final String OUTPUT_DROPPED = "(\\s*(&>|[12]?>)\\s*/dev/null|\\s*2>\\s*&1)+\\s*$";
 
   private ShellWords() {}
 
-  /// The words of a command; null when a shell would do more than to run one program with them.
-  /// That its output is dropped doesn't matter.
+  /// Returns the words of a command, or null if the shell would do more than run one program with
+  /// them. Redirections that discard the output are ignored.
   static @Nullable List<String> of(String command) {
     String text = command.replaceFirst(OUTPUT_DROPPED, "");
     List<String> words = new ArrayList<>();
     StringBuilder word = new StringBuilder();
-    boolean begun = false;
+    boolean inWord = false;
     char quote = 0;
     for (int i = 0; i < text.length(); i++) {
       char each = text.charAt(i);
@@ -34,29 +34,29 @@ final class ShellWords {
         word.append(each);
       } else if (each == '\'' || each == '"') {
         quote = each;
-        begun = true;
+        inWord = true;
       } else if (Character.isWhitespace(each)) {
-        if (begun) {
+        if (inWord) {
           words.add(word.toString());
           word.setLength(0);
-          begun = false;
+          inWord = false;
         }
-      } else if (SPECIAL.indexOf(each) >= 0 && !isInUrl(each, word)) {
+      } else if (SPECIAL.indexOf(each) >= 0 && !isLiteral(each, word)) {
         return null;
       } else {
         word.append(each);
-        begun = true;
+        inWord = true;
       }
     }
-    if (begun) {
+    if (inWord) {
       words.add(word.toString());
     }
     return quote == 0 && !words.isEmpty() ? words : null;
   }
 
-  /// `?` and `*` stand for files, and there is none whose name begins like a URL. So does `~`, and
-  /// only at the beginning of a word.
-  private static boolean isInUrl(char each, CharSequence word) {
+  /// Returns whether a special character is literal here. Glob characters are literal in a URL,
+  /// which matches no file. `~` is special only at the start of a word.
+  private static boolean isLiteral(char each, CharSequence word) {
     boolean url = word.toString().matches("https?://.*");
     return (url && "?*~#[]!".indexOf(each) >= 0) || (each == '~' && !word.isEmpty());
   }

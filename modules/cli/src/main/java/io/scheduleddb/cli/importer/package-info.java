@@ -1,2 +1,2 @@
-/// Makes jobs from the schedules of other programs.
+/// Converts the schedules of other schedulers to jobs.
 package io.scheduleddb.cli.importer;

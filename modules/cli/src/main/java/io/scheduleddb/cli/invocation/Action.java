@@ -1,8 +1,8 @@
 package io.scheduleddb.cli.invocation;
 
-/// What a command does.
+/// The implementation of a command.
 @FunctionalInterface
 public interface Action {
-  /// Returns the exit code.
+  /// Runs the command and returns its exit code.
   int run(Invocation invocation);
 }

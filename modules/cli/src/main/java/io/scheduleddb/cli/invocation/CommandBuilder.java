@@ -9,7 +9,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
-/// Defines a command: its words, its options, and what it does.
+/// Builds a command from its name, arguments, options and action.
 public final class CommandBuilder {
   private final String name;
   private final String description;
@@ -17,41 +17,41 @@ public final class CommandBuilder {
   private final List<String> footer = new ArrayList<>();
   private @Nullable PositionalParamSpec arguments;
   private @Nullable String alias;
-  private int least;
-  private int most;
+  private int minArguments;
+  private int maxArguments;
 
   private CommandBuilder(String name, String description) {
     this.name = name;
     this.description = description;
   }
 
-  /// A command of this name.
+  /// Starts building a command.
   public static CommandBuilder named(String name, String description) {
     return new CommandBuilder(name, description);
   }
 
-  /// A word that only has commands below it.
+  /// Returns a command that only groups subcommands.
   public static CommandSpec group(String name, String description, List<CommandSpec> commands) {
     return below(new CommandBuilder(name, description).build(CommandSpec.create()), commands);
   }
 
-  /// A command with others below it.
+  /// Adds subcommands to a command and returns it.
   public static CommandSpec below(CommandSpec group, List<CommandSpec> commands) {
     group.usageMessage().commandListHeading("%nCommands:%n").synopsisSubcommandLabel("COMMAND");
     commands.forEach(each -> group.addSubcommand(each.name(), each));
     return group;
   }
 
-  /// Another name of the command.
+  /// Sets an alternative name for the command.
   public CommandBuilder alias(String other) {
     alias = other;
     return this;
   }
 
-  /// What the command is about: words without an option.
-  public CommandBuilder arguments(String label, String meaning, int atLeast, int atMost) {
-    least = atLeast;
-    most = atMost;
+  /// Declares the positional arguments.
+  public CommandBuilder arguments(String label, String help, int atLeast, int atMost) {
+    minArguments = atLeast;
+    maxArguments = atMost;
     arguments =
         PositionalParamSpec.builder()
             .index("0..*")
@@ -60,33 +60,33 @@ public final class CommandBuilder {
             .auxiliaryTypes(String.class)
             .paramLabel(atLeast == 0 ? "[" + label + "]" : label)
             .hideParamSyntax(true)
-            .description(literal(meaning))
+            .description(literal(help))
             .build();
     return this;
   }
 
-  /// An option with a value.
-  public CommandBuilder option(String names, String label, String meaning) {
-    return add(option(names, meaning).type(String.class).paramLabel(label));
+  /// Adds an option that takes a value.
+  public CommandBuilder option(String names, String label, String help) {
+    return add(option(names, help).type(String.class).paramLabel(label));
   }
 
-  /// An option with a value that may be there several times.
-  public CommandBuilder options(String names, String label, String meaning) {
+  /// Adds a repeatable option that takes a value.
+  public CommandBuilder options(String names, String label, String help) {
     return add(
-        option(names, meaning)
+        option(names, help)
             .type(List.class)
             .auxiliaryTypes(String.class)
             .arity("1")
             .paramLabel(label));
   }
 
-  /// An option without a value.
-  public CommandBuilder flag(String names, String meaning) {
-    return add(option(names, meaning).type(boolean.class).arity("0"));
+  /// Adds an option that takes no value.
+  public CommandBuilder flag(String names, String help) {
+    return add(option(names, help).type(boolean.class).arity("0"));
   }
 
-  private static OptionSpec.Builder option(String names, String meaning) {
-    return OptionSpec.builder(names.split(", ")).description(literal(meaning));
+  private static OptionSpec.Builder option(String names, String help) {
+    return OptionSpec.builder(names.split(", ")).description(literal(help));
   }
 
   private CommandBuilder add(OptionSpec.Builder option) {
@@ -94,22 +94,23 @@ public final class CommandBuilder {
     return this;
   }
 
-  /// Percent signs are formats there.
+  /// Escapes percent signs, which picocli treats as format specifiers.
   private static String literal(String text) {
     return text.replace("%", "%%");
   }
 
-  /// The option for the format of the results.
+  /// Adds `--output`, with all formats.
   public CommandBuilder printing() {
-    return option("-o, --output", "FORMAT", OutputFormat.ALL);
+    return option(
+        "-o, --output", "FORMAT", "output format: " + OutputFormat.ALL + " (default: table)");
   }
 
-  /// The option for a list of all namespaces.
+  /// Adds `--all-namespaces`.
   public CommandBuilder ofAllNamespaces() {
-    return flag("-A, " + Invocation.ALL_NAMESPACES, "those of all namespaces");
+    return flag("-A, " + Invocation.ALL_NAMESPACES, "include all namespaces");
   }
 
-  /// Examples below the options.
+  /// Adds examples, which the help shows below the options.
   public CommandBuilder examples(String... lines) {
     footer.add("");
     footer.add(lines.length == 1 ? "Example:" : "Examples:");
@@ -119,20 +120,27 @@ public final class CommandBuilder {
     return this;
   }
 
-  /// The command, which asks a server. What such commands have in common is shown once, in the help
-  /// of all commands.
+  /// Builds a command that contacts a server. The connection options are hidden, because the
+  /// top-level help describes them once for all commands.
   public CommandSpec asks(Action action) {
-    add(option("-s, --server", "the server").type(String.class).hidden(true));
-    add(option("--context", "a server of the context file").type(String.class).hidden(true));
-    add(option("--key-file", "file with the API key").type(String.class).hidden(true));
-    add(option("--ca-file", "file with authorities").type(String.class).hidden(true));
+    hiddenOption("-s, --server", "URL", "server URL (default: http://localhost:8080)");
+    hiddenOption("--context", "NAME", "saved context to use (default: the current context)");
+    hiddenOption("--key-file", "FILE", "file that contains the API key");
+    hiddenOption(
+        "--ca-file",
+        "FILE",
+        "PEM file with the CA certificates to trust (default: those of the JDK)");
     boolean taken = options.stream().anyMatch(each -> List.of(each.names()).contains("-n"));
     String names = (taken ? "" : "-n, ") + Invocation.NAMESPACE;
-    add(option(names, "the namespace").type(String.class).hidden(true));
+    hiddenOption(names, "NAME", "namespace to use (default: the context's namespace, or default)");
     return runs(action);
   }
 
-  /// The command, which needs no server.
+  private void hiddenOption(String names, String label, String help) {
+    add(option(names, help).type(String.class).paramLabel(label).hidden(true));
+  }
+
+  /// Builds a command without the connection options.
   public CommandSpec runs(Action action) {
     return build(
         CommandSpec.wrapWithoutInspection(
@@ -144,11 +152,12 @@ public final class CommandBuilder {
   }
 
   private void check(List<String> given) {
-    if (given.size() < least && arguments != null) {
-      throw CliException.usage("expected: " + arguments.paramLabel() + "; --help says more");
+    if (given.size() < minArguments && arguments != null) {
+      throw CliException.usage(
+          "missing argument: expected " + arguments.paramLabel() + "; see --help");
     }
-    if (given.size() > most) {
-      throw CliException.usage("\"" + given.get(most) + "\" is not expected here");
+    if (given.size() > maxArguments) {
+      throw CliException.usage("unexpected argument \"" + given.get(maxArguments) + "\"");
     }
   }
 

@@ -17,12 +17,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ParseResult;
 
-/// One call of a command: what was said on the command line, and what it works with.
+/// One invocation of a command: its parsed arguments, terminal and server connection.
 public final class Invocation implements AutoCloseable {
-  /// The option that names a namespace.
+  /// The option that selects a namespace.
   public static final String NAMESPACE = "--namespace";
 
-  /// The option that asks for all of them.
+  /// The option that selects all namespaces.
   public static final String ALL_NAMESPACES = "--all-namespaces";
 
   private final ParseResult parsed;
@@ -39,14 +39,14 @@ public final class Invocation implements AutoCloseable {
     return terminal;
   }
 
-  /// The words without an option.
+  /// Returns the positional arguments.
   public List<String> arguments() {
     return parsed.matchedPositionals().isEmpty()
         ? List.of()
         : parsed.matchedPositionalValue(0, List.of());
   }
 
-  /// The value of an option; null when it isn't there.
+  /// Returns an option's value, or null if the option is absent.
   public @Nullable String option(String name) {
     return parsed.matchedOptionValue(name, null);
   }
@@ -56,7 +56,7 @@ public final class Invocation implements AutoCloseable {
     return value == null ? otherwise : value;
   }
 
-  /// The values of an option that may be there several times.
+  /// Returns the values of a repeatable option.
   public List<String> options(String name) {
     return parsed.matchedOptionValue(name, List.of());
   }
@@ -65,14 +65,14 @@ public final class Invocation implements AutoCloseable {
     return parsed.hasMatchedOption(name);
   }
 
-  /// A number of an option.
+  /// Returns an option's value as a positive integer, or `otherwise` if the option is absent.
   public long number(String name, long otherwise) {
     String value = option(name);
     if (value == null) {
       return otherwise;
     }
     if (!value.matches("[1-9]\\d{0,9}")) {
-      throw CliException.usage(name + ": \"" + value + "\" must be a whole number from 1 on");
+      throw CliException.usage(name + ": \"" + value + "\" must be a positive integer");
     }
     return Long.parseLong(value);
   }
@@ -81,32 +81,33 @@ public final class Invocation implements AutoCloseable {
     return OutputFormat.of(option("--output"));
   }
 
-  /// Shows a list in the format that was asked for.
+  /// Returns a printer for a list in the requested format.
   public ResultPrinter printer(Listing listing) {
-    if (!isAboutAll()) {
+    if (!isAllNamespaces()) {
       return new ResultPrinter(format(), terminal.out(), listing);
     }
     if (format() == OutputFormat.NAME) {
-      throw CliException.usage("-o name tells no namespace; with -A, take -o jsonl");
+      throw CliException.usage("-o name omits the namespace; use -o jsonl with -A");
     }
     TableColumn namespace = TableColumn.of("NAMESPACE", Namespaces::of);
     return new ResultPrinter(format(), terminal.out(), listing.startingWith(namespace));
   }
 
-  /// Shows a list of the server.
+  /// Fetches a list from the server and prints it.
   ///
-  /// @param most how much of it is wanted
-  /// @param none what is said when there is nothing in it
-  public int list(Listing listing, RequestUrl url, long most, String none) {
+  /// @param limit the maximum number of items
+  /// @param emptyMessage the message for an empty list
+  public int list(Listing listing, RequestUrl url, long limit, String emptyMessage) {
     try (ResultPrinter printer = printer(listing)) {
-      if (server().forEach(url, listing.name(), most, printer::add) == 0 && !none.isEmpty()) {
-        terminal.say(none);
+      if (server().forEach(url, listing.name(), limit, printer::add) == 0
+          && !emptyMessage.isEmpty()) {
+        terminal.say(emptyMessage);
       }
     }
     return 0;
   }
 
-  /// Where the server is that is asked, and which namespace is meant.
+  /// Returns the server address, credentials and namespace for this command.
   public ServerSettings settings() {
     if (settings == null) {
       settings = readSettings();
@@ -115,10 +116,10 @@ public final class Invocation implements AutoCloseable {
   }
 
   private ServerSettings readSettings() {
-    if (isAboutAll() && has(NAMESPACE)) {
-      throw CliException.usage("-n names one namespace, and -A means all; give one of them");
+    if (isAllNamespaces() && has(NAMESPACE)) {
+      throw CliException.usage("-n and -A cannot be used together");
     }
-    ServerSettings said =
+    ServerSettings chosen =
         ServerSettings.of(
             new ServerSettings.Flags(
                 option("--server"),
@@ -127,32 +128,32 @@ public final class Invocation implements AutoCloseable {
                 option("--context"),
                 option(NAMESPACE)),
             terminal);
-    return isAboutAll() ? said.ofAll() : said;
+    return isAllNamespaces() ? chosen.ofAll() : chosen;
   }
 
-  /// Whether a list of all namespaces is wanted.
-  private boolean isAboutAll() {
+  private boolean isAllNamespaces() {
     return has(ALL_NAMESPACES);
   }
 
-  /// The server that is asked: with the API key, or else as the user who has signed in there.
+  /// Returns the server connection. It authenticates with the API key if there is one, and
+  /// otherwise as the signed-in user.
   public ServerConnection server() {
     if (server == null) {
-      ServerSettings asked = settings();
+      ServerSettings target = settings();
       server =
-          asked.key() == null
-              ? new ServerConnection(asked, new RefreshingCredentials(asked, terminal))
-              : new ServerConnection(asked);
+          target.key() == null
+              ? new ServerConnection(target, new RefreshingCredentials(target, terminal))
+              : new ServerConnection(target);
     }
     return server;
   }
 
-  /// Refuses what a file has of another namespace, unless the command line says where it goes.
-  public void checkNamespace(JsonObject thing, String title) {
-    String own = JsonFields.text(thing, "namespace");
+  /// Rejects a resource that names another namespace, unless `--namespace` sets its destination.
+  public void checkNamespace(JsonObject resource, String title) {
+    String own = JsonFields.text(resource, "namespace");
     if (!own.isEmpty() && !has(NAMESPACE) && !own.equals(settings().namespace())) {
       throw CliException.badData(
-          "%s is of the namespace \"%s\". Add -n %s, or the namespace that it is to go to"
+          "%s belongs to namespace \"%s\". Add -n %s, or use -n to choose another destination"
               .formatted(title, own, own));
     }
   }

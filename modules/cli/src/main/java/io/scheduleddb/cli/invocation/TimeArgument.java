@@ -14,66 +14,68 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import org.jspecify.annotations.Nullable;
 
-/// Times on the command line. Those with an offset are left to the server, which reads many forms.
+/// Resolves times on the command line. Times with an offset are passed to the server, which accepts
+/// many formats.
 public final class TimeArgument {
   private static final DateTimeFormatter LOCAL =
       DateTimeFormatter.ofPattern("uuuu-MM-dd['T'][' ']HH:mm[:ss]");
 
   private TimeArgument() {}
 
-  /// A time of a job: without an offset it is in the job's time zone.
-  public static String ofJob(String said, String id, Invocation invocation) {
-    if (said.equals("now")) {
+  /// Resolves a time for a job. Without an offset, it is in the job's time zone.
+  public static String ofJob(String text, String id, Invocation invocation) {
+    if (text.equals("now")) {
       return invocation.terminal().now().toString();
     }
-    LocalDateTime local = local(said);
+    LocalDateTime local = local(text);
     if (local == null) {
-      return said;
+      return text;
     }
     String zone =
         JsonFields.text(invocation.server().get(RequestUrl.of("jobs", id)).body(), "time_zone");
     try {
-      ZoneId place = zone.isEmpty() ? invocation.terminal().zone() : ZoneId.of(zone);
-      return local.atZone(place).toInstant().toString();
+      ZoneId zoneId = zone.isEmpty() ? invocation.terminal().zone() : ZoneId.of(zone);
+      return local.atZone(zoneId).toInstant().toString();
     } catch (DateTimeException e) {
       throw CliException.usage(
-          "this program doesn't know the time zone " + zone + ": say the time with its offset");
+          "this CLI doesn't know the time zone " + zone + "; specify the time with an offset");
     }
   }
 
-  /// A time, or how long ago it was: `2h`, `7d`. Without an offset it is in the user's time zone.
-  public static String past(String said, Invocation invocation) {
-    Duration ago = DurationParser.parse(said);
-    if (ago != null && !said.matches("\\d+")) {
+  /// Resolves a time, or a duration before now such as `2h`. Without an offset, a time is in the
+  /// user's time zone.
+  public static String past(String text, Invocation invocation) {
+    Duration ago = DurationParser.parse(text);
+    if (ago != null && !text.matches("\\d+")) {
       return invocation.terminal().now().minus(ago).toString();
     }
-    return inZoneOfUser(said, invocation);
+    return inZoneOfUser(text, invocation);
   }
 
-  /// A time, or how long it is till then.
-  public static String coming(String said, Invocation invocation) {
-    Duration in = DurationParser.parse(said);
-    if (in != null && !said.matches("\\d+")) {
+  /// Resolves a time, or a duration from now.
+  public static String future(String text, Invocation invocation) {
+    Duration in = DurationParser.parse(text);
+    if (in != null && !text.matches("\\d+")) {
       return invocation.terminal().now().plus(in).toString();
     }
-    return inZoneOfUser(said, invocation);
+    return inZoneOfUser(text, invocation);
   }
 
-  /// A time; without an offset it is in the user's time zone.
-  public static String inZoneOfUser(String said, Invocation invocation) {
-    LocalDateTime local = local(said);
+  /// Resolves a time. Without an offset, it is in the user's time zone.
+  public static String inZoneOfUser(String text, Invocation invocation) {
+    LocalDateTime local = local(text);
     if (local == null) {
-      return said;
+      return text;
     }
     Instant at = local.atZone(invocation.terminal().zone()).toInstant();
     return at.toString();
   }
 
-  private static @Nullable LocalDateTime local(String said) {
+  private static @Nullable LocalDateTime local(String text) {
     try {
-      return said.length() == 10
-          ? LocalDate.parse(said).atStartOfDay()
-          : LocalDateTime.parse(said, LOCAL);
+      return text.length() == 10
+          ? LocalDate.parse(text).atStartOfDay()
+          : LocalDateTime.parse(text, LOCAL);
     } catch (DateTimeParseException e) {
       return null;
     }

@@ -1,2 +1,2 @@
-/// What commands are made of, and what they are given when they are called.
+/// Defines commands, and gives them access to their arguments and the server.
 package io.scheduleddb.cli.invocation;

@@ -6,52 +6,55 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
-/// Jobs that are still to be sent. There are as many in one request as a server takes, or as a
-/// namespace with a limited rate is likely to take.
+/// The jobs that remain to be sent. A batch has the server's maximum size, or shrinks to what a
+/// rate-limited namespace is likely to accept.
 final class BatchQueue {
-  private static final int MOST = 10_000;
-  private static final int LEAST = 10;
+  private static final int MAX_BATCH_SIZE = 10_000;
+  private static final int MIN_BATCH_SIZE = 10;
 
-  /// Batches in a row of which nothing was taken. Then the limit isn't one of the rate, or jobs
-  /// come so slowly that nobody wants to wait.
-  private static final int IN_VAIN = 10;
+  /// The number of consecutive, fully rejected batches after which sending stops. By then, either
+  /// the limit is not a rate limit or the rate is too low to wait for.
+  private static final int MAX_REJECTED_BATCHES = 10;
 
-  private final Deque<Item> left = new ArrayDeque<>();
-  private int size = MOST;
-  private int inVain;
+  private final Deque<Item> remaining = new ArrayDeque<>();
+  private int size = MAX_BATCH_SIZE;
+  private int rejectedBatches;
 
-  /// @param number of the job in the file, from 1 on
+  /// @param number the job's position in the file, starting at 1
   record Item(int number, JsonObject job) {}
 
   BatchQueue(List<JsonObject> jobs) {
-    jobs.forEach(job -> left.add(new Item(left.size() + 1, job)));
+    jobs.forEach(job -> remaining.add(new Item(remaining.size() + 1, job)));
   }
 
   boolean isEmpty() {
-    return left.isEmpty();
+    return remaining.isEmpty();
   }
 
   int count() {
-    return left.size();
+    return remaining.size();
   }
 
   List<Item> next() {
     List<Item> batch = new ArrayList<>();
-    while (batch.size() < size && !left.isEmpty()) {
-      batch.add(left.remove());
+    while (batch.size() < size && !remaining.isEmpty()) {
+      batch.add(remaining.remove());
     }
     return batch;
   }
 
-  /// Takes back the jobs of a batch that came too early.
+  /// Requeues the jobs that were throttled, and adjusts the batch size.
   ///
-  /// @param sent how many the batch had
-  /// @return whether to go on
-  boolean putBack(List<Item> early, int sent) {
-    early.reversed().forEach(left::addFirst);
-    int taken = sent - early.size();
-    size = early.isEmpty() ? Math.min(MOST, 2 * size) : Math.clamp(2L * taken, LEAST, MOST);
-    inVain = taken == 0 ? inVain + 1 : 0;
-    return inVain < IN_VAIN;
+  /// @param sent the size of the batch
+  /// @return whether to continue
+  boolean putBack(List<Item> throttled, int sent) {
+    throttled.reversed().forEach(remaining::addFirst);
+    int accepted = sent - throttled.size();
+    size =
+        throttled.isEmpty()
+            ? Math.min(MAX_BATCH_SIZE, 2 * size)
+            : Math.clamp(2L * accepted, MIN_BATCH_SIZE, MAX_BATCH_SIZE);
+    rejectedBatches = accepted == 0 ? rejectedBatches + 1 : 0;
+    return rejectedBatches < MAX_REJECTED_BATCHES;
   }
 }

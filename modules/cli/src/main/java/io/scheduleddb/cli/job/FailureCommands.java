@@ -12,36 +12,36 @@ import jakarta.json.JsonObject;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 
-/// `failures list` and `redeliver`: what failed for good, over all jobs.
+/// `failures list` and `redeliver`, for the failed executions of all jobs.
 public final class FailureCommands {
   private FailureCommands() {}
 
   public static List<CommandSpec> all() {
     return List.of(
-        filtered(CommandBuilder.named("list", "List runs that failed, the newest first."))
-            .option("--limit", "N", "so many at most; default: 100")
+        filtered(CommandBuilder.named("list", "List failed executions, newest first."))
+            .option("--limit", "N", "maximum number of results (default: 100)")
             .ofAllNamespaces()
             .printing()
             .examples("scheduled-db failures list -l customer=42 --since 7d")
             .asks(FailureCommands::list),
-        filtered(CommandBuilder.named("redeliver", "Make the calls of runs that failed again."))
-            .flag("--all", "all that failed")
+        filtered(CommandBuilder.named("redeliver", "Redeliver failed executions."))
+            .flag("--all", "redeliver all failed executions; required without a filter")
             .flag("--dry-run", "show how many executions would be redelivered")
-            .option("--reason", "TEXT", "why; it is kept")
+            .option("--reason", "TEXT", "reason to record")
             .examples("scheduled-db failures redeliver -l customer=42 --since 7d")
             .asks(FailureCommands::redeliver));
   }
 
   private static CommandBuilder filtered(CommandBuilder command) {
     return command
-        .options("-l, --selector", "KEY=VALUE", "of jobs with this label")
-        .option("--job", "ID", "of this job")
-        .option("--since", "TIME", "a time, or how long ago, such as 24h")
+        .options("-l, --selector", "KEY=VALUE", "filter by job label; repeat to require several")
+        .option("--job", "ID", "filter by job ID")
+        .option("--since", "TIME", "start time, or a duration before now such as 24h")
         .option(
             "--status",
             "OUTCOME",
-            "other outcomes than failed,timeout: cancelled, skipped,"
-                + " missed, unknown, completed");
+            "comma-separated outcomes: failed, timeout, cancelled, skipped, missed, unknown,"
+                + " completed (default: failed,timeout)");
   }
 
   private static RequestUrl url(Invocation invocation, String... segments) {
@@ -66,7 +66,9 @@ public final class FailureCommands {
         List.of("--selector", "--job", "--since", "--status").stream().anyMatch(invocation::has);
     if (chosen == invocation.has("--all")) {
       throw CliException.usage(
-          chosen ? "--all goes with no filter" : "say which, such as --job ID, or --all");
+          chosen
+              ? "--all cannot be combined with a filter"
+              : "specify a filter such as --job ID, or --all");
     }
     var body = JsonDocuments.JSON.createObjectBuilder();
     if (invocation.option("--reason") != null) {
@@ -82,10 +84,10 @@ public final class FailureCommands {
           url(invocation, "executions", "redeliver")
               .with("dry_run", dryRun ? true : null)
               .with("cursor", cursor.isEmpty() ? null : cursor);
-      JsonObject answer = invocation.server().send("POST", url, reason).body();
-      taken += JsonFields.number(answer, "taken");
-      left += JsonFields.number(answer, "left");
-      cursor = JsonFields.text(answer, "next_cursor");
+      JsonObject response = invocation.server().send("POST", url, reason).body();
+      taken += JsonFields.number(response, "taken");
+      left += JsonFields.number(response, "left");
+      cursor = JsonFields.text(response, "next_cursor");
     } while (!cursor.isEmpty());
     String summary =
         dryRun

@@ -18,12 +18,13 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/// `jobs create` with several jobs, at the pace that their namespace allows.
+/// Creates several jobs for `jobs create`, at the rate that their namespace allows.
 final class JobBatches {
-  /// Tries of a batch of which a part is uncertain: a new leader is there within two seconds.
-  private static final int TRIES = 4;
+  /// The maximum number of attempts for a batch with uncertain results. A failover takes up to two
+  /// seconds.
+  private static final int MAX_ATTEMPTS = 4;
 
-  private static final long PAUSE_NANOS = 1_000_000_000;
+  private static final long RETRY_DELAY_NANOS = 1_000_000_000;
   private static final int LIMITED = 429;
   private static final int UNAVAILABLE = 503;
   private static final Listing RESULTS = new Listing("results", "id", List.of());
@@ -36,7 +37,7 @@ final class JobBatches {
     this.invocation = invocation;
   }
 
-  /// Creates the jobs, and tells which were refused.
+  /// Creates the jobs and reports those that were rejected.
   static int create(List<JsonObject> jobs, Invocation invocation) {
     JobBatches batches = new JobBatches(invocation);
     Terminal terminal = invocation.terminal();
@@ -52,7 +53,7 @@ final class JobBatches {
           .println(CountText.of(jobs.size() - batches.existing - batches.refused, "job") + done);
     }
     if (batches.existing > 0) {
-      terminal.say(CountText.of(batches.existing, "job") + " there already");
+      terminal.say(CountText.of(batches.existing, "job") + " already existed");
     }
     if (batches.refused > 0) {
       terminal.say(CountText.of(batches.refused, "job") + " refused");
@@ -60,32 +61,32 @@ final class JobBatches {
     return batches.refused > 0 ? CliException.REFUSED : 0;
   }
 
-  /// @param taken gets what the server says of each job that it took
-  private void send(List<JsonObject> jobs, Consumer<JsonObject> taken) {
+  /// @param accepted receives the result of each accepted job
+  private void send(List<JsonObject> jobs, Consumer<JsonObject> accepted) {
     BatchQueue queue = new BatchQueue(jobs);
-    boolean told = false;
+    boolean reported = false;
     while (!queue.isEmpty()) {
       List<BatchQueue.Item> batch = queue.next();
-      List<BatchQueue.Item> early = new ArrayList<>();
-      String limit = send(batch, taken, early);
-      boolean goesOn = queue.putBack(early, batch.size());
-      if (early.isEmpty()) {
+      List<BatchQueue.Item> throttled = new ArrayList<>();
+      String limit = send(batch, accepted, throttled);
+      boolean canContinue = queue.putBack(throttled, batch.size());
+      if (throttled.isEmpty()) {
         continue;
       }
-      if (!goesOn || limit.startsWith("max_bytes") || isFull()) {
+      if (!canContinue || limit.startsWith("max_bytes") || isFull()) {
         refused += queue.count();
         invocation.terminal().say(limit);
         return;
       }
-      if (!told) {
-        told = true;
-        invocation.terminal().say(limit + ". The others follow as it allows");
+      if (!reported) {
+        reported = true;
+        invocation.terminal().say(limit + ". Sending the remaining jobs at the allowed rate");
       }
-      LockSupport.parkNanos(PAUSE_NANOS);
+      LockSupport.parkNanos(RETRY_DELAY_NANOS);
     }
   }
 
-  /// Whether the namespace has as many jobs as it may have: that doesn't change by waiting.
+  /// Returns whether the namespace has reached `max_jobs`, in which case waiting won't help.
   private boolean isFull() {
     RequestUrl url = RequestUrl.of("namespaces", invocation.settings().namespace());
     JsonObject namespace = invocation.server().get(url).body();
@@ -93,54 +94,54 @@ final class JobBatches {
         && JsonFields.number(namespace, "jobs") >= JsonFields.number(namespace, "max_jobs");
   }
 
-  /// @param early gets the jobs that the namespace doesn't take yet
-  /// @return why that is; empty when there are none
+  /// @param throttled receives the jobs that a namespace quota rejected
+  /// @return the reason for those rejections, or an empty string if there were none
   private String send(
-      List<BatchQueue.Item> batch, Consumer<JsonObject> taken, List<BatchQueue.Item> early) {
-    JsonObject answer = send(batch.stream().map(BatchQueue.Item::job).toList());
-    List<JsonObject> results = JsonFields.objects(answer, "results");
+      List<BatchQueue.Item> batch, Consumer<JsonObject> accepted, List<BatchQueue.Item> throttled) {
+    JsonObject response = send(batch.stream().map(BatchQueue.Item::job).toList());
+    List<JsonObject> results = JsonFields.objects(response, "results");
     String limit = "";
     for (int i = 0; i < results.size(); i++) {
       JsonObject problem = JsonFields.object(results.get(i), "problem");
       if (JsonFields.number(results.get(i), "status") == LIMITED) {
-        early.add(batch.get(i));
+        throttled.add(batch.get(i));
         limit = detail(problem);
       } else if (results.get(i).containsKey("problem")) {
         refused++;
-        tell(batch.get(i), problem);
+        reportRejection(batch.get(i), problem);
       } else {
-        taken.accept(results.get(i));
+        accepted.accept(results.get(i));
       }
     }
     return limit;
   }
 
-  /// The same key each time: what is stored already isn't stored again.
+  /// Sends a batch. Retries reuse the idempotency key, so no job is created twice.
   private JsonObject send(List<JsonObject> batch) {
     ServerConnection server = invocation.server();
     var body = JsonDocuments.JSON.createArrayBuilder(batch).build();
     String key = UUID.randomUUID().toString();
     RequestUrl url =
         RequestUrl.of("jobs", "batch").with("dry_run", invocation.has("--dry-run") ? true : null);
-    for (int tries = 1; ; tries++) {
-      JsonObject answer = server.send("POST", url, body, "Idempotency-Key", key).body();
-      if (tries == 1) {
-        // Later on, those that the first try has created are among them.
-        existing += JsonFields.number(answer, "existing");
+    for (int attempt = 1; ; attempt++) {
+      JsonObject response = server.send("POST", url, body, "Idempotency-Key", key).body();
+      if (attempt == 1) {
+        // On a retry, "existing" would include the jobs that the first attempt created.
+        existing += JsonFields.number(response, "existing");
       }
-      if (tries == TRIES || !isUncertain(answer)) {
-        return answer;
+      if (attempt == MAX_ATTEMPTS || !isUncertain(response)) {
+        return response;
       }
-      LockSupport.parkNanos(PAUSE_NANOS);
+      LockSupport.parkNanos(RETRY_DELAY_NANOS);
     }
   }
 
-  private static boolean isUncertain(JsonObject answer) {
-    return JsonFields.objects(answer, "results").stream()
+  private static boolean isUncertain(JsonObject response) {
+    return JsonFields.objects(response, "results").stream()
         .anyMatch(result -> JsonFields.number(result, "status") == UNAVAILABLE);
   }
 
-  private void tell(BatchQueue.Item item, JsonObject problem) {
+  private void reportRejection(BatchQueue.Item item, JsonObject problem) {
     String id = JsonFields.text(item.job(), "id");
     invocation
         .terminal()
@@ -157,7 +158,7 @@ final class JobBatches {
         : detail;
   }
 
-  /// The pointer without the index in the batch, which says nothing to the user.
+  /// Returns the error's JSON pointer without the batch index, which means nothing to the user.
   private static String field(JsonObject error) {
     String field = JsonFields.text(error, "pointer").replaceFirst("^/\\d+", "");
     return field.isEmpty() ? "" : field + " ";

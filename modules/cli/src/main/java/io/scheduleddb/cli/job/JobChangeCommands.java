@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 
-/// Commands that do one thing to some jobs: those that are named, or all that a filter finds.
+/// Commands that apply one action to jobs that are selected by ID or by a filter.
 public final class JobChangeCommands {
   private static final int MAX_BULK_IDS = 1_000;
 
@@ -33,10 +33,10 @@ public final class JobChangeCommands {
     MOVE("move", "moved"),
     DELETE("delete", "deleted");
 
-    /// The command, and the action in a request.
+    /// The name of the command, and of the action in a request.
     private final String verb;
 
-    /// What is told when it is done.
+    /// The past participle that reports success.
     private final String done;
 
     Change(String verb, String done) {
@@ -47,51 +47,55 @@ public final class JobChangeCommands {
 
   public static List<CommandSpec> all() {
     return List.of(
-        command(Change.TRIGGER, "Run jobs now, beside their schedules.")
+        command(Change.TRIGGER, "Run jobs now, without changing their schedules.")
             .asks(invocation -> run(Change.TRIGGER, invocation)),
         selecting(Change.RETRY, "Start pending retries now, with the same webhook-id.")
             .examples("scheduled-db jobs retry invoice-42", "scheduled-db jobs retry --retrying")
             .asks(invocation -> run(Change.RETRY, invocation)),
-        command(Change.PAUSE, "Make no calls of jobs until they are resumed.")
-            .option("--until", "TIME", "resume by itself then; a time, or a duration from now on")
+        command(Change.PAUSE, "Pause jobs. They make no calls until they are resumed.")
+            .option("--until", "TIME", "resume automatically at this time, or after this duration")
             .examples(
                 "scheduled-db jobs pause nightly-report --until 2h --reason maintenance",
                 "scheduled-db jobs pause -l campaign=spring")
             .asks(invocation -> run(Change.PAUSE, invocation)),
-        command(Change.RESUME, "Let paused jobs go on.")
+        command(Change.RESUME, "Resume paused jobs.")
             .asks(invocation -> run(Change.RESUME, invocation)),
-        command(Change.CANCEL, "End jobs for good, and keep their history.")
+        command(Change.CANCEL, "Cancel jobs permanently, keeping their history.")
             .asks(invocation -> run(Change.CANCEL, invocation)),
-        command(Change.MOVE, "Run one-time jobs earlier or later.")
-            .option("--by", "DURATION", "how much later; with a minus sign, earlier")
+        command(Change.MOVE, "Reschedule one-time jobs to an earlier or later time.")
+            .option("--by", "DURATION", "how much later to run, or earlier if negative; required")
             .examples("scheduled-db jobs move -l campaign=spring --by 1h")
             .asks(invocation -> run(Change.MOVE, invocation)),
-        command(Change.DELETE, "Remove jobs and their history.")
+        command(Change.DELETE, "Delete jobs and their history.")
             .asks(invocation -> run(Change.DELETE, invocation)));
   }
 
   private static CommandBuilder command(Change change, String description) {
-    return selecting(change, description).option("--reason", "TEXT", "why; it is kept");
+    return selecting(change, description).option("--reason", "TEXT", "reason to record");
   }
 
   private static CommandBuilder selecting(Change change, String description) {
     return JobFilters.on(
             CommandBuilder.named(change.verb, description)
-                .arguments("ID...", "the jobs; or choose them by a filter", 0, Integer.MAX_VALUE))
+                .arguments(
+                    "ID...",
+                    "job IDs; omit them to select jobs with a filter",
+                    0,
+                    Integer.MAX_VALUE))
         .flag("--dry-run", "show how many jobs would change, without changing them");
   }
 
   private static int run(Change change, Invocation invocation) {
     List<String> ids = invocation.arguments().stream().map(JobIds::of).toList();
-    boolean filtered = JobFilters.areIn(invocation);
+    boolean filtered = JobFilters.anyPresent(invocation);
     if (ids.isEmpty() == !filtered) {
       throw CliException.usage(
           ids.isEmpty()
-              ? "say which jobs: their ids, or a filter such as -l KEY=VALUE"
-              : "give ids or a filter, not both");
+              ? "specify job IDs or a filter such as -l KEY=VALUE"
+              : "specify job IDs or a filter, not both");
     }
     if (change == Change.MOVE && invocation.option("--by") == null) {
-      throw CliException.usage("--by says how much later, such as --by 1h");
+      throw CliException.usage("missing --by: specify a duration, such as --by 1h");
     }
     if (invocation.has("--dry-run")) {
       return count(change, ids, invocation);
@@ -147,11 +151,11 @@ public final class JobChangeCommands {
       case MOVE -> JobMove.by(String.valueOf(invocation.option("--by")), id, invocation);
       case PAUSE -> {
         String until = invocation.option("--until");
-        add(body, "until", until == null ? null : TimeArgument.coming(until, invocation));
+        add(body, "until", until == null ? null : TimeArgument.future(until, invocation));
         post(id, change, body, invocation);
       }
       case TRIGGER -> {
-        if (JsonFields.truth(post(id, change, body, invocation), "retry_pending")) {
+        if (JsonFields.isTrue(post(id, change, body, invocation), "retry_pending")) {
           invocation.terminal().say("job/" + id + ": " + PendingRetryText.triggerWarning(id));
         }
       }

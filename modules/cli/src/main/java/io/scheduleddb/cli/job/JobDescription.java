@@ -10,9 +10,9 @@ import io.scheduleddb.cli.terminal.TimeText;
 import jakarta.json.JsonObject;
 import java.util.List;
 
-/// Shows a job with its next runs and its last ones, for people.
+/// Prints a human-readable description of a job, with its next and most recent executions.
 final class JobDescription {
-  private static final int RUNS = 5;
+  private static final int EXECUTIONS_SHOWN = 5;
 
   private final Invocation invocation;
   private final Terminal terminal;
@@ -55,7 +55,7 @@ final class JobDescription {
   }
 
   private void next(String id) {
-    RequestUrl url = RequestUrl.of("jobs", id, "next").with("count", RUNS);
+    RequestUrl url = RequestUrl.of("jobs", id, "next").with("count", EXECUTIONS_SHOWN);
     List<JsonObject> next = JsonFields.objects(invocation.server().get(url).body(), "next");
     for (int i = 0; i < next.size(); i++) {
       String in = TimeText.until(terminal.now(), JsonFields.instant(next.get(i), "scheduled_at"));
@@ -73,8 +73,8 @@ final class JobDescription {
         new ResultPrinter(
             invocation.format(), terminal.out(), JobListing.executions(terminal, false));
     RequestUrl url = RequestUrl.of("jobs", id, "executions");
-    if (invocation.server().forEach(url, "executions", RUNS, printer::add) == 0) {
-      terminal.out().println("It hasn't run yet.");
+    if (invocation.server().forEach(url, "executions", EXECUTIONS_SHOWN, printer::add) == 0) {
+      terminal.out().println("No executions yet.");
     }
     printer.flush();
   }

@@ -4,12 +4,12 @@ import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.cli.terminal.JsonDocuments;
 import jakarta.json.JsonObject;
 
-/// Jobs as users write them, beside jobs as the server shows them.
+/// Converts a job as the server returns it to the form that users write.
 public final class JobDocuments {
   private JobDocuments() {}
 
-  /// What a user can change of a job. What isn't known here is left in: it may be a field of a
-  /// newer server.
+  /// Removes a job's read-only fields. Unknown fields are kept, because a newer server may use
+  /// them.
   public static JsonObject editable(JsonObject job) {
     return JsonDocuments.without(job, JobSchema.SHOWN);
   }

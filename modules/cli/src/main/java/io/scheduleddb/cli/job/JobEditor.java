@@ -14,12 +14,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/// Lets a user change a job in the editor that they are used to. What the server refuses comes back
-/// with the reason above it; nothing that was typed is lost.
+/// Opens a job in the user's editor. If the server rejects the result, the editor reopens with the
+/// reason at the top, so no edits are lost.
 final class JobEditor {
   private static final String HINT =
       """
-      # Change the job, then save and close the editor. Leave it as it is to change nothing.
+      # Edit the job, then save and close the editor. To cancel, leave the file unchanged.
       """;
 
   private JobEditor() {}
@@ -33,7 +33,7 @@ final class JobEditor {
     String text = HINT + old;
     while (true) {
       String before = text;
-      text = typed(text, terminal);
+      text = runEditor(text, terminal);
       if (text.equals(before) || withoutComments(text).equals(old)) {
         terminal.out().println("job/" + id + " unchanged");
         return text.equals(before) && !withoutComments(text).equals(old) ? CliException.REFUSED : 0;
@@ -41,7 +41,7 @@ final class JobEditor {
       try {
         List<JsonValue> documents = YamlDocuments.read(text, "the job");
         if (documents.size() != 1 || !(documents.getFirst() instanceof JsonObject changed)) {
-          throw CliException.badData("there must be one job");
+          throw CliException.badData("the file must contain exactly one job");
         }
         invocation.server().send("PUT", url, changed, "If-Match", stored.revision());
         terminal.out().println("job/" + id + " changed");
@@ -50,9 +50,13 @@ final class JobEditor {
         if (e.isChanged()) {
           throw new CliException(
               CliException.REFUSED,
-              "job/" + id + " was changed by somebody else meanwhile. What you typed:\n" + text);
+              "job/" + id + " was modified concurrently by another client. Your version:\n" + text);
         }
-        text = "# It was refused: " + e.detail().replace('\n', ' ') + "\n" + withoutComments(text);
+        text =
+            "# Rejected by the server: "
+                + e.detail().replace('\n', ' ')
+                + "\n"
+                + withoutComments(text);
       } catch (CliException e) {
         text = "# " + e.text().replace('\n', ' ') + "\n" + withoutComments(text);
       }
@@ -66,7 +70,7 @@ final class JobEditor {
         .reduce("", String::concat);
   }
 
-  private static String typed(String text, Terminal terminal) {
+  private static String runEditor(String text, Terminal terminal) {
     String editor = terminal.variable("VISUAL");
     editor = editor == null ? terminal.variable("EDITOR") : editor;
     editor = editor == null ? "vi" : editor;
@@ -74,21 +78,21 @@ final class JobEditor {
       Path file = Files.createTempFile("scheduled-db-", ".yaml");
       try {
         Files.writeString(file, text);
-        // By a shell, since the variable may have options.
+        // Use a shell, because the variable may include options.
         int exitCode =
             new ProcessBuilder("sh", "-c", editor + " \"$1\"", "sh", file.toString())
                 .inheritIO()
                 .start()
                 .waitFor();
         if (exitCode != 0) {
-          throw CliException.usage("the editor \"" + editor + "\" ended with " + exitCode);
+          throw CliException.usage("the editor \"" + editor + "\" exited with code " + exitCode);
         }
         return Files.readString(file);
       } finally {
         Files.deleteIfExists(file);
       }
     } catch (IOException e) {
-      throw CliException.usage("the editor \"" + editor + "\" can't be used: " + e.getMessage());
+      throw CliException.usage("cannot run the editor \"" + editor + "\": " + e.getMessage());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw CliException.usage("interrupted");

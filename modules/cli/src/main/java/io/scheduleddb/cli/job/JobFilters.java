@@ -7,7 +7,7 @@ import io.scheduleddb.cli.terminal.CliException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The options that say which jobs are meant, and what they are in a request.
+/// The options that filter jobs, and their query parameters.
 public final class JobFilters {
   private static final List<String> NAMES =
       List.of(
@@ -23,24 +23,24 @@ public final class JobFilters {
 
   static CommandBuilder on(CommandBuilder command) {
     return command
-        .options("-l, --selector", "KEY=VALUE", "jobs with this label; several: with all of them")
+        .options("-l, --selector", "KEY=VALUE", "filter by label; repeat to require several")
         .option(
             "--status",
             "STATUS",
-            "pending, in_progress, completed, failed, cancelled, timeout"
-                + " or paused; several with commas")
-        .option("--queue", "NAME", "jobs of this queue")
-        .option("--type", "TYPE", "one_time or recurring")
+            "filter by statuses, comma-separated: pending, in_progress, completed, failed,"
+                + " cancelled, timeout, paused")
+        .option("--queue", "NAME", "filter by queue")
+        .option("--type", "TYPE", "filter by type: one_time or recurring")
         .option(
             "--last-outcome",
             "OUTCOME",
-            "jobs whose last run ended like this: completed, failed, timeout, missed or unknown;"
-                + " several with commas")
-        .flag("--retrying", "jobs with a failed attempt that will be retried")
-        .option("-q, --search", "TEXT", "jobs with this in their id, name or URL");
+            "filter by the outcome of the last execution, comma-separated: completed, failed,"
+                + " timeout, missed, unknown")
+        .flag("--retrying", "only jobs with a failed attempt that will be retried")
+        .option("-q, --search", "TEXT", "only jobs whose ID, name or URL contains this text");
   }
 
-  static boolean areIn(Invocation invocation) {
+  static boolean anyPresent(Invocation invocation) {
     return NAMES.stream().anyMatch(invocation::has);
   }
 
@@ -54,7 +54,8 @@ public final class JobFilters {
         .with("q", invocation.option("--search"));
   }
 
-  /// `key:value` for the `key=value,key=value` of the command line; a colon will do there as well.
+  /// Converts selectors such as `key=value,key=value` to the API's `key:value` form, which is also
+  /// accepted as input.
   public static List<String> labels(List<String> selectors) {
     List<String> labels = new ArrayList<>();
     for (String selector : selectors) {

@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// The options that say what a job is like, and the fields that they stand for.
+/// The options that define a job, and the fields that they set.
 final class JobFlags {
-  /// Options whose value is that of a field.
+  /// The options whose values are copied to a field unchanged.
   private static final Map<String, String> FIELDS = new LinkedHashMap<>();
 
   static {
@@ -42,35 +42,42 @@ final class JobFlags {
 
   static CommandBuilder on(CommandBuilder command) {
     return command
-        .option("--name", "TEXT", "name for people")
-        .option("--cron", "EXPRESSION", "run by a cron expression, such as '0 9 * * MON-FRI'")
-        .option("--every", "DURATION", "run at intervals, such as 15m")
-        .option("--rrule", "RULE", "run by a recurrence rule of RFC 5545")
+        .option("--name", "TEXT", "display name")
+        .option("--cron", "EXPRESSION", "run on a cron schedule, such as '0 9 * * MON-FRI'")
+        .option("--every", "DURATION", "run at a fixed interval, such as 15m")
+        .option("--rrule", "RULE", "run on an RFC 5545 recurrence rule")
         .option(
-            "--at", "TIME", "run once, at this time; without an offset, in --zone or by your clock")
-        .option("--in", "DURATION", "run once, so long from now")
+            "--at",
+            "TIME",
+            "run once at this time; without an offset, it is in --zone or your time zone")
+        .option("--in", "DURATION", "run once after this delay")
         .option("--zone", "ZONE", "time zone of the schedule, such as Europe/Berlin")
-        .option("--url", "URL", "what is called")
-        .option("--method", "METHOD", "GET, POST (default), PUT, PATCH, DELETE or HEAD")
-        .options("--header", "NAME=VALUE", "a header of the call")
-        .option("--payload", "JSON", "what the receiver gets; @FILE: the content of a file")
-        .option("--queue", "NAME", "queue whose limits hold")
-        .option("--timeout", "DURATION", "longest time for one call")
-        .option("--on-failure", "URL", "who is told when it fails")
-        .option("--on-success", "URL", "who is told each time it's done")
-        .options("--label", "KEY=VALUE", "a label")
-        .options("--set", "FIELD=VALUE", "any other field, such as retry.max_attempts=3");
+        .option("--url", "URL", "URL to call")
+        .option(
+            "--method",
+            "METHOD",
+            "HTTP method: GET, POST, PUT, PATCH, DELETE or HEAD (default: POST)")
+        .options("--header", "NAME=VALUE", "request header; repeatable")
+        .option(
+            "--payload", "JSON", "JSON payload for the receiver, or @FILE to read it from a file")
+        .option("--queue", "NAME", "queue whose limits apply to the job")
+        .option("--timeout", "DURATION", "timeout for each attempt")
+        .option("--on-failure", "URL", "URL to notify when the job fails")
+        .option("--on-success", "URL", "URL to notify after each successful execution")
+        .options("--label", "KEY=VALUE", "job label; repeatable")
+        .options(
+            "--set", "FIELD=VALUE", "set any job field, such as retry.max_attempts=3; repeatable");
   }
 
-  /// Refuses a job of options alone that don't say when it runs.
+  /// Rejects a job that is defined only by options and has no schedule.
   static void requireSchedule(Invocation invocation) {
     if (invocation.options("--set").isEmpty()
         && SCHEDULES.stream().allMatch(each -> invocation.option(each) == null)) {
-      throw CliException.usage("say when it runs, by one of " + String.join(", ", SCHEDULES));
+      throw CliException.usage("missing schedule: specify one of " + String.join(", ", SCHEDULES));
     }
   }
 
-  /// What was said, over what the job has otherwise.
+  /// Returns `base` with the options applied on top of it.
   static JsonObject over(JsonObject base, Invocation invocation) {
     JsonObjectBuilder job = JsonDocuments.JSON.createObjectBuilder(base);
     FIELDS.forEach((option, field) -> {
@@ -87,21 +94,21 @@ final class JobFlags {
     if (payload != null) {
       job.add("payload", payload(payload, invocation));
     }
-    JsonValue said = job.build();
-    said = merged(said, "webhook_headers", invocation.options("--header"), "--header");
-    said = merged(said, "labels", invocation.options("--label"), "--label");
+    JsonValue result = job.build();
+    result = merged(result, "webhook_headers", invocation.options("--header"), "--header");
+    result = merged(result, "labels", invocation.options("--label"), "--label");
     for (String each : invocation.options("--set")) {
-      said = patched(said, each);
+      result = patched(result, each);
     }
-    return said.asJsonObject();
+    return result.asJsonObject();
   }
 
-  private static JsonValue payload(String said, Invocation invocation) {
-    if (said.startsWith("@")) {
-      String file = said.substring(1);
+  private static JsonValue payload(String argument, Invocation invocation) {
+    if (argument.startsWith("@")) {
+      String file = argument.substring(1);
       return JsonDocuments.read(TextFile.read(file, invocation.terminal()), file);
     }
-    return JsonDocuments.read(said, "--payload");
+    return JsonDocuments.read(argument, "--payload");
   }
 
   private static JsonValue merged(JsonValue job, String field, List<String> pairs, String option) {
@@ -115,7 +122,7 @@ final class JobFlags {
   private static String name(String pair, String option) {
     int equals = pair.indexOf('=');
     if (equals < 1) {
-      throw CliException.usage(option + ": \"" + pair + "\" must be like NAME=VALUE");
+      throw CliException.usage(option + ": \"" + pair + "\" must have the form NAME=VALUE");
     }
     return pair.substring(0, equals);
   }
@@ -128,7 +135,8 @@ final class JobFlags {
     return JsonDocuments.JSON.createValue(value);
   }
 
-  /// `retry.max_attempts=3`: a value that is JSON is taken as such, and any other one as text.
+  /// Applies a `--set` pair such as `retry.max_attempts=3`. A value that is not valid JSON is
+  /// treated as a string.
   private static JsonValue patched(JsonValue job, String pair) {
     List<String> path = List.of(name(pair, "--set").split("\\."));
     String value = value(pair);

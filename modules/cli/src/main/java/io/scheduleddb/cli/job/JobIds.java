@@ -1,10 +1,10 @@
 package io.scheduleddb.cli.job;
 
-/// The ids of jobs on the command line.
+/// Parses job IDs on the command line.
 final class JobIds {
   private JobIds() {}
 
-  /// The id of `id`, `job/id` or `jobs/id`: the last two are how changes are told.
+  /// Returns the ID in `id`, `job/id` or `jobs/id`. Commands print jobs with such a prefix.
   static String of(String word) {
     return word.replaceFirst("^jobs?/", "");
   }

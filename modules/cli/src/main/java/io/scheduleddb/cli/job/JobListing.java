@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// How jobs and their executions are shown.
+/// The table columns for jobs and executions.
 final class JobListing {
   private JobListing() {}
 
@@ -23,7 +23,7 @@ final class JobListing {
         List.of(
             TableColumn.field("ID", "id"),
             TableColumn.of("STATUS", PendingRetryText::status),
-            TableColumn.of("SCHEDULE", job -> cut(schedule(job), 40)),
+            TableColumn.of("SCHEDULE", job -> truncate(schedule(job), 40)),
             TableColumn.of("NEXT", job -> next(job, now)),
             TableColumn.wide("NEXT-AT", job -> TimeText.local(nextCall(job), terminal.zone())),
             TableColumn.wide("QUEUE", job -> JsonFields.text(job, "queue")),
@@ -32,12 +32,12 @@ final class JobListing {
             TableColumn.field("NAME", "name")));
   }
 
-  private static String cut(String text, int length) {
+  private static String truncate(String text, int length) {
     return text.length() > length ? text.substring(0, length - 1) + "…" : text;
   }
 
   private static String next(JsonObject job, Instant now) {
-    return JsonFields.truth(job, "paused") && !JsonFields.truth(job, "retrying")
+    return JsonFields.isTrue(job, "paused") && !JsonFields.isTrue(job, "retrying")
         ? ""
         : TimeText.until(now, nextCall(job));
   }
@@ -47,11 +47,11 @@ final class JobListing {
     Instant due = JsonFields.instant(job, "next_due");
     Instant retry = JsonFields.instant(job, "next_attempt_at");
     boolean continues =
-        JsonFields.text(job, "type").equals("recurring") && !JsonFields.truth(job, "paused");
+        JsonFields.text(job, "type").equals("recurring") && !JsonFields.isTrue(job, "paused");
     return retry == null || (continues && due != null && due.isBefore(retry)) ? due : retry;
   }
 
-  /// When a job is due, in a few words.
+  /// Returns a short description of a job's schedule.
   static String schedule(JsonObject job) {
     String cron = JsonFields.text(job, "cron_expression");
     String zone = JsonFields.text(job, "time_zone");
@@ -75,7 +75,7 @@ final class JobListing {
             TableColumn.of("OUTCOME", JobListing::outcome),
             TableColumn.of(
                 "ATTEMPTS", row -> String.valueOf(JsonFields.objects(row, "attempts").size())),
-            TableColumn.of("ANSWER", row -> answer(last(row))),
+            TableColumn.of("ANSWER", row -> response(last(row))),
             TableColumn.of("TOOK", row -> milliseconds(last(row), "response_time_ms")),
             TableColumn.wide("LATE", row -> milliseconds(last(row), "lateness_ms")),
             TableColumn.wide("NODE", row -> JsonFields.text(last(row), "node_id")),
@@ -100,8 +100,8 @@ final class JobListing {
     return attempts.isEmpty() ? JsonObject.EMPTY_JSON_OBJECT : attempts.getLast();
   }
 
-  /// The status, or what there was in its place.
-  private static String answer(JsonObject attempt) {
+  /// Returns the HTTP status, or the error type if there was no response.
+  private static String response(JsonObject attempt) {
     String status = JsonFields.text(attempt, "http_status");
     return status.isEmpty() ? JsonFields.text(attempt, "error_type") : status;
   }
@@ -115,7 +115,7 @@ final class JobListing {
     for (String name : List.of("error_message", "response_excerpt")) {
       String text = JsonFields.text(attempt, name);
       if (!text.isEmpty()) {
-        return cut(text, 80);
+        return truncate(text, 80);
       }
     }
     return JsonFields.text(execution, "reason");

@@ -11,15 +11,15 @@ import jakarta.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
 
-/// Moves one job that is due once.
+/// Reschedules a single one-time job.
 final class JobMove {
   private JobMove() {}
 
-  static void by(String said, String id, Invocation invocation) {
-    boolean earlier = said.startsWith("-");
-    Duration by = DurationParser.parse(earlier ? said.substring(1) : said);
+  static void by(String text, String id, Invocation invocation) {
+    boolean earlier = text.startsWith("-");
+    Duration by = DurationParser.parse(earlier ? text.substring(1) : text);
     if (by == null) {
-      throw CliException.usage("--by: \"" + said + "\" must be " + DurationParser.SHAPE);
+      throw CliException.usage("--by: \"" + text + "\" must be " + DurationParser.SHAPE);
     }
     ServerAnswer job = invocation.server().get(RequestUrl.of("jobs", id));
     Instant due = JsonFields.instant(job.body(), "next_due");
@@ -41,7 +41,7 @@ final class JobMove {
 
   /// An execution that is already due survives the move, so the job would be delivered twice.
   private static boolean isMovable(JsonObject job, Instant due, Invocation invocation) {
-    if (!JsonFields.text(job, "type").equals("one_time") || JsonFields.truth(job, "retrying")) {
+    if (!JsonFields.text(job, "type").equals("one_time") || JsonFields.isTrue(job, "retrying")) {
       return false;
     }
     return switch (JsonFields.text(job, "status")) {

@@ -16,38 +16,38 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Model.CommandSpec;
 
-/// `jobs progress`: how many one-time jobs are over, and how they ended.
+/// `jobs progress`, which counts one-time jobs by status.
 final class JobProgress {
   private static final String COMPLETED = "completed";
-  private static final List<String> OVER = List.of(COMPLETED, "failed", "timeout", "cancelled");
+  private static final List<String> FINISHED = List.of(COMPLETED, "failed", "timeout", "cancelled");
   private static final List<String> OPEN = List.of("pending", "in_progress", "paused");
 
-  /// So far a server counts: this number stands for more, too.
-  private static final long COUNTED = 10_000;
+  /// The server stops counting here, so this count means "at least this many".
+  private static final long MAX_COUNT = 10_000;
 
-  private static final Duration PAUSE = Duration.ofMillis(500);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
   private JobProgress() {}
 
   static CommandSpec command() {
-    return CommandBuilder.named("progress", "Show how many one-time jobs are over.")
-        .options("-l, --selector", "KEY=VALUE", "jobs with this label; several: with all of them")
-        .option("--queue", "NAME", "jobs of this queue")
-        .flag("--wait", "wait until all are over; exit code 1 if one didn't complete")
-        .option("-o, --output", "FORMAT", "json or yaml")
+    return CommandBuilder.named("progress", "Count one-time jobs by status.")
+        .options("-l, --selector", "KEY=VALUE", "filter by label; repeat to require several")
+        .option("--queue", "NAME", "filter by queue")
+        .flag("--wait", "wait until all jobs finish; exit with 1 unless all completed")
+        .option("-o, --output", "FORMAT", "output format: json or yaml")
         .examples("scheduled-db jobs progress -l campaign=spring --wait")
         .asks(JobProgress::run);
   }
 
   private static int run(Invocation invocation) {
-    while (invocation.has("--wait") && isOneOpen(invocation)) {
-      LockSupport.parkNanos(PAUSE.toNanos());
+    while (invocation.has("--wait") && isAnyOpen(invocation)) {
+      LockSupport.parkNanos(POLL_INTERVAL.toNanos());
       if (Thread.currentThread().isInterrupted()) {
         throw new CliException(CliException.UNAVAILABLE, "interrupted");
       }
     }
     Map<String, Long> counts = new LinkedHashMap<>();
-    OVER.forEach(status -> counts.put(status, count(status, invocation)));
+    FINISHED.forEach(status -> counts.put(status, count(status, invocation)));
     OPEN.forEach(status -> counts.put(status, count(status, invocation)));
     if (invocation.has("--output")) {
       JsonObject document = JsonDocuments.JSON.createObjectBuilder(counts).build();
@@ -61,10 +61,10 @@ final class JobProgress {
     return complete || !invocation.has("--wait") ? 0 : CliException.REFUSED;
   }
 
-  /// Far less work for the server than a count.
-  private static boolean isOneOpen(Invocation invocation) {
-    JsonObject answer = invocation.server().get(jobs(String.join(",", OPEN), invocation)).body();
-    return !JsonFields.objects(answer, "jobs").isEmpty();
+  /// Returns whether any job is unfinished, which is much cheaper for the server than counting.
+  private static boolean isAnyOpen(Invocation invocation) {
+    JsonObject response = invocation.server().get(jobs(String.join(",", OPEN), invocation)).body();
+    return !JsonFields.objects(response, "jobs").isEmpty();
   }
 
   private static long count(String status, Invocation invocation) {
@@ -81,14 +81,14 @@ final class JobProgress {
         .with("limit", 1);
   }
 
-  /// `298 completed, 2 failed`.
+  /// Formats the counts, such as `298 completed, 2 failed`.
   private static String text(Map<String, Long> counts) {
     String text =
         counts.entrySet().stream()
             .filter(each -> each.getValue() > 0)
             .map(each ->
                 each.getValue()
-                    + (each.getValue() < COUNTED ? " " : "+ ")
+                    + (each.getValue() < MAX_COUNT ? " " : "+ ")
                     + each.getKey().replace('_', ' '))
             .collect(Collectors.joining(", "));
     return text.isEmpty() ? "No jobs found." : text;

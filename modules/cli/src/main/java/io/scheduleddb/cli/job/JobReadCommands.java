@@ -23,32 +23,33 @@ public final class JobReadCommands {
   public static List<CommandSpec> all() {
     return List.of(
         JobFilters.on(CommandBuilder.named("list", "List jobs."))
-            .option("--sort", "ORDER", "created (default), -created or next_due")
-            .option("--limit", "N", "so many at most; default: all")
-            .flag("-w, --watch", "go on, and show jobs that change")
+            .option(
+                "--sort", "ORDER", "sort order: created, -created or next_due (default: created)")
+            .option("--limit", "N", "maximum number of results (default: all)")
+            .flag("-w, --watch", "keep running and print jobs as they change")
             .ofAllNamespaces()
             .printing()
             .examples(
                 "scheduled-db jobs list -l team=billing --status failed",
                 "scheduled-db jobs list -o name | xargs scheduled-db jobs pause")
             .asks(JobReadCommands::list),
-        CommandBuilder.named("get", "Show jobs with all that belongs to them.")
-            .arguments("ID...", "the jobs", 1, Integer.MAX_VALUE)
+        CommandBuilder.named("get", "Show jobs in detail.")
+            .arguments("ID...", "job IDs", 1, Integer.MAX_VALUE)
             .printing()
             .asks(JobReadCommands::get),
-        CommandBuilder.named("next", "Show when a job runs next.")
-            .arguments("ID", "the job", 1, 1)
-            .option("-n, --count", "N", "how many times; default: 10")
+        CommandBuilder.named("next", "Show a job's next scheduled times.")
+            .arguments("ID", "job ID", 1, 1)
+            .option("-n, --count", "N", "number of scheduled times (default: 10)")
             .printing()
             .asks(JobReadCommands::next),
-        CommandBuilder.named("explain", "Tell why a job did or didn't run at a certain time.")
-            .arguments("ID TIME", "the job, and a time in its time zone", 2, 3)
+        CommandBuilder.named("explain", "Explain why a job did or didn't run at a given time.")
+            .arguments("ID TIME", "job ID, and a time in the job's time zone", 2, 3)
             .printing()
             .examples("scheduled-db jobs explain nightly-report '2026-12-24 02:00'")
             .asks(JobReadCommands::explain),
-        CommandBuilder.named("history", "Show what a job did, the newest first.")
-            .arguments("ID", "the job", 1, 1)
-            .option("--limit", "N", "so many at most; default: 20")
+        CommandBuilder.named("history", "List a job's executions, newest first.")
+            .arguments("ID", "job ID", 1, 1)
+            .option("--limit", "N", "maximum number of results (default: 20)")
             .printing()
             .asks(JobReadCommands::history),
         JobProgress.command());
@@ -86,7 +87,8 @@ public final class JobReadCommands {
   private static int next(Invocation invocation) {
     String id = JobIds.of(invocation.arguments().getFirst());
     if (!invocation.option("--count", "1").matches("\\d+")) {
-      throw CliException.usage("-n is how many times; name a namespace by --namespace");
+      throw CliException.usage(
+          "here -n means --count and requires a number; use --namespace for a namespace");
     }
     RequestUrl url =
         RequestUrl.of("jobs", id, "next").with("count", invocation.number("--count", 10));
@@ -101,18 +103,18 @@ public final class JobReadCommands {
                     "IN",
                     due -> TimeText.until(terminal.now(), JsonFields.instant(due, "scheduled_at"))),
                 TableColumn.field("UTC", "scheduled_at")));
-    JsonObject answer = invocation.server().get(url).body();
+    JsonObject response = invocation.server().get(url).body();
     try (ResultPrinter printer = invocation.printer(times)) {
-      List<JsonObject> next = JsonFields.objects(answer, "next");
+      List<JsonObject> next = JsonFields.objects(response, "next");
       next.forEach(printer::add);
       if (next.isEmpty()) {
-        terminal.say("Job " + id + " doesn't run again.");
+        terminal.say("Job " + id + " has no more scheduled times.");
       }
     }
     return 0;
   }
 
-  /// `2026-12-24 02:00:00 +01:00`, with milliseconds only when there are any.
+  /// Formats a local time, such as `2026-12-24 02:00:00 +01:00`. Zero milliseconds are omitted.
   static String localTime(JsonObject due) {
     return JsonFields.text(due, "local_time")
         .replace('T', ' ')
@@ -123,24 +125,24 @@ public final class JobReadCommands {
   private static int explain(Invocation invocation) {
     List<String> words = invocation.arguments();
     String id = JobIds.of(words.getFirst());
-    String said = String.join("T", words.subList(1, words.size()));
+    String at = String.join("T", words.subList(1, words.size()));
     RequestUrl url =
-        RequestUrl.of("jobs", id, "explain").with("at", TimeArgument.ofJob(said, id, invocation));
-    JsonObject answer = invocation.server().get(url).body();
+        RequestUrl.of("jobs", id, "explain").with("at", TimeArgument.ofJob(at, id, invocation));
+    JsonObject response = invocation.server().get(url).body();
     Terminal terminal = invocation.terminal();
-    if (!invocation.format().isForPeople()) {
-      ResultPrinter.document(invocation.format(), answer, terminal.out());
+    if (!invocation.format().isTable()) {
+      ResultPrinter.document(invocation.format(), response, terminal.out());
       return 0;
     }
-    terminal.show(JsonFields.text(answer, "summary"));
-    JsonFields.objects(answer, "reasons")
+    terminal.show(JsonFields.text(response, "summary"));
+    JsonFields.objects(response, "reasons")
         .forEach(reason -> terminal.show("  - " + JsonFields.text(reason, "text")));
-    for (String neighbour : List.of("before", "after")) {
-      if (answer.containsKey(neighbour)) {
-        String time = localTime(JsonFields.object(answer, neighbour));
+    for (String neighbor : List.of("before", "after")) {
+      if (response.containsKey(neighbor)) {
+        String time = localTime(JsonFields.object(response, neighbor));
         terminal
             .out()
-            .println((neighbour.equals("before") ? "Last due before: " : "Next due: ") + time);
+            .println((neighbor.equals("before") ? "Last due before: " : "Next due: ") + time);
       }
     }
     return 0;
@@ -153,6 +155,6 @@ public final class JobReadCommands {
         JobListing.executions(invocation.terminal(), false),
         url,
         invocation.number("--limit", 20),
-        "It hasn't run yet.");
+        "No executions yet.");
   }
 }

@@ -29,15 +29,15 @@ public final class JobWriteCommands {
   public static List<CommandSpec> all() {
     return List.of(
         JobFlags.on(
-                CommandBuilder.named("create", "Create a job, or all those of a file.")
-                    .arguments("ID", "its id; drawn when it is left out", 0, 1))
+                CommandBuilder.named("create", "Create a job, or all jobs in a file.")
+                    .arguments("ID", "job ID (generated if omitted)", 0, 1))
             .option(
                 "-f, --file",
                 "FILE",
-                "JSON or YAML with the job, or with many; - is standard input. Options win over it,"
-                    + " and hold for each of them")
-            .flag("--dry-run", "only show when it would run")
-            .option("-o, --output", "FORMAT", "json, yaml or name: show the job")
+                "JSON, JSON Lines or YAML file with one or more jobs (- for standard input);"
+                    + " options override the fields of every job")
+            .flag("--dry-run", "validate the job and show when it would run, without creating it")
+            .option("-o, --output", "FORMAT", "print the created job: json, yaml or name")
             .examples(
                 "scheduled-db jobs create report --cron '0 9 * * MON-FRI' --zone Europe/Berlin"
                     + " \\\n--url https://example.com/report",
@@ -46,8 +46,8 @@ public final class JobWriteCommands {
                 "scheduled-db jobs create -f mails.jsonl --in 0s --queue mail"
                     + " --label campaign=spring")
             .asks(JobWriteCommands::create),
-        CommandBuilder.named("edit", "Change a job in your editor.")
-            .arguments("ID", "the job", 1, 1)
+        CommandBuilder.named("edit", "Edit a job in your editor ($VISUAL or $EDITOR).")
+            .arguments("ID", "job ID", 1, 1)
             .asks(JobEditor::edit));
   }
 
@@ -57,7 +57,8 @@ public final class JobWriteCommands {
       return create(jobs.getFirst(), invocation);
     }
     if (!invocation.arguments().isEmpty()) {
-      throw CliException.usage("the file has several jobs, which can't have one id");
+      throw CliException.usage(
+          "an ID argument cannot be used with a file that contains several jobs");
     }
     return JobBatches.create(
         jobs.stream().map(job -> JobFlags.over(job, invocation)).toList(), invocation);
@@ -76,27 +77,27 @@ public final class JobWriteCommands {
     if (invocation.has("--dry-run")) {
       RequestUrl url = RequestUrl.of("jobs").with("dry_run", true);
       JsonObject preview = invocation.server().send("POST", url, job).body();
-      runs(preview, terminal);
+      printNextTimes(preview, terminal);
       return 0;
     }
-    ServerAnswer answer = invocation.server().send("POST", RequestUrl.of("jobs"), job);
-    String id = JsonFields.text(answer.body(), "id");
+    ServerAnswer response = invocation.server().send("POST", RequestUrl.of("jobs"), job);
+    String id = JsonFields.text(response.body(), "id");
     switch (invocation.option("--output", "").toLowerCase(Locale.ROOT)) {
       case "" -> {
         terminal
             .out()
-            .println("job/" + id + (answer.status() == CREATED ? " created" : " unchanged"));
-        runs(answer.body(), terminal);
+            .println("job/" + id + (response.status() == CREATED ? " created" : " unchanged"));
+        printNextTimes(response.body(), terminal);
       }
       case "name" -> terminal.out().println(id);
       default ->
           io.scheduleddb.cli.terminal.ResultPrinter.document(
-              invocation.format(), answer.body(), terminal.out());
+              invocation.format(), response.body(), terminal.out());
     }
     return 0;
   }
 
-  /// The jobs that the options are laid over: one without fields when there is no file.
+  /// Returns the jobs to which the options are applied: those in the file, or one empty job.
   private static List<JsonObject> file(Invocation invocation) {
     String file = invocation.option("--file");
     if (file == null) {
@@ -107,22 +108,22 @@ public final class JobWriteCommands {
     for (JsonValue document : DocumentFile.read(file, invocation.terminal())) {
       for (JsonValue item : DocumentFile.items(document)) {
         if (!(item instanceof JsonObject job)) {
-          throw CliException.badData(file + ": " + item + " is no job");
+          throw CliException.badData(file + ": expected a job object, but found " + item);
         }
         invocation.checkNamespace(job, "job/" + JsonFields.text(job, "id"));
         jobs.add(JobDocuments.editable(job));
       }
     }
     if (jobs.isEmpty()) {
-      throw CliException.badData(file + " has no job");
+      throw CliException.badData(file + " contains no jobs");
     }
     return jobs;
   }
 
-  /// When the job runs, on stderr: it is no result, but what a user looks at.
-  private static void runs(JsonObject answer, Terminal terminal) {
-    if (!(answer.get("next") instanceof jakarta.json.JsonArray next)) {
-      Instant due = JsonFields.instant(answer, "next_due");
+  /// Prints the next scheduled times. They go to standard error, because they are not the result.
+  private static void printNextTimes(JsonObject response, Terminal terminal) {
+    if (!(response.get("next") instanceof jakarta.json.JsonArray next)) {
+      Instant due = JsonFields.instant(response, "next_due");
       if (due != null) {
         terminal.say("  runs at " + TimeText.local(due, terminal.zone()));
       }

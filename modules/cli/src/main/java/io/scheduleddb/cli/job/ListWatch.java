@@ -16,19 +16,19 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 
-/// Goes on looking, and shows what is new. It ends when the user ends it.
+/// Polls the server and prints changes until the user stops the command.
 public final class ListWatch {
-  private static final Duration PAUSE = Duration.ofSeconds(1);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-  /// Executions that are looked at each time; of more in a second, the oldest are left out.
-  private static final int MOST = 1_000;
+  /// The maximum number of executions per poll. If more finish in a second, the oldest are omitted.
+  private static final int MAX_EXECUTIONS_PER_POLL = 1_000;
 
   private static final String ALL_OUTCOMES =
       "completed,failed,timeout,cancelled,skipped,missed,unknown";
 
   private ListWatch() {}
 
-  /// Shows jobs, and then those that are new or have changed.
+  /// Prints the jobs, and then each job that is created or changed.
   static int jobs(Invocation invocation, long limit) {
     Map<String, String> seen = new HashMap<>();
     try (ResultPrinter printer = invocation.printer(JobListing.jobs(invocation.terminal()))) {
@@ -54,13 +54,13 @@ public final class ListWatch {
                   }
                 });
         printer.flush();
-        LockSupport.parkNanos(PAUSE.toNanos());
+        LockSupport.parkNanos(POLL_INTERVAL.toNanos());
       }
     }
     return 0;
   }
 
-  /// Shows executions as they end.
+  /// Prints executions as they finish.
   public static int executions(Invocation invocation) {
     Instant from = invocation.terminal().now().minus(Duration.ofSeconds(10));
     Set<String> seen = new HashSet<>();
@@ -74,7 +74,7 @@ public final class ListWatch {
                 .with("job", invocation.option("--job"))
                 .with("from", from)
                 .withAll("label", JobFilters.labels(invocation.options("--selector")));
-        invocation.server().forEach(url, "executions", MOST, found::add);
+        invocation.server().forEach(url, "executions", MAX_EXECUTIONS_PER_POLL, found::add);
         Set<String> still = new HashSet<>();
         for (JsonObject each : found.reversed()) {
           String id = JsonFields.text(each, "webhook_id") + JsonFields.text(each, "recorded_at");
@@ -86,12 +86,12 @@ public final class ListWatch {
         Instant newest =
             found.isEmpty() ? null : JsonFields.instant(found.getFirst(), "recorded_at");
         if (newest != null) {
-          // What is recorded within the same moment may come later.
-          from = newest.minus(PAUSE);
+          // Overlap the polls, because executions recorded at the same time may appear later.
+          from = newest.minus(POLL_INTERVAL);
           seen = still;
         }
         printer.flush();
-        LockSupport.parkNanos(PAUSE.toNanos());
+        LockSupport.parkNanos(POLL_INTERVAL.toNanos());
       }
     }
     return 0;

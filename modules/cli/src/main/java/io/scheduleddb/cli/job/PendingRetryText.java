@@ -12,7 +12,7 @@ final class PendingRetryText {
   /// Returns the job's status, followed by "(retrying 3/14)" if attempt 3 of 14 is next.
   static String status(JsonObject job) {
     String status = JsonFields.text(job, "status");
-    return JsonFields.truth(job, "retrying")
+    return JsonFields.isTrue(job, "retrying")
         ? "%s (retrying %d/%d)"
             .formatted(status, nextAttempt(job), JsonFields.number(job, "attempts_limit"))
         : status;
@@ -20,7 +20,7 @@ final class PendingRetryText {
 
   /// Returns the number and time of the next attempt, or an empty string if there is none.
   static String describe(JsonObject job, Terminal terminal) {
-    return JsonFields.truth(job, "retrying")
+    return JsonFields.isTrue(job, "retrying")
         ? "attempt %d of %d at %s"
             .formatted(
                 nextAttempt(job),

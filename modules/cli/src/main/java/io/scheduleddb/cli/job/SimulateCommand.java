@@ -18,7 +18,7 @@ import jakarta.json.JsonValue;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 
-/// `simulate`: what a job would do, without calling anybody.
+/// `simulate`, which shows what a job would do without making any calls.
 public final class SimulateCommand {
   private static final Listing RUNS =
       new Listing(
@@ -41,14 +41,14 @@ public final class SimulateCommand {
 
   public static CommandSpec command() {
     return JobFlags.on(
-            CommandBuilder.named("simulate", "Show what a job would do, without calling anybody.")
-                .arguments("ID", "a job that is stored; options change it for this", 0, 1))
-        .option("-f, --file", "FILE", "JSON or YAML with a job")
-        .option("--from", "TIME", "when it begins; default: now")
-        .option("--to", "TIME", "when it ends; a time, or a duration from now on; default: 7d")
-        .options("--outage", "FROM/TO", "no node works then")
-        .option("--failures", "N", "so many calls fail first")
-        .option("--response-time", "DURATION", "how long the receiver takes; default: 100ms")
+            CommandBuilder.named("simulate", "Simulate a job without making any calls.")
+                .arguments("ID", "ID of a stored job; options override its fields", 0, 1))
+        .option("-f, --file", "FILE", "JSON or YAML file with one job")
+        .option("--from", "TIME", "start time, or a duration from now (default: now)")
+        .option("--to", "TIME", "end time, or a duration from now (default: 7d)")
+        .options("--outage", "FROM/TO", "period in which all nodes are down; repeatable")
+        .option("--failures", "N", "number of initial calls that fail")
+        .option("--response-time", "DURATION", "receiver's response time (default: 100ms)")
         .printing()
         .examples(
             "scheduled-db simulate nightly-report --to 30d",
@@ -62,9 +62,9 @@ public final class SimulateCommand {
         JsonDocuments.JSON.createObjectBuilder(JobFlags.over(base(invocation), invocation));
     String from = invocation.option("--from");
     if (from != null) {
-      job.add("from", TimeArgument.coming(from, invocation));
+      job.add("from", TimeArgument.future(from, invocation));
     }
-    job.add("to", TimeArgument.coming(invocation.option("--to", "7d"), invocation));
+    job.add("to", TimeArgument.future(invocation.option("--to", "7d"), invocation));
     outages(job, invocation);
     JsonObjectBuilder receiver = JsonDocuments.JSON.createObjectBuilder();
     if (invocation.has("--failures")) {
@@ -74,33 +74,33 @@ public final class SimulateCommand {
       receiver.add("response_time", invocation.option("--response-time", ""));
     }
     job.add("receiver", receiver);
-    JsonObject answer =
+    JsonObject response =
         invocation.server().send("POST", RequestUrl.of("simulate"), job.build()).body();
-    if (!invocation.format().isForPeople()) {
-      ResultPrinter.document(invocation.format(), answer, invocation.terminal().out());
+    if (!invocation.format().isTable()) {
+      ResultPrinter.document(invocation.format(), response, invocation.terminal().out());
       return 0;
     }
     try (ResultPrinter printer = invocation.printer(RUNS)) {
-      List<JsonObject> runs = JsonFields.objects(answer, "occurrences");
+      List<JsonObject> runs = JsonFields.objects(response, "occurrences");
       runs.forEach(printer::add);
       if (runs.isEmpty()) {
-        invocation.terminal().say("It wouldn't run.");
+        invocation.terminal().say("The job would not run in this period.");
       }
     }
-    end(answer, invocation);
+    end(response, invocation);
     return 0;
   }
 
-  /// Says why the simulation is shorter than was asked for.
-  private static void end(JsonObject answer, Invocation invocation) {
-    String end = JsonFields.text(answer, "end");
+  /// Explains why the simulation ended before the requested time, if it did.
+  private static void end(JsonObject response, Invocation invocation) {
+    String end = JsonFields.text(response, "end");
     if (!end.equals("complete")) {
       invocation
           .terminal()
           .say(
-              "It ends at "
-                  + JsonFields.text(answer, "until")
-                  + (end.equals("over") ? ": the job is over." : ": this is as far as it goes."));
+              "The simulation ended at "
+                  + JsonFields.text(response, "until")
+                  + (end.equals("over") ? ": the job finished." : ": it reached a limit."));
     }
   }
 
@@ -117,7 +117,7 @@ public final class SimulateCommand {
     if (documents.size() == 1 && documents.getFirst() instanceof JsonObject job) {
       return JobDocuments.editable(job);
     }
-    throw CliException.badData(file + " must have one job");
+    throw CliException.badData(file + " must contain exactly one job");
   }
 
   private static void outages(JsonObjectBuilder job, Invocation invocation) {
@@ -130,8 +130,8 @@ public final class SimulateCommand {
       outages.add(
           JsonDocuments.JSON
               .createObjectBuilder()
-              .add("from", TimeArgument.coming(ends[0], invocation))
-              .add("to", TimeArgument.coming(ends[1], invocation)));
+              .add("from", TimeArgument.future(ends[0], invocation))
+              .add("to", TimeArgument.future(ends[1], invocation)));
     }
     job.add("outages", outages);
   }

@@ -1,2 +1,2 @@
-/// Commands about jobs and their runs.
+/// Commands for jobs and their executions.
 package io.scheduleddb.cli.job;

@@ -4,14 +4,14 @@ import io.scheduleddb.cli.terminal.JsonFields;
 import jakarta.json.JsonObject;
 import java.time.Duration;
 
-/// The answer to a sign-in that begins (RFC 8628, section 3.2).
+/// A device authorization response (RFC 8628, section 3.2).
 ///
-/// @param secret what this program asks for tokens with
-/// @param userCode what the user enters
-/// @param address where
-/// @param completeAddress the same with the code in it; empty when there is none
-/// @param lifetime of the code
-/// @param interval the pause between two questions
+/// @param secret the device code, which the CLI exchanges for tokens
+/// @param userCode the code that the user enters
+/// @param address the URL at which the user enters it
+/// @param completeAddress a URL that includes the code; empty if there is none
+/// @param lifetime how long the codes are valid
+/// @param interval the delay between polls
 record DeviceCode(
     String secret,
     String userCode,
@@ -19,17 +19,19 @@ record DeviceCode(
     String completeAddress,
     Duration lifetime,
     Duration interval) {
-  private static final int USUAL_INTERVAL = 5;
+  private static final int DEFAULT_INTERVAL_SECONDS = 5;
 
-  static DeviceCode of(JsonObject answer) {
+  static DeviceCode of(JsonObject response) {
     long interval =
-        answer.containsKey("interval") ? JsonFields.number(answer, "interval") : USUAL_INTERVAL;
+        response.containsKey("interval")
+            ? JsonFields.number(response, "interval")
+            : DEFAULT_INTERVAL_SECONDS;
     return new DeviceCode(
-        JsonFields.text(answer, "device_code"),
-        JsonFields.text(answer, "user_code"),
-        JsonFields.text(answer, "verification_uri"),
-        JsonFields.text(answer, "verification_uri_complete"),
-        Duration.ofSeconds(JsonFields.number(answer, "expires_in")),
+        JsonFields.text(response, "device_code"),
+        JsonFields.text(response, "user_code"),
+        JsonFields.text(response, "verification_uri"),
+        JsonFields.text(response, "verification_uri_complete"),
+        Duration.ofSeconds(JsonFields.number(response, "expires_in")),
         Duration.ofSeconds(Math.max(1, interval)));
   }
 }

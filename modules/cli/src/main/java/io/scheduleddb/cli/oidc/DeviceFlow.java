@@ -12,60 +12,61 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Signs a user in who has a browser somewhere, on this machine or on another (OAuth 2.0 Device
-/// Authorization Grant, RFC 8628).
+/// Signs a user in through a browser on any machine, using the OAuth 2.0 Device Authorization Grant
+/// (RFC 8628).
 public final class DeviceFlow {
   private static final String GRANT = "urn:ietf:params:oauth:grant-type:device_code";
   private static final String SCOPE = "openid profile email";
 
-  /// With it, the refresh token outlives the session of the browser.
+  /// The scope that lets the refresh token outlive the browser session.
   private static final String OFFLINE = " offline_access";
 
-  /// How providers refuse it: as the RFC has it, and as Keycloak tells users without the role.
+  /// The errors for a rejected `offline_access` scope: the standard one, and Keycloak's for users
+  /// without the role.
   private static final Set<String> OFFLINE_REFUSED = Set.of("invalid_scope", "not_allowed");
 
-  private static final Duration SLOWER = Duration.ofSeconds(5);
+  private static final Duration SLOW_DOWN_INCREMENT = Duration.ofSeconds(5);
 
-  /// From here on, pauses don't grow any more when the provider can't be reached.
-  private static final Duration LOST = Duration.ofSeconds(20);
+  /// While the provider is unreachable, the poll interval doubles until it reaches this value.
+  private static final Duration BACKOFF_LIMIT = Duration.ofSeconds(20);
 
   private final ProviderConnection provider;
   private final Terminal terminal;
-  private final Consumer<Duration> pause;
+  private final Consumer<Duration> sleep;
 
-  /// @param pause waits for as long
-  public DeviceFlow(ProviderConnection provider, Terminal terminal, Consumer<Duration> pause) {
+  /// @param sleep sleeps for the given duration
+  public DeviceFlow(ProviderConnection provider, Terminal terminal, Consumer<Duration> sleep) {
     this.provider = provider;
     this.terminal = terminal;
-    this.pause = pause;
+    this.sleep = sleep;
   }
 
-  /// Returns when the user has signed in.
+  /// Blocks until the user has signed in, and returns the tokens.
   ///
-  /// @throws CliException when that isn't possible, was declined, or took too long
+  /// @throws CliException if the sign-in is not possible, is declined or times out
   public TokenSet signIn() {
     URI url = provider.endpoints().deviceAuthorization();
     if (url == null) {
       throw new CliException(
           CliException.REFUSED,
-          provider.program().issuer()
-              + " offers no device authorization grant (RFC 8628), by which people sign in on the"
-              + " command line. Enable it there, or use an API key");
+          provider.registration().issuer()
+              + " doesn't support the device authorization grant (RFC 8628), which command-line"
+              + " sign-in requires. Enable it at the provider, or use an API key");
     }
     try {
       return signIn(url, SCOPE + OFFLINE);
     } catch (OauthException e) {
       if (!OFFLINE_REFUSED.contains(e.code())) {
-        throw e.explained(provider.program());
+        throw e.explained(provider.registration());
       }
       terminal.say(
-          provider.program().issuer()
-              + " doesn't let you stay signed in for long (offline_access). Sign in without that:");
+          provider.registration().issuer()
+              + " denied long-lived access (offline_access). Sign in without it:");
     }
     try {
       return signIn(url, SCOPE);
     } catch (OauthException e) {
-      throw e.explained(provider.program());
+      throw e.explained(provider.registration());
     }
   }
 
@@ -78,7 +79,7 @@ public final class DeviceFlow {
       if (key == null || !e.code().equals("invalid_request")) {
         throw e;
       }
-      // Some providers know proof keys, but not here.
+      // Some providers support PKCE, but not for this grant.
       key = null;
       code = begin(url, scope, null);
     }
@@ -107,38 +108,38 @@ public final class DeviceFlow {
     Instant end = terminal.now().plus(code.lifetime());
     Duration interval = code.interval();
     while (terminal.now().isBefore(end)) {
-      pause.accept(interval);
+      sleep.accept(interval);
       try {
         return provider.tokens(form, terminal.clock());
       } catch (OauthException e) {
-        interval = interval.plus(slower(e));
+        interval = interval.plus(intervalIncrement(e));
       } catch (CliException e) {
         if (e.exitCode() != CliException.UNAVAILABLE) {
           throw e;
         }
-        interval = interval.compareTo(LOST) < 0 ? interval.multipliedBy(2) : interval;
+        interval = interval.compareTo(BACKOFF_LIMIT) < 0 ? interval.multipliedBy(2) : interval;
       }
     }
     throw expired();
   }
 
-  /// How much longer the pauses must be.
+  /// Returns how much to increase the poll interval.
   ///
-  /// @throws OauthException when there is nothing more to wait for
-  private static Duration slower(OauthException answer) {
-    return switch (answer.code()) {
+  /// @throws OauthException if the error is final
+  private static Duration intervalIncrement(OauthException error) {
+    return switch (error.code()) {
       case "authorization_pending" -> Duration.ZERO;
-      case "slow_down" -> SLOWER;
+      case "slow_down" -> SLOW_DOWN_INCREMENT;
       case "expired_token" -> throw expired();
       case "access_denied" ->
           throw new CliException(CliException.REFUSED, "the sign-in was declined in the browser");
-      default -> throw answer;
+      default -> throw error;
     };
   }
 
   private static CliException expired() {
     return new CliException(
         CliException.REFUSED,
-        "nobody signed in while the code was valid. Run scheduled-db login again");
+        "the code expired before the sign-in was completed. Run scheduled-db login again");
   }
 }

@@ -2,14 +2,14 @@ package io.scheduleddb.cli.oidc;
 
 import io.scheduleddb.cli.terminal.CliException;
 
-/// A refusal by an identity provider, as RFC 6749, section 5.2, has it.
+/// An error response from an identity provider (RFC 6749, section 5.2).
 final class OauthException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   private final String code;
 
-  /// @param code for programs, such as `invalid_grant`
-  /// @param description for people; may be empty
+  /// @param code the error code, such as `invalid_grant`
+  /// @param description the human-readable description; may be empty
   OauthException(String code, String description) {
     super(description.isEmpty() ? code : description, null, false, false);
     this.code = code;
@@ -19,17 +19,18 @@ final class OauthException extends RuntimeException {
     return code;
   }
 
-  /// With what a user can do about it.
+  /// Converts this error to a message that includes advice for the user.
   CliException explained(OidcClient client) {
     String advice =
         switch (code) {
           case "unauthorized_client", "unsupported_grant_type", "invalid_client" ->
-              ". \"%s\" must be a public client there, with the device authorization grant enabled"
+              ". \"%s\" must be a public client with the device authorization grant enabled"
                   .formatted(client.clientId());
           default -> "";
         };
-    String words = String.valueOf(getMessage()).replaceFirst("\\.+$", "");
+    String message = String.valueOf(getMessage()).replaceFirst("\\.+$", "");
     return new CliException(
-        CliException.REFUSED, "%s refuses: %s%s".formatted(client.issuer(), words, advice));
+        CliException.REFUSED,
+        "%s rejected the request: %s%s".formatted(client.issuer(), message, advice));
   }
 }

@@ -4,15 +4,15 @@ import io.scheduleddb.cli.terminal.JsonFields;
 import jakarta.json.JsonObject;
 import org.jspecify.annotations.Nullable;
 
-/// What this program is to an identity provider.
+/// The CLI's registration at an identity provider.
 ///
-/// @param issuer the address of the provider, as its tokens have it
-/// @param clientId the name by which the provider knows the program
+/// @param issuer the provider's issuer URL, as it appears in tokens
+/// @param clientId the CLI's client ID at the provider
 public record OidcClient(String issuer, String clientId) {
   private static final String ISSUER = "issuer";
   private static final String CLIENT_ID = "client_id";
 
-  /// Of an object with these two fields; null when they aren't there.
+  /// Reads `issuer` and `client_id` from an object. Returns null if either is missing.
   public static @Nullable OidcClient of(JsonObject object) {
     String issuer = JsonFields.text(object, ISSUER);
     String clientId = JsonFields.text(object, CLIENT_ID);

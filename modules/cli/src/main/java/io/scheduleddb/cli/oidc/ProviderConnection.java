@@ -27,79 +27,79 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Asks an identity provider.
+/// Sends requests to an identity provider.
 public final class ProviderConnection implements AutoCloseable {
-  private static final Duration CONNECTING = Duration.ofSeconds(5);
-  private static final Duration ANSWERING = Duration.ofSeconds(30);
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(30);
   private static final int TOO_MANY_REQUESTS = 429;
 
-  private final OidcClient program;
+  private final OidcClient registration;
   private final HttpClient client;
   private @Nullable ProviderEndpoints endpoints;
 
-  /// @param authorities file with authorities that may sign the provider's certificate, besides
-  ///   those that the platform knows; null: none
-  public ProviderConnection(OidcClient program, @Nullable Path authorities) {
-    this.program = program;
+  /// @param authorities a file with CA certificates to trust in addition to the platform's, or null
+  public ProviderConnection(OidcClient registration, @Nullable Path authorities) {
+    this.registration = registration;
     HttpClient.Builder builder =
         HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
             .followRedirects(HttpClient.Redirect.NEVER)
-            .connectTimeout(CONNECTING);
+            .connectTimeout(CONNECT_TIMEOUT);
     if (authorities != null) {
       builder.sslContext(ServerTrust.withPlatform(authorities));
     }
     client = builder.build();
   }
 
-  /// What the provider knows this program as.
-  OidcClient program() {
-    return program;
+  /// Returns the CLI's registration at the provider.
+  OidcClient registration() {
+    return registration;
   }
 
   ProviderEndpoints endpoints() {
     if (endpoints == null) {
-      String base = program.issuer().replaceFirst("/$", "");
+      String base = registration.issuer().replaceFirst("/$", "");
       URI url = address(base + "/.well-known/openid-configuration");
-      endpoints = ProviderEndpoints.of(send(HttpRequest.newBuilder(url)).body(), program.issuer());
+      endpoints =
+          ProviderEndpoints.of(send(HttpRequest.newBuilder(url)).body(), registration.issuer());
     }
     return endpoints;
   }
 
-  /// Asks for tokens.
+  /// Requests tokens.
   ///
-  /// @throws OauthException when the provider refuses
-  /// @throws CliException when it can't be reached, or can't answer now
+  /// @throws OauthException if the provider rejects the request
+  /// @throws CliException if the provider is unreachable or unavailable
   TokenSet tokens(Map<String, String> form, InstantSource clock) {
-    ServerAnswer answer = post(endpoints().tokens(), form);
-    return TokenSet.of(answer, program, clock.instant());
+    ServerAnswer response = post(endpoints().tokens(), form);
+    return TokenSet.of(response, registration, clock.instant());
   }
 
-  /// Gives the refresh token back, if the provider takes it.
+  /// Revokes the refresh token, if the provider supports revocation.
   ///
-  /// @throws CliException when that fails
+  /// @throws CliException if the revocation fails
   public void revoke(TokenSet tokens) {
     URI url = endpoints().revocation();
     if (url != null && tokens.refreshToken() != null) {
       try {
         post(url, Map.of("token", tokens.refreshToken(), "token_type_hint", "refresh_token"));
       } catch (OauthException e) {
-        // Keycloak refuses what has ended already.
+        // Keycloak rejects a token that is already invalid.
         if (!e.code().equals("invalid_token")) {
-          throw e.explained(program);
+          throw e.explained(registration);
         }
       }
     }
   }
 
-  /// Sends a form, with the name of this program in it.
+  /// Posts a form, adding the client ID.
   ///
-  /// @throws OauthException when the provider refuses
-  /// @throws CliException when it can't be reached, or can't answer now
+  /// @throws OauthException if the provider rejects the request
+  /// @throws CliException if the provider is unreachable or unavailable
   ServerAnswer post(URI url, Map<String, String> form) {
     String body =
         "client_id="
-            + encoded(program.clientId())
+            + encoded(registration.clientId())
             + form.entrySet().stream()
                 .map(field -> "&" + field.getKey() + "=" + encoded(field.getValue()))
                 .collect(Collectors.joining());
@@ -113,7 +113,7 @@ public final class ProviderConnection implements AutoCloseable {
     return URLEncoder.encode(value, StandardCharsets.UTF_8);
   }
 
-  /// @throws CliException when it isn't one of the web
+  /// @throws CliException if the text is not an HTTP or HTTPS URL
   static URI address(String text) {
     try {
       URI url = URI.create(text);
@@ -121,30 +121,31 @@ public final class ProviderConnection implements AutoCloseable {
         return url;
       }
     } catch (IllegalArgumentException e) {
-      // Said below.
+      // Reported below.
     }
     throw new CliException(
-        CliException.REFUSED, "the identity provider has the address \"" + text + "\", no URL");
+        CliException.REFUSED,
+        "the identity provider's address \"" + text + "\" is not an HTTP or HTTPS URL");
   }
 
   private ServerAnswer send(HttpRequest.Builder request) {
     try {
-      return answer(
+      return parse(
           client.send(
-              request.header("Accept", "application/json").timeout(ANSWERING).build(),
+              request.header("Accept", "application/json").timeout(RESPONSE_TIMEOUT).build(),
               BodyHandlers.ofString()));
     } catch (IOException e) {
-      throw unavailable("can't be reached: " + LostConnection.reason(e));
+      throw unavailable("is unreachable: " + LostConnection.reason(e));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw unavailable("wasn't asked to the end");
+      throw unavailable("had not responded when the request was interrupted");
     }
   }
 
-  private ServerAnswer answer(HttpResponse<String> response) {
+  private ServerAnswer parse(HttpResponse<String> response) {
     int status = response.statusCode();
     if (status >= 500 || status == TOO_MANY_REQUESTS) {
-      throw unavailable("can't answer now: status " + status);
+      throw unavailable("is unavailable: status " + status);
     }
     JsonObject body = body(response.body());
     String error = JsonFields.text(body, "error");
@@ -154,13 +155,13 @@ public final class ProviderConnection implements AutoCloseable {
     if (status / 100 != 2) {
       throw new CliException(
           CliException.REFUSED,
-          "the identity provider %s gave status %d for %s"
-              .formatted(program.issuer(), status, response.uri().getPath()));
+          "the identity provider %s returned status %d for %s"
+              .formatted(registration.issuer(), status, response.uri().getPath()));
     }
     return new ServerAnswer(status, "", ResponseDate.of(response), body);
   }
 
-  /// Empty when there is none, as after a revocation, or when it is no JSON.
+  /// Parses a body. Returns an empty object if it is not JSON or is absent, as after a revocation.
   private static JsonObject body(String text) {
     try {
       return JsonDocuments.JSON.createReader(new StringReader(text)).readObject();
@@ -171,7 +172,7 @@ public final class ProviderConnection implements AutoCloseable {
 
   private CliException unavailable(String what) {
     return new CliException(
-        CliException.UNAVAILABLE, "the identity provider " + program.issuer() + " " + what);
+        CliException.UNAVAILABLE, "the identity provider " + registration.issuer() + " " + what);
   }
 
   @Override

@@ -6,24 +6,25 @@ import jakarta.json.JsonObject;
 import java.net.URI;
 import org.jspecify.annotations.Nullable;
 
-/// What an identity provider says of itself, by OpenID Connect Discovery 1.0.
+/// An identity provider's metadata (OpenID Connect Discovery 1.0).
 ///
-/// @param tokens where it gives tokens
-/// @param deviceAuthorization where a sign-in on another device begins; null: it has none
-/// @param revocation where tokens are given back; null: nowhere
-/// @param proofKeys whether it knows PKCE with SHA-256
+/// @param tokens the token endpoint
+/// @param deviceAuthorization the device authorization endpoint, or null if there is none
+/// @param revocation the revocation endpoint, or null if there is none
+/// @param proofKeys whether the provider supports PKCE with SHA-256
 record ProviderEndpoints(
     URI tokens, @Nullable URI deviceAuthorization, @Nullable URI revocation, boolean proofKeys) {
 
-  /// @throws CliException when it isn't of `issuer`, whose tokens the server takes
+  /// @throws CliException if the document is not from `issuer`, the issuer that the server trusts,
+  ///   or has no token endpoint
   static ProviderEndpoints of(JsonObject document, String issuer) {
-    String said = JsonFields.text(document, "issuer");
+    String reported = JsonFields.text(document, "issuer");
     URI tokens = uri(document, "token_endpoint");
-    if (!said.equals(issuer) || tokens == null) {
+    if (!reported.equals(issuer) || tokens == null) {
       throw new CliException(
           CliException.REFUSED,
-          "the server names the issuer %s, which calls itself \"%s\"; both must be the same"
-              .formatted(issuer, said));
+          "the server's issuer is %s, but the provider reports \"%s\"; they must match"
+              .formatted(issuer, reported));
     }
     return new ProviderEndpoints(
         tokens,

@@ -10,11 +10,11 @@ import java.time.InstantSource;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// The ID token of somebody who has signed in to a server. It is renewed when it expires, for as
-/// long as the identity provider allows.
+/// The ID token of a signed-in user. It is refreshed when it expires, for as long as the identity
+/// provider allows.
 public final class RefreshingCredentials implements Credentials {
-  /// How long before its end a token is renewed: a request takes no longer to reach the server.
-  private static final Duration EARLY = Duration.ofSeconds(10);
+  /// How long before its expiry a token is refreshed, to allow a request to reach the server.
+  private static final Duration REFRESH_MARGIN = Duration.ofSeconds(10);
 
   private final ServerSettings server;
   private final TokenFile file;
@@ -31,7 +31,7 @@ public final class RefreshingCredentials implements Credentials {
   @Override
   public @Nullable String token() {
     Instant now = clock.instant();
-    if (tokens != null && !tokens.expiresAt().minus(EARLY).isAfter(now)) {
+    if (tokens != null && !tokens.expiresAt().minus(REFRESH_MARGIN).isAfter(now)) {
       try {
         refresh(tokens);
       } catch (CliException e) {
@@ -43,7 +43,7 @@ public final class RefreshingCredentials implements Credentials {
     return tokens == null ? null : tokens.idToken();
   }
 
-  /// The server may know better than our clock that a token has expired.
+  /// Refreshes the token. The server may consider it expired even if the local clock doesn't.
   @Override
   public boolean renew() {
     if (tokens == null || tokens.refreshToken() == null) {
@@ -58,12 +58,15 @@ public final class RefreshingCredentials implements Credentials {
     return tokens == null ? Credentials.super.advice() : "Sign in again with scheduled-db login";
   }
 
-  /// Takes the tokens that another command got in the meantime, or gets new ones.
+  /// Uses the tokens that another command has obtained in the meantime, or requests new ones.
   private void refresh(TokenSet old) {
     tokens =
         file.change(
             server.url(),
-            kept -> kept == null || !kept.idToken().equals(old.idToken()) ? kept : refreshed(kept));
+            stored ->
+                stored == null || !stored.idToken().equals(old.idToken())
+                    ? stored
+                    : refreshed(stored));
     if (tokens == null) {
       throw ended("you have signed out");
     }
@@ -71,7 +74,7 @@ public final class RefreshingCredentials implements Credentials {
 
   private TokenSet refreshed(TokenSet old) {
     if (old.refreshToken() == null) {
-      throw ended("it can't be renewed");
+      throw ended("there is no refresh token");
     }
     try (ProviderConnection provider = new ProviderConnection(old.client(), server.authorities())) {
       return provider
@@ -82,10 +85,10 @@ public final class RefreshingCredentials implements Credentials {
     }
   }
 
-  private CliException ended(String why) {
+  private CliException ended(String reason) {
     return new CliException(
         CliException.REFUSED,
-        "your sign-in to %s has ended (%s). Sign in again with scheduled-db login"
-            .formatted(server.url(), why));
+        "your session with %s has ended (%s). Sign in again with scheduled-db login"
+            .formatted(server.url(), reason));
   }
 }

@@ -21,48 +21,48 @@ import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// The tokens of a user, by the server that they are for. Each is sent to its server alone.
+/// Stores a user's tokens by server. A token is sent only to its own server.
 ///
-/// Commands that run at the same time change the file one after the other: many providers take a
-/// refresh token only once.
+/// Concurrent commands update the file under a lock, because many providers accept a refresh token
+/// only once.
 public final class TokenFile {
   private static final String SERVERS = "servers";
 
   private final Path file;
 
-  /// Makes other tokens of those that are there.
+  /// Computes new tokens from the stored ones.
   @FunctionalInterface
   interface Change {
-    /// @param kept null: there are none
-    @Nullable TokenSet of(@Nullable TokenSet kept);
+    /// @param stored the stored tokens, or null if there are none
+    @Nullable TokenSet of(@Nullable TokenSet stored);
   }
 
-  /// Beside the file with the contexts, with its name.
+  /// Locates the file next to the context file, with the same base name.
   public TokenFile(Terminal terminal) {
     Path contexts = ContextFile.path(terminal);
     String name = contexts.getFileName().toString().replaceFirst("\\.ya?ml$", "");
     file = contexts.resolveSibling(name + ".tokens.json");
   }
 
-  /// Those for a server; null when there are none.
+  /// Returns the tokens for a server, or null if there are none.
   public @Nullable TokenSet find(URI server) {
     return TokenSet.read(JsonFields.object(servers(), name(server)));
   }
 
   public void put(URI server, TokenSet tokens) {
-    change(server, kept -> tokens);
+    change(server, stored -> tokens);
   }
 
-  /// Returns what was removed; null when there was nothing.
+  /// Removes and returns the tokens for a server, or returns null if there are none.
   public @Nullable TokenSet remove(URI server) {
-    TokenSet kept = find(server);
-    if (kept != null) {
+    TokenSet stored = find(server);
+    if (stored != null) {
       change(server, last -> null);
     }
-    return kept;
+    return stored;
   }
 
-  /// Fails when the file can't be written.
+  /// Fails if the file is not writable.
   public void check() {
     try (FileChannel channel = lock()) {
       channel.force(false);
@@ -71,14 +71,14 @@ public final class TokenFile {
     }
   }
 
-  /// Changes the tokens for a server while no other command does, and returns the new ones.
+  /// Updates the tokens for a server under the lock, and returns the new tokens.
   @Nullable TokenSet change(URI server, Change change) {
     try (FileChannel channel = lock();
         FileLock lock = channel.lock()) {
       JsonObject servers = servers();
-      TokenSet kept = TokenSet.read(JsonFields.object(servers, name(server)));
-      TokenSet next = change.of(kept);
-      if (lock.isValid() && !Objects.equals(next, kept)) {
+      TokenSet stored = TokenSet.read(JsonFields.object(servers, name(server)));
+      TokenSet next = change.of(stored);
+      if (lock.isValid() && !Objects.equals(next, stored)) {
         JsonObjectBuilder all = JsonDocuments.JSON.createObjectBuilder(servers);
         if (next == null) {
           all.remove(name(server));
@@ -96,7 +96,7 @@ public final class TokenFile {
     }
   }
 
-  /// A file of its own, since the one with the tokens is replaced.
+  /// Opens the lock file. It is a separate file, because each write replaces the token file.
   private FileChannel lock() throws IOException {
     Files.createDirectories(file.toAbsolutePath().getParent());
     return FileChannel.open(
@@ -106,7 +106,7 @@ public final class TokenFile {
   }
 
   private CliException unwritable(IOException e) {
-    return CliException.usage(file + " can't be written: " + e.getMessage());
+    return CliException.usage("cannot write " + file + ": " + e.getMessage());
   }
 
   private JsonObject servers() {
@@ -118,11 +118,11 @@ public final class TokenFile {
     } catch (NoSuchFileException e) {
       return JsonValue.EMPTY_JSON_OBJECT;
     } catch (IOException e) {
-      throw CliException.usage(file + " can't be read");
+      throw CliException.usage("cannot read " + file);
     }
   }
 
-  /// The same with and without a slash at the end, and for capitals in the name of the host.
+  /// Returns the key for a server, ignoring trailing slashes and the case of the host name.
   private static String name(URI server) {
     String root = server.getScheme() + "://" + server.getRawAuthority();
     return root.toLowerCase(Locale.ROOT) + server.getRawPath().replaceFirst("/+$", "");

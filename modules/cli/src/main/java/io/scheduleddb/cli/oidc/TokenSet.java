@@ -13,12 +13,12 @@ import java.time.Instant;
 import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
-/// What an identity provider gave somebody who signed in.
+/// The tokens that an identity provider issued to a user.
 ///
-/// @param idToken tells a server who it is
-/// @param refreshToken gets the next ID token; null when the provider gives none
-/// @param issuedAt by the clock of the provider
-/// @param expiresAt of the ID token, by the clock of this machine, however wrong that is
+/// @param idToken identifies the user to a server
+/// @param refreshToken obtains the next ID token; null if the provider issued none
+/// @param issuedAt the time of issue, on the provider's clock
+/// @param expiresAt the ID token's expiry, on the local clock, so that clock skew doesn't matter
 public record TokenSet(
     OidcClient client,
     String idToken,
@@ -26,26 +26,26 @@ public record TokenSet(
     Instant issuedAt,
     Instant expiresAt) {
 
-  /// From the answer to a request for tokens. The signature is for the server to check: the answer
-  /// came from the provider itself.
+  /// Reads a token response. It came directly from the provider, so verifying the signature is left
+  /// to the server.
   ///
-  /// @param now when it came
-  static TokenSet of(ServerAnswer answer, OidcClient client, Instant now) {
-    String idToken = JsonFields.text(answer.body(), "id_token");
+  /// @param now when the response arrived
+  static TokenSet of(ServerAnswer response, OidcClient client, Instant now) {
+    String idToken = JsonFields.text(response.body(), "id_token");
     JsonObject claims = claims(idToken);
-    // Some providers date their tokens back, for servers whose clocks are late.
+    // Some providers backdate their tokens to allow for servers with slow clocks.
     Instant issuedAt = Instant.ofEpochSecond(JsonFields.number(claims, "iat"));
-    if (answer.date() != null && answer.date().isAfter(issuedAt)) {
-      issuedAt = answer.date();
+    if (response.date() != null && response.date().isAfter(issuedAt)) {
+      issuedAt = response.date();
     }
     Duration lifetime =
         Duration.between(issuedAt, Instant.ofEpochSecond(JsonFields.number(claims, "exp")));
     if (!lifetime.isPositive()) {
       throw new CliException(
           CliException.REFUSED,
-          client.issuer() + " gave no ID token: allow its client the scope openid");
+          client.issuer() + " returned no ID token; allow the openid scope for the client");
     }
-    String refreshToken = JsonFields.text(answer.body(), "refresh_token");
+    String refreshToken = JsonFields.text(response.body(), "refresh_token");
     return new TokenSet(
         client,
         idToken,
@@ -54,7 +54,7 @@ public record TokenSet(
         now.plus(lifetime));
   }
 
-  /// What a token says; empty when it is none.
+  /// Returns a token's claims, or an empty object if it is malformed.
   private static JsonObject claims(String token) {
     String[] parts = token.split("\\.", -1);
     try {
@@ -65,31 +65,32 @@ public record TokenSet(
     }
   }
 
-  /// The same with the refresh token of `old`, if it has none: that one is still good then.
+  /// Returns these tokens with the refresh token of `old` if the provider issued no new one, in
+  /// which case the old one remains valid.
   TokenSet after(TokenSet old) {
     return refreshToken != null
         ? this
         : new TokenSet(client, idToken, old.refreshToken, issuedAt, expiresAt);
   }
 
-  /// As it is kept in a file; null when that has something else.
-  static @Nullable TokenSet read(JsonObject kept) {
-    OidcClient client = OidcClient.of(kept);
-    Instant issuedAt = JsonFields.instant(kept, "issued_at");
-    Instant expiresAt = JsonFields.instant(kept, "expires_at");
-    String refreshToken = JsonFields.text(kept, "refresh_token");
+  /// Reads the stored form. Returns null if it is incomplete.
+  static @Nullable TokenSet read(JsonObject stored) {
+    OidcClient client = OidcClient.of(stored);
+    Instant issuedAt = JsonFields.instant(stored, "issued_at");
+    Instant expiresAt = JsonFields.instant(stored, "expires_at");
+    String refreshToken = JsonFields.text(stored, "refresh_token");
     return client == null || issuedAt == null || expiresAt == null
         ? null
         : new TokenSet(
             client,
-            JsonFields.text(kept, "id_token"),
+            JsonFields.text(stored, "id_token"),
             refreshToken.isEmpty() ? null : refreshToken,
             issuedAt,
             expiresAt);
   }
 
   JsonObject write() {
-    JsonObjectBuilder kept =
+    JsonObjectBuilder stored =
         JsonDocuments.JSON
             .createObjectBuilder()
             .add("issuer", client.issuer())
@@ -97,11 +98,11 @@ public record TokenSet(
             .add("id_token", idToken)
             .add("issued_at", issuedAt.toString())
             .add("expires_at", expiresAt.toString());
-    JsonDocuments.add(kept, "refresh_token", refreshToken == null ? "" : refreshToken);
-    return kept.build();
+    JsonDocuments.add(stored, "refresh_token", refreshToken == null ? "" : refreshToken);
+    return stored.build();
   }
 
-  /// Without the tokens, which must get into no message.
+  /// Omits the tokens, which must never appear in a message.
   @Override
   public String toString() {
     return "TokenSet[" + client + ", expires " + expiresAt + "]";

@@ -1,2 +1,2 @@
-/// People who sign in with an identity provider, by OpenID Connect.
+/// Signs users in with an OpenID Connect identity provider.
 package io.scheduleddb.cli.oidc;

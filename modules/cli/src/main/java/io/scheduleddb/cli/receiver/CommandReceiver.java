@@ -14,11 +14,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 
-/// Answers calls with the result of a command: 200 when it ended well, 500 when it didn't, with the
-/// end of its output, which the server keeps in the history of the job.
+/// Runs a command for each call, and responds with 200 if it succeeds or 500 if it fails. The body
+/// is the end of the command's output, which the server stores in the job's history.
 final class CommandReceiver implements AutoCloseable {
-  /// More than the largest call that the server makes.
-  private static final int LONGEST_BODY = 1 << 20;
+  /// Exceeds the largest body that the server sends.
+  private static final int MAX_BODY_BYTES = 1 << 20;
 
   private final Map<String, ListedCommand> commands;
   private final WebhookVerifier verifier;
@@ -48,23 +48,23 @@ final class CommandReceiver implements AutoCloseable {
 
   private void handle(HttpExchange exchange) throws IOException {
     try (exchange) {
-      byte[] body = exchange.getRequestBody().readNBytes(LONGEST_BODY);
+      byte[] body = exchange.getRequestBody().readNBytes(MAX_BODY_BYTES);
       Headers headers = exchange.getRequestHeaders();
       String id = headers.getFirst("webhook-id");
       String timestamp = headers.getFirst("webhook-timestamp");
-      String objection =
-          verifier.objection(
+      String rejection =
+          verifier.rejectionReason(
               id, timestamp, headers.getFirst("webhook-signature"), body, terminal.now());
       String name = exchange.getRequestURI().getPath().replaceFirst("^/", "");
       ListedCommand command = commands.get(name);
-      if (objection == null && !replays.admits(id, timestamp, name)) {
-        objection = "the call has come for another command before";
+      if (rejection == null && !replays.admits(id, timestamp, name)) {
+        rejection = "this call was already received for another command";
       }
-      if (objection != null) {
-        terminal.say(name + ": refused: " + objection);
-        answer(exchange, 401, objection);
+      if (rejection != null) {
+        terminal.say(name + ": refused: " + rejection);
+        respond(exchange, 401, rejection);
       } else if (command == null || id == null) {
-        answer(exchange, 404, "no command \"" + name + "\" is listed here");
+        respond(exchange, 404, "unknown command \"" + name + "\"");
       } else {
         run(exchange, name, command, id);
       }
@@ -79,21 +79,21 @@ final class CommandReceiver implements AutoCloseable {
     try {
       CommandRun run = runs.result(id, () -> CommandRun.of(command, variables));
       terminal.say(id + ": exit code " + run.exitCode());
-      boolean well = run.exitCode() == 0;
-      answer(
+      boolean succeeded = run.exitCode() == 0;
+      respond(
           exchange,
-          well ? 200 : 500,
-          well ? run.output() : "exit code " + run.exitCode() + "\n" + run.output());
+          succeeded ? 200 : 500,
+          succeeded ? run.output() : "exit code " + run.exitCode() + "\n" + run.output());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      answer(exchange, 503, "stopped");
+      respond(exchange, 503, "stopped");
     } catch (ExecutionException e) {
       terminal.say(name + ": " + CellText.clean(String.valueOf(e.getCause())));
-      answer(exchange, 500, "the command can't be run");
+      respond(exchange, 500, "cannot run the command");
     }
   }
 
-  private static void answer(HttpExchange exchange, int status, String text) throws IOException {
+  private static void respond(HttpExchange exchange, int status, String text) throws IOException {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     exchange.getResponseHeaders().set("Content-Type", "text/plain; charset=utf-8");
     exchange.sendResponseHeaders(status, bytes.length == 0 ? -1 : bytes.length);

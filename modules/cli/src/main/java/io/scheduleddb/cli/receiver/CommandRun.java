@@ -7,20 +7,21 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
-/// One run of a command, from its start to its end.
+/// The result of running a command.
 ///
-/// @param exitCode 0 when all went well
-/// @param output the end of what it wrote, of both streams
+/// @param exitCode 0 on success
+/// @param output the end of its combined standard output and standard error
 record CommandRun(int exitCode, String output) {
-  /// The server keeps less; this is for those who look at the answer themselves.
-  private static final int KEPT = 4_096;
+  /// The number of bytes of output to keep. The server stores fewer; the rest is for direct
+  /// callers.
+  private static final int TAIL_BYTES = 4_096;
 
-  /// As shells have it for a command that can't be run.
+  /// The exit code that shells use for a command that cannot be executed.
   private static final int NOT_STARTED = 126;
 
-  /// Waits for the end of the command.
+  /// Runs a command and waits for it to exit.
   ///
-  /// @param variables beside those of the command
+  /// @param variables environment variables in addition to the command's own
   static CommandRun of(ListedCommand command, Map<String, String> variables)
       throws InterruptedException {
     String shell = command.environment().getOrDefault("SHELL", "/bin/sh");
@@ -35,7 +36,7 @@ record CommandRun(int exitCode, String output) {
       Process process = builder.start();
       try {
         feed(process, command.input());
-        String output = end(process.getInputStream());
+        String output = tail(process.getInputStream());
         return new CommandRun(process.waitFor(), output);
       } finally {
         process.descendants().forEach(ProcessHandle::destroy);
@@ -46,27 +47,27 @@ record CommandRun(int exitCode, String output) {
     }
   }
 
-  /// A command that doesn't read its input has it closed.
+  /// Writes the input and closes the stream, whether or not the command reads it.
   private static void feed(Process process, String input) {
     try (OutputStream out = process.getOutputStream()) {
       out.write(input.getBytes(StandardCharsets.UTF_8));
     } catch (IOException e) {
-      // It has ended, or reads no further.
+      // The command has exited or stopped reading.
     }
   }
 
-  /// Reads to the end, however much there is, and keeps the last part.
-  private static String end(InputStream in) throws IOException {
-    byte[] kept = new byte[2 * KEPT];
+  /// Reads a stream of any length and returns its last part.
+  private static String tail(InputStream in) throws IOException {
+    byte[] buffer = new byte[2 * TAIL_BYTES];
     int length = 0;
-    for (int read; (read = in.read(kept, length, kept.length - length)) >= 0; ) {
+    for (int read; (read = in.read(buffer, length, buffer.length - length)) >= 0; ) {
       length += read;
-      if (length == kept.length) {
-        System.arraycopy(kept, KEPT, kept, 0, KEPT);
-        length = KEPT;
+      if (length == buffer.length) {
+        System.arraycopy(buffer, TAIL_BYTES, buffer, 0, TAIL_BYTES);
+        length = TAIL_BYTES;
       }
     }
-    int from = Math.max(0, length - KEPT);
-    return new String(kept, from, length - from, StandardCharsets.UTF_8);
+    int from = Math.max(0, length - TAIL_BYTES);
+    return new String(buffer, from, length - from, StandardCharsets.UTF_8);
   }
 }

@@ -6,11 +6,10 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
-/// Sees to it that a command runs once for an occurrence, however often its call comes: a call that
-/// is repeated gets the result of the run that is under way, or has ended well. One that failed
-/// runs again.
+/// Runs a command once per execution, however often the call arrives. A duplicate call gets the
+/// result of the run that is in progress or has succeeded. A failed command runs again.
 final class CommandRuns {
-  private static final int REMEMBERED = 10_000;
+  private static final int MAX_RUNS = 10_000;
 
   private final Map<String, CompletableFuture<CommandRun>> runs =
       new LinkedHashMap<>() {
@@ -19,17 +18,17 @@ final class CommandRuns {
         @Override
         protected boolean removeEldestEntry(
             Map.Entry<String, CompletableFuture<CommandRun>> eldest) {
-          return size() > REMEMBERED && eldest.getValue().isDone();
+          return size() > MAX_RUNS && eldest.getValue().isDone();
         }
       };
 
-  /// The result for `id`, of a new run when there is none.
+  /// Returns the result for `id`, running the command if there is none.
   CommandRun result(String id, Callable<CommandRun> command)
       throws InterruptedException, ExecutionException {
-    CompletableFuture<CommandRun> mine = new CompletableFuture<>();
+    CompletableFuture<CommandRun> future = new CompletableFuture<>();
     CompletableFuture<CommandRun> earlier;
     synchronized (runs) {
-      earlier = runs.putIfAbsent(id, mine);
+      earlier = runs.putIfAbsent(id, future);
     }
     if (earlier != null) {
       return earlier.get();
@@ -39,15 +38,15 @@ final class CommandRuns {
       if (run.exitCode() != 0) {
         forget(id);
       }
-      mine.complete(run);
+      future.complete(run);
       return run;
     } catch (InterruptedException e) {
       forget(id);
-      mine.completeExceptionally(e);
+      future.completeExceptionally(e);
       throw e;
     } catch (Exception e) {
       forget(id);
-      mine.completeExceptionally(e);
+      future.completeExceptionally(e);
       throw new ExecutionException(e);
     }
   }

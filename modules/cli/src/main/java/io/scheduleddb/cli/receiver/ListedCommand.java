@@ -10,11 +10,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// A command that may be run.
+/// A command that the receiver is allowed to run.
 ///
-/// @param run for the shell
-/// @param input what it reads from standard input; empty for nothing
-/// @param directory in which it runs; null: that of the receiver
+/// @param run the shell command line
+/// @param input its standard input; may be empty
+/// @param directory its working directory, or null for the receiver's
 record ListedCommand(
     String run, String input, Map<String, String> environment, @Nullable String directory) {
   private static final Set<String> FIELDS = Set.of("run", "input", "environment", "directory");
@@ -23,14 +23,14 @@ record ListedCommand(
     environment = Map.copyOf(environment);
   }
 
-  /// All commands of a file, by name.
+  /// Returns the commands in a file, by name.
   ///
-  /// @throws CliException naming what is wrong
+  /// @throws CliException if the file is invalid
   static Map<String, ListedCommand> read(List<JsonValue> documents, String file) {
     if (documents.size() != 1
         || !(documents.getFirst() instanceof JsonObject root)
         || !(root.get("commands") instanceof JsonObject commands)) {
-      throw CliException.badData(file + " must have \"commands\"");
+      throw CliException.badData(file + " must contain a \"commands\" object");
     }
     Map<String, ListedCommand> all = new TreeMap<>();
     commands.forEach((name, value) -> all.put(name, read(name, value, file)));
@@ -40,12 +40,15 @@ record ListedCommand(
   private static ListedCommand read(String name, JsonValue value, String file) {
     String where = file + ": " + name;
     if (!(value instanceof JsonObject command) || JsonFields.text(command, "run").isBlank()) {
-      throw CliException.badData(where + " has no \"run\"");
+      throw CliException.badData(where + " is missing the required field \"run\"");
     }
     for (String field : command.keySet()) {
       if (!FIELDS.contains(field)) {
         throw CliException.badData(
-            where + ": \"" + field + "\" must be run, input, environment or directory");
+            where
+                + ": unknown field \""
+                + field
+                + "\"; expected run, input, environment or directory");
       }
     }
     Map<String, String> environment = new TreeMap<>();

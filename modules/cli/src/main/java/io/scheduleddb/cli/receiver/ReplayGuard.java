@@ -3,20 +3,22 @@ package io.scheduleddb.cli.receiver;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 
-/// Ties each signed call to the command that it first came for. A signature doesn't cover the path,
-/// so whoever sees a call could otherwise send it again for another command. Any thread.
+/// Binds each signed call to the first command that it was received for. The signature doesn't
+/// cover the path, so an eavesdropper could otherwise replay a call for another command.
+/// Thread-safe.
 final class ReplayGuard {
-  /// Far more than come in the five minutes for which a signature is valid.
-  private static final int REMEMBERED = 10_000;
+  /// Far more calls than arrive in the five minutes for which a signature is valid.
+  private static final int MAX_CALLS = 10_000;
 
   private record Call(String id, String timestamp) {}
 
   private final SequencedMap<Call, String> commands = new LinkedHashMap<>();
 
-  /// Whether the call with these signed headers is new, or came for the same command before.
+  /// Returns whether the call with these signed headers is new or was received for the same
+  /// command.
   synchronized boolean admits(String id, String timestamp, String command) {
     String first = commands.computeIfAbsent(new Call(id, timestamp), _ -> command);
-    if (commands.size() > REMEMBERED) {
+    if (commands.size() > MAX_CALLS) {
       commands.pollFirstEntry();
     }
     return first.equals(command);

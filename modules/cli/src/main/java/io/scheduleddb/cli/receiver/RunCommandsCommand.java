@@ -14,17 +14,21 @@ import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Model.CommandSpec;
 
-/// `run-commands`: a receiver that runs listed commands.
+/// `run-commands`, a receiver that runs the commands in a configuration file.
 public final class RunCommandsCommand {
-  private static final int STANDARD_PORT = 9100;
+  private static final int DEFAULT_PORT = 9100;
 
   private RunCommandsCommand() {}
 
   public static CommandSpec command() {
-    return CommandBuilder.named("run-commands", "Run listed commands when jobs call.")
-        .option("--config", "FILE", "YAML or JSON with the commands, by the path of the call")
-        .option("--secret-file", "FILE", "secrets that sign the calls, one a line")
-        .option("--listen", "[HOST]:PORT", "default: 127.0.0.1:9100; without a host: everywhere")
+    return CommandBuilder.named(
+            "run-commands", "Start a receiver that runs shell commands when jobs call it.")
+        .option("--config", "FILE", "YAML or JSON file that maps URL paths to commands; required")
+        .option("--secret-file", "FILE", "file with the signing secrets, one per line; required")
+        .option(
+            "--listen",
+            "[HOST]:PORT",
+            "address to listen on; omit HOST for all interfaces (default: 127.0.0.1:9100)")
         .examples(
             "scheduled-db import crontab /etc/crontab --receiver http://127.0.0.1:9100"
                 + " --commands commands.yaml",
@@ -38,10 +42,10 @@ public final class RunCommandsCommand {
     Map<String, ListedCommand> commands =
         ListedCommand.read(DocumentFile.read(config, terminal), config);
     WebhookVerifier verifier = verifier(required("--secret-file", invocation), terminal);
-    String address = invocation.option("--listen", "127.0.0.1:" + STANDARD_PORT);
+    String address = invocation.option("--listen", "127.0.0.1:" + DEFAULT_PORT);
     try (var receiver = new CommandReceiver(address(address), commands, verifier, terminal)) {
       terminal.say(CountText.of(commands.size(), "command") + ", on port " + receiver.port());
-      // Until the process is ended.
+      // Block until the process is terminated.
       new CountDownLatch(1).await();
       return 0;
     } catch (IOException e) {
@@ -55,7 +59,7 @@ public final class RunCommandsCommand {
   private static String required(String option, Invocation invocation) {
     String value = invocation.option(option);
     if (value == null) {
-      throw CliException.usage(option + " is missing; --help says what it is for");
+      throw CliException.usage("missing " + option + "; see --help");
     }
     return value;
   }
@@ -65,23 +69,27 @@ public final class RunCommandsCommand {
         TextFile.read(file, terminal).lines().map(String::strip).filter(s -> !s.isEmpty()).toList();
     try {
       if (secrets.isEmpty()) {
-        throw new IllegalArgumentException("it has none");
+        throw new IllegalArgumentException("no secrets");
       }
       return new WebhookVerifier(secrets);
     } catch (IllegalArgumentException e) {
-      // Without what is in the file.
+      // The message must not reveal the file's contents.
       throw CliException.usage(
-          file + " must have secrets like " + WebhookVerifier.PREFIX + "… in base64");
+          file
+              + " must contain one secret per line: "
+              + WebhookVerifier.PREFIX
+              + " followed by base64");
     }
   }
 
-  private static InetSocketAddress address(String said) {
-    int colon = said.lastIndexOf(':');
-    String port = said.substring(colon + 1);
+  private static InetSocketAddress address(String text) {
+    int colon = text.lastIndexOf(':');
+    String port = text.substring(colon + 1);
     if (!port.matches("\\d{1,5}") || Integer.parseInt(port) > 65_535) {
-      throw CliException.usage("--listen: \"" + said + "\" must be like 127.0.0.1:9100");
+      throw CliException.usage(
+          "--listen: \"" + text + "\" must be an address such as 127.0.0.1:9100");
     }
-    String host = colon < 1 ? "" : said.substring(0, colon).replaceAll("[\\[\\]]", "");
+    String host = colon < 1 ? "" : text.substring(0, colon).replaceAll("[\\[\\]]", "");
     return host.isEmpty()
         ? new InetSocketAddress(Integer.parseInt(port))
         : new InetSocketAddress(host, Integer.parseInt(port));

@@ -11,7 +11,7 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
-/// Whether a call was signed with a known secret, lately, as Standard Webhooks 1.0.0 has it.
+/// Verifies that a call is recent and signed with a known secret (Standard Webhooks 1.0.0).
 final class WebhookVerifier {
   static final String PREFIX = "whsec_";
 
@@ -20,38 +20,43 @@ final class WebhookVerifier {
 
   private final List<SecretKeySpec> secrets;
 
-  /// @param secrets each base64 behind `whsec_`; any of them will do
-  /// @throws IllegalArgumentException when one isn't
+  /// @param secrets the accepted secrets, each `whsec_` followed by base64
+  /// @throws IllegalArgumentException if a secret is malformed
   WebhookVerifier(List<String> secrets) {
     this.secrets = secrets.stream().map(WebhookVerifier::key).toList();
   }
 
   private static SecretKeySpec key(String secret) {
     if (!secret.startsWith(PREFIX)) {
-      throw new IllegalArgumentException("a secret begins with " + PREFIX);
+      throw new IllegalArgumentException("a secret must start with " + PREFIX);
     }
     return new SecretKeySpec(
         Base64.getDecoder().decode(secret.substring(PREFIX.length())), ALGORITHM);
   }
 
-  /// Why a call isn't believed; null when it is.
-  @Nullable String objection(
-      @Nullable String id, @Nullable String time, @Nullable String said, byte[] body, Instant now) {
-    if (id == null || time == null || said == null) {
-      return "the call isn't signed";
+  /// Returns why a call is rejected, or null if it is valid.
+  @Nullable String rejectionReason(
+      @Nullable String id,
+      @Nullable String time,
+      @Nullable String signatures,
+      byte[] body,
+      Instant now) {
+    if (id == null || time == null || signatures == null) {
+      return "the call is not signed";
     }
-    if (!time.matches("\\d{1,12}") || isFar(Instant.ofEpochSecond(Long.parseLong(time)), now)) {
-      return "webhook-timestamp is more than five minutes off";
+    if (!time.matches("\\d{1,12}")
+        || exceedsTolerance(Instant.ofEpochSecond(Long.parseLong(time)), now)) {
+      return "webhook-timestamp differs from the receiver's clock by more than five minutes";
     }
-    for (String each : said.split(" ")) {
+    for (String each : signatures.split(" ")) {
       if (each.startsWith("v1,") && isValid(each.substring(3), id + "." + time + ".", body)) {
         return null;
       }
     }
-    return "the signature isn't made with a secret that is known here";
+    return "the signature doesn't match any known secret";
   }
 
-  private static boolean isFar(Instant sent, Instant now) {
+  private static boolean exceedsTolerance(Instant sent, Instant now) {
     return Duration.between(sent, now).abs().compareTo(TOLERANCE) > 0;
   }
 
@@ -68,7 +73,7 @@ final class WebhookVerifier {
       mac.update(head.getBytes(StandardCharsets.UTF_8));
       return Base64.getEncoder().encode(mac.doFinal(body));
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("no " + ALGORITHM + " in this runtime", e);
+      throw new IllegalStateException(ALGORITHM + " is not available in this runtime", e);
     }
   }
 }

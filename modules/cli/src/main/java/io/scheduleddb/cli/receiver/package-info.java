@@ -1,2 +1,3 @@
-/// Runs commands for calls that are signed: what a crontab did, on the machine where it did it.
+/// Runs shell commands for signed calls, so that imported crontab entries can run on their original
+/// machine.
 package io.scheduleddb.cli.receiver;

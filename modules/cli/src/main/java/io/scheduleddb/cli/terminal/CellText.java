@@ -1,10 +1,11 @@
 package io.scheduleddb.cli.terminal;
 
-/// Text of others in a terminal: what is in a job must not move the cursor or change colors there.
+/// Sanitizes and measures untrusted text for a terminal. A job's fields must not be able to move
+/// the cursor or change colors.
 public final class CellText {
   private CellText() {}
 
-  /// In one line, without control characters.
+  /// Replaces control characters and line breaks with spaces.
   public static String clean(String text) {
     return text.chars().anyMatch(CellText::isControl)
         ? text.codePoints()
@@ -21,7 +22,7 @@ public final class CellText {
         || character == '\u2029';
   }
 
-  /// How many columns a text takes.
+  /// Returns the number of terminal columns that a text occupies.
   public static int width(String text) {
     return text.codePoints()
         .map(each ->
@@ -32,7 +33,7 @@ public final class CellText {
         .sum();
   }
 
-  /// Ideographs, kana, hangul, fullwidth forms and pictures.
+  /// Returns whether a character is an ideograph, kana, hangul, a fullwidth form or an emoji.
   private static boolean isWide(int character) {
     return (character >= 0x1100 && character <= 0x115F)
         || (character >= 0x2E80 && character <= 0xA4CF)

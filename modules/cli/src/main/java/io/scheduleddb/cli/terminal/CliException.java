@@ -1,20 +1,19 @@
 package io.scheduleddb.cli.terminal;
 
-/// Why a command ended without having done what it was to do. Its message is a sentence for people,
-/// and its exit code tells a script what to do about it.
+/// Ends a command with a message for the user and an exit code for scripts.
 public final class CliException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /// The server refused, or a part of what was asked for failed.
+  /// The server rejected the request, or part of the operation failed.
   public static final int REFUSED = 1;
 
-  /// EX_USAGE: the command line is wrong.
+  /// EX_USAGE: the command line is invalid.
   public static final int USAGE = 64;
 
-  /// EX_DATAERR: a file that was named can't be understood.
+  /// EX_DATAERR: an input file is invalid.
   public static final int BAD_DATA = 65;
 
-  /// EX_UNAVAILABLE: the server can't be reached, or can't answer now.
+  /// EX_UNAVAILABLE: the server is unreachable or temporarily unavailable.
   public static final int UNAVAILABLE = 69;
 
   private final int exitCode;
@@ -24,20 +23,20 @@ public final class CliException extends RuntimeException {
     this.exitCode = exitCode;
   }
 
-  /// As a shell tells it of a command that SIGPIPE has ended.
+  /// The exit code that a shell reports for a command that was killed by SIGPIPE.
   private static final int OUTPUT_CLOSED = 141;
 
-  /// Nobody reads the results any more, as with `| head`. There is nothing to tell.
+  /// Returns an exception without a message for when standard output is closed, as with `| head`.
   static CliException outputClosed() {
     return new CliException(OUTPUT_CLOSED, "");
   }
 
-  /// Of a wrong command line.
+  /// Returns an exception for an invalid command line.
   public static CliException usage(String message) {
     return new CliException(USAGE, message);
   }
 
-  /// Of a file that can't be understood.
+  /// Returns an exception for an invalid input file.
   public static CliException badData(String message) {
     return new CliException(BAD_DATA, message);
   }
@@ -46,7 +45,7 @@ public final class CliException extends RuntimeException {
     return exitCode;
   }
 
-  /// The sentence alone.
+  /// Returns the message.
   public String text() {
     return String.valueOf(getMessage());
   }

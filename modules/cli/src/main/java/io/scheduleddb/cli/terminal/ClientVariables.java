@@ -2,7 +2,7 @@ package io.scheduleddb.cli.terminal;
 
 import java.util.Set;
 
-/// The environment variables that commands read. A node passes over them.
+/// The environment variables that the CLI reads and a node ignores.
 public final class ClientVariables {
   public static final String URL = "SCHEDULED_DB_URL";
   public static final String KEY = "SCHEDULED_DB_KEY";

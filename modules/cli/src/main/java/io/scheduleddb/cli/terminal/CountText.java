@@ -1,12 +1,12 @@
 package io.scheduleddb.cli.terminal;
 
-/// How many there are of something, as a user reads it.
+/// Formats counts with their nouns.
 public final class CountText {
   private CountText() {}
 
-  /// `1 job`, `2 jobs`.
+  /// Returns a text such as `1 job` or `2 jobs`.
   ///
-  /// @param noun in the singular; its plural ends with an `s`
+  /// @param noun a singular noun whose plural adds an `s`
   public static String of(long count, String noun) {
     return count + " " + noun + (count == 1 ? "" : "s");
   }

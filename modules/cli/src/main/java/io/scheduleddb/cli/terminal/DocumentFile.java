@@ -4,13 +4,13 @@ import jakarta.json.JsonArray;
 import jakarta.json.JsonValue;
 import java.util.List;
 
-/// Reads files of JSON, of a JSON document a line, and of YAML.
+/// Reads JSON, JSON Lines and YAML files.
 public final class DocumentFile {
   private DocumentFile() {}
 
-  /// All documents of a file.
+  /// Returns all documents in a file.
   ///
-  /// @throws CliException when it can't be read or understood
+  /// @throws CliException if the file cannot be read or parsed
   public static List<JsonValue> read(String file, Terminal terminal) {
     String text = TextFile.read(file, terminal);
     if (file.endsWith(".jsonl") || file.endsWith(".ndjson")) {
@@ -21,7 +21,7 @@ public final class DocumentFile {
       return List.of(JsonDocuments.read(text, file));
     }
     if (json) {
-      // JSON is YAML as well, but for numbers, which YAML reads as binary fractions.
+      // JSON is also valid YAML, but the JSON parser preserves its numbers exactly.
       try {
         return List.of(JsonDocuments.read(text, file));
       } catch (CliException e) {
@@ -46,7 +46,7 @@ public final class DocumentFile {
         .toList();
   }
 
-  /// The things in a document: those of a list, or the document itself.
+  /// Returns the elements of an array, or otherwise the document itself.
   public static List<JsonValue> items(JsonValue document) {
     return document instanceof JsonArray array ? array : List.of(document);
   }

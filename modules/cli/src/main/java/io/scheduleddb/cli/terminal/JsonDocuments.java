@@ -16,36 +16,36 @@ import java.util.NoSuchElementException;
 
 /// Reads and writes JSON.
 public final class JsonDocuments {
-  /// Looked for once: each call of `Json` would look for it again.
+  /// Cached, because every static method of `Json` looks the provider up again.
   public static final JsonProvider JSON = JsonProvider.provider();
 
   private static final Map<String, ?> PRETTY = Map.of(JsonGenerator.PRETTY_PRINTING, true);
 
   private JsonDocuments() {}
 
-  /// A value of any kind.
+  /// Parses any JSON value.
   ///
-  /// @throws CliException when it isn't JSON, naming `where` it came from
+  /// @throws CliException if the text is not valid JSON; the message names `where` as its source
   public static JsonValue read(String text, String where) {
     try (JsonParser parser = JSON.createParser(new StringReader(text))) {
       parser.next();
       JsonValue value = parser.getValue();
-      // A reader would pass over whatever comes behind the value.
+      // Unlike a parser, a JsonReader would ignore content after the value.
       if (parser.hasNext()) {
-        throw CliException.badData(where + " has more than one JSON value");
+        throw CliException.badData(where + " contains more than one JSON value");
       }
       return value;
     } catch (JsonException | IllegalStateException | NoSuchElementException e) {
-      throw CliException.badData(where + " is no JSON: " + String.valueOf(e.getMessage()));
+      throw CliException.badData(where + " is not valid JSON: " + String.valueOf(e.getMessage()));
     }
   }
 
-  /// Writes with line breaks and indentation. It leaves `out` open.
+  /// Returns a pretty-printing generator that leaves `out` open.
   static JsonGenerator generator(PrintStream out) {
     return JSON.createGeneratorFactory(PRETTY).createGenerator(new OpenStream(out));
   }
 
-  /// A document with line breaks and indentation, and a line break behind it.
+  /// Pretty-prints a document, with a trailing line break.
   public static String pretty(JsonStructure value) {
     StringWriter text = new StringWriter();
     try (JsonGenerator generator = JSON.createGeneratorFactory(PRETTY).createGenerator(text)) {
@@ -54,14 +54,14 @@ public final class JsonDocuments {
     return text.toString().strip() + "\n";
   }
 
-  /// Adds a text, unless it is empty.
+  /// Adds a string field unless the value is empty.
   public static void add(JsonObjectBuilder object, String name, String text) {
     if (!text.isEmpty()) {
       object.add(name, text);
     }
   }
 
-  /// The same object without some of its fields.
+  /// Returns a copy of an object without the given fields.
   public static JsonObject without(JsonObject object, Iterable<String> fields) {
     var copy = JSON.createObjectBuilder(object);
     fields.forEach(copy::remove);

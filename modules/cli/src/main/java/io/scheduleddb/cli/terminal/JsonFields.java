@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the fields of answers. A field that isn't there, as in those of an older server, is empty.
+/// Reads response fields. A missing field, as from an older server, yields an empty value.
 public final class JsonFields {
   private JsonFields() {}
 
-  /// A field as text; empty when it isn't there.
+  /// Returns a field as text, or an empty string if it is missing.
   public static String text(JsonObject object, String name) {
     return text(object.get(name));
   }
@@ -28,7 +28,7 @@ public final class JsonFields {
     };
   }
 
-  /// Whether it is the `null` of JSON.
+  /// Returns whether a value is JSON `null`.
   public static boolean isNull(JsonValue value) {
     return value.getValueType() == JsonValue.ValueType.NULL;
   }
@@ -37,7 +37,7 @@ public final class JsonFields {
     return object.get(name) instanceof JsonNumber number ? number.longValue() : 0;
   }
 
-  public static boolean truth(JsonObject object, String name) {
+  public static boolean isTrue(JsonObject object, String name) {
     return JsonValue.TRUE.equals(object.get(name));
   }
 
@@ -45,28 +45,28 @@ public final class JsonFields {
     return object.get(name) instanceof JsonObject inner ? inner : JsonValue.EMPTY_JSON_OBJECT;
   }
 
-  /// The objects of a list.
+  /// Returns the objects in an array field.
   public static List<JsonObject> objects(JsonObject object, String name) {
     return object.get(name) instanceof JsonArray array
         ? array.stream().filter(JsonObject.class::isInstance).map(JsonObject.class::cast).toList()
         : List.of();
   }
 
-  /// The texts of a list, with commas.
+  /// Returns the elements of an array field, comma-separated.
   public static String list(JsonObject object, String name) {
     return object.get(name) instanceof JsonArray array
         ? array.stream().map(JsonFields::text).collect(Collectors.joining(","))
         : "";
   }
 
-  /// `key=value` of an object, with commas.
+  /// Returns the entries of an object field as comma-separated `key=value` pairs.
   public static String pairs(JsonObject object, String name) {
     return object(object, name).entrySet().stream()
         .map(each -> each.getKey() + "=" + text(each.getValue()))
         .collect(Collectors.joining(","));
   }
 
-  /// Null when there is none.
+  /// Returns a field as an instant, or null if it is missing or invalid.
   public static @Nullable Instant instant(JsonObject object, String name) {
     String text = text(object, name);
     try {

@@ -4,22 +4,22 @@ import jakarta.json.JsonObject;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// What kind of things a command shows.
+/// Describes how to print one kind of resource.
 ///
-/// @param name what the list of them is called, as in the answers of the server
-/// @param id the field that tells them apart
+/// @param name the name of the list in server responses
+/// @param id the field that identifies an item
 public record Listing(String name, String id, List<TableColumn> columns) {
   public Listing {
     columns = List.copyOf(columns);
   }
 
-  /// The same with a column more, which is the first.
+  /// Returns a copy with an additional first column.
   public Listing startingWith(TableColumn first) {
     return new Listing(name, id, Stream.concat(Stream.of(first), columns.stream()).toList());
   }
 
-  /// What tells an item apart, for another command. The id of a job may begin as an option does,
-  /// and is written so that it isn't taken for one.
+  /// Returns an item's identifier, for use as an argument of another command. A job ID that starts
+  /// with `-` gets the prefix `job/`, so that it is not parsed as an option.
   String word(JsonObject item) {
     String word = JsonFields.text(item, id);
     boolean job = name.equals("jobs") || id.equals("job_id");

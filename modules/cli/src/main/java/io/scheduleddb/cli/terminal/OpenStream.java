@@ -4,7 +4,7 @@ import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 
-/// Standard output for writers that close what they write to: it stays open.
+/// Keeps standard output open when a writer closes it.
 final class OpenStream extends FilterOutputStream {
   OpenStream(PrintStream out) {
     super(out);

@@ -5,26 +5,26 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// How results are shown.
+/// The formats in which results can be printed.
 public enum OutputFormat {
-  /// For people.
+  /// A human-readable table.
   TABLE,
-  /// For people with a wide terminal: a table with more columns.
+  /// A table with additional columns.
   WIDE,
-  /// One document.
+  /// A single JSON document.
   JSON,
-  /// One document a line, as soon as it is there.
+  /// One JSON document per line, printed as it arrives.
   JSONL,
-  /// What `apply` takes as well.
+  /// A single YAML document, which `apply` accepts.
   YAML,
-  /// Ids alone, one a line, for other commands.
+  /// One ID per line, as input for other commands.
   NAME;
 
-  /// What there is, for messages.
+  /// All format names, for help and error messages.
   public static final String ALL =
       Arrays.stream(values()).map(OutputFormat::word).collect(Collectors.joining("|"));
 
-  /// The format of a `-o`; null: a table.
+  /// Parses the value of `-o`. Null selects the table format.
   public static OutputFormat of(@Nullable String word) {
     if (word == null) {
       return TABLE;
@@ -35,8 +35,8 @@ public enum OutputFormat {
         .orElseThrow(() -> CliException.usage("-o: \"" + word + "\" must be one of " + ALL));
   }
 
-  /// Whether people read it.
-  public boolean isForPeople() {
+  /// Returns whether this is a table format.
+  public boolean isTable() {
     return this == TABLE || this == WIDE;
   }
 

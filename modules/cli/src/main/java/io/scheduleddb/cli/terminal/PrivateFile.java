@@ -6,11 +6,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 
-/// Files that only their owner can read, since they have keys.
+/// Writes files that only their owner can read, for keys and other credentials.
 public final class PrivateFile {
   private PrivateFile() {}
 
-  /// Puts a file in the place of the old one, so that readers always find it whole.
+  /// Replaces a file atomically, so that readers never see partial content.
   public static void write(Path file, String text) throws IOException {
     Path folder = Files.createDirectories(file.toAbsolutePath().getParent());
     var owner = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));

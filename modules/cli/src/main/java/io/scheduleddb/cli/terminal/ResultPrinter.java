@@ -6,7 +6,7 @@ import java.io.PrintStream;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Shows a list in the format that was asked for, item by item, however long it is.
+/// Streams a list of any length in the requested format.
 public final class ResultPrinter implements AutoCloseable {
   private static final int CHECKED_EVERY = 500;
 
@@ -28,7 +28,7 @@ public final class ResultPrinter implements AutoCloseable {
             out, listing.columns().stream().filter(each -> wide || !each.wide()).toList());
   }
 
-  /// Shows a single thing in a format for programs.
+  /// Prints a single document in a machine-readable format.
   public static void document(OutputFormat format, JsonObject document, PrintStream out) {
     switch (format) {
       case YAML -> out.print(YamlDocuments.write(YamlDocuments.plain(document)));
@@ -64,9 +64,9 @@ public final class ResultPrinter implements AutoCloseable {
     return json;
   }
 
-  /// Shows what was held back.
+  /// Prints the buffered items.
   ///
-  /// @throws CliException when nobody reads it
+  /// @throws CliException if standard output is closed
   public void flush() {
     table.flush();
     if (out.checkError()) {

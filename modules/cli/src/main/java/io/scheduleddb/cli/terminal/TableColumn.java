@@ -3,17 +3,17 @@ package io.scheduleddb.cli.terminal;
 import jakarta.json.JsonObject;
 import java.util.function.Function;
 
-/// One column of a table.
+/// A table column.
 ///
-/// @param wide whether it is only shown in a wide table
-/// @param text what it has of a row; empty for nothing
+/// @param wide whether the column appears only in wide tables
+/// @param text extracts the cell from a row; empty if there is no value
 public record TableColumn(String title, boolean wide, Function<JsonObject, String> text) {
 
   public static TableColumn of(String title, Function<JsonObject, String> text) {
     return new TableColumn(title, false, text);
   }
 
-  /// Of a field as it is.
+  /// Returns a column that shows a field unchanged.
   public static TableColumn field(String title, String name) {
     return of(title, row -> JsonFields.text(row, name));
   }

@@ -5,11 +5,11 @@ import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Writes a table of any length: the width of a column follows from the rows that are there when it
-/// is written first, and grows with those that come later.
+/// Writes a table of any length. The first rows determine the column widths, which grow as later
+/// rows require.
 final class TableWriter {
-  /// Rows that are held back to find the widths.
-  private static final int HELD = 500;
+  /// The number of rows that are buffered to compute the widths.
+  private static final int BUFFERED_ROWS = 500;
 
   private static final String GAP = "   ";
 
@@ -17,7 +17,7 @@ final class TableWriter {
   private final List<TableColumn> columns;
   private final List<List<String>> rows = new ArrayList<>();
   private final int[] widths;
-  private boolean headed;
+  private boolean headerWritten;
 
   TableWriter(PrintStream out, List<TableColumn> columns) {
     this.out = out;
@@ -27,7 +27,7 @@ final class TableWriter {
 
   void add(JsonObject row) {
     rows.add(columns.stream().map(each -> cell(each.text().apply(row))).toList());
-    if (rows.size() >= HELD) {
+    if (rows.size() >= BUFFERED_ROWS) {
       flush();
     }
   }
@@ -42,8 +42,8 @@ final class TableWriter {
         widths[i] = Math.max(widths[i], CellText.width(row.get(i)));
       }
     }
-    if (!headed && !rows.isEmpty()) {
-      headed = true;
+    if (!headerWritten && !rows.isEmpty()) {
+      headerWritten = true;
       write(columns.stream().map(TableColumn::title).toList());
     }
     rows.forEach(this::write);

@@ -8,10 +8,10 @@ import java.time.ZoneId;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// What is around a command: its variables, where it reads and writes, and the user's clock.
-/// Results go to `out`, and everything else to `err`, so that another program can read the results.
+/// A command's environment variables, streams and clock. Results go to `out` and everything else to
+/// `err`, so that other programs can parse the results.
 ///
-/// @param zone in which times are shown
+/// @param zone the time zone in which times are shown
 public record Terminal(
     Map<String, String> environment,
     InputStream in,
@@ -24,7 +24,7 @@ public record Terminal(
     environment = Map.copyOf(environment);
   }
 
-  /// The value of an environment variable; null when it is not set, or blank.
+  /// Returns the value of an environment variable, or null if it is unset or blank.
   public @Nullable String variable(String name) {
     String value = environment.get(name);
     return value == null || value.isBlank() ? null : value.strip();
@@ -34,14 +34,14 @@ public record Terminal(
     return clock.instant();
   }
 
-  /// Shows a line of a result to people.
+  /// Prints a human-readable line of the result to standard output.
   public void show(String line) {
     out.println(CellText.clean(line));
   }
 
-  /// Tells something that is no result.
+  /// Prints an error or status message to standard error.
   public void say(String line) {
-    // So that it stands behind the results that it is about.
+    // Flush first, so that the message follows the results that it refers to.
     out.flush();
     err.println(CellText.clean(line));
   }

@@ -8,16 +8,16 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/// Reads files that users name; `-` is standard input.
+/// Reads files that are named on the command line. `-` means standard input.
 public final class TextFile {
   private static final byte[] UTF_16_BIG = {(byte) 0xFE, (byte) 0xFF};
   private static final byte[] UTF_16_LITTLE = {(byte) 0xFF, (byte) 0xFE};
 
   private TextFile() {}
 
-  /// The content, in UTF-8, or in UTF-16 with a byte order mark.
+  /// Reads a file in UTF-8, or in UTF-16 with a byte order mark.
   ///
-  /// @throws CliException when it can't be read
+  /// @throws CliException if the file cannot be read
   public static String read(String file, Terminal terminal) {
     try {
       byte[] bytes =
@@ -28,11 +28,11 @@ public final class TextFile {
               : StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
       return text.startsWith("\uFEFF") ? text.substring(1) : text;
     } catch (NoSuchFileException e) {
-      throw CliException.badData("there is no file " + file);
+      throw CliException.badData("file not found: " + file);
     } catch (CharacterCodingException e) {
-      throw CliException.badData(file + " isn't in UTF-8");
+      throw CliException.badData(file + " is not valid UTF-8");
     } catch (IOException e) {
-      throw CliException.badData(file + " can't be read: " + e.getMessage());
+      throw CliException.badData("cannot read " + file + ": " + e.getMessage());
     }
   }
 

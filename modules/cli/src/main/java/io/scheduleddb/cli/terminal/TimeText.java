@@ -7,19 +7,19 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import org.jspecify.annotations.Nullable;
 
-/// Times as people read them in a terminal.
+/// Formats times and durations for display.
 public final class TimeText {
   private static final DateTimeFormatter LOCAL = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss");
 
   private TimeText() {}
 
-  /// By the clock of `zone`; a dash when there is none.
+  /// Formats an instant in `zone`, or returns a dash for null.
   public static String local(@Nullable Instant at, ZoneId zone) {
     return at == null ? "-" : LOCAL.format(at.atZone(zone));
   }
 
-  /// How far away an instant is: `4d9h`, `3h20m`, `12s`, and `now` once it has come; a dash when
-  /// there is none.
+  /// Formats the time until an instant, such as `4d9h`, `3h20m` or `12s`. Returns `now` if it has
+  /// passed, and a dash for null.
   public static String until(Instant now, @Nullable Instant at) {
     if (at == null) {
       return "-";
@@ -27,7 +27,7 @@ public final class TimeText {
     return at.isAfter(now) ? span(Duration.between(now, at)) : "now";
   }
 
-  /// How long ago an instant was.
+  /// Formats the time since an instant, or returns a dash for null.
   public static String since(Instant now, @Nullable Instant at) {
     if (at == null) {
       return "-";
@@ -35,7 +35,7 @@ public final class TimeText {
     return span(at.isAfter(now) ? Duration.ZERO : Duration.between(at, now));
   }
 
-  /// A duration by its two largest units.
+  /// Formats a duration in its two largest units.
   public static String span(Duration duration) {
     if (duration.toDays() > 0) {
       return duration.toDays() + "d" + part(duration.toHoursPart(), "h");
@@ -52,7 +52,7 @@ public final class TimeText {
     return count == 0 ? "" : count + unit;
   }
 
-  /// Milliseconds as `85ms`, `1.2s` or `3m5s`.
+  /// Formats milliseconds, such as `85ms`, `1.2s` or `3m5s`.
   public static String milliseconds(long count) {
     if (count < 1_000) {
       return count + "ms";
@@ -62,8 +62,8 @@ public final class TimeText {
         : span(Duration.ofMillis(count));
   }
 
-  /// A duration of an answer, which is ISO 8601, in the short form: `15m` for `PT15M`. What is
-  /// longer in the short form, or has none, stays as it is.
+  /// Shortens an ISO 8601 duration, such as `PT15M` to `15m`. Returns the text unchanged if it is
+  /// invalid or the short form would lose precision.
   public static String brief(String iso) {
     Duration duration = DurationParser.parse(iso);
     if (duration == null) {

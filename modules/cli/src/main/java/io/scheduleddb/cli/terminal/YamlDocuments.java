@@ -25,7 +25,7 @@ import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.Tag;
 import org.snakeyaml.engine.v2.schema.CoreSchema;
 
-/// Reads and writes YAML 1.2, which has the values of JSON: `on` and `no` are texts there.
+/// Reads and writes YAML 1.2, whose values match JSON's: `on` and `no` are strings.
 public final class YamlDocuments {
   /// Decimals are not read as doubles, which would change the digits of numbers in a payload.
   private static final LoadSettings READING =
@@ -43,9 +43,9 @@ public final class YamlDocuments {
 
   private YamlDocuments() {}
 
-  /// All documents of a file, as JSON; those without content are left out.
+  /// Parses all non-empty documents to JSON values.
   ///
-  /// @throws CliException when it isn't YAML, naming `where` it came from
+  /// @throws CliException if the text is not valid YAML; the message names `where` as its source
   public static List<JsonValue> read(String text, String where) {
     try {
       List<JsonValue> documents = new ArrayList<>();
@@ -56,7 +56,7 @@ public final class YamlDocuments {
       }
       return documents;
     } catch (YamlEngineException | IllegalArgumentException e) {
-      throw CliException.badData(where + " is no YAML: " + String.valueOf(e.getMessage()));
+      throw CliException.badData(where + " is not valid YAML: " + String.valueOf(e.getMessage()));
     }
   }
 
@@ -70,7 +70,7 @@ public final class YamlDocuments {
   private static JsonValue json(@Nullable Object value) {
     return switch (value) {
       case null -> JsonValue.NULL;
-      case Boolean truth -> truth ? JsonValue.TRUE : JsonValue.FALSE;
+      case Boolean flag -> flag ? JsonValue.TRUE : JsonValue.FALSE;
       case Integer number -> JsonDocuments.JSON.createValue(number);
       case Long number -> JsonDocuments.JSON.createValue(number);
       case BigInteger number -> JsonDocuments.JSON.createValue(number);
@@ -89,7 +89,7 @@ public final class YamlDocuments {
     };
   }
 
-  /// What [#write] takes for a JSON value.
+  /// Converts a JSON value to the plain Java objects that [#write] accepts.
   public static @Nullable Object plain(JsonValue value) {
     return switch (value) {
       case JsonString text -> text.getString();
@@ -109,7 +109,7 @@ public final class YamlDocuments {
     };
   }
 
-  /// A document, with a line break behind it.
+  /// Returns a YAML document with a trailing line break.
   public static String write(@Nullable Object plain) {
     return new Dump(WRITING).dumpToString(plain);
   }

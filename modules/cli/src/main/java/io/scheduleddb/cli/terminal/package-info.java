@@ -1,2 +1,2 @@
-/// What users see and give: tables, documents, files, times.
+/// Terminal input and output: tables, documents, files and times.
 package io.scheduleddb.cli.terminal;

@@ -8,7 +8,7 @@ import jakarta.json.JsonObject;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/// CronJobs as kubectl shows them.
+/// Imports CronJobs in the format that kubectl prints.
 class CronJobImporterTest {
   private static final CommandTarget RECEIVER =
       new CommandTarget("http://runner:9100", "run-commands");
@@ -30,7 +30,7 @@ class CronJobImporterTest {
   }
 
   @Test
-  void oneThatOnlyCallsBecomesACall() {
+  void aCronJobThatOnlyCallsAUrlBecomesACall() {
     JsonObject job =
         read(cronJob(
                     "report",
@@ -52,7 +52,7 @@ class CronJobImporterTest {
   }
 
   @Test
-  void anotherIsStartedWhereItIs() {
+  void anyOtherCronJobIsStartedWithKubectl() {
     ImportResult result =
         read(cronJob("cleanup", "schedule: CRON_TZ=Asia/Tokyo 0 3 * * *", "command: [/clean]"));
     assertEquals("Asia/Tokyo", result.jobs().getFirst().zone());
@@ -62,17 +62,18 @@ class CronJobImporterTest {
   }
 
   @Test
-  void leavesOutWhatDoesNotRun() {
+  void skipsEntriesThatDoNotRun() {
     ImportResult result =
         read(cronJob("old", "schedule: \"@daily\"\n  suspend: true", "command: [/x]"));
     assertTrue(result.jobs().isEmpty());
-    assertEquals("CronJob old is left out: it is suspended", result.notes().getFirst());
+    assertEquals("CronJob old skipped: it is suspended", result.notes().getFirst());
   }
 
   @Test
-  void leavesOutANameThatAShellWouldRun() {
+  void skipsANameWithShellSyntax() {
     ImportResult result = read(cronJob("'x; true'", "schedule: \"@daily\"", "command: [/x]"));
     assertEquals(Map.of(), result.commands());
-    assertTrue(result.notes().getFirst().contains("may only have a-z"), result.notes()::toString);
+    assertTrue(
+        result.notes().getFirst().contains("may contain only a-z"), result.notes()::toString);
   }
 }

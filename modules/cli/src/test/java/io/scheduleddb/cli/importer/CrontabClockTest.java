@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// When cron runs something, reckoned as cron does it.
+/// Checks the reference implementation of cron's schedule.
 class CrontabClockTest {
   private static final ZoneId BERLIN = ZoneId.of("Europe/Berlin");
 
@@ -40,19 +40,19 @@ class CrontabClockTest {
   @ParameterizedTest
   @CsvSource({
     "0 7 * * 1-5, 2026-12-27T00:00:00Z, 2026-12-28T07:00+01:00",
-    // The step begins anew with each hour.
+    // The step restarts every hour.
     "*/35 * * * *, 2026-12-27T00:10:00Z, 2026-12-27T01:35+01:00",
     "0 0 13 * FRI, 2026-12-27T00:00:00Z, 2027-01-01T00:00+01:00",
     "0 0 29 2 *, 2026-12-27T00:00:00Z, 2028-02-29T00:00+01:00",
     "@weekly, 2026-12-24T00:00:00Z, 2026-12-27T00:00+01:00",
     "0 12 * * 7, 2026-12-24T00:00:00Z, 2026-12-27T12:00+01:00",
   })
-  void readsWhatCronReads(String expression, String after, String expected) {
+  void parsesTheSyntaxOfCron(String expression, String after, String expected) {
     assertEquals(List.of(expected), next(expression, after, 1));
   }
 
   @Test
-  void looksAtItsClockEveryMinuteWhenClocksChange() {
+  void followsTheWallClockAcrossDstTransitions() {
     assertEquals(List.of("2027-03-29T02:30+02:00"), next("30 2 * * *", "2027-03-27T12:00:00Z", 1));
     assertEquals(
         List.of("2026-10-25T02:30+02:00", "2026-10-25T02:30+01:00"),
@@ -60,14 +60,14 @@ class CrontabClockTest {
   }
 
   @Test
-  void leavesOthersToTheServer() {
+  void leavesExtendedSyntaxToTheServer() {
     assertNull(CrontabClock.of("0~30 * * * *"));
     assertNull(CrontabClock.of("0 0 L * *"));
     assertThrows(CliException.class, () -> CrontabClock.of("61 * * * *"));
     assertThrows(CliException.class, () -> CrontabClock.of("* * * * monday"));
   }
 
-  /// The server reads expressions by code of its own. Where no clock changes, both agree.
+  /// The server has its own cron parser. Both must agree, except at DST transitions.
   @Test
   void agreesWithTheServer() {
     Random random = new Random(20_261_223);
@@ -84,7 +84,7 @@ class CrontabClockTest {
     }
   }
 
-  /// A job of which nothing but the schedule matters.
+  /// Returns a job in which only the schedule matters.
   private static JobSpec job(Schedule schedule) {
     return new JobSpec(
         new JobId("any"),

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/// Crontabs as people have them.
+/// Imports realistic crontabs.
 class CrontabImporterTest {
   private static final CommandTarget RECEIVER =
       new CommandTarget("http://runner:9100/", "run-commands");
@@ -34,7 +34,7 @@ class CrontabImporterTest {
   }
 
   @Test
-  void aCallOfCurlBecomesACall() {
+  void aCurlCommandBecomesACall() {
     JsonObject job =
         only(read("0 7 * * 1-5  curl -fsS -m 10 'https://example.com/r?a=1' >/dev/null 2>&1"));
     assertEquals(
@@ -69,14 +69,14 @@ class CrontabImporterTest {
   }
 
   @Test
-  void saysWhatItLeavesOut() {
+  void reportsSkippedLines() {
     ImportResult result = read("@reboot /usr/bin/agent", "61 * * *", "@fortnightly x");
     assertEquals(List.of(), result.jobs());
     assertEquals(
         List.of(
-            "line 1 is left out: @reboot has no time; a service of the system is started with it",
-            "line 2 is left out: it is no entry of a crontab",
-            "line 3 is left out: @fortnightly isn't known"),
+            "line 1 skipped: @reboot is not a schedule; use a system service instead",
+            "line 2 skipped: it is not a valid crontab entry",
+            "line 3 skipped: unknown macro @fortnightly"),
         result.notes());
     ImportResult alone =
         new CrontabImporter(false, "UTC", new CommandTarget(null, "x")).read("@daily /bin/a");
@@ -92,7 +92,7 @@ class CrontabImporterTest {
     assertTrue(result.jobs().getFirst().notes().getFirst().contains("www-data"));
   }
 
-  /// Whatever the text, each line is carried over or named.
+  /// For any input, each line is either imported or reported.
   @Test
   void losesNoLine() {
     Random random = new Random(4_711);

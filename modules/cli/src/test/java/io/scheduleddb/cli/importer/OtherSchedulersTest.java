@@ -6,7 +6,7 @@ import io.scheduleddb.cli.terminal.YamlDocuments;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// The same report in the formats of other schedulers: weekdays at 07:00 in Rome.
+/// Imports the same job, weekdays at 07:00 in Rome, from each scheduler's format.
 class OtherSchedulersTest {
   private static final CommandTarget RECEIVER = new CommandTarget("http://runner:9100", "s");
 
@@ -38,10 +38,10 @@ class OtherSchedulersTest {
         "{\"id\":\"report\",\"interval\":\"1h30m\",\"overlap_policy\":\"allow\"",
         dkron("\"schedule\":\"@every 1h30m\"").split(",\"webhook")[0]);
     assertEquals(
-        "[job report is left out: it runs after load, and not at a time]",
+        "[job report skipped: it runs after load instead of on a schedule]",
         dkron("\"schedule\":\"@manually\",\"parent_job\":\"load\""));
     assertEquals(
-        "[job report is left out: \"30 0 7 1 * 1\" can't be said here]",
+        "[job report skipped: \"30 0 7 1 * 1\" has no equivalent schedule]",
         dkron("\"schedule\":\"30 0 7 1 * 1\""));
   }
 
@@ -86,7 +86,7 @@ class OtherSchedulersTest {
         String.valueOf(result.commands().get("report")));
     assertEquals("48h", eventBridge("rate(2 days)").jobs().getFirst().job().getString("interval"));
     assertEquals(
-        List.of("schedule report is left out: \"often\" is no expression of EventBridge"),
+        List.of("schedule report skipped: \"often\" is not a valid EventBridge expression"),
         eventBridge("often").notes());
   }
 
@@ -115,7 +115,7 @@ class OtherSchedulersTest {
                 + "\"repeat_interval\":90000,\"repeat_count\":9,\"times_triggered\":2,"
                 + "\"start_time\":1798095600000}"));
     assertEquals(
-        "[trigger x is left out: its state is PAUSED]",
+        "[trigger x skipped: its state is PAUSED]",
         quartz("{\"trigger_name\":\"x\",\"trigger_state\":\"PAUSED\"}"));
   }
 
@@ -130,7 +130,7 @@ class OtherSchedulersTest {
             + "\"webhook_url\":\"http://app/jobs/report%20%232\"}",
         quartz(row.formatted(1_500)));
     assertEquals(
-        "[trigger x is left out: it repeats every 500 ms; the shortest interval is 1 s]",
+        "[trigger x skipped: it repeats every 500 ms; the shortest interval is 1 s]",
         quartz(row.formatted(500)));
   }
 }

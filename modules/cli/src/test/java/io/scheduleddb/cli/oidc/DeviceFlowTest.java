@@ -23,11 +23,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// What an identity provider may answer to a sign-in by a code.
+/// Runs the device flow against each kind of provider response.
 class DeviceFlowTest {
   private static final String PENDING = "{\"error\":\"authorization_pending\"}";
 
-  private final ByteArrayOutputStream said = new ByteArrayOutputStream();
+  private final ByteArrayOutputStream stderr = new ByteArrayOutputStream();
   private final List<Long> pauses = new ArrayList<>();
   private ScriptedServer provider;
   private Instant now = Instant.now();
@@ -43,7 +43,7 @@ class DeviceFlowTest {
   }
 
   private TokenSet signIn() {
-    PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8);
+    PrintStream out = new PrintStream(stderr, true, StandardCharsets.UTF_8);
     Terminal terminal =
         new Terminal(Map.of(), InputStream.nullInputStream(), out, out, ZoneOffset.UTC, () -> now);
     try (ProviderConnection connection = new ProviderConnection(provider.program(), null)) {
@@ -63,7 +63,7 @@ class DeviceFlowTest {
   }
 
   @Test
-  void asksAsOftenAsTheProviderAllows() {
+  void pollsAtTheIntervalThatTheProviderSets() {
     provider.add("/token", 400, PENDING);
     provider.add("/token", 400, "{\"error\":\"slow_down\"}");
     provider.add("/token", 400, PENDING);
@@ -71,10 +71,10 @@ class DeviceFlowTest {
     provider.add("/token", 200, ScriptedServer.tokens("r", now, 300));
     assertEquals("r", signIn().refreshToken());
     assertEquals(List.of(1L, 1L, 6L, 6L, 12L), pauses);
-    assertTrue(said.toString(StandardCharsets.UTF_8).contains("http://id/go?c=AB-CD"));
+    assertTrue(stderr.toString(StandardCharsets.UTF_8).contains("http://id/go?c=AB-CD"));
   }
 
-  /// Otherwise somebody who sees the device code could take the tokens.
+  /// Without PKCE, anyone who saw the device code could obtain the tokens.
   @Test
   void provesThatItBeganTheSignIn() {
     provider.add("/token", 200, ScriptedServer.tokens("r", now, 300));
@@ -86,7 +86,7 @@ class DeviceFlowTest {
     assertTrue(begun.contains("scope=openid profile email offline_access"), begun);
   }
 
-  /// Of RFC 7636, appendix B.
+  /// Uses the example in RFC 7636, appendix B.
   @Test
   void hashesTheVerifierAsTheStandardShows() {
     assertEquals(
@@ -95,7 +95,7 @@ class DeviceFlowTest {
   }
 
   @Test
-  void doesWithoutWhatTheProviderRefuses() {
+  void omitsOptionalFeaturesThatTheProviderRejects() {
     provider.set("/device", 400, "{\"error\":\"invalid_request\"}");
     provider.add("/device", 400, "{\"error\":\"invalid_scope\"}");
     provider.add("/device", 200, "{\"device_code\":\"d\",\"expires_in\":60}");
@@ -107,23 +107,23 @@ class DeviceFlowTest {
   }
 
   @Test
-  void saysWhyNobodySignedIn() {
+  void explainsWhyASignInFailed() {
     provider.set("/token", 400, "{\"error\":\"access_denied\"}");
     assertEquals("the sign-in was declined in the browser", refusal());
     provider.set("/token", 400, "{\"error\":\"expired_token\"}");
-    assertTrue(refusal().startsWith("nobody signed in while the code was valid"));
+    assertTrue(refusal().startsWith("the code expired before the sign-in was completed"));
     provider.set("/token", 400, PENDING);
-    assertTrue(refusal().startsWith("nobody signed in while the code was valid"));
+    assertTrue(refusal().startsWith("the code expired before the sign-in was completed"));
   }
 
   @Test
-  void saysWhatToEnable() {
+  void explainsWhatToEnableAtTheProvider() {
     provider.set("/device", 400, "{\"error\":\"unauthorized_client\"}");
     assertTrue(refusal().endsWith("with the device authorization grant enabled"));
     String metadata = "{\"issuer\":\"%s\",\"token_endpoint\":\"http://id/\"}";
     provider.set("/.well-known/openid-configuration", 200, metadata.formatted(provider.url()));
-    assertTrue(refusal().contains("offers no device authorization grant"));
+    assertTrue(refusal().contains("doesn't support the device authorization grant"));
     provider.set("/.well-known/openid-configuration", 200, metadata.formatted("http://other"));
-    assertTrue(refusal().contains("both must be the same"));
+    assertTrue(refusal().contains("they must match"));
   }
 }

@@ -16,12 +16,12 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/// An identity provider, and a server that takes its tokens: each path gives the answers that a
-/// test has laid there, and the last one again and again.
+/// Acts as an identity provider and as a server that accepts its tokens. Each path returns its
+/// scripted responses in order, and then repeats the last one.
 public final class ScriptedServer implements AutoCloseable {
   private record Answer(int status, String body) {}
 
-  /// The path of each request with its form, or with its `Authorization`.
+  /// Each request's path, followed by its form or its `Authorization` header.
   public final List<String> requests = new CopyOnWriteArrayList<>();
 
   private final Map<String, Deque<Answer>> answers = new ConcurrentHashMap<>();
@@ -63,13 +63,13 @@ public final class ScriptedServer implements AutoCloseable {
     answers.computeIfAbsent(path, each -> new ArrayDeque<>()).add(new Answer(status, body));
   }
 
-  /// In place of all that was laid there.
+  /// Replaces all scripted responses for a path.
   public void set(String path, int status, String body) {
     answers.remove(path);
     add(path, status, body);
   }
 
-  /// What a provider gives somebody who has signed in.
+  /// Returns the token response for a successful sign-in.
   public static String tokens(String refreshToken, Instant issued, long seconds) {
     String claims =
         "{\"iat\":%d,\"exp\":%d}"

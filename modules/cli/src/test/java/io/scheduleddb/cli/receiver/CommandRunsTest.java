@@ -9,7 +9,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/// A command runs once for an occurrence, however often its call comes.
+/// A command runs once per execution, however often its call arrives.
 class CommandRunsTest {
   private final CommandRuns runs = new CommandRuns();
   private final AtomicInteger count = new AtomicInteger();
@@ -38,7 +38,7 @@ class CommandRunsTest {
   }
 
   @Test
-  void oneThatFailedRunsAgain() throws Exception {
+  void aFailedCommandRunsAgain() throws Exception {
     assertEquals(3, runs.result("a", () -> new CommandRun(3, "")).exitCode());
     assertEquals(0, runs.result("a", () -> new CommandRun(0, "")).exitCode());
   }

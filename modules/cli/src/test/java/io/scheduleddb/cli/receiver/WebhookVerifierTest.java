@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// The example that the libraries of Standard Webhooks are tested with.
+/// Uses the test vector of the Standard Webhooks libraries.
 class WebhookVerifierTest {
   static final String SECRET = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw";
   static final String ID = "msg_p5jXN8AQM9LWM0D4loKWxJek";
@@ -21,29 +21,30 @@ class WebhookVerifierTest {
   private final WebhookVerifier verifier =
       new WebhookVerifier(List.of("whsec_MfKQ9r8GKYqrTwjU", SECRET));
 
-  private String objection(String signature, String body, Instant now) {
+  private String rejectionReason(String signature, String body, Instant now) {
     return String.valueOf(
-        verifier.objection(ID, SENT, signature, body.getBytes(StandardCharsets.UTF_8), now));
+        verifier.rejectionReason(ID, SENT, signature, body.getBytes(StandardCharsets.UTF_8), now));
   }
 
   @Test
-  void believesASignedCall() {
+  void acceptsASignedCall() {
     String body = "{\"test\": 2432232314}";
-    assertEquals("null", objection(SIGNATURE, body, NOW));
-    assertEquals("null", objection("v1a,x v1,AAAA " + SIGNATURE, body, NOW));
-    assertNull(verifier.objection(ID, SENT, SIGNATURE, body.getBytes(StandardCharsets.UTF_8), NOW));
+    assertEquals("null", rejectionReason(SIGNATURE, body, NOW));
+    assertEquals("null", rejectionReason("v1a,x v1,AAAA " + SIGNATURE, body, NOW));
+    assertNull(
+        verifier.rejectionReason(ID, SENT, SIGNATURE, body.getBytes(StandardCharsets.UTF_8), NOW));
   }
 
   @Test
-  void believesNoOther() {
+  void rejectsAnyOtherCall() {
     String body = "{\"test\": 2432232314}";
     assertEquals(
-        "the signature isn't made with a secret that is known here",
-        objection(SIGNATURE, body + " ", NOW));
+        "the signature doesn't match any known secret",
+        rejectionReason(SIGNATURE, body + " ", NOW));
     assertEquals(
-        "webhook-timestamp is more than five minutes off",
-        objection(SIGNATURE, body, NOW.plusSeconds(301)));
-    assertNotNull(verifier.objection(ID, SENT, null, new byte[0], NOW));
+        "webhook-timestamp differs from the receiver's clock by more than five minutes",
+        rejectionReason(SIGNATURE, body, NOW.plusSeconds(301)));
+    assertNotNull(verifier.rejectionReason(ID, SENT, null, new byte[0], NOW));
     assertThrows(IllegalArgumentException.class, () -> new WebhookVerifier(List.of("secret")));
   }
 }

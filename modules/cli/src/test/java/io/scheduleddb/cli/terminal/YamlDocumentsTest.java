@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/// JSON, as YAML and back.
+/// Converts JSON to YAML and back.
 class YamlDocumentsTest {
   @Test
-  void readsWhatPeopleWrite() {
+  void readsHandwrittenYaml() {
     JsonValue read =
         YamlDocuments.read(
                 """
@@ -51,9 +51,9 @@ class YamlDocumentsTest {
     assertEquals("jobs.yaml", refusal.text().substring(0, 9));
   }
 
-  /// What is printed is what is read, whatever the texts look like.
+  /// Every string survives a round trip, whatever it looks like.
   @Test
-  void whatIsWrittenIsReadAgain() {
+  void survivesARoundTrip() {
     Random random = new Random(14);
     String[] texts = {
       "",
