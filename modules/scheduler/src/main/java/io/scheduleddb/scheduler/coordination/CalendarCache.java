@@ -19,7 +19,8 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// The calendars of this node's store, prepared for lookups and bounded in size. Thread-safe.
+/// The calendars of this node's store, prepared for lookups and bounded in size. One compact copy
+/// serves all time zones. Thread-safe.
 ///
 /// Every committed change raises the *version*. A calendar that was read before its latest change
 /// isn't cached. A change affects no other calendar, so one namespace can't empty the cache.

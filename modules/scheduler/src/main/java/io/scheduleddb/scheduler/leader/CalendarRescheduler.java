@@ -221,7 +221,8 @@ public final class CalendarRescheduler {
     }
   }
 
-  /// The next occurrence of a job, in place of the pending one; that one when its time has come.
+  /// Returns the instant that replaces a job's pending one, or the pending one if it is already
+  /// due.
   private @Nullable Instant next(Job job, Instant now) {
     Instant pending = job.nextDue();
     boolean over = job.status().isFinal() && job.status() != JobStatus.COMPLETED;

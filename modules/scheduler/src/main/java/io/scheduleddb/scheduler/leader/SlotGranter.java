@@ -74,7 +74,7 @@ public final class SlotGranter {
   }
 
   /// Takes over the slots that earlier leaders hold, and no others. Called during a delivery pause,
-  /// while the log can still tell that they started nothing after it began.
+  /// while the log still knows that they started nothing after it began.
   public void takeOver() {
     reader.grants().stream()
         .filter(grant -> !grant.owners().isEmpty())

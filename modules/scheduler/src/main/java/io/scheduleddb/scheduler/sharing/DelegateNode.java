@@ -117,7 +117,7 @@ final class DelegateNode {
     aborted.add(number);
   }
 
-  /// Removes and returns the numbers of the calls that it must be told to abort.
+  /// Removes and returns the numbers of the calls that it has yet to abort.
   List<Long> takeAborted() {
     List<Long> all = aborted;
     aborted = new ArrayList<>();
