@@ -1,4 +1,5 @@
-/// Decides what is due and what follows. It makes no thread, opens no socket and no file.
+/// Decides which calls are due and records their outcomes. It starts no threads and opens no
+/// sockets or files.
 @org.jspecify.annotations.NullMarked
 module io.scheduleddb.scheduler {
   requires io.scheduleddb.schedule;

@@ -25,24 +25,24 @@ import java.util.TreeSet;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/// Makes the content of a backup the beginning of another cluster.
+/// Prepares the content of a backup as the initial state of a new cluster.
 ///
-/// Between the backup and now the old cluster may have delivered anything that was due by now, and
-/// nothing tells which. So:
+/// Since the backup, the old cluster may have delivered anything that is due by now, and there is
+/// no record of what it did. Therefore:
 ///
-/// - no grant of the old cluster holds any more; in every slot that has something due, what is due
-///   by now is *uncertain*, as after a crash ([io.scheduleddb.api.delivery.Grant#uncertainUntil]);
-/// - jobs that asked for at most once get the outcome `unknown` for each instant that is due by
-///   now, also for those that follow from the schedule and that the backup has no entry for, and go
-///   on behind now; the same holds for what waited for its turn, in a queue, behind an earlier
-///   occurrence, or to make up for the past;
-/// - all others are left to their misfire policies: they may be delivered a second time, with the
-///   same webhook-id.
+/// - All grants of the old cluster are revoked. Every entry that is due by now is *uncertain*, as
+///   after a crash ([io.scheduleddb.api.delivery.Grant#uncertainUntil]).
+/// - At-most-once jobs get the outcome `unknown` for each instant that is due by now, including
+///   scheduled instants that have no entry in the backup, and continue after now. The same applies
+///   to occurrences that were waiting: in a queue, for an earlier occurrence, or as a redelivery or
+///   backfill.
+/// - All other jobs follow their misfire policies. They may be delivered a second time, with the
+///   same `webhook-id`.
 ///
-/// It does so by commands, applied as if they had been logged right behind the backup. Everything
-/// that comes later is of a later term and has a higher index.
+/// The changes are commands, applied as if they had been logged right after the backup. All later
+/// entries have a later term and a higher index.
 public final class BackupRestorer {
-  private static final String WHY =
+  private static final String REASON =
       "restored from a backup: the cluster before it may have delivered this";
 
   private static final int PAGE = 256;
@@ -50,30 +50,32 @@ public final class BackupRestorer {
 
   private final SchedulerOptions options;
   private final JobStore store;
-  private final DueTimes dues;
+  private final DueTimes dueTimes;
   private final Instant now;
   private LogPosition next;
   private long unknown;
 
-  /// @param first where to begin in the log: behind everything that the old cluster has logged, in
-  ///   a term that it had not come to when the backup was made
-  /// @param now whole milliseconds; not before anything in the backup
+  /// Creates a restorer.
+  ///
+  /// @param first the first log position to use: after everything that the old cluster has logged,
+  ///   in a term that it hadn't reached at the time of the backup
+  /// @param now in whole milliseconds, and not before any time in the backup
   public BackupRestorer(SchedulerOptions options, JobStore store, LogPosition first, Instant now) {
     this.options = options;
     this.store = store;
-    this.dues = new DueTimes(CalendarCache.of(store));
+    this.dueTimes = new DueTimes(CalendarCache.of(store));
     this.next = first;
     this.now = now;
   }
 
-  /// Does it; returns how many occurrences are unknown. The store then holds the position up to
-  /// which it has come.
+  /// Applies the changes and returns the number of occurrences recorded as unknown. Afterward, the
+  /// store holds the last log position that was used.
   public long run() {
     makeUncertain();
     boolean more = true;
     while (more) {
-      // What follows from a schedule is stored where it is due at once, and settled in turn. What
-      // waited for one that has ended by this has its turn now: it is looked at again.
+      // Settling an entry can store an overdue successor or release a waiting occurrence, so repeat
+      // until nothing changes.
       boolean past = settles(() -> forEachSlot(this::settle));
       more = past || settles(() -> settle(options.slots().of(FarFuture.PARKED)));
     }
@@ -85,7 +87,7 @@ public final class BackupRestorer {
     apply(List.of(new Command.PauseDeliveries("restored from a backup", null)));
   }
 
-  /// Whether it settles anything.
+  /// Runs `work` and returns whether it settled any occurrence.
   private boolean settles(Runnable work) {
     long before = unknown;
     work.run();
@@ -106,7 +108,8 @@ public final class BackupRestorer {
     apply(commands);
   }
 
-  /// Slots up to now that have entries; and a moment more, for what is given its turn here.
+  /// Visits the non-empty slots up to slightly after now, to include entries that the restore
+  /// releases.
   private void forEachSlot(LongConsumer slot) {
     long last = options.slots().of(now.plus(QueuePromoter.AHEAD));
     List<SlotLoad> loads = store.reader().slots(Long.MIN_VALUE, last, PAGE);
@@ -133,21 +136,21 @@ public final class BackupRestorer {
     }
   }
 
-  /// What waited for something when the backup was made may have had its turn since. When it is
-  /// given its turn here, it lies right behind now, and not where its schedule has it.
+  /// An occurrence that was waiting at the time of the backup may have been released since. If the
+  /// restore releases it, it starts just after now instead of at its scheduled time.
   private boolean mayHaveStarted(SlotEntry entry, Job job) {
     boolean soon = !entry.at().isAfter(now.plus(QueuePromoter.AHEAD));
     boolean planned = entry.at().equals(job.spec().startOf(entry.due()));
     return !entry.at().isAfter(now) || (soon && !planned) || entry.isParked() || entry.isInLine();
   }
 
-  /// The instants that have passed since end with the entry, a thousand at a time.
+  /// Returns the command that ends an entry and up to 1,000 instants that have passed since.
   private Command.SkipOccurrences unknown(SlotEntry entry, Job job) {
     List<Instant> passed =
-        entry.due().equals(job.nextDue()) ? dues.passed(job, now) : List.<Instant>of();
+        entry.due().equals(job.nextDue()) ? dueTimes.passed(job, now) : List.<Instant>of();
     Instant last = passed.isEmpty() ? entry.due() : passed.getLast();
     return new Command.SkipOccurrences(
-        entry, 0, passed, Outcome.UNKNOWN, WHY, dues.after(job, last, passed.size()));
+        entry, 0, passed, Outcome.UNKNOWN, REASON, dueTimes.after(job, last, passed.size()));
   }
 
   private void apply(List<? extends Command> commands) {

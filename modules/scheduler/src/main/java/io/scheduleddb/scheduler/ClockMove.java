@@ -8,9 +8,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 
-/// A move of a clock that is under way. One thread makes it.
+/// A move of the test clock that is in progress. Confined to one thread.
 final class ClockMove {
-  /// Later instants are those of entries that wait for something else than their time.
+  /// Later instants are placeholders for parked and queued entries.
   static final Instant LATEST = Instant.parse("9999-01-01T00:00:00Z");
 
   private final Instant to;
@@ -19,9 +19,11 @@ final class ClockMove {
   private final CompletableFuture<Moved> end = new CompletableFuture<>();
   private long stops;
 
-  /// @param from where the clock stands
-  /// @param calls how many were made before
-  /// @throws ProblemException when it can't be moved like that
+  /// Starts a move.
+  ///
+  /// @param from the clock's current time
+  /// @param calls the number of calls made so far
+  /// @throws ProblemException if the target is in the past or too far in the future
   ClockMove(Move wanted, Instant from, long calls) {
     this.to = target(wanted, from);
     this.wanted = wanted;
@@ -37,30 +39,31 @@ final class ClockMove {
               "/now",
               "the clock is at "
                   + from
-                  + " and moves only forward, because what was delivered can't be taken back;"
-                  + " POST /test/reset deletes everything and sets it anew"));
+                  + " and moves only forward, because deliveries can't be undone;"
+                  + " POST /test/reset deletes all data and resets the clock"));
     }
     if (to.isAfter(LATEST)) {
       String field = wanted.to() == null ? "/advance" : "/now";
-      throw new ProblemException(Problem.field(field, "the clock ends at " + LATEST));
+      throw new ProblemException(Problem.field(field, "must not move the clock past " + LATEST));
     }
     return to;
   }
 
-  /// Where the clock stops next, when something is to be done at `due`.
+  /// Returns the clock's next stop, given that the next work is due at `due`.
   Instant stop(Instant due) {
     stops++;
     return wanted.outage() || to.isBefore(due) ? to : due;
   }
 
-  /// Whether it is over with the clock at `now`, and so many `calls` made since the node started;
-  /// whoever waits for it is told.
+  /// Returns whether the move has ended, and if so, completes its future.
+  ///
+  /// @param calls the number of calls made since the node started
   boolean isOver(Instant now, long calls) {
     long made = calls - callsBefore;
     if (!now.isBefore(to)) {
       end.complete(new Moved(now, made));
     } else if (Math.max(made, stops) >= wanted.mostCalls()) {
-      // Jobs that call nobody have stops alone.
+      // Stops count too, because jobs without a receiver make no calls.
       end.completeExceptionally(tooFar(now));
     }
     return end.isDone();
@@ -76,18 +79,18 @@ final class ClockMove {
                 + to
                 + ", because max_calls was reached: "
                 + wanted.mostCalls()
-                + ". Move it on from there, or ask for more"));
+                + ". Advance it again, or raise max_calls"));
   }
 
-  /// Why it can't be moved otherwise meanwhile.
+  /// Returns the refusal of another move while this one is in progress.
   ProblemException busy() {
     return new ProblemException(
         Problem.of(
             Problem.Kind.CONFLICT,
             "the clock is already being moved to "
                 + to
-                + ": wait for the answer to that request. A receiver can't move the clock while it"
-                + " is called on the way"));
+                + ": wait for that request to finish. A receiver that is called during a move"
+                + " can't move the clock"));
   }
 
   void fail(ProblemException why) {

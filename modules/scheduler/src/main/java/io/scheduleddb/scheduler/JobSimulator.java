@@ -20,28 +20,29 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Has jobs rehearsed, each on a [SimulationRun] of its own.
+/// Simulates each job in its own [SimulationRun].
 ///
-/// @param workbench null when this node has none
-/// @param store with the calendars and queues that jobs may use
+/// @param temporaryStores null if this node doesn't support simulations
+/// @param store holds the calendars and queues that jobs may use
 record JobSimulator(
     SchedulerOptions options,
     Capacity capacity,
-    @Nullable TemporaryStores workbench,
+    @Nullable TemporaryStores temporaryStores,
     JobStore.Reader store,
     InstantSource clock) {
-  /// @throws ProblemException when there can't be such a job, or nothing can be rehearsed now
+  /// Simulates a job.
+  ///
+  /// @throws ProblemException if the job is invalid, or no simulation can run now
   JobSimulation play(JobDraft draft, JobSimulation.Script script) {
     String shortage = capacity.shortage();
     if (shortage != null) {
       throw new ProblemException(Problem.Kind.CAPACITY, shortage);
     }
-    if (workbench == null) {
-      throw new ProblemException(
-          Problem.Kind.UNAVAILABLE, "this node has no place for simulations");
+    if (temporaryStores == null) {
+      throw new ProblemException(Problem.Kind.UNAVAILABLE, "this node doesn't support simulations");
     }
     WorkMeter request = WorkMeter.current();
-    return workbench.lend(lent -> {
+    return temporaryStores.lend(lent -> {
       SimulationDeadline deadline = new SimulationDeadline(clock, request);
       try {
         return deadline.measure(() ->

@@ -45,7 +45,9 @@ public final class RestoreForecast {
     AT_MOST_ONCE
   }
 
-  /// @param count executions that are delivered, or entries that are not
+  /// The overdue entries of one [Kind].
+  ///
+  /// @param count the number of executions that are delivered, or of entries that are not
   /// @param capped whether a job has more executions than were counted
   /// @param examples the first few jobs
   public record Group(long count, boolean capped, List<JobId> examples) {
@@ -65,14 +67,14 @@ public final class RestoreForecast {
   }
 
   private final JobStore.Reader reader;
-  private final DueTimes dues;
+  private final DueTimes dueTimes;
   private final Instant now;
   private final Map<Kind, Group> groups = new EnumMap<>(Kind.class);
   private final boolean paused;
 
   private RestoreForecast(JobStore store, Instant now) {
     this.reader = store.reader();
-    this.dues = new DueTimes(CalendarCache.of(store));
+    this.dueTimes = new DueTimes(CalendarCache.of(store));
     this.now = now;
     this.paused = reader.deliveryState() instanceof DeliveryState.Paused;
   }
@@ -163,7 +165,7 @@ public final class RestoreForecast {
   }
 
   private Instant next(Job job, Instant after) {
-    Instant next = UnknownZones.nextOr(Instant.MAX, () -> dues.next(job.spec(), after));
+    Instant next = UnknownZones.nextOr(Instant.MAX, () -> dueTimes.next(job.spec(), after));
     return Objects.requireNonNullElse(next, Instant.MAX);
   }
 

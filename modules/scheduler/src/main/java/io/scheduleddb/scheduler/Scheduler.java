@@ -62,26 +62,26 @@ import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// The scheduler of a node: the state machine for the log, the services for users, the dispatcher
-/// for what is due. It has no thread, reads no clock but the one it is given, and opens nothing.
+/// The scheduler of a node: the state machine, the user-facing services and the dispatcher. It
+/// starts no thread, does no I/O of its own, and reads only the injected clock.
 ///
-/// Put together in two steps, because log and state machine need each other: [#stateMachine] goes
-/// to the replicator, and the replicator comes back to [#connect].
+/// It is assembled in two steps, because the log and the state machine depend on each other: pass
+/// [#stateMachine] to the replicator, and then pass the replicator to [#connect].
 public final class Scheduler {
   private final SchedulerOptions options;
   private final JobStore store;
   private final Telemetry.Deliveries telemetry;
   private final InstantSource clock;
   private final RandomGenerator random;
-  private final @Nullable TemporaryStores workbench;
-  private final JobLocks holds = new JobLocks();
+  private final @Nullable TemporaryStores temporaryStores;
+  private final JobLocks jobLocks = new JobLocks();
   private final DeliveryFence fence = new DeliveryFence();
   private final Inbox inbox = new Inbox();
   private final CalendarCache calendars;
   private final RecentDeliveries deliveries = new RecentDeliveries();
-  private final SchedulerStateMachine transitions;
+  private final SchedulerStateMachine stateMachine;
 
-  /// One that simulates nothing.
+  /// Creates a scheduler that doesn't support simulations.
   public Scheduler(
       SchedulerOptions options,
       JobStore store,
@@ -91,41 +91,43 @@ public final class Scheduler {
     this(options, store, telemetry, clock, random, null);
   }
 
-  /// @param workbench where simulations are played; null: nowhere
+  /// Creates a scheduler.
+  ///
+  /// @param temporaryStores provides the stores for simulations; null disables them
   public Scheduler(
       SchedulerOptions options,
       JobStore store,
       Telemetry.Deliveries telemetry,
       InstantSource clock,
       RandomGenerator random,
-      @Nullable TemporaryStores workbench) {
+      @Nullable TemporaryStores temporaryStores) {
     this.options = options;
     this.store = store;
     this.telemetry = telemetry;
     this.clock = clock;
     this.random = random;
-    this.workbench = workbench;
+    this.temporaryStores = temporaryStores;
     this.calendars = CalendarCache.of(store);
-    this.transitions =
+    this.stateMachine =
         new SchedulerStateMachine(
-            options, store, telemetry, holds, fence, inbox, calendars, deliveries);
+            options, store, telemetry, jobLocks, fence, inbox, calendars, deliveries);
   }
 
-  /// What the log is applied to.
+  /// Returns the state machine that the log is applied to.
   public StateMachine stateMachine() {
-    return transitions;
+    return stateMachine;
   }
 
-  /// The rest of the scheduler, once there is a log; without secrets, and of a node that is alone.
+  /// Connects a standalone scheduler without secrets to its log.
   public Running connect(
       Replicator replicator, Courier courier, Capacity capacity, Tracing tracing) {
     return connect(replicator, courier, capacity, tracing, SecretCipher.NONE, CallExchange.NONE);
   }
 
-  /// The rest of the scheduler, once there is a log.
+  /// Connects the scheduler to its log.
   ///
-  /// @param calls makes those of this node
-  /// @param exchange with other nodes that make calls
+  /// @param calls makes this node's calls
+  /// @param exchange shares calls with other nodes
   public Running connect(
       Replicator replicator,
       Courier calls,
@@ -138,25 +140,34 @@ public final class Scheduler {
         new SecretCourier(
             sharing.courier(), store.reader(), cipher, options.defaults().signingSecret(), clock);
     fence.connect(replicator::mayDeliver);
-    CommandSender outbox = new CommandSender(replicator, inbox);
-    DueTimes dues = new DueTimes(calendars);
+    CommandSender commandSender = new CommandSender(replicator, inbox);
+    DueTimes dueTimes = new DueTimes(calendars);
     DeferredSearches searches = new DeferredSearches(store.reader(), calendars);
-    Dispatcher dispatcher = dispatcher(capacity, outbox, searches, courier, tracing, sharing);
-    CommandClient requests = new CommandClient(replicator, store.reader());
+    Dispatcher dispatcher =
+        dispatcher(capacity, commandSender, searches, courier, tracing, sharing);
+    CommandClient commandClient = new CommandClient(replicator, store.reader());
     JobIdGenerator ids = new JobIdGenerator(clock, random);
-    JobAdmission admission = new JobAdmission(options.defaults(), ids, dues, requests, courier);
+    JobAdmission admission =
+        new JobAdmission(options.defaults(), ids, dueTimes, commandClient, courier);
     ReplicatedJobService jobs =
         new ReplicatedJobService(
-            options, requests, capacity, dues, holds, clock, admission, dispatcher::vitals);
-    ReplicatedPauseService pauses = new ReplicatedPauseService(requests, dues, clock);
+            options,
+            commandClient,
+            capacity,
+            dueTimes,
+            jobLocks,
+            clock,
+            admission,
+            dispatcher::vitals);
+    ReplicatedPauseService pauses = new ReplicatedPauseService(commandClient, dueTimes, clock);
     ReplicatedRedeliveryService redeliveries =
-        new ReplicatedRedeliveryService(requests, dues, clock);
-    InsightService insight = insight(requests, capacity, dues);
-    ReplicatedCalendarService calendars = new ReplicatedCalendarService(requests);
-    ReplicatedQueueService queues = new ReplicatedQueueService(requests, clock);
-    ReplicatedApiKeyService keys = new ReplicatedApiKeyService(requests, clock);
-    ReplicatedSecretService secrets = new ReplicatedSecretService(requests, cipher, clock);
-    ReplicatedAuditService audit = new ReplicatedAuditService(requests);
+        new ReplicatedRedeliveryService(commandClient, dueTimes, clock);
+    InsightService insight = insight(commandClient, capacity, dueTimes);
+    ReplicatedCalendarService calendars = new ReplicatedCalendarService(commandClient);
+    ReplicatedQueueService queues = new ReplicatedQueueService(commandClient, clock);
+    ReplicatedApiKeyService keys = new ReplicatedApiKeyService(commandClient, clock);
+    ReplicatedSecretService secrets = new ReplicatedSecretService(commandClient, cipher, clock);
+    ReplicatedAuditService audit = new ReplicatedAuditService(commandClient);
     Services services =
         new Services(
             jobs,
@@ -168,50 +179,59 @@ public final class Scheduler {
             keys,
             secrets,
             audit,
-            new ReplicatedOverviewService(requests, options.slots(), dues, deliveries, clock),
-            new ReplicatedNamespaceService(requests),
-            new ReplicatedDeliveryService(requests));
+            new ReplicatedOverviewService(
+                commandClient, options.slots(), dueTimes, deliveries, clock),
+            new ReplicatedNamespaceService(commandClient),
+            new ReplicatedDeliveryService(commandClient));
     EarlyPurger purger = new EarlyPurger(options.earlyPurge(), store.reader(), replicator);
     return new Running(dispatcher, purger, services, fence, inbox, sharing, searches);
   }
 
   private Dispatcher dispatcher(
       Capacity capacity,
-      CommandSender outbox,
+      CommandSender commandSender,
       DeferredSearches searches,
       Courier courier,
       Tracing tracing,
       CallSharing sharing) {
     JobStore.Reader reader = store.reader();
-    DueTimes dues = new DueTimes(calendars, searches);
-    SlotReader streams = new SlotReader(reader);
+    DueTimes dueTimes = new DueTimes(calendars, searches);
+    SlotReader slotReader = new SlotReader(reader);
     CallTracker calls =
         new CallTracker(
-            holds, new AttemptRecorder(outbox, holds, dues), courier, tracing, fence, inbox, clock);
+            jobLocks,
+            new AttemptRecorder(commandSender, jobLocks, dueTimes),
+            courier,
+            tracing,
+            fence,
+            inbox,
+            clock);
     RetryRules retries =
         new RetryRules(
             new Backoff(random),
-            new FollowingOccurrences(reader, dues),
+            new FollowingOccurrences(reader, dueTimes),
             new ThrottledReceivers(reader));
     return new Dispatcher(
         options,
         inbox,
-        outbox,
-        LeaderTasks.of(options, reader, dues, searches, outbox, capacity),
-        new SlotGranter(options, reader, streams, outbox, tracing, sharing::owners),
+        commandSender,
+        LeaderTasks.of(options, reader, dueTimes, searches, commandSender, capacity),
+        new SlotGranter(options, reader, slotReader, commandSender, tracing, sharing::owners),
         new DueEntryProcessor(
-            options, reader, streams, dues, searches, holds, fence, outbox, calls),
+            options, reader, slotReader, dueTimes, searches, jobLocks, fence, commandSender, calls),
         new AttemptEvaluator(options.node(), retries, telemetry),
         sharing);
   }
 
-  private InsightService insight(CommandClient requests, Capacity capacity, DueTimes dues) {
-    OccurrenceExplainer occurrences = new OccurrenceExplainer(options, store.reader(), dues, holds);
+  private InsightService insight(
+      CommandClient commandClient, Capacity capacity, DueTimes dueTimes) {
+    OccurrenceExplainer occurrences =
+        new OccurrenceExplainer(options, store.reader(), dueTimes, jobLocks);
     return new ReplicatedInsightService(
-        requests,
-        new Explainer(store.reader(), dues, occurrences),
-        new JobSimulator(options, capacity, workbench, store.reader(), clock)::play,
-        new ZoneRescheduler(requests, dues, clock),
+        commandClient,
+        new Explainer(store.reader(), dueTimes, occurrences),
+        new JobSimulator(options, capacity, temporaryStores, store.reader(), clock)::play,
+        new ZoneRescheduler(commandClient, dueTimes, clock),
         clock);
   }
 
@@ -242,59 +262,60 @@ public final class Scheduler {
       this.inbox = inbox;
     }
 
-    /// What users can ask for. Any thread.
+    /// Returns the user-facing services. Thread-safe.
     public Services services() {
       return services;
     }
 
-    /// Sets what to call when [#step] has something to do: quick, from any thread. Once, before the
-    /// first step.
+    /// Sets the callback that signals that [#step] has work. It may run on any thread and must not
+    /// block. Call this once, before the first step.
     public void onWork(Runnable wake) {
       inbox.onMessage(wake);
     }
 
-    /// Sets where expensive schedule searches run; by default within [#step]. Once, before the
-    /// first step.
+    /// Sets where expensive schedule searches run; by default, they run within [#step]. Call this
+    /// once, before the first step.
     public void searchOn(SearchExecutor executor) {
       searches.runOn(executor);
     }
 
-    /// Does what can be done at `now`, without waiting; returns when to call again if `onWork`
-    /// isn't called before. One thread.
+    /// Does all work that is possible at `now`, without blocking. Returns when to call it again,
+    /// unless the [#onWork] callback runs first. Confined to one thread.
     public Instant step(Instant now) {
       Instant dispatch = dispatcher.step(now);
       Instant purge = purger.step(now);
       return purge.isBefore(dispatch) ? purge : dispatch;
     }
 
-    /// As [Dispatcher#next].
+    /// See [Dispatcher#next].
     Instant next() {
       return dispatcher.next();
     }
 
-    /// Answers a node that makes calls for this one, see [CallExchange#ask]. Any thread.
+    /// Handles a message from a node that makes calls for this one; see [CallExchange#ask].
+    /// Thread-safe.
     public CompletableFuture<byte[]> answerHelper(byte[] message) {
       return sharing.answer(message);
     }
 
-    /// Whether every call that this node has made is recorded. Any thread.
+    /// Returns whether every call that this node has made is recorded. Thread-safe.
     public boolean isSettled() {
       return dispatcher.isSettled();
     }
 
-    /// Starts no further delivery, at once; completes, by later steps, when everything under way is
-    /// recorded and the grants are given back, or this node doesn't lead: then there is nothing it
-    /// could record.
+    /// Immediately stops starting deliveries. Later steps complete the future once all calls in
+    /// flight are recorded and the grants are released, or once this node isn't the leader and so
+    /// can't record anything.
     public CompletableFuture<Void> stop() {
       fence.shut();
       inbox.put(new Inbox.Message.Stop());
       return dispatcher.stopped();
     }
 
-    /// After [#stop]: gives the grants back although calls are under way, and leaves what these may
-    /// have delivered uncertain. To be called before the leadership is handed on: the successor
-    /// need not wait then. Completes as `stop` does. Calls that end while this node still leads are
-    /// recorded; the others are repeated by the successor.
+    /// Releases the grants after [#stop] without waiting for calls in flight, which become
+    /// uncertain. Call this before transferring leadership, so that the successor needn't wait. The
+    /// future completes like that of `stop`. Calls that end while this node is still the leader are
+    /// recorded, and the successor repeats the others.
     public CompletableFuture<Void> giveBack() {
       inbox.put(new Inbox.Message.GiveBack());
       return dispatcher.stopped();

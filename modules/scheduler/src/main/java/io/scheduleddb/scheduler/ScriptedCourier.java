@@ -12,7 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Makes no calls, and answers them as a script has it. Nothing happens but in [#work].
+/// A courier that makes no calls and returns scripted responses. Calls end only in [#work].
 final class ScriptedCourier implements Courier {
   private static final int UNAVAILABLE = 503;
 
@@ -22,7 +22,7 @@ final class ScriptedCourier implements Courier {
   private List<Call> open = new ArrayList<>();
   private int count;
 
-  private record Call(Caller caller, Instant start, Instant end, int status, boolean cut) {}
+  private record Call(Caller caller, Instant start, Instant end, int status, boolean aborted) {}
 
   ScriptedCourier(JobSimulation.Receiver receiver, InstantSource clock) {
     this.receiver = receiver;
@@ -51,7 +51,7 @@ final class ScriptedCourier implements Courier {
         call.caller.equals(caller) ? new Call(caller, call.start, clock.instant(), 0, true) : call);
   }
 
-  /// Ends the calls that end by now; whether there were any.
+  /// Ends the calls whose end time has been reached; returns whether there were any.
   boolean work() {
     Instant now = clock.instant();
     if (next().isAfter(now)) {
@@ -65,7 +65,7 @@ final class ScriptedCourier implements Courier {
 
   private static Attempt.Result result(Call call) {
     ErrorType error =
-        call.cut
+        call.aborted
             ? ErrorType.CANCELLED
             : call.status == 0
                 ? ErrorType.TIMEOUT
@@ -73,12 +73,12 @@ final class ScriptedCourier implements Courier {
     return new Attempt.Result(call.start, call.end, call.status, null, error, null, null);
   }
 
-  /// When the next call ends; [Instant#MAX] when none is open.
+  /// Returns when the next call ends, or [Instant#MAX] if none is in flight.
   Instant next() {
     return open.stream().map(Call::end).min(Instant::compareTo).orElse(Instant.MAX);
   }
 
-  /// The node that made the calls is dead: nobody hears what comes of them.
+  /// Drops the calls in flight without reporting their results, as a crash does.
   void forget() {
     open.clear();
   }
@@ -87,13 +87,13 @@ final class ScriptedCourier implements Courier {
     return count;
   }
 
-  /// When the occurrence of `due` was called.
+  /// Returns the start times of the calls for the occurrence at `due`.
   List<Instant> calls(Instant due) {
     return calls.getOrDefault(due, List.of());
   }
 
   @Override
-  public void drain(Duration patience) {}
+  public void drain(Duration timeout) {}
 
   @Override
   public void close() {}

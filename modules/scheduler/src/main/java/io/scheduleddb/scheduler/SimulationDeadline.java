@@ -25,6 +25,8 @@ final class SimulationDeadline implements WorkMeter {
     }
   }
 
+  /// Starts the time limit.
+  ///
   /// @param request the meter of the request that waits for the simulation
   SimulationDeadline(InstantSource clock, WorkMeter request) {
     this.request = request;

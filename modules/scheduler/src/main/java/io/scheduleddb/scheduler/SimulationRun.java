@@ -33,17 +33,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/// A [Scheduler] like any other, with a clock that is set from one instant at which something
-/// happens to the next, a log that nobody else reads, and a receiver that follows a script. One
-/// thread.
+/// Runs a real [Scheduler] with a clock that jumps from event to event, a private log and a
+/// scripted receiver. Confined to one thread.
 final class SimulationRun {
-  /// Each costs a few milliseconds, and up to a kilobyte of the answer.
-  static final int MOST_OCCURRENCES = 1_000;
+  /// Each occurrence costs a few milliseconds, and up to a kilobyte of the response.
+  static final int MAX_OCCURRENCES = 1_000;
 
-  static final int MOST_CALLS = 3_000;
+  static final int MAX_CALLS = 3_000;
 
-  /// Before a slot begins its grant is asked for, and before an entry starts it is read. For that
-  /// the clock stops so long before.
+  /// The clock stops this long before a slot begins, so that its grant is requested, and before an
+  /// entry starts, so that it is read.
   private static final Duration BEFORE_SLOT = Duration.ofSeconds(4);
 
   private static final Duration BEFORE_START = Duration.ofSeconds(2);
@@ -59,8 +58,10 @@ final class SimulationRun {
   private Scheduler.Running scheduler;
   private Instant now;
 
-  /// @param store an empty one
-  /// @param isOverdue whether this has taken as long as it may
+  /// Creates a simulation.
+  ///
+  /// @param store an empty store
+  /// @param isOverdue returns whether the time limit is exceeded
   SimulationRun(
       SchedulerOptions options,
       JobStore store,
@@ -89,10 +90,10 @@ final class SimulationRun {
 
   /// Creates the job and plays the script.
   ///
-  /// @param scene supplies the commands that create what the job needs
-  /// @throws ProblemException when there can't be such a job
-  JobSimulation play(JobDraft draft, Consumer<Consumer<Command>> scene) {
-    scene.accept(command -> {
+  /// @param setup supplies the commands that create what the job needs
+  /// @throws ProblemException if the job is invalid
+  JobSimulation play(JobDraft draft, Consumer<Consumer<Command>> setup) {
+    setup.accept(command -> {
       var _ = log.submit(command);
       settle();
     });
@@ -126,7 +127,7 @@ final class SimulationRun {
     return advance(script.to(), job);
   }
 
-  /// Does everything that is to be done before `end`.
+  /// Does all work that is due before `end`.
   private End advance(Instant end, long job) {
     while (true) {
       Instant wake = settle();
@@ -135,7 +136,7 @@ final class SimulationRun {
         return limit;
       }
       boolean idle = !wake.isBefore(now.plus(Dispatcher.IDLE));
-      Instant next = earlier(idle ? later(wake, quiet(job)) : wake, courier.next());
+      Instant next = earlier(idle ? later(wake, idleUntil(job)) : wake, courier.next());
       next = later(next, now.plusMillis(1));
       if (!next.isBefore(end)) {
         now = end;
@@ -145,8 +146,8 @@ final class SimulationRun {
     }
   }
 
-  /// Steps the scheduler, the log and the receiver until nothing is left to do at this instant;
-  /// returns when the scheduler wants to be called again.
+  /// Steps the scheduler, the log and the receiver until no work is left at this instant. Returns
+  /// when the scheduler must be stepped again.
   private Instant settle() {
     Instant wake = scheduler.step(now);
     while (log.work(node) || courier.work()) {
@@ -160,21 +161,20 @@ final class SimulationRun {
     if (job == null || (job.status().isFinal() && store.reader().entries(number).isEmpty())) {
       return End.OVER;
     }
-    if (job.occurrences() > MOST_OCCURRENCES) {
+    if (job.occurrences() > MAX_OCCURRENCES) {
       return End.MOST_OCCURRENCES;
     }
-    if (courier.count() >= MOST_CALLS) {
+    if (courier.count() >= MAX_CALLS) {
       return End.MOST_CALLS;
     }
     return isOverdue.getAsBoolean() ? End.TIME : End.COMPLETE;
   }
 
-  /// Up to when a scheduler that has nothing to do would only look at its clock, unless a call
-  /// ends.
-  private Instant quiet(long job) {
+  /// Returns the time until which an idle scheduler has no work, unless a call ends.
+  private Instant idleUntil(long job) {
     Instant start =
         store.reader().entries(job).stream()
-            .map(entry -> entry.isInLine() ? turn(job) : entry.at())
+            .map(entry -> entry.isInLine() ? nextQueueStart(job) : entry.at())
             .filter(at -> at.isAfter(now))
             .min(Instant::compareTo)
             .orElse(Instant.MAX);
@@ -186,13 +186,13 @@ final class SimulationRun {
     return now.isBefore(granting) ? granting : start.minus(BEFORE_START);
   }
 
-  /// When the rate of the job's queue lets one go that stands in line. What else it may wait for,
-  /// the end of a call, is an event of its own.
-  private Instant turn(long number) {
+  /// Returns when the rate limit of the job's queue allows the next start. A queued occurrence may
+  /// also wait for a call to end, but that is a separate event.
+  private Instant nextQueueStart(long number) {
     Job job = Objects.requireNonNull(store.reader().job(number));
     long micros = store.write(writer -> writer.queues().nextStart(job.spec().placement().name()));
-    Instant turn = Instant.EPOCH.plus(micros, ChronoUnit.MICROS);
-    return turn.isAfter(now) ? turn : Instant.MAX;
+    Instant nextQueueStart = Instant.EPOCH.plus(micros, ChronoUnit.MICROS);
+    return nextQueueStart.isAfter(now) ? nextQueueStart : Instant.MAX;
   }
 
   private static Instant earlier(Instant one, Instant other) {
@@ -203,11 +203,11 @@ final class SimulationRun {
     return one.isAfter(other) ? one : other;
   }
 
-  /// What the ledger has, and what is open.
+  /// Returns the occurrences in the ledger, and those that are open.
   private List<Occurrence> occurrences(long job) {
     List<Execution> all = new ArrayList<>();
     Set<Instant> known = new HashSet<>();
-    int most = MOST_OCCURRENCES + DueTimes.MAX_AT_ONCE;
+    int most = MAX_OCCURRENCES + DueTimes.MAX_AT_ONCE;
     for (Execution execution : store.reader().executions(job, null, most)) {
       all.add(execution);
       known.add(execution.due());

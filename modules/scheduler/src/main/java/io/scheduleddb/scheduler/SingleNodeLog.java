@@ -16,8 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/// A log that nobody else reads, and that is gone with the process: what was submitted is logged
-/// and applied in [#work], at once. Any thread may submit; one works.
+/// An in-memory log without replicas. Submitted commands are logged and applied in [#work]. Any
+/// thread may submit, but only one may call `work`.
 final class SingleNodeLog implements Replicator {
   private final InstantSource clock;
   private final Peer self;
@@ -29,19 +29,21 @@ final class SingleNodeLog implements Replicator {
 
   private record Waiting(Command command, CompletableFuture<Reply> reply) {}
 
-  /// One that is worked without being asked.
+  /// Creates a log whose owner polls [#work].
   SingleNodeLog(InstantSource clock) {
     this(clock, new Peer("", "", ""), () -> {});
   }
 
-  /// @param wake is called when there is something to work on; quick, from any thread
+  /// Creates a log.
+  ///
+  /// @param wake signals that there is work; it may run on any thread and must not block
   SingleNodeLog(InstantSource clock, Peer self, Runnable wake) {
     this.clock = clock;
     this.self = self;
     this.wake = wake;
   }
 
-  /// A node starts, and leads at once.
+  /// Starts a new term with `node` as the leader, and drops the pending commands.
   void elect(StateMachine node) {
     take();
     long next = term + 1;
@@ -55,7 +57,7 @@ final class SingleNodeLog implements Replicator {
     return batch;
   }
 
-  /// Logs and applies what waits; whether anything did.
+  /// Logs and applies the pending commands; returns whether there were any.
   boolean work(StateMachine node) {
     List<Waiting> batch = take();
     if (batch.isEmpty()) {
@@ -95,7 +97,7 @@ final class SingleNodeLog implements Replicator {
   }
 
   @Override
-  public CompletableFuture<Long> reached(long wanted, Duration patience) {
+  public CompletableFuture<Long> reached(long wanted, Duration timeout) {
     return CompletableFuture.completedFuture(index);
   }
 
@@ -114,7 +116,7 @@ final class SingleNodeLog implements Replicator {
         self.node(), self.id(), leads, self.id(), term, index, index, List.of(member), null, null);
   }
 
-  /// Refuses what waits, and what comes.
+  /// Refuses all pending and future commands.
   @Override
   public void close() {
     synchronized (this) {

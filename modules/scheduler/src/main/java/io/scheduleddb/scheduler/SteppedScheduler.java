@@ -28,24 +28,24 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// A [Scheduler] like any other, whose clock stands still until it is moved, for tests of users.
-/// Its log is in memory, so there is no cluster.
+/// Runs a real [Scheduler] with a manually advanced clock, for users' tests. Its log is in memory,
+/// so there is no cluster.
 ///
-/// # How the clock moves
+/// # Advancing the clock
 ///
-/// From one instant at which something is due to the next. At each it stands until all that is due
-/// is delivered and recorded: so calls are made in due order, however long receivers take, and what
-/// a receiver asks for while it is called is there before time goes on. What is due at once while
-/// nobody moves the clock is delivered at once.
+/// The clock jumps from one due instant to the next, and stays at each until all due calls are
+/// delivered and recorded. Calls are therefore made in order, however long receivers take, and
+/// requests that a receiver makes during a call take effect before time advances. While the clock
+/// isn't being advanced, a job that is due now is delivered immediately.
 ///
-/// # Why there is a second clock
+/// # The internal clock
 ///
-/// The log puts some attempts a millisecond or more behind the instant at which they are due, so
-/// that no two share a place: of jobs in queues, and of those that a user triggers. Nobody who
-/// moves the clock to that instant expects to wait for them. So the scheduler itself goes by a
-/// clock that may be [#AHEAD] of the one that users see, for such attempts alone.
+/// Queued and triggered attempts start a millisecond or more after they are due, so that no two
+/// entries share a key. A user who advances the clock to the due instant expects them to run. So
+/// the scheduler uses an internal clock that, for such attempts only, may be up to [#AHEAD] later
+/// than the visible one.
 ///
-/// Nothing happens but in [#work], on one thread. Any thread may ask for something.
+/// All work happens in [#work], on one thread. Requests may come from any thread.
 public final class SteppedScheduler implements InstantSource, AutoCloseable {
   private static final Duration AHEAD = Duration.ofSeconds(1);
 
@@ -56,20 +56,19 @@ public final class SteppedScheduler implements InstantSource, AutoCloseable {
   private final StateMachine node;
   private final Scheduler.Running scheduler;
   private final Runnable wake;
-  private volatile Instant shown;
+  private volatile Instant visible;
   private volatile Instant now;
   private volatile boolean closed;
   private @Nullable ClockMove move;
 
-  /// The next attempt that the store knows of, when everything else is done; null when there is
-  /// none.
+  /// The next stored attempt after all current work, or null if there is none.
   private @Nullable DueJob coming;
 
-  /// What it is put together from.
+  /// The dependencies of a scheduler.
   ///
-  /// @param store an empty one
+  /// @param store an empty store
   /// @param self this node
-  /// @param workbench where simulations are played; null: nowhere
+  /// @param temporaryStores provides the stores for simulations; null disables them
   public record Parts(
       SchedulerOptions options,
       JobStore store,
@@ -77,22 +76,24 @@ public final class SteppedScheduler implements InstantSource, AutoCloseable {
       Courier courier,
       SecretCipher cipher,
       Peer self,
-      @Nullable TemporaryStores workbench) {}
+      @Nullable TemporaryStores temporaryStores) {}
 
-  /// @param start where the clock stands, in whole milliseconds
-  /// @param wake is called when there is something to [#work] on; quick, from any thread
+  /// Creates a scheduler.
+  ///
+  /// @param start the initial time, in whole milliseconds
+  /// @param wake signals that there is [#work]; it may run on any thread and must not block
   public SteppedScheduler(Parts parts, Instant start, Runnable wake) {
     this.store = parts.store;
     this.slots = parts.options.slots();
     this.wake = wake;
-    this.shown = start;
+    this.visible = start;
     this.now = start;
     this.log = new SingleNodeLog(() -> now, parts.self, wake);
     this.calls = new TimedCourier(parts.courier, () -> now, wake);
-    // The same chance each time, so that a test that fails fails again.
+    // A fixed seed makes test failures reproducible.
     Random random = new Random(1);
     Scheduler whole =
-        new Scheduler(parts.options, store, parts.telemetry, this, random, parts.workbench);
+        new Scheduler(parts.options, store, parts.telemetry, this, random, parts.temporaryStores);
     this.node = whole.stateMachine();
     this.scheduler =
         whole.connect(log, calls, () -> null, Tracing.NONE, parts.cipher, CallExchange.NONE);
@@ -100,13 +101,13 @@ public final class SteppedScheduler implements InstantSource, AutoCloseable {
     log.elect(node);
   }
 
-  /// What the clock shows to users.
+  /// Returns the time that users see.
   @Override
   public Instant instant() {
-    return shown;
+    return visible;
   }
 
-  /// What users can ask for.
+  /// Returns the user-facing services.
   public Services services() {
     return scheduler.services();
   }
@@ -115,14 +116,14 @@ public final class SteppedScheduler implements InstantSource, AutoCloseable {
     return log;
   }
 
-  /// As [io.scheduleddb.api.service.TestClock#callsTake].
+  /// See [io.scheduleddb.api.service.TestClock#callsTake].
   public void callsTake(String url, Duration duration) {
     calls.take(url, duration);
   }
 
-  /// Has [#work] move the clock; completes when it has come to where it is to stand.
+  /// Makes [#work] advance the clock. The future completes when the clock reaches its target.
   ///
-  /// @throws ProblemException when it can't be moved like that
+  /// @throws ProblemException if the move is invalid, or another one is in progress
   public CompletableFuture<Moved> move(Move wanted) {
     CompletableFuture<Moved> end = begin(wanted);
     wake.run();
@@ -133,37 +134,36 @@ public final class SteppedScheduler implements InstantSource, AutoCloseable {
     if (move != null) {
       throw move.busy();
     }
-    move = new ClockMove(wanted, shown, calls.count());
+    move = new ClockMove(wanted, visible, calls.count());
     return move.end();
   }
 
-  /// Does everything that can be done: at this instant, and on the way to where the clock is moved.
-  /// Returns when it has to wait, for receivers or for requests.
+  /// Does all possible work, at this instant and up to the clock's target. Returns when it must
+  /// wait for receivers or requests.
   public void work() {
     while (!closed && settle()) {
-      ClockMove way = way();
-      if (way == null) {
+      ClockMove activeMove = activeMove();
+      if (activeMove == null) {
         return;
       }
-      Instant next = way.stop(next());
+      Instant next = activeMove.stop(next());
       now = next.isAfter(now) ? next : now;
-      shown = next;
+      visible = next;
     }
   }
 
-  /// The move that is under way; null when there is none, or it has just come to its end.
-  private synchronized @Nullable ClockMove way() {
-    if (move != null && move.isOver(shown, calls.count())) {
+  /// Returns the move in progress, or null if there is none or it has just ended.
+  private synchronized @Nullable ClockMove activeMove() {
+    if (move != null && move.isOver(visible, calls.count())) {
       move = null;
     }
     return move;
   }
 
-  /// Does everything that is to be done at this instant; false when receivers are still being
-  /// called.
+  /// Does all work at this instant; returns false if calls are still in flight.
   private boolean settle() {
     while (true) {
-      // Asked before the step, which so knows of the end of each call that isn't under way.
+      // Check before the step, so that the step sees the end of every call that isn't in flight.
       boolean busy = calls.isBusy();
       long before = calls.count();
       boolean answered = calls.answer();
@@ -178,11 +178,12 @@ public final class SteppedScheduler implements InstantSource, AutoCloseable {
     }
   }
 
-  /// Goes on to the next attempt if it is due by the clock that users see; whether it is.
+  /// Advances the internal clock to the next attempt if it is due by the visible clock; returns
+  /// whether it did.
   private boolean goAhead() {
     coming = coming();
     DueJob next = coming;
-    if (next == null || !isDue(next) || next.entry().at().isAfter(shown.plus(AHEAD))) {
+    if (next == null || !isDue(next) || next.entry().at().isAfter(visible.plus(AHEAD))) {
       return false;
     }
     now = next.entry().at();
@@ -193,7 +194,7 @@ public final class SteppedScheduler implements InstantSource, AutoCloseable {
     SlotEntry entry = next.entry();
     boolean scheduled = entry.cause().origin() == SlotEntry.Origin.SCHEDULED;
     return entry.isFirst()
-        && (!scheduled || (!entry.due().isAfter(shown) && next.job().spec().jitter() == null));
+        && (!scheduled || (!entry.due().isAfter(visible) && next.job().spec().jitter() == null));
   }
 
   private @Nullable DueJob coming() {
@@ -203,7 +204,7 @@ public final class SteppedScheduler implements InstantSource, AutoCloseable {
     return coming.isEmpty() ? null : coming.getFirst();
   }
 
-  /// The next instant at which something is to be done.
+  /// Returns the next instant that has work.
   private Instant next() {
     Instant due = coming == null ? ClockMove.LATEST : coming.entry().at();
     Instant next = earlier(due, earlier(scheduler.next(), calls.next()));
@@ -214,7 +215,7 @@ public final class SteppedScheduler implements InstantSource, AutoCloseable {
     return one.isBefore(other) ? one : other;
   }
 
-  /// Refuses what is asked for from now on, and ends the calls. [#work] returns soon.
+  /// Refuses further requests and ends the calls. [#work] returns shortly afterward.
   @Override
   public void close() {
     closed = true;

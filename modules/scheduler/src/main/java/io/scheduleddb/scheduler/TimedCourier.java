@@ -13,18 +13,20 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Has another courier make the calls, and says of each that it took as long as was told: no time,
-/// unless [#take] says otherwise. An answer that comes too early by the clock is kept until then,
-/// in [#answer]. Any thread.
+/// Delegates calls to another courier, and reports each with a configured duration: zero, unless
+/// [#take] sets another. A response that arrives early by the test clock is held until [#answer] is
+/// called at its end time. Thread-safe.
 final class TimedCourier implements Courier {
   private final Courier courier;
   private final InstantSource clock;
   private final Runnable wake;
   private final Map<String, Duration> durations = new LinkedHashMap<>();
   private final List<Call> early = new ArrayList<>();
-  private int underWay;
+  private int inFlight;
   private long count;
 
+  /// Creates a courier.
+  ///
   /// @param wake is called when a call has ended
   TimedCourier(Courier courier, InstantSource clock, Runnable wake) {
     this.courier = courier;
@@ -32,7 +34,7 @@ final class TimedCourier implements Courier {
     this.wake = wake;
   }
 
-  /// From now on each call to a URL that begins with `url` takes so long.
+  /// Sets the duration of future calls to URLs that start with `url`.
   synchronized void take(String url, Duration duration) {
     durations.put(url, duration);
   }
@@ -52,7 +54,7 @@ final class TimedCourier implements Courier {
     Duration timeout = delivery.target().timeout();
     Call call = new Call(caller, start, start.plus(duration), start.plus(timeout));
     synchronized (this) {
-      underWay++;
+      inFlight++;
       count++;
     }
     Ongoing ongoing = courier.deliver(delivery, call);
@@ -71,7 +73,7 @@ final class TimedCourier implements Courier {
     }
   }
 
-  /// Tells of the answers whose time has come; whether there were any.
+  /// Reports the held responses that are now due; returns whether there were any.
   boolean answer() {
     Instant now = clock.instant();
     List<Call> over;
@@ -83,29 +85,29 @@ final class TimedCourier implements Courier {
     return !over.isEmpty();
   }
 
-  /// When the next answer is told; [Instant#MAX] when there is none.
+  /// Returns when the next held response is due, or [Instant#MAX] if there is none.
   synchronized Instant next() {
     return early.stream().map(Call::end).min(Comparator.naturalOrder()).orElse(Instant.MAX);
   }
 
-  /// Whether receivers are being called.
+  /// Returns whether any call is in flight.
   synchronized boolean isBusy() {
-    return underWay > 0;
+    return inFlight > 0;
   }
 
-  /// How many calls there were.
+  /// Returns the number of calls so far.
   synchronized long count() {
     return count;
   }
 
   private void over() {
     synchronized (this) {
-      underWay--;
+      inFlight--;
     }
     wake.run();
   }
 
-  /// A call, from its start by the clock to its end by the clock.
+  /// A call whose start and end are measured by the test clock.
   private final class Call implements Caller {
     private final Caller caller;
     private final Instant start;
@@ -125,17 +127,17 @@ final class TimedCourier implements Courier {
     }
 
     private Attempt.Result result() {
-      Attempt.Result told = real;
-      return told == null || (answer.isAfter(start) && !answer.isBefore(deadline))
+      Attempt.Result actual = real;
+      return actual == null || (answer.isAfter(start) && !answer.isBefore(deadline))
           ? cut(deadline, ErrorType.TIMEOUT)
           : new Attempt.Result(
               start,
               answer,
-              told.httpStatus(),
-              told.excerpt(),
-              told.errorType(),
-              told.errorMessage(),
-              told.retryAfter());
+              actual.httpStatus(),
+              actual.excerpt(),
+              actual.errorType(),
+              actual.errorMessage(),
+              actual.retryAfter());
     }
 
     private Attempt.Result cut(Instant end, ErrorType why) {
@@ -175,8 +177,8 @@ final class TimedCourier implements Courier {
   }
 
   @Override
-  public void drain(Duration patience) {
-    courier.drain(patience);
+  public void drain(Duration timeout) {
+    courier.drain(timeout);
   }
 
   @Override

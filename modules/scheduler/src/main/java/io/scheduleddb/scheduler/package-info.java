@@ -1,2 +1,2 @@
-/// The scheduler of a node, simulations with it, and the beginning of a restored cluster.
+/// Assembles a node's scheduler, runs simulations with it, and restores backups.
 package io.scheduleddb.scheduler;

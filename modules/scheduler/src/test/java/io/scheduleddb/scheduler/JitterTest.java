@@ -161,7 +161,8 @@ class JitterTest {
                 ProblemException.class,
                 () -> simulation.scheduler().services().jobs().preview(draft, 1));
         assertEquals("/jitter", refusal.problem().errors().getFirst().pointer());
-        assertTrue(refusal.getMessage().contains("PT1M between"), refusal.getMessage());
+        assertTrue(
+            refusal.getMessage().contains("between executions (PT1M)"), refusal.getMessage());
       }
     }
   }

@@ -6,23 +6,24 @@ import io.scheduleddb.api.service.JobSimulation;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/// The limits of the scheduler on one node.
+/// The scheduler's settings on one node.
 ///
-/// @param node the id of this node, as it stands in grants and in the ledger
-/// @param slotGap how long a slot is; fixed when the cluster is formed; 1 s to 1 h
-/// @param maxInFlight calls under way at once; more wait, so that memory stays bounded
-/// @param maxInFlightPerHost calls under way at once to one host and port: a receiver that hangs
-///   takes no more than this from the others
-/// @param maxInFlightBytes what the calls under way carry, for the same reason
-/// @param maxBuffered due entries held in memory, those that wait for a busy host included
-/// @param catchUpRate how many occurrences that an outage left behind are started in a second
-/// @param jobLimit stored jobs; creation is refused beyond it
+/// @param node the ID of this node, as it appears in grants and in the ledger
+/// @param slotGap the length of a slot, from 1 s to 1 h; fixed when the cluster is formed
+/// @param maxInFlight the maximum number of concurrent calls, which bounds memory
+/// @param maxInFlightPerHost the maximum number of concurrent calls to one host and port, which
+///   bounds the capacity that a hanging receiver can occupy
+/// @param maxInFlightBytes the maximum total size of the calls in flight
+/// @param maxBuffered the maximum number of due entries in memory, including those that wait for a
+///   busy host
+/// @param catchUpRate the number of backlog occurrences that start per second
+/// @param jobLimit the maximum number of stored jobs
 /// @param retention how long finished jobs and the ledger are kept
 /// @param auditRetention how long the audit log is kept
-/// @param fenceWindow how long after a majority last confirmed its leadership a node may still
-///   start calls, and so how long its successor waits; what the log's side takes for granted of it
-///   is [#MAX_FENCE_WINDOW]
-/// @param defaults for jobs that don't say it themselves
+/// @param fenceWindow how long a node may start calls after a majority last confirmed its
+///   leadership, and thus how long its successor waits; the state machine assumes
+///   [#MAX_FENCE_WINDOW]
+/// @param defaults the defaults for fields that a job omits
 /// @param earlyPurge whether successful history is purged early when space runs short
 public record SchedulerOptions(
     String node,
@@ -38,27 +39,31 @@ public record SchedulerOptions(
     Duration fenceWindow,
     Defaults defaults,
     EarlyPurge earlyPurge) {
-  /// No fence window is longer. A constant, because the application of log entries depends on it,
-  /// and must be the same on every node.
+  /// The upper limit of the fence window. It is a constant because the state machine depends on it
+  /// and must behave the same on every node.
   public static final Duration MAX_FENCE_WINDOW = Duration.ofSeconds(5);
 
-  /// @param maxAttempts attempts for an occurrence; null: as `RetryPolicy` has it
-  /// @param timeout for one attempt
-  /// @param signingSecret the name of the secret that signs calls; null: none
-  /// @param notices what holds for notices
+  /// The operator's defaults for jobs.
+  ///
+  /// @param maxAttempts the attempts per occurrence; null uses the default of `RetryPolicy`
+  /// @param timeout the timeout of one attempt
+  /// @param signingSecret the name of the secret that signs calls, or null
+  /// @param notices the notification settings
   public record Defaults(
       @Nullable Integer maxAttempts,
       Duration timeout,
       @Nullable String signingSecret,
       Notices notices) {
-    /// Calls that no secret signs.
+    /// Creates defaults without a signing secret or notifications.
     public Defaults(@Nullable Integer maxAttempts, Duration timeout) {
       this(maxAttempts, timeout, null, Notices.NONE);
     }
   }
 
-  /// @param defaults who is told how jobs end, where neither a job nor its queue says it
-  /// @param publicUrl where people reach the dashboard; null: nobody knows
+  /// The operator's notification settings.
+  ///
+  /// @param defaults the rules that apply if neither a job nor its queue sets them
+  /// @param publicUrl the URL of the dashboard, or null if it is unknown
   public record Notices(JobNotices defaults, @Nullable String publicUrl) {
     public static final Notices NONE = new Notices(JobNotices.NONE, null);
   }
@@ -107,7 +112,7 @@ public record SchedulerOptions(
         EarlyPurge.AUTO);
   }
 
-  /// The same for a store that lives for a moment, in which years may pass.
+  /// Returns a copy that purges no history, for a temporary store in which years may be simulated.
   public SchedulerOptions keepingAll() {
     return new SchedulerOptions(
         node,

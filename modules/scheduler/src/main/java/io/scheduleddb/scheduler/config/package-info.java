@@ -1,2 +1,2 @@
-/// The limits of the scheduler, and how it divides time.
+/// The scheduler's settings, and its division of time into slots.
 package io.scheduleddb.scheduler.config;

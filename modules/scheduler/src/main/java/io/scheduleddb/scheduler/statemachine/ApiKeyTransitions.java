@@ -6,10 +6,10 @@ import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.store.ApiKeyStore;
 
-/// What commands do to API keys.
+/// Applies commands to API keys.
 public final class ApiKeyTransitions {
   /// The limit per cluster, in log formats before [StorageQuotas#SINCE].
-  static final int MOST = 10_000;
+  static final int MAX_PER_CLUSTER = 10_000;
 
   private ApiKeyTransitions() {}
 
@@ -17,11 +17,12 @@ public final class ApiKeyTransitions {
     ApiKeyStore.Writer keys = context.writer().apiKeys();
     if (keys.key(create.key().id()) != null) {
       return JobTransitions.refused(
-          Problem.Kind.CONFLICT, "there is an API key " + create.key().id());
+          Problem.Kind.CONFLICT, "API key " + create.key().id() + " already exists");
     }
-    if (!context.isSince(StorageQuotas.SINCE) && keys.count() >= MOST) {
+    if (!context.isSince(StorageQuotas.SINCE) && keys.count() >= MAX_PER_CLUSTER) {
       return JobTransitions.refused(
-          Problem.Kind.CAPACITY, "there are " + MOST + " API keys: delete some that nobody uses");
+          Problem.Kind.CAPACITY,
+          "the limit of " + MAX_PER_CLUSTER + " API keys is reached: delete unused ones");
     }
     keys.put(create.key());
     return new Reply.KeyStored(create.key());
@@ -48,7 +49,8 @@ public final class ApiKeyTransitions {
     return new Reply.Deleted();
   }
 
-  /// Nodes tell it each for itself, so that a later use may be known already.
+  /// Records the use of a key. Nodes report uses independently, so a later one may already be
+  /// stored.
   static Reply use(Command.NoteKeyUse use, ApplyContext context) {
     ApiKey key = context.writer().apiKeys().key(use.id());
     if (key == null || (key.lastUsedAt() != null && !key.lastUsedAt().isBefore(use.at()))) {

@@ -17,11 +17,11 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The application of one log entry: where it reads and writes, and what time it is.
+/// The context in which one log entry is applied: the store to read and write, and the time.
 ///
-/// @param effects what the dispatcher is told after the commit
-/// @param freed what the present command has made free
-/// @param deliveries is told of the calls that have ended
+/// @param effects the messages that the dispatcher receives after the commit
+/// @param freed the queue capacity that the current command has released
+/// @param deliveries records the calls that have ended
 record ApplyContext(
     JobStore.Writer writer,
     Slots slots,
@@ -31,42 +31,43 @@ record ApplyContext(
     ReleasedCapacity freed,
     RecentDeliveries deliveries) {
 
-  /// Entries of slots that begin later than this are of no interest to a dispatcher yet: it opens a
-  /// slot two seconds before it begins, and no log is applied minutes late by a node that leads.
+  /// The dispatcher isn't notified of entries in slots that start later than this. It opens a slot
+  /// two seconds before its start, and a leader never applies the log minutes late.
   private static final Duration NEAR = Duration.ofMinutes(10);
 
   LogPosition position() {
     return entry.position();
   }
 
-  /// The time that the leader stamped: the only clock there is while applying.
+  /// Returns the leader's timestamp on the log entry, the only clock that a transition may use.
   Instant now() {
     return entry.time();
   }
 
-  /// Whether the entry is written in `format` of the log, or a later one: what a command has come
-  /// to do differently since then, it does only there.
+  /// Returns whether the entry has log format `format` or later. A behavior change applies only to
+  /// entries of the format that introduced it.
   boolean isSince(int format) {
     return entry.format() >= format;
   }
 
-  /// Stores the entry of the first attempt of an occurrence of the schedule.
+  /// Stores the entry for the first attempt of a scheduled occurrence.
   void schedule(Job job, Instant due) {
     schedule(job, job.spec().startOf(due), due);
   }
 
-  /// Stores the entry of the first attempt of an occurrence of the schedule, to start at `at`.
+  /// Stores the entry for the first attempt of a scheduled occurrence, to start at `at`.
   void schedule(Job job, Instant at, Instant due) {
     put(job, new SlotEntry(slots.of(at), at, job.number(), due, 1));
   }
 
-  /// Stores the entry of another attempt, or of the same one at another time, in place of `before`,
-  /// which is gone.
+  /// Stores the successor of the removed entry `before`: the next attempt, or the same attempt at
+  /// another time.
   void move(Job job, SlotEntry before, Instant at, int attempt) {
     put(job, slots.entry(at, job.number(), before.due(), attempt, before.cause()));
   }
 
-  /// Stores an entry, for now when its instant is past: an entry never lies in a slot that is over.
+  /// Stores an entry. A start time in the past becomes now, so that no entry is added to a slot
+  /// that has ended.
   void put(Job job, SlotEntry wanted) {
     SlotEntry entry =
         wanted.at().isBefore(now())
@@ -85,23 +86,23 @@ record ApplyContext(
         slots.entry(FarFuture.PARKED, job.number(), entry.due(), entry.attempt(), entry.cause()));
   }
 
-  /// Stores the entry of an occurrence that stands in line with those of other jobs.
+  /// Stores the entry of an occurrence that waits for its queue or concurrency key.
   void line(Job job, SlotEntry entry) {
     writer.put(
         slots.entry(FarFuture.IN_LINE, job.number(), entry.due(), entry.attempt(), entry.cause()));
   }
 
-  /// Somebody may move up in a line.
+  /// Records that capacity was released, so that a waiting occurrence may be promoted.
   void free(QueuePlacement placement) {
     freed.lines().add(placement);
   }
 
-  /// Tells that an entry stays, and that its job has another state or another spec.
+  /// Notifies the dispatcher that an entry remains, but its job's state or spec has changed.
   void changed(SlotEntry entry) {
     effects.add(new Inbox.Message.Changed(entry));
   }
 
-  /// Removes an entry; false when it isn't there (any more).
+  /// Removes an entry; returns false if it doesn't exist.
   boolean unschedule(SlotEntry entry) {
     boolean removed = writer.remove(entry);
     if (removed) {
@@ -111,7 +112,7 @@ record ApplyContext(
     return removed;
   }
 
-  /// Records the outcome of an occurrence that has none, and had this entry.
+  /// Records the outcome of this entry's occurrence, unless it already has one.
   void settle(SlotEntry entry, Outcome outcome, @Nullable String reason) {
     String why = reason == null ? entry.cause().reason() : reason;
     if (writer.record(entry, outcome, now(), why)) {
@@ -119,8 +120,9 @@ record ApplyContext(
     }
   }
 
-  /// Records the outcome of an occurrence of the schedule that has none, and never had an entry.
-  /// One that was cancelled before it was due, and is redelivered meanwhile, ends by its own entry.
+  /// Records the outcome of a scheduled occurrence that never had an entry, unless it already has
+  /// one. An occurrence that was cancelled before it was due and is now being redelivered is left
+  /// alone: its own entry ends it.
   void settle(long job, Instant due, Outcome outcome, @Nullable String reason) {
     boolean open = isSince(17) && writer.entry(job, due) != null;
     if (!open && writer.record(job, due, outcome, now(), reason)) {

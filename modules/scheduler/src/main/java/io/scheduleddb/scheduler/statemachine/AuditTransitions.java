@@ -6,11 +6,11 @@ import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.store.AuditStore;
 import org.jspecify.annotations.Nullable;
 
-/// What commands leave in the audit log.
+/// Writes the audit records of commands.
 final class AuditTransitions {
   private AuditTransitions() {}
 
-  /// Notes what was done at a user's request, if anything was.
+  /// Records what a user's command changed, if anything.
   static void note(Command.Audited audited, Reply reply, ApplyContext context) {
     switch (reply) {
       case Reply.Refused _, Reply.Stale _ -> {}
@@ -19,21 +19,22 @@ final class AuditTransitions {
               .filter(Reply.Stored::created)
               .forEach(stored -> add(audited, stored.job().id().value(), 1, context));
       case Reply.Stored(var job, boolean created) -> {
-        if (created || !(bare(audited.command()) instanceof Command.CreateJob)) {
+        if (created || !(unwrap(audited.command()) instanceof Command.CreateJob)) {
           add(audited, job.id().value(), 1, context);
         }
       }
       case Reply.Repaired(int count) when count == 0 -> {}
       case Reply.Repaired(int count) -> add(audited, subject(audited.command()), count, context);
       default -> {
-        if (!isPart(bare(audited.command()), reply)) {
+        if (!isPart(unwrap(audited.command()), reply)) {
           add(audited, subject(audited.command()), 1, context);
         }
       }
     }
   }
 
-  /// Whether it did nothing that another command of the same request doesn't tell.
+  /// Returns whether a command needs no record: it is a preparatory step of its request, or it
+  /// changed nothing.
   private static boolean isPart(Command command, Reply reply) {
     return switch (command) {
       case Command.UseKey _, Command.PassPause _ -> true;
@@ -58,17 +59,17 @@ final class AuditTransitions {
     return new Reply.Done(note.entries().size());
   }
 
-  private static Command bare(Command command) {
+  private static Command unwrap(Command command) {
     return switch (command) {
       case Command.Conditional conditional -> conditional.command();
-      case Command.Reckoned reckoned -> bare(reckoned.command());
+      case Command.Reckoned reckoned -> unwrap(reckoned.command());
       default -> command;
     };
   }
 
-  /// The name of what a command is about; null when it has none.
+  /// Returns the name of the resource that a command affects, or null.
   private static @Nullable String subject(Command command) {
-    return switch (bare(command)) {
+    return switch (unwrap(command)) {
       case Command.CancelJob cancel -> cancel.id().value();
       case Command.DeleteJob delete -> delete.id().value();
       case Command.PauseJob pause -> pause.id().value();

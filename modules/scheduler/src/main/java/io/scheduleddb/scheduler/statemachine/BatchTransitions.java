@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// What storing many jobs at once does: all or nothing.
+/// Creates a batch of jobs atomically.
 final class BatchTransitions {
   private BatchTransitions() {}
 
@@ -39,15 +39,15 @@ final class BatchTransitions {
   }
 
   private static Reply.Stored store(Command.CreateJob create, ApplyContext context) {
-    Reply answered = JobTransitions.answeredBefore(create, context);
+    Reply answered = JobTransitions.repeatedRequestReply(create, context);
     return (Reply.Stored) (answered != null ? answered : JobTransitions.store(create, context));
   }
 
-  /// The limit of a namespace that all of them together pass, as far as they are new.
+  /// Returns a refusal if the new jobs together exceed a namespace's limit, or null.
   private static Reply.@Nullable Refused limit(List<Command.CreateJob> jobs, ApplyContext context) {
     Map<NamespaceName, Integer> more = new TreeMap<>(Comparator.comparing(NamespaceName::value));
     jobs.stream()
-        .filter(job -> JobTransitions.answeredBefore(job, context) == null)
+        .filter(job -> JobTransitions.repeatedRequestReply(job, context) == null)
         .map(job -> job.spec().id())
         .distinct()
         .forEach(id -> more.merge(id.namespace(), 1, Integer::sum));
@@ -61,18 +61,18 @@ final class BatchTransitions {
     return null;
   }
 
-  /// Why one of them can't be stored, the first; null when all can.
+  /// Returns the problem of the first job that can't be stored, or null if all can.
   private static @Nullable Problem objection(List<Command.CreateJob> jobs, ApplyContext context) {
     Map<JobId, @Nullable String> before = HashMap.newHashMap(jobs.size());
     for (int i = 0; i < jobs.size(); i++) {
       Command.CreateJob job = jobs.get(i);
       JobId id = job.spec().id();
-      if (JobTransitions.answeredBefore(job, context) instanceof Reply.Refused refused) {
+      if (JobTransitions.repeatedRequestReply(job, context) instanceof Reply.Refused refused) {
         return refused.problem().of(i);
       }
       if (before.containsKey(id) && !Objects.equals(before.get(id), job.fingerprint())) {
         return Problem.of(
-                Problem.Kind.CONFLICT, "job \"" + id + "\" comes twice, with different content")
+                Problem.Kind.CONFLICT, "job \"" + id + "\" appears twice with different content")
             .of(i);
       }
       before.put(id, job.fingerprint());

@@ -15,16 +15,17 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// What calendars do, and who has to follow them.
+/// Applies commands to calendars, and tracks which jobs must be rescheduled.
 ///
-/// A change of a calendar touches none of its jobs, which may be a million: it notes that they are
-/// to follow, and `CalendarRescheduler` sees to it. What was reckoned by an older calendar and
-/// comes into the log behind the change tells so ([Command.Reckoned]), and its job is noted alone.
+/// Changing a calendar doesn't touch its jobs, of which there may be a million. It only records the
+/// change, and `CalendarRescheduler` then reschedules them. A command that was computed from an
+/// older calendar can be logged after the change. It carries the log index that it was computed at
+/// ([Command.Reckoned]), so its job is marked for rescheduling individually.
 public final class CalendarTransitions {
-  /// How many jobs that use a calendar are counted, and how many are named, when it can't go.
-  private static final int COUNTED = 1_000;
+  /// How many jobs are counted, and how many are named, in the refusal to delete a calendar.
+  private static final int MAX_COUNTED = 1_000;
 
-  private static final int NAMED = 5;
+  private static final int MAX_NAMED = 5;
 
   private CalendarTransitions() {}
 
@@ -57,7 +58,7 @@ public final class CalendarTransitions {
     if (calendars.calendar(delete.name()) == null) {
       return JobTransitions.refused(Problem.Kind.NOT_FOUND, missing(delete.name()));
     }
-    List<Long> users = calendars.users(delete.name(), 0, COUNTED);
+    List<Long> users = calendars.users(delete.name(), 0, MAX_COUNTED);
     if (!users.isEmpty()) {
       return JobTransitions.refused(Problem.Kind.CONFLICT, inUse(delete.name(), users, context));
     }
@@ -69,7 +70,7 @@ public final class CalendarTransitions {
   private static String inUse(String name, List<Long> users, ApplyContext context) {
     List<String> named =
         users.stream()
-            .limit(NAMED)
+            .limit(MAX_NAMED)
             .map(number -> "\"" + Objects.requireNonNull(context.writer().job(number)).id() + "\"")
             .toList();
     return "calendar \"%s\" is used by %d job%s%s: %s%s"
@@ -77,13 +78,13 @@ public final class CalendarTransitions {
             name,
             users.size(),
             users.size() == 1 ? "" : "s",
-            users.size() == COUNTED ? " or more" : "",
+            users.size() == MAX_COUNTED ? " or more" : "",
             String.join(", ", named),
-            users.size() > NAMED ? ", …" : "");
+            users.size() > MAX_NAMED ? ", …" : "");
   }
 
-  /// Notes how far the jobs of a calendar have come; of a change that was followed by another, or
-  /// was told before, it is stale.
+  /// Records the progress of rescheduling a calendar's jobs. The command is stale if the calendar
+  /// has changed again, or if this progress is already recorded.
   static Reply follow(Command.FollowCalendar follow, ApplyContext context) {
     CalendarStore.Writer calendars = context.writer().calendars();
     Change change = calendars.change(follow.calendar());
@@ -101,7 +102,7 @@ public final class CalendarTransitions {
     return new Reply.Done(0);
   }
 
-  /// Applies a command that says when jobs are due which use calendars.
+  /// Applies a command whose due instants were computed from calendars.
   static Reply reckoned(
       Command.Reckoned reckoned,
       ApplyContext context,
@@ -123,15 +124,15 @@ public final class CalendarTransitions {
     return reply;
   }
 
-  /// Notes that a job may not stand where its calendars have it, if it uses any.
+  /// Marks a job for rescheduling if it uses calendars.
   static void behind(@Nullable Job job, ApplyContext context) {
     if (job != null && !job.spec().exclude().calendars().isEmpty()) {
-      lookAgain(job, context);
+      markForRescheduling(job, context);
     }
   }
 
-  /// Has the node that delivers reckon when a job is due.
-  static void lookAgain(Job job, ApplyContext context) {
+  /// Marks a job so that the leader recomputes its next due instant.
+  static void markForRescheduling(Job job, ApplyContext context) {
     context.writer().calendars().behind(job.number(), true);
     context.effects().add(new Inbox.Message.JobsBehind());
   }
@@ -146,7 +147,7 @@ public final class CalendarTransitions {
     };
   }
 
-  /// The jobs whose next occurrence a command may have set.
+  /// Returns the jobs whose next occurrence a command may have set.
   private static Stream<@Nullable Job> jobs(Command command, Reply reply, ApplyContext context) {
     return switch (reply) {
       case Reply.Stored stored -> Stream.of(stored.job());

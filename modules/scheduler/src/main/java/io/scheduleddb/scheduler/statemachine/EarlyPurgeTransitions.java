@@ -32,8 +32,8 @@ public final class EarlyPurgeTransitions {
     return new Reply.Done(executions);
   }
 
-  /// The execution may have been redelivered since the leader chose it. One that the schedule is
-  /// still to reach stays, because its outcome is what makes the schedule skip it.
+  /// The execution may have been redelivered since the leader chose it. An execution that the
+  /// schedule hasn't reached yet is kept, because its outcome is what makes the schedule skip it.
   private static boolean isPurgeable(Job job, Command.Recorded execution, ApplyContext context) {
     Instant due = execution.due();
     Instant next = job.status().isFinal() ? null : job.nextDue();

@@ -12,18 +12,18 @@ import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// What the handing over of slots does.
+/// Grants, closes and releases slots.
 final class GrantTransitions {
   private GrantTransitions() {}
 
-  /// For how long ahead of the log's time a holder that was deposed may still start calls: its
-  /// fence window, and what its clock may be ahead by.
-  private static final Duration REACH =
+  /// How far past the log's time a deposed holder may still start calls: its fence window plus the
+  /// maximum clock skew.
+  private static final Duration DEPOSED_HOLDER_WINDOW =
       SchedulerOptions.MAX_FENCE_WINDOW.plus(DeliveryFence.CLOCKS_APART);
 
-  /// Grants a slot, once for an epoch, never for an older one: in a later term than its own a grant
-  /// is of no use to anybody. When an earlier holder never said that it stopped, whatever was due
-  /// until now may have been started by it.
+  /// Grants a slot, at most once per epoch and never for an older epoch, because a grant is useless
+  /// after its own term. If the previous holder never released the slot, it may have started
+  /// anything that was due until now.
   static Reply grant(Command.GrantSlot command, ApplyContext context) {
     if (command.epoch() < context.position().term()) {
       return new Reply.Stale();
@@ -31,7 +31,7 @@ final class GrantTransitions {
     Grant earlier = context.writer().grant(command.slot());
     if (earlier != null && earlier.epoch() >= command.epoch()) {
       if (earlier.epoch() == command.epoch()) {
-        // The holder believed the slot over, but an entry that came late kept it from being closed.
+        // The holder considered the slot finished, but a late entry kept it from being closed.
         context.effects().add(new Inbox.Message.Granted(earlier));
       }
       return new Reply.Stale();
@@ -57,18 +57,18 @@ final class GrantTransitions {
       return uncertainUntil(earlier, context.now());
     }
     if (earlier.epoch() < pause.term()) {
-      // It was deposed before the pause, and may not have known of either.
-      Instant reach = pause.since().plus(REACH);
+      // The holder was deposed before the pause, and may not have known of either event.
+      Instant reach = pause.since().plus(DEPOSED_HOLDER_WINDOW);
       return uncertainUntil(earlier, reach.isBefore(context.now()) ? reach : context.now());
     }
     Instant started = earlier.epoch() == pause.term() ? pause.startedUntil() : null;
     return (started == null ? earlier : uncertain(earlier, started)).uncertainUntil();
   }
 
-  /// Not up to this very millisecond, which may be that of entries stored together with the grant:
-  /// no leader starts a call and is replaced within one. That the clock of the earlier holder may
-  /// be ahead of this time is the business of `TakeoverDelay`. A holder that gave the slot back
-  /// leaves what it told itself.
+  /// Returns the time up to which the previous holder may have started entries. The current
+  /// millisecond is excluded: entries may be stored together with the grant, and no leader starts a
+  /// call and is replaced within a millisecond. `TakeoverDelay` handles a previous holder whose
+  /// clock is ahead. A holder that released the slot has reported its own bound.
   private static @Nullable Instant uncertainUntil(@Nullable Grant earlier, Instant now) {
     if (earlier == null) {
       return null;
@@ -82,9 +82,9 @@ final class GrantTransitions {
     return new Grant(grant.slot(), grant.epoch(), grant.owners(), grant.fence(), latest);
   }
 
-  /// Whether a holder that never reported may have started the attempt of an entry: one of an
-  /// earlier epoch, which this slot was taken from; or is still to be taken from, and then it may
-  /// not have heard of its end yet, and start what is due soon.
+  /// Returns whether a holder of an earlier epoch may have started an entry's attempt without
+  /// reporting it. Either the slot was taken from that holder, or it still has the slot, may not
+  /// know that it is deposed, and may start entries that are due soon.
   static boolean mayHaveStarted(SlotEntry entry, ApplyContext context) {
     Grant grant = context.writer().grant(entry.slot());
     if (grant == null) {
@@ -94,12 +94,12 @@ final class GrantTransitions {
     return deposed ? mayHaveBegun(entry, context) : grant.leavesUncertain(entry);
   }
 
-  /// Whether the time of an attempt has come by some node's clock, whoever holds its slot.
+  /// Returns whether an attempt is due by any node's clock, regardless of who holds its slot.
   static boolean mayHaveBegun(SlotEntry entry, ApplyContext context) {
-    return !entry.at().isAfter(context.now().plus(REACH));
+    return !entry.at().isAfter(context.now().plus(DEPOSED_HOLDER_WINDOW));
   }
 
-  /// Forgets the grant of a slot that has no entry left.
+  /// Removes the grant of a slot that has no entries left.
   static Reply close(Command.CloseSlot command, ApplyContext context) {
     Grant grant = context.writer().grant(command.slot());
     if (grant == null
@@ -111,8 +111,8 @@ final class GrantTransitions {
     return new Reply.Done(0);
   }
 
-  /// Takes back what a holder gives back. Slots with calls under way stay, without owners, with
-  /// what these may have delivered as uncertain; all its other entries the holder never started.
+  /// Releases a holder's grants. A slot with calls in flight keeps a grant without owners, which
+  /// marks those calls as uncertain. The holder never started any other entry.
   static Reply release(Command.ReleaseGrants command, ApplyContext context) {
     for (Command.UnderWay underWay : command.underWay()) {
       Grant grant = context.writer().grant(underWay.slot());

@@ -10,21 +10,23 @@ import java.util.Objects;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/// Requests with an idempotency key: one that comes again is answered again, not done again.
+/// Handles idempotency keys: a repeated request gets the same reply and isn't applied again.
 ///
-/// A command that isn't idempotent by nature carries its key, asks [#answeredBefore] first, and
-/// [#note]s what it did.
+/// A command that isn't naturally idempotent carries its key. Its transition first calls
+/// [#repeatedRequestReply], and finally calls [#note] to record what it did.
 final class IdempotencyTransitions {
   private IdempotencyTransitions() {}
 
-  /// The reply to a request that was made before, or can't be met because of one: `again` makes it
-  /// from the job and what was noted. Null for a new request, and for one without a key.
-  static @Nullable Reply answeredBefore(
+  /// Returns the reply to a repeated request, which `again` builds from the job and the recorded
+  /// use, or a refusal if the key can't be used. Returns null if the key is new or null.
+  static @Nullable Reply repeatedRequestReply(
       @Nullable IdempotencyKey key, ApplyContext context, BiFunction<Job, KeyUse, Reply> again) {
-    return key == null ? null : answeredBefore(key.value(), key.fingerprint(), context, again);
+    return key == null
+        ? null
+        : repeatedRequestReply(key.value(), key.fingerprint(), context, again);
   }
 
-  static @Nullable Reply answeredBefore(
+  static @Nullable Reply repeatedRequestReply(
       String key,
       @Nullable String fingerprint,
       ApplyContext context,
@@ -44,9 +46,9 @@ final class IdempotencyTransitions {
         : again.apply(job, use);
   }
 
-  /// Notes what a request with this key did.
+  /// Records what the request with this key did.
   ///
-  /// @param due the occurrence that it was about; null for the job as a whole
+  /// @param due the affected occurrence, or null for the job as a whole
   static void note(
       @Nullable IdempotencyKey key, Job job, @Nullable Instant due, ApplyContext context) {
     if (key != null) {
@@ -58,7 +60,7 @@ final class IdempotencyTransitions {
     context.writer().putIdempotencyKey(key, use, context.now());
   }
 
-  /// Lets a key stand for a request that consists of parts, each with a key of its own.
+  /// Reserves a key for a request that consists of parts, each with its own key.
   static Reply use(IdempotencyKey key, ApplyContext context) {
     Reply.Refused objection = objection(key, context);
     if (objection != null) {
@@ -70,17 +72,18 @@ final class IdempotencyTransitions {
     return new Reply.Done(0);
   }
 
-  /// The refusal of a key that stands for another request; null when it may be used.
+  /// Returns a refusal if the key was used for a different request, or null.
   static Reply.@Nullable Refused objection(IdempotencyKey key, ApplyContext context) {
     KeyUse use = context.writer().idempotencyKey(key.value());
     return use == null || key.fingerprint().equals(use.fingerprint()) ? null : reused(key.value());
   }
 
   private static Reply.Refused reused(String key) {
-    // Before the client's own, and a quote, stands its namespace.
+    // The stored key is the namespace, a double quote and the client's key.
     String own = key.substring(key.lastIndexOf('"') + 1);
     return refused(
-        Problem.Kind.KEY_REUSED, "Idempotency-Key \"" + own + "\" came with other content before");
+        Problem.Kind.KEY_REUSED,
+        "Idempotency-Key \"" + own + "\" was already used for a different request");
   }
 
   private static Reply.Refused refused(Problem.Kind kind, String detail) {

@@ -14,12 +14,12 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What clients' commands do.
+/// Creates, cancels and deletes jobs.
 final class JobTransitions {
   private JobTransitions() {}
 
   static Reply create(Command.CreateJob create, ApplyContext context) {
-    Reply answered = answeredBefore(create, context);
+    Reply answered = repeatedRequestReply(create, context);
     if (answered != null) {
       return answered;
     }
@@ -27,7 +27,7 @@ final class JobTransitions {
     return objection != null ? objection : store(create, context);
   }
 
-  /// Stores a job that isn't there.
+  /// Stores a new job.
   static Reply store(Command.CreateJob create, ApplyContext context) {
     Instant now = context.now();
     Job job =
@@ -51,14 +51,14 @@ final class JobTransitions {
     return new Reply.Stored(job, true);
   }
 
-  /// The reply to a request that was made before, or can't be met because of one; null for a new
-  /// one.
-  static @Nullable Reply answeredBefore(Command.CreateJob create, ApplyContext context) {
+  /// Returns the reply if the request repeats or conflicts with an earlier one, or null if it is
+  /// new.
+  static @Nullable Reply repeatedRequestReply(Command.CreateJob create, ApplyContext context) {
     String key = create.idempotencyKey();
     Reply answered =
         key == null
             ? null
-            : IdempotencyTransitions.answeredBefore(
+            : IdempotencyTransitions.repeatedRequestReply(
                 key, create.fingerprint(), context, (job, _) -> new Reply.Stored(job, false));
     if (answered != null) {
       return answered;
@@ -70,7 +70,9 @@ final class JobTransitions {
     String stored = context.writer().fingerprint(job.number());
     return stored != null && stored.equals(create.fingerprint())
         ? new Reply.Stored(job, false)
-        : refused(Problem.Kind.CONFLICT, "job \"" + job.id() + "\" exists with other content");
+        : refused(
+            Problem.Kind.CONFLICT,
+            "job \"" + job.id() + "\" already exists with different content");
   }
 
   static Reply cancel(Command.CancelJob cancel, ApplyContext context) {
@@ -83,7 +85,8 @@ final class JobTransitions {
     }
     if (job.status().isFinal()) {
       return refused(
-          Problem.Kind.CONFLICT, "job \"" + job.id() + "\" is " + job.status().text() + " already");
+          Problem.Kind.CONFLICT,
+          "job \"" + job.id() + "\" has already finished with status " + job.status().text());
     }
     boolean open = dropPending(job, cancel.inFlight(), cancel.reason(), context);
     if (job.status() == JobStatus.PAUSED && job.nextDue() != null && !hasNext(job, open, context)) {
@@ -95,15 +98,15 @@ final class JobTransitions {
     return new Reply.Cancelled(after, open);
   }
 
-  /// Whether the job's next occurrence has an entry, whose end will be recorded. Before format 3
-  /// any entry of the job was taken for it.
+  /// Returns whether the job's next occurrence has an entry, which will record its outcome. Before
+  /// format 3, any entry of the job counts.
   private static boolean hasNext(Job job, boolean open, ApplyContext context) {
     return context.isSince(3)
         ? job.nextDue() != null && context.writer().entry(job.number(), job.nextDue()) != null
         : open;
   }
 
-  /// What the job wasn't brought to while nobody delivered ends with it.
+  /// Cancels the occurrences that became due during an outage and never got an entry.
   private static void settlePassed(Job job, Command.CancelJob cancel, ApplyContext context) {
     Instant newest = job.nextDue();
     if (newest != null && job.status() != JobStatus.PAUSED) {
@@ -113,13 +116,13 @@ final class JobTransitions {
     }
   }
 
-  /// Removes the entries that have no attempt on its way, with the outcome cancelled; true when
-  /// some are left: those in flight here, and those that an earlier holder may have started.
+  /// Cancels and removes the entries that have no attempt in flight. Returns true if any remain:
+  /// those in flight on this leader, and those that an earlier holder may have started.
   private static boolean dropPending(
       Job job, List<Instant> inFlight, @Nullable String reason, ApplyContext context) {
     boolean open = false;
     for (SlotEntry entry : context.writer().entries(job.number())) {
-      // The call that was in flight has ended since, and its occurrence was opened again.
+      // The call that was in flight has since ended, and its occurrence was reopened.
       boolean waits = context.isSince(16) && entry.isParked() && entry.cause().origin().isRepair();
       boolean underWay = inFlight.contains(entry.due()) && !waits;
       if (underWay || GrantTransitions.mayHaveStarted(entry, context)) {

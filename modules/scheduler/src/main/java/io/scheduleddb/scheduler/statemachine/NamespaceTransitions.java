@@ -17,21 +17,21 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Namespaces: what is set for them, who may have more jobs, and how they go.
+/// Creates, updates and deletes namespaces, and enforces their job quotas.
 ///
-/// One that is removed loses what it has in steps, as old history does: the leader asks for the
-/// next one as long as something is left ([Command.PurgeHistory]).
+/// A deleted namespace is emptied in steps, like expired history: the leader proposes
+/// [Command.PurgeHistory] until nothing is left.
 public final class NamespaceTransitions {
-  /// More than that are labels.
-  static final int MOST = 10_000;
+  /// The maximum number of namespaces. For finer grouping, use labels.
+  static final int MAX_NAMESPACES = 10_000;
 
-  /// How many things one command removes.
-  private static final int STEP = 500;
+  /// The number of resources that one command removes.
+  private static final int PURGE_BATCH = 500;
 
   private static final long MICROS = 1_000;
 
-  /// When to ask again for room, which comes when jobs are deleted or purged.
-  private static final Duration LATER = Duration.ofSeconds(30);
+  /// The suggested retry delay at `max_jobs`. Room appears when jobs are deleted or purged.
+  private static final Duration RETRY_AFTER = Duration.ofSeconds(30);
 
   private NamespaceTransitions() {}
 
@@ -42,8 +42,9 @@ public final class NamespaceTransitions {
       return JobTransitions.refused(
           Problem.Kind.CONFLICT, "namespace \"" + put.name() + "\" is being deleted");
     }
-    if (before == null && namespaces.count() >= MOST) {
-      return JobTransitions.refused(Problem.Kind.CAPACITY, "there are " + MOST + " namespaces");
+    if (before == null && namespaces.count() >= MAX_NAMESPACES) {
+      return JobTransitions.refused(
+          Problem.Kind.CAPACITY, "the limit of " + MAX_NAMESPACES + " namespaces is reached");
     }
     Namespace after =
         before == null
@@ -58,11 +59,12 @@ public final class NamespaceTransitions {
     return new Reply.NamespaceStored(after, before == null);
   }
 
-  /// `Done` with 1 when something is left.
+  /// Starts deleting a namespace. Replies `Done(1)` if resources remain, and `Done(0)` otherwise.
   static Reply delete(Command.DeleteNamespace delete, ApplyContext context) {
     if (delete.name().isDefault()) {
       return JobTransitions.refused(
-          Problem.Kind.CONFLICT, "the default namespace stays: delete what is in it");
+          Problem.Kind.CONFLICT,
+          "the default namespace can't be deleted: delete its contents instead");
     }
     NamespaceStore.Writer namespaces = context.writer().namespaces();
     Namespace before = namespaces.namespace(delete.name());
@@ -78,15 +80,15 @@ public final class NamespaceTransitions {
     }
     namespaces.put(before.deleted(context.now()));
     context.effects().add(new Inbox.Message.NamespacesChanged());
-    boolean more = purge(STEP, context) == STEP;
+    boolean more = purge(PURGE_BATCH, context) == PURGE_BATCH;
     if (more) {
       context.effects().add(new Inbox.Message.Purged(0, true));
     }
     return new Reply.Done(more ? 1 : 0);
   }
 
-  /// Removes so much of a namespace that is to go; returns how much that was: less than `limit`
-  /// when nothing is left.
+  /// Removes up to `limit` resources of a namespace that is being deleted. Returns their number,
+  /// which is less than `limit` if nothing is left.
   static int purge(int limit, ApplyContext context) {
     NamespaceStore.Writer namespaces = context.writer().namespaces();
     Namespace namespace = namespaces.deleting();
@@ -118,14 +120,14 @@ public final class NamespaceTransitions {
     }
   }
 
-  /// Whether there is a namespace, and it stays.
-  static boolean isThere(NamespaceName name, ApplyContext context) {
+  /// Returns whether a namespace exists and isn't being deleted.
+  static boolean exists(NamespaceName name, ApplyContext context) {
     Namespace namespace = context.writer().namespaces().namespace(name);
     return namespace == null ? name.isDefault() : !namespace.deleting();
   }
 
-  /// The refusal of a command that would leave something behind in a namespace that is gone:
-  /// whoever takes its name later would find it. Otherwise as [StorageQuotas#objection].
+  /// Refuses a command that would store a resource in a deleted namespace, where the next user of
+  /// that name would find it. Otherwise, checks the [StorageQuotas].
   static Reply.@Nullable Refused objection(Command command, ApplyContext context) {
     NamespaceName name =
         switch (command) {
@@ -136,15 +138,15 @@ public final class NamespaceTransitions {
           case Command.CreateKey create -> create.key().binding().owner();
           default -> NamespaceName.DEFAULT;
         };
-    return isThere(name, context)
+    return exists(name, context)
         ? StorageQuotas.objection(command, context)
         : refused(Problem.of(Problem.Kind.NOT_FOUND, missing(name)));
   }
 
-  /// Why a namespace can't have so many jobs more, at a user's request; null when it can.
+  /// Returns a refusal if a namespace can't accept `more` new jobs, or null.
   static Reply.@Nullable Refused objection(NamespaceName name, int more, ApplyContext context) {
     Namespace namespace = context.writer().namespaces().namespace(name);
-    if (!isThere(name, context)) {
+    if (!exists(name, context)) {
       return refused(Problem.of(Problem.Kind.NOT_FOUND, missing(name)));
     }
     if (namespace == null) {
@@ -162,13 +164,13 @@ public final class NamespaceTransitions {
           Problem.limited(
               "max_jobs of namespace \"%s\" is %d, and it has %d"
                   .formatted(name, quota.maxJobs(), jobs),
-              LATER));
+              RETRY_AFTER));
     }
     return quota.createRate() == null ? null : pace(name, quota.createRate(), more, context);
   }
 
-  /// Holds the rate of new jobs: as many as it names may come at once, and a batch may come when
-  /// one job could. Whatever is more is waited for afterwards.
+  /// Enforces `create_rate`. A burst may use a full period's allowance. A batch is accepted if a
+  /// single job would be, and its excess delays later requests.
   private static Reply.@Nullable Refused pace(
       NamespaceName name, Queue.Rate rate, int more, ApplyContext context) {
     long now = Duration.between(Instant.EPOCH, context.now()).toNanos() / MICROS;

@@ -35,7 +35,7 @@ final class NoticeOverflow {
       return true;
     }
     NamespaceName owner = send.jobs().getFirst().spec().id().namespace();
-    return !NamespaceTransitions.isThere(owner, context)
+    return !NamespaceTransitions.exists(owner, context)
         || (send.overflow() ? removeFinished(owner, context) : fitsQuota(send, owner, context));
   }
 

@@ -20,22 +20,22 @@ import java.time.Instant;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps how jobs do, and what somebody is to be told of it.
+/// Tracks the failure streaks of jobs and stores their notices.
 ///
-/// A notice is stored together with the outcome that it is about, so that none is lost. The leader
-/// makes a job of it then, whose call tells it: retries, signatures and rules for receivers hold
-/// for it as for any other.
+/// A notice is stored in the same transaction as the outcome that it reports, so none is lost. The
+/// leader then turns it into a job whose call delivers it, with the same retries, signatures and
+/// egress rules as any other call.
 final class NoticeTransitions {
-  /// Older nodes know nothing of all this.
+  /// The log format that introduced notices.
   private static final int SINCE = 12;
 
   private NoticeTransitions() {}
 
-  /// An occurrence has ended, and its job has been moved on.
+  /// Called after an occurrence has ended and its job has advanced.
   static void ended(
       SlotEntry entry, Outcome outcome, @Nullable String reason, ApplyContext context) {
     Job job = context.isSince(SINCE) ? context.writer().job(entry.job()) : null;
-    if (job == null || isMadeUpFor(job, outcome, reason, context)) {
+    if (job == null || isExpectedMiss(job, outcome, reason, context)) {
       return;
     }
     boolean recurring = job.spec().schedule().recurring();
@@ -51,9 +51,9 @@ final class NoticeTransitions {
     }
   }
 
-  /// What an outage left behind, or a pause, is no failure when its user doesn't want it, or when a
-  /// newer occurrence is delivered in its place.
-  private static boolean isMadeUpFor(
+  /// Returns whether a missed occurrence doesn't count as a failure: it fell into a pause, or a
+  /// newer occurrence is delivered instead.
+  private static boolean isExpectedMiss(
       Job job, Outcome outcome, @Nullable String reason, ApplyContext context) {
     Instant next = job.nextDue();
     return outcome == Outcome.MISSED
@@ -64,13 +64,13 @@ final class NoticeTransitions {
     JobNotices rules = rules(job, context);
     Outcome outcome = Outcome.COMPLETED;
     if (before.told()) {
-      Happening recovery = new Happening(Kind.RECOVERED, job, due, outcome, before.failures());
+      JobEvent recovery = new JobEvent(Kind.RECOVERED, job, due, outcome, before.failures());
       add(rules.onFailure(), recovery, context);
     }
-    add(rules.onSuccess(), new Happening(Kind.COMPLETED, job, due, outcome, 0), context);
+    add(rules.onSuccess(), new JobEvent(Kind.COMPLETED, job, due, outcome, 0), context);
   }
 
-  /// Whether somebody is told.
+  /// Stores a failure notice if the rules call for one; returns whether it did.
   private static boolean failed(Job job, Instant due, Streak streak, ApplyContext context) {
     NoticeRule rule = rules(job, context).onFailure();
     boolean recurring = job.spec().schedule().recurring();
@@ -79,14 +79,15 @@ final class NoticeTransitions {
     }
     Outcome outcome = Objects.requireNonNull(streak.last());
     Kind kind = outcome == Outcome.MISSED ? Kind.MISSED : Kind.FAILED;
-    return add(rule, new Happening(kind, job, due, outcome, streak.failures()), context);
+    return add(rule, new JobEvent(kind, job, due, outcome, streak.failures()), context);
   }
 
-  /// A job was paused because of how this occurrence ended. That says all that its failure would.
+  /// Called when this occurrence's outcome has paused its job. The notice also counts as the notice
+  /// of the failure.
   static void paused(Job job, Instant due, ApplyContext context) {
     Streak streak = job.streak();
     Outcome outcome = Objects.requireNonNullElse(streak.last(), Outcome.FAILED);
-    Happening pause = new Happening(Kind.PAUSED, job, due, outcome, streak.failures());
+    JobEvent pause = new JobEvent(Kind.PAUSED, job, due, outcome, streak.failures());
     if (context.isSince(SINCE)
         && add(rules(job, context).onFailure(), pause, context)
         && !streak.told()) {
@@ -94,7 +95,7 @@ final class NoticeTransitions {
     }
   }
 
-  /// Whether a job is to be paused once an occurrence has ended like this.
+  /// Returns whether this outcome makes the job reach its `pause_after_failures`.
   static boolean isLastFailure(Job job, SlotEntry entry, Outcome outcome, ApplyContext context) {
     int most = job.spec().policies().pauseAfterFailures();
     Streak after = job.streak().then(outcome, entry.cause().origin().isRepair());
@@ -115,25 +116,25 @@ final class NoticeTransitions {
     return job.spec().notices().within(outer);
   }
 
-  /// What somebody may be told.
-  private record Happening(Kind kind, Job job, Instant due, Outcome outcome, int failures) {}
+  /// An event that may cause a notice.
+  private record JobEvent(Kind kind, Job job, Instant due, Outcome outcome, int failures) {}
 
-  /// False when nobody is to be told.
-  private static boolean add(@Nullable NoticeRule rule, Happening what, ApplyContext context) {
+  /// Stores a notice; returns false if the rule has no recipient.
+  private static boolean add(@Nullable NoticeRule rule, JobEvent event, ApplyContext context) {
     String url = rule == null || !rule.isCalled() ? null : rule.url();
     if (rule == null || url == null) {
       return false;
     }
-    boolean alarm = what.kind != Kind.COMPLETED;
+    boolean alarm = event.kind != Kind.COMPLETED;
     long index = context.position().index();
     JobNotices all = context.writer().notices().defaults();
     boolean everywhere = rule.equals(alarm ? all.onFailure() : all.onSuccess());
-    String address = everywhere ? url : what.job.id().namespace().qualify(url);
-    Notice.Place place = new Notice.Place(address, alarm, index, what.job.number(), what.due);
+    String address = everywhere ? url : event.job.id().namespace().qualify(url);
+    Notice.Place place = new Notice.Place(address, alarm, index, event.job.number(), event.due);
     context
         .writer()
         .notices()
-        .add(new Notice(place, what.kind, what.outcome, what.failures, context.now()));
+        .add(new Notice(place, event.kind, event.outcome, event.failures, context.now()));
     NoticeOverflow.bound(place, context);
     context.effects().add(new Inbox.Message.NoticesWait());
     return true;
@@ -148,11 +149,10 @@ final class NoticeTransitions {
       return new Reply.Stale();
     }
     for (Command.CreateJob job : send.jobs()) {
-      // Somebody may have taken the id; whatever that is, it stays. Who has left isn't told any
-      // more.
+      // Don't overwrite a job that has this ID, and don't notify a deleted namespace.
       JobId id = job.spec().id();
       if (context.writer().job(id) == null
-          && NamespaceTransitions.isThere(id.namespace(), context)) {
+          && NamespaceTransitions.exists(id.namespace(), context)) {
         JobTransitions.store(job, context);
       }
     }

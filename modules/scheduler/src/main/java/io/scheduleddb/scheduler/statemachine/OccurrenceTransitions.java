@@ -14,7 +14,7 @@ import io.scheduleddb.scheduler.policy.UnknownZones;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// What the course of an occurrence does: start, attempts, end.
+/// Applies the life cycle of an occurrence: its start, its attempts and its end.
 final class OccurrenceTransitions {
   private OccurrenceTransitions() {}
 
@@ -27,15 +27,15 @@ final class OccurrenceTransitions {
     return moved.revision() == job.revision() ? new Reply.Stale() : new Reply.Done(0);
   }
 
-  /// Moves a job whose newest occurrence is `due` on to the next; the job itself when it has moved
-  /// on already, or isn't to.
+  /// Advances a job whose newest occurrence is `due` to the next one. Returns the job unchanged if
+  /// it has already advanced or must not advance.
   static Job advance(
       Job job, Instant due, int passed, @Nullable Instant next, ApplyContext context) {
     boolean current = due.equals(job.nextDue()) && job.spec().schedule().recurring();
     if (!current || job.status().isFinal() || UnknownZones.stays(due, next)) {
       return job;
     }
-    // Those that got no entry count behind the last one too: a calendar may bring the job back.
+    // Count occurrences without an entry even at the end: a calendar change may revive the job.
     long count = job.occurrences() + (context.isSince(8) ? passed : 0);
     Job after =
         next == null
@@ -43,7 +43,7 @@ final class OccurrenceTransitions {
             : job.scheduled(next, passed, context.now());
     context.writer().update(job, after);
     if (next == null && mayFollow(after, context)) {
-      CalendarTransitions.lookAgain(after, context);
+      CalendarTransitions.markForRescheduling(after, context);
     }
     boolean open = next != null && context.writer().entry(job.number(), next) != null;
     if (next != null && !open && job.status() != JobStatus.PAUSED) {
@@ -52,14 +52,14 @@ final class OccurrenceTransitions {
     return after;
   }
 
-  /// Whether another occurrence may follow what was taken for the last one of `max_occurrences`:
-  /// one that was counted may have been missed meanwhile.
+  /// Returns whether `max_occurrences` allows another occurrence after the presumed last one,
+  /// because an occurrence that was counted has since been missed.
   private static boolean mayFollow(Job job, ApplyContext context) {
     return context.isSince(10) && job.occurrences() < job.spec().bounds().maxOccurrences();
   }
 
-  /// Records an attempt made under the grant that holds now; what an earlier holder reports late is
-  /// stale, because its successor makes the attempt again.
+  /// Records an attempt made under the current grant. A late report from an earlier holder is
+  /// stale, because its successor repeats the attempt.
   static Reply attempt(Command.RecordAttempt command, ApplyContext context) {
     SlotEntry entry = command.entry();
     if (!isCurrent(command.attempt(), entry, context) || !context.unschedule(entry)) {
@@ -92,7 +92,7 @@ final class OccurrenceTransitions {
     return new Reply.Done(0);
   }
 
-  /// Why no further occurrence of a job is to start after this attempt; null when they are.
+  /// Returns why this attempt pauses the job, or null if it doesn't.
   private static @Nullable String pauseReason(
       Job job, Command.RecordAttempt command, ApplyContext context) {
     if (command.pauseJob()) {
@@ -105,10 +105,10 @@ final class OccurrenceTransitions {
   }
 
   private static void retry(Job job, SlotEntry entry, Verdict.Retry retry, ApplyContext context) {
-    // Later than the entry before it, so that the two never share a key.
+    // Start later than the previous entry, so that the two never share a key.
     Instant least = entry.at().plusMillis(1);
     Instant at = retry.at().isBefore(least) ? least : retry.at();
-    QueueTicketTransitions.rest(entry, context);
+    QueueTicketTransitions.suspendForRetry(entry, context);
     context.move(job, entry, at, entry.attempt() + 1);
     OneTimeOverlapTransitions.startNext(job, context);
     if (!job.spec().schedule().recurring() && job.status() == JobStatus.PENDING) {
@@ -126,49 +126,48 @@ final class OccurrenceTransitions {
     return grant != null && grant.fence() <= attempt.fence();
   }
 
-  /// Whether what was done under a grant still counts: the slot has that grant.
+  /// Returns whether `fence` identifies the current grant of the entry's slot.
   static boolean isUnder(long fence, SlotEntry entry, ApplyContext context) {
     Grant grant = context.writer().grant(entry.slot());
     return grant != null && grant.fence() == fence;
   }
 
-  /// Records why occurrences end without an attempt, decided under the grant that holds now: a
-  /// holder that was deposed may have decided by what is no longer so, and its successor decides
-  /// anew.
+  /// Ends occurrences without an attempt, if that was decided under the current grant. A deposed
+  /// holder may have decided on outdated state, so its successor decides again.
   static Reply skip(Command.SkipOccurrences skip, ApplyContext context) {
     SlotEntry entry = skip.entry();
     Job job = context.writer().job(entry.job());
-    // Entries of earlier versions say nothing of the grant.
-    boolean holds = skip.fence() == 0 || isUnder(skip.fence(), entry, context);
-    if (job == null || !holds || !context.unschedule(entry)) {
+    // Commands from earlier versions carry no fence.
+    boolean grantIsCurrent = skip.fence() == 0 || isUnder(skip.fence(), entry, context);
+    if (job == null || !grantIsCurrent || !context.unschedule(entry)) {
       return new Reply.Stale();
     }
-    // What is missed isn't counted: the one that is pending takes its place. Before format 10 that
-    // held for pauses alone.
+    // A missed occurrence isn't counted: the pending one replaces it. Before format 10, this
+    // applies only to pauses.
     boolean uncounted =
         skip.outcome() == Outcome.MISSED
             && (context.isSince(10) || job.missedAt(entry.due()) != null);
     int passed = uncounted ? -1 : skip.others().size();
     Job moved = advance(job, entry.due(), passed, skip.nextDue(), context);
-    // One that moved on before has an entry for the first of the others: they aren't passed.
+    // If the job had already advanced, the first of the others has an entry, so none is skipped.
     if (moved.revision() != job.revision()) {
       skip.others()
           .forEach(due -> context.settle(job.number(), due, skip.outcome(), skip.reason()));
-    } else if (uncounted && context.isSince(15) && hasGoneOnFrom(entry, job)) {
+    } else if (uncounted && context.isSince(15) && hasAdvancedPast(entry, job)) {
       moved = uncount(job, context);
     }
     end(moved, entry, skip.outcome(), skip.reason(), context);
     return new Reply.Done(0);
   }
 
-  private static boolean hasGoneOnFrom(SlotEntry entry, Job job) {
+  private static boolean hasAdvancedPast(SlotEntry entry, Job job) {
     return entry.cause().origin() == SlotEntry.Origin.SCHEDULED
         && !job.status().isFinal()
         && !entry.due().equals(job.nextDue());
   }
 
-  /// A job has gone on from an occurrence that is missed now, and has counted it. If that was to be
-  /// its last, another one may follow.
+  /// Stops counting an occurrence that the job has advanced past and that is now missed. If it was
+  /// to be the job's last, another one may follow.
   static Job uncount(Job job, ApplyContext context) {
     if (!job.spec().schedule().recurring()) {
       return job;
@@ -176,14 +175,13 @@ final class OccurrenceTransitions {
     Job after = job.replaced(job.spec(), job.nextDue(), job.occurrences() - 1, context.now());
     context.writer().update(job, after);
     if (job.nextDue() == null) {
-      CalendarTransitions.lookAgain(after, context);
+      CalendarTransitions.markForRescheduling(after, context);
     }
     return after;
   }
 
-  /// Records how an occurrence ended, and what that means for the job. A one-time job is over with
-  /// the last of its occurrences: it has several when it was replaced, or triggered, while one was
-  /// open.
+  /// Records the outcome of an occurrence and updates its job. A one-time job finishes with its
+  /// last occurrence; it has several if it was replaced or triggered while one was open.
   static void end(
       Job job, SlotEntry entry, Outcome outcome, @Nullable String reason, ApplyContext context) {
     context.settle(entry, outcome, reason);
@@ -211,8 +209,8 @@ final class OccurrenceTransitions {
     context.writer().update(job, last && reason != null ? after.because(reason) : after);
   }
 
-  /// The status of a one-time job whose occurrence ended. One that was cancelled stays so, unless
-  /// the attempt that was on its way succeeded.
+  /// Returns the final status of a one-time job. A cancelled job stays cancelled unless the attempt
+  /// that was in flight succeeded.
   private static JobStatus status(Job job, Outcome outcome) {
     if (job.status() == JobStatus.CANCELLED && outcome != Outcome.COMPLETED) {
       return JobStatus.CANCELLED;
@@ -225,8 +223,8 @@ final class OccurrenceTransitions {
     };
   }
 
-  /// Start no further occurrence of the job whose occurrence has just ended. One that may have been
-  /// started stays.
+  /// Pauses the job of an occurrence that has just ended. An occurrence that may have started is
+  /// kept.
   private static void pause(SlotEntry ended, String reason, ApplyContext context) {
     long number = ended.job();
     Job job = context.writer().job(number);
@@ -237,7 +235,7 @@ final class OccurrenceTransitions {
     SlotEntry entry = next == null ? null : context.writer().entry(number, next);
     if (entry != null
         && !entry.cause().origin().isRepair()
-        // One that waits for its next attempt belongs to a one-time job that was replaced.
+        // A next occurrence that is waiting to retry belongs to a replaced one-time job.
         && (entry.attempt() == 1 || !context.isSince(14))
         && entry.at().isAfter(context.now())
         && !GrantTransitions.mayHaveStarted(entry, context)) {

@@ -12,11 +12,11 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What becomes of occurrences that are due while an earlier one of their job is open.
+/// Handles occurrences that become due while an earlier occurrence of their job is open.
 ///
-/// One that waits has a parked entry (`FarFuture.PARKED`): it lies in no slot that is granted, so
-/// that nobody starts it, before or after a change of the leader, and none is uncertain about it.
-/// The end of the earlier one, when it is applied, gives it an entry at that time.
+/// A waiting occurrence has a parked entry (`FarFuture.PARKED`). Its slot is never granted, so no
+/// leader starts it and a failover can't make it uncertain. When the earlier occurrence ends, the
+/// entry moves to the current time.
 final class OverlapTransitions {
   private OverlapTransitions() {}
 
@@ -56,7 +56,7 @@ final class OverlapTransitions {
         .toList();
   }
 
-  /// Ends what is open before an occurrence, but for the calls that are being broken off.
+  /// Ends the open occurrences that precede an entry, except those whose calls are being aborted.
   static Reply replace(Command.ReplaceOccurrences replace, ApplyContext context) {
     SlotEntry entry = replace.entry();
     Job job = context.writer().job(entry.job());
@@ -67,7 +67,7 @@ final class OverlapTransitions {
     }
     boolean once = job.spec().policies().delivery() == Guarantee.AT_MOST_ONCE;
     for (SlotEntry open : replacedBy(entry, job, context)) {
-      // One that the job hasn't gone on from isn't open yet: its end would be that of the schedule.
+      // Skip the occurrence that the job hasn't advanced past: ending it would end the schedule.
       boolean newest = open.due().equals(job.nextDue());
       if (!newest && !replace.inFlight().contains(open.due())) {
         boolean unknown = once && GrantTransitions.mayHaveStarted(open, context);
@@ -88,8 +88,7 @@ final class OverlapTransitions {
         .toList();
   }
 
-  /// An occurrence of the job has ended: the one that waits can start, if nothing else is open
-  /// before it.
+  /// Starts the job's parked occurrence if no earlier one is open. Called when an occurrence ends.
   static void startParked(long number, ApplyContext context) {
     Job job = context.writer().job(number);
     SlotEntry first = job == null || !queues(job) ? null : oldest(number, context);
@@ -98,16 +97,15 @@ final class OverlapTransitions {
     }
   }
 
-  /// Gives an entry that waits its instant: later than any time up to now, so that it never has the
-  /// key that it had before it waited. A deferral that is logged once more would hit it else, and
-  /// park it again while its call is under way.
+  /// Starts a parked entry just after now, so that it never gets the key that it had before it was
+  /// parked. Otherwise, a duplicate deferral in the log would park it again while its call is in
+  /// flight.
   static void start(Job job, SlotEntry parked, ApplyContext context) {
     context.unschedule(parked);
     context.move(job, parked, context.now().plusMillis(1), parked.attempt());
   }
 
-  /// The job has other policies: what waits for an earlier occurrence starts when it wouldn't have
-  /// to any more.
+  /// Starts the parked occurrences that the job's new policies no longer hold back.
   static void release(Job job, ApplyContext context) {
     if (OneTimeOverlapTransitions.applyTo(job, context)) {
       OneTimeOverlapTransitions.startNext(job, context);
@@ -127,7 +125,7 @@ final class OverlapTransitions {
         .orElse(null);
   }
 
-  /// The job is paused: what waits isn't to start.
+  /// Skips the parked occurrences of a job that is being paused.
   static void skipParked(Job job, ApplyContext context) {
     if (queues(job)) {
       for (SlotEntry open : context.writer().entries(job.number())) {
@@ -139,7 +137,7 @@ final class OverlapTransitions {
     }
   }
 
-  /// Whether an occurrence waits for an earlier one, and not because it makes up for the past.
+  /// Returns whether an entry is parked because of overlap, and not as a redelivery or backfill.
   static boolean waits(SlotEntry entry) {
     return entry.isParked() && !entry.cause().origin().isRepair();
   }

@@ -15,13 +15,12 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// What pausing a job and letting it go on does.
+/// Pauses and resumes jobs.
 ///
-/// A paused job stands at the first occurrence that it didn't come to, which has no entry. When it
-/// goes on, it goes on from there: that occurrence gets its entry, and `MisfireRules` decide of it
-/// and of all that were due since, as they do after an outage, but as the user wanted it. So each
-/// of them has its outcome, a thousand in an entry of the log, and none was reckoned when the pause
-/// ended.
+/// A paused job stays at the first occurrence that it didn't reach, which has no entry. On resume,
+/// that occurrence gets its entry. `MisfireRules` then handle it and all that became due since, as
+/// after an outage, but with the policy that the user chose for the pause. Each of them thus gets
+/// an outcome, up to 1,000 per log entry, and none has to be computed when the pause ends.
 final class PauseTransitions {
   private PauseTransitions() {}
 
@@ -31,13 +30,14 @@ final class PauseTransitions {
       return JobTransitions.notFound(pause.id());
     }
     if (job.status().isFinal()) {
-      return JobTransitions.refused(Problem.Kind.CONFLICT, "job \"" + job.id() + "\" is over");
+      return JobTransitions.refused(
+          Problem.Kind.CONFLICT, "job \"" + job.id() + "\" has already finished");
     }
-    boolean anew = job.status() != JobStatus.PAUSED;
-    if (!anew && Objects.equals(job.pause(), pause.pause())) {
+    boolean wasRunning = job.status() != JobStatus.PAUSED;
+    if (!wasRunning && Objects.equals(job.pause(), pause.pause())) {
       return new Reply.Changed(job);
     }
-    if (anew) {
+    if (wasRunning) {
       OverlapTransitions.skipParked(job, context);
       RedeliveryTransitions.hold(job, pause.inFlight(), context);
       QueueTicketTransitions.skipWaiting(job, pause.inFlight(), context);
@@ -55,7 +55,8 @@ final class PauseTransitions {
     return new Reply.Changed(after);
   }
 
-  /// Removes the entry of the occurrence that hasn't started, here or under an earlier holder.
+  /// Removes the entry of the next occurrence, unless this or an earlier holder may have started
+  /// it.
   private static void dropNext(Job job, List<Instant> inFlight, ApplyContext context) {
     Instant next = job.nextDue();
     SlotEntry entry = next == null ? null : context.writer().entry(job.number(), next);
@@ -80,10 +81,10 @@ final class PauseTransitions {
     }
     Instant next = job.nextDue();
     boolean open = next != null && context.writer().entry(job.number(), next) != null;
-    // By a clock that lags behind by the job's offset: what hasn't started yet is still to come.
+    // Subtract the job's offset: an occurrence whose delayed start is still ahead isn't missed.
     Instant until = context.now().minus(job.spec().offset());
     boolean missed = next != null && !open && !next.isAfter(until);
-    // Its last occurrence may have waited when it was paused, and was skipped.
+    // The job's last occurrence may have been waiting, and was then skipped by the pause.
     boolean over = next == null && context.writer().entries(job.number()).isEmpty();
     Job after =
         job.moved(over ? JobStatus.COMPLETED : JobStatus.PENDING, next, context.now())
@@ -95,7 +96,7 @@ final class PauseTransitions {
     }
     OneTimeOverlapTransitions.startNext(after, context);
     RedeliveryTransitions.fill(after, context);
-    // Its calendars may have changed meanwhile, so that it is due at another instant, or never.
+    // Its calendars may have changed during the pause, which can move or remove the occurrence.
     CalendarTransitions.behind(after, context);
     return new Reply.Changed(after);
   }
@@ -106,15 +107,15 @@ final class PauseTransitions {
     return end.misfire() != null ? end.misfire() : named != null ? named : standard;
   }
 
-  /// Instants of a pause whose end they aren't to wait for.
+  /// Records occurrences as missed while their job is still paused.
   static Reply pass(Command.PassPause pass, ApplyContext context) {
     Job job = context.writer().job(pass.id());
-    boolean stands =
+    boolean pausedAtFirst =
         job != null
             && job.status() == JobStatus.PAUSED
             && pass.missed().getFirst().equals(job.nextDue())
             && context.writer().entry(job.number(), pass.missed().getFirst()) == null;
-    if (job == null || !stands) {
+    if (job == null || !pausedAtFirst) {
       return new Reply.Stale();
     }
     pass.missed().forEach(due -> context.settle(job.number(), due, Outcome.MISSED, Pause.REASON));
@@ -122,7 +123,7 @@ final class PauseTransitions {
     return new Reply.Done(0);
   }
 
-  /// What [Command.ResumeJob] does: what was due during the pause leaves no outcome.
+  /// Applies [Command.ResumeJob], which records no outcomes for the instants during the pause.
   static Reply resume(Command.ResumeJob resume, ApplyContext context) {
     Job job = context.writer().job(resume.id());
     if (job == null) {
@@ -145,8 +146,9 @@ final class PauseTransitions {
     return new Reply.Changed(after);
   }
 
-  /// The occurrence with which a job goes on: never one before that it has reached, whatever the
-  /// clock of the proposer says, and that one itself while it is open; null when its last is open.
+  /// Returns the occurrence at which a job resumes. Regardless of the proposer's clock, that is
+  /// never earlier than the occurrence that the job has reached, and it is that occurrence while it
+  /// is open. Returns null if the job's last occurrence is open.
   private static @Nullable Instant next(Job job, Instant proposed, ApplyContext context) {
     Instant reached = job.nextDue();
     boolean open = reached != null && context.writer().entry(job.number(), reached) != null;

@@ -18,25 +18,25 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Moves up who stands in line, as places become free: from the line of a key into that of the
-/// queue, and from there to its turn.
+/// Promotes waiting occurrences as capacity becomes available: first from waiting for their key to
+/// waiting for their queue, and then to a start time.
 ///
-/// One command lets go a bounded number. When more could go, or could later because of a rate, the
-/// dispatcher is told, and asks for it by [io.scheduleddb.api.log.Command.Proceed] as it has room.
+/// One command releases a bounded number. If more can start, now or when the rate allows, the
+/// dispatcher is notified and proposes [io.scheduleddb.api.log.Command.Proceed] when it has room.
 public final class QueuePromoter {
-  /// As many as one command lets go.
+  /// The maximum number of occurrences that one command releases.
   public static final int MOST = 256;
 
-  /// How long ahead a rate hands out its instants: an occurrence must be in its slot by then.
+  /// How far ahead a rate limit assigns start times, so that an entry reaches its slot in time.
   public static final Duration AHEAD = Duration.ofMillis(500);
 
-  /// Those that are due before one with the same key, and haven't lined up yet: so many are looked
-  /// at.
-  private static final int EARLIER = 16;
+  /// How many occurrences are checked that have the same key, are due earlier and aren't queued
+  /// yet.
+  private static final int MAX_EARLIER_CHECKED = 16;
 
-  /// More keys than this in one queue get what a higher limit allows them when the next of theirs
-  /// ends.
-  private static final int KEYS = 1_000;
+  /// How many keys are promoted when a queue changes. Any others benefit from a higher limit when
+  /// their next occurrence ends.
+  private static final int MAX_KEYS = 1_000;
 
   private static final long MICROS = 1_000;
 
@@ -49,30 +49,30 @@ public final class QueuePromoter {
     this.queues = context.writer().queues();
   }
 
-  /// Fills the places that are free.
+  /// Fills the capacity that was released.
   void run() {
     var lines = context.freed().lines();
     for (QueuePlacement free = lines.poll(); free != null; free = lines.poll()) {
-      int moved = free.key() == null ? 0 : moveUp(free.name(), free.key());
+      int moved = free.key() == null ? 0 : promote(free.name(), free.key());
       proceed(free.name(), 1 + moved);
     }
   }
 
-  /// Something else is set for a queue: its keys may have room for more, and whoever waits may go.
+  /// Called when a queue's settings change, which may leave room for more occurrences.
   static void changed(String queue, ApplyContext context) {
-    QueuePromoter passing = new QueuePromoter(context);
+    QueuePromoter promoter = new QueuePromoter(context);
     String key = "";
-    for (int i = 0; i < KEYS && key != null; i++) {
-      key = passing.queues.keyAfter(queue, key);
+    for (int i = 0; i < MAX_KEYS && key != null; i++) {
+      key = promoter.queues.keyAfter(queue, key);
       if (key != null) {
-        passing.moveUp(queue, key);
+        promoter.promote(queue, key);
       }
     }
     context.effects().add(new Inbox.Message.Waiting(queue, context.now()));
   }
 
-  /// Lets as many have their key as may; returns how many they were.
-  private int moveUp(String queue, String key) {
+  /// Gives the key to as many waiting occurrences as its limit allows; returns their number.
+  private int promote(String queue, String key) {
     int most = settings(queue).keyConcurrency();
     int room = most - holders(queue, key, most);
     int moved = 0;
@@ -100,11 +100,12 @@ public final class QueuePromoter {
     return holders;
   }
 
-  /// Whether another job has an occurrence with the same key that was due before, and nobody has
-  /// come to it yet: after an outage what is on time is looked at first. One that waits for an
-  /// earlier occurrence of its own job doesn't count: the two might wait for each other.
+  /// Returns whether another job has an occurrence with the same key that was due earlier and isn't
+  /// queued yet. That happens after an outage, when on-time entries are processed first. An
+  /// occurrence that waits for an earlier one of its own job is ignored, to avoid a deadlock.
   private boolean isBehind(QueueTicket ticket, String key) {
-    for (QueueTicket other : queues.first(ticket.placement().name(), key, Stage.AHEAD, EARLIER)) {
+    for (QueueTicket other :
+        queues.first(ticket.placement().name(), key, Stage.AHEAD, MAX_EARLIER_CHECKED)) {
       if (!other.since().isBefore(ticket.since())) {
         return false;
       }
@@ -122,7 +123,7 @@ public final class QueuePromoter {
         && !open.getFirst().at().isAfter(context.now());
   }
 
-  /// Lets go those whose turn it is, `most` at most.
+  /// Releases up to `most` occurrences from the front of a queue.
   void proceed(String name, int most) {
     Queue queue = settings(name);
     int done = 0;
@@ -137,7 +138,7 @@ public final class QueuePromoter {
         context.effects().add(new Inbox.Message.Waiting(name, allowed));
         return;
       }
-      letGo(waiting.getFirst(), queue, start);
+      release(waiting.getFirst(), queue, start);
       done++;
       left--;
     }
@@ -152,7 +153,7 @@ public final class QueuePromoter {
     return queue.paused() || (most > 0 && queues.count(queue.name(), Stage.UP, most) >= most);
   }
 
-  /// When the next start is allowed: by the rate, and by receivers that asked for time.
+  /// Returns the earliest start that the rate limit and any `Retry-After` allow.
   private Instant start(Queue queue) {
     Instant held = queues.heldUntil(queue.name());
     Instant from = held == null || held.isBefore(context.now()) ? context.now() : held;
@@ -163,13 +164,13 @@ public final class QueuePromoter {
     return next.isBefore(from) ? from : next;
   }
 
-  /// As the log and the store write it. The rate itself is kept exactly, so that it holds over
-  /// many.
+  /// Truncates to the precision of the log and the store. The rate's own state keeps microseconds,
+  /// so that rounding errors don't accumulate.
   private static Instant inMillis(Instant start) {
     return start.truncatedTo(ChronoUnit.MILLIS);
   }
 
-  private void letGo(QueueTicket ticket, Queue queue, Instant start) {
+  private void release(QueueTicket ticket, Queue queue, Instant start) {
     Job job = Objects.requireNonNull(context.writer().job(ticket.job()), "a turn without its job");
     SlotEntry entry = Objects.requireNonNull(context.writer().entry(ticket.job(), ticket.due()));
     context.unschedule(entry);
@@ -197,15 +198,16 @@ public final class QueuePromoter {
     context.move(job, entry, at.isBefore(least) ? least : at, entry.attempt());
   }
 
-  /// Later than the entry before it, so that the two never share a key. By a clock that was set
-  /// back since it lined up, the instant that it waited for is still to come.
+  /// Returns a start later than that of the previous entry, so that the two never share a key. If
+  /// the clock was set back since the occurrence was queued, its requested time may be in the
+  /// future.
   private Instant earliest(QueueTicket ticket) {
     Instant asked = context.isSince(10) ? ticket.asked() : Instant.EPOCH;
     return (asked.isAfter(context.now()) ? asked : context.now()).plusMillis(1);
   }
 
-  /// One that the job hasn't gone on from has only just lined up. One that fell into a pause is
-  /// wanted however old it is.
+  /// Returns whether a queued occurrence has exceeded `misfire_max_age`. Two kinds are exempt: one
+  /// that the job hasn't advanced past, which was only just queued, and one from a pause.
   private boolean isTooOld(Job job, SlotEntry entry) {
     Instant nominal = context.now().minus(job.spec().offset());
     return entry.isFirst()

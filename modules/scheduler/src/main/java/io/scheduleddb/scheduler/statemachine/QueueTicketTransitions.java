@@ -14,26 +14,28 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// How occurrences take their places in line, and give them up.
+/// Adds occurrences to queues and removes them.
 ///
-/// An occurrence that has to wait for its queue or its key has an entry in no slot that is granted
-/// (`FarFuture.IN_LINE`), and a [QueueTicket]. When it is its turn, its entry moves to that
-/// instant. So it costs no memory, holds up nobody, and no change of the leader touches it.
+/// An occurrence that waits for its queue or key has a [QueueTicket], and an entry in a slot that
+/// is never granted (`FarFuture.IN_LINE`). When it is released, the entry moves to its start time.
+/// A waiting occurrence therefore uses no memory, blocks no slot and isn't affected by a failover.
 ///
-/// # Who gives up a place
+/// # Releasing tickets
 ///
-/// Whatever removes an entry for good, or parks it, here or elsewhere: a turn without an entry is
-/// looked for at the end of each command ([#passOn]), and those behind it move up.
+/// A transition that removes or parks an entry needn't handle its ticket. After each command,
+/// [#releaseTickets] removes such tickets and promotes the occurrences that are waiting.
 final class QueueTicketTransitions {
   private QueueTicketTransitions() {}
 
-  /// An entry was stored for the first attempt of an occurrence: others with its key wait for it
-  /// once it is due.
+  /// Called when the entry for a first attempt is stored. Once it is due, later occurrences with
+  /// the same key wait for it.
   static void expect(Job job, SlotEntry entry, ApplyContext context) {
     expect(job, entry, false, context);
   }
 
-  /// @param tried as in [QueueTicket]: then it is noted without a key, too
+  /// Stores a ticket for an occurrence that isn't queued yet.
+  ///
+  /// @param tried see [QueueTicket]; if true, a ticket is stored even without a key
   private static void expect(Job job, SlotEntry entry, boolean tried, ApplyContext context) {
     boolean first = entry.isFirst() && entry.cause().origin() == Origin.SCHEDULED;
     boolean counts =
@@ -65,18 +67,18 @@ final class QueueTicketTransitions {
     }
     QueueTicket before = context.writer().queues().turn(entry.job(), entry.due());
     boolean tried =
-        GrantTransitions.mayHaveStarted(entry, context) && mayHaveGone(job, before, context);
-    QueueTicket ticket = asking(job, entry, before, tried);
+        GrantTransitions.mayHaveStarted(entry, context) && wasFreeToStart(job, before, context);
+    QueueTicket ticket = ticketFor(job, entry, before, tried);
     context.writer().queues().put(ticket);
     context.line(job, entry);
     if (before != null && !before.isIn(ticket.placement())) {
       context.free(before.placement());
     }
     context.free(ticket.placement());
-    passOn(context);
+    releaseTickets(context);
     SlotEntry after = context.writer().entry(entry.job(), entry.due());
     if (after != null && after.isInLine()) {
-      // Another occurrence of the job may have been let go, and been too old.
+      // Reread the job: another of its occurrences may have been released and found too old.
       Job current = context.isSince(15) ? context.writer().job(entry.job()) : job;
       OccurrenceTransitions.advance(
           Objects.requireNonNull(current), entry.due(), 0, lineUp.nextDue(), context);
@@ -84,17 +86,18 @@ final class QueueTicketTransitions {
     return new Reply.Done(0);
   }
 
-  /// Whether nothing kept an attempt from starting: it had its turn, or needed none, because
-  /// nothing was set for its queue yet.
-  private static boolean mayHaveGone(Job job, @Nullable QueueTicket before, ApplyContext context) {
+  /// Returns whether an attempt was free to start: it had been released, or its queue had no limits
+  /// yet.
+  private static boolean wasFreeToStart(
+      Job job, @Nullable QueueTicket before, ApplyContext context) {
     return before == null
         ? context.isSince(9) && job.spec().placement().key() == null
         : before.stage() == Stage.UP;
   }
 
-  /// The place that an attempt takes: behind all that were due before it, whatever became of
-  /// earlier attempts.
-  private static QueueTicket asking(
+  /// Returns the ticket for an attempt. Its position follows from when the occurrence was due,
+  /// regardless of earlier attempts.
+  private static QueueTicket ticketFor(
       Job job, SlotEntry entry, @Nullable QueueTicket before, boolean tried) {
     QueuePlacement placement = job.spec().placement();
     Stage stage = before != null && before.isIn(placement) ? before.stage() : Stage.AHEAD;
@@ -110,9 +113,9 @@ final class QueueTicketTransitions {
         tried || (before != null && before.tried()));
   }
 
-  /// An attempt is over, and another one will follow: until then the occurrence keeps its key, so
-  /// that the order stays, and leaves its place in the queue to others.
-  static void rest(SlotEntry entry, ApplyContext context) {
+  /// Called between attempts. The occurrence keeps its key, which preserves the order, but releases
+  /// its share of the queue's concurrency.
+  static void suspendForRetry(SlotEntry entry, ApplyContext context) {
     QueueTicket ticket = context.writer().queues().turn(entry.job(), entry.due());
     if (ticket != null) {
       if (ticket.placement().key() == null) {
@@ -124,8 +127,8 @@ final class QueueTicketTransitions {
     }
   }
 
-  /// Another occurrence of the job takes the place of one that ends because of it: else one that is
-  /// replaced again and again would never come to the front.
+  /// Passes the queue position of a replaced occurrence to its replacement. Otherwise, a job whose
+  /// occurrences keep replacing each other would never reach the front.
   static void inherit(SlotEntry from, SlotEntry to, ApplyContext context) {
     QueueTicket ticket =
         from.isInLine() ? context.writer().queues().turn(from.job(), from.due()) : null;
@@ -145,16 +148,16 @@ final class QueueTicketTransitions {
     }
   }
 
-  /// The job is paused: what has lined up and hasn't started isn't to start.
+  /// Skips the queued occurrences of a job that is being paused, unless they have started.
   ///
-  /// @param inFlight null when nobody knows: then what may have started stays
+  /// @param inFlight null if unknown; then every occurrence that may have started is kept
   static void skipWaiting(Job job, @Nullable List<Instant> inFlight, ApplyContext context) {
     if (!job.spec().placement().waits() || !job.spec().schedule().recurring()) {
       return;
     }
     for (SlotEntry open : context.writer().entries(job.number())) {
       QueueTicket ticket = context.writer().queues().turn(open.job(), open.due());
-      boolean stands =
+      boolean notStarted =
           open.isInLine()
               || (inFlight != null
                   && !inFlight.contains(open.due())
@@ -162,7 +165,7 @@ final class QueueTicketTransitions {
       if (ticket != null
           && ticket.stage() != Stage.AHEAD
           && !ticket.tried()
-          && stands
+          && notStarted
           && open.isFirst()
           && open.cause().origin() == Origin.SCHEDULED
           && !open.due().equals(job.nextDue())) {
@@ -173,8 +176,8 @@ final class QueueTicketTransitions {
     }
   }
 
-  /// The job stands in another line from now on: what waits in the old one is looked at again. An
-  /// attempt under way ends where it began.
+  /// Requeues the waiting occurrences of a job whose queue or key has changed. An attempt in flight
+  /// finishes in its old queue.
   static void move(Job before, Job after, ApplyContext context) {
     if (before.spec().placement().equals(after.spec().placement())) {
       return;
@@ -203,13 +206,13 @@ final class QueueTicketTransitions {
       expect(after, moved, tried, context);
       context.put(after, moved);
     } else {
-      // It needed no key until now, and may be under way.
+      // It needed no key until now, so it may be in flight.
       boolean begun = context.isSince(10) && GrantTransitions.mayHaveBegun(open, context);
       expect(after, open, tried || (begun && after.spec().placement().key() != null), context);
     }
   }
 
-  /// The job is removed, and all that it has.
+  /// Releases the capacity of an entry whose job is being deleted.
   static void leave(SlotEntry entry, ApplyContext context) {
     QueueTicket ticket = context.writer().queues().turn(entry.job(), entry.due());
     if (ticket != null) {
@@ -222,13 +225,14 @@ final class QueueTicketTransitions {
     return new Reply.Done(0);
   }
 
-  /// Something else is set for a queue.
+  /// Called when a queue's settings change.
   static void changed(String queue, ApplyContext context) {
     QueuePromoter.changed(queue, context);
   }
 
-  /// Lets those move up who stand behind a place that the last command has made free.
-  static void passOn(ApplyContext context) {
+  /// Removes the tickets of the entries that the last command removed or parked, and promotes
+  /// waiting occurrences.
+  static void releaseTickets(ApplyContext context) {
     var gone = context.freed().gone();
     for (SlotEntry entry = gone.poll(); entry != null; entry = gone.poll()) {
       QueueTicket ticket = context.writer().queues().turn(entry.job(), entry.due());

@@ -9,11 +9,11 @@ import java.time.Instant;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// What setting the limits of queues does. Who may go because of it is let go by the dispatcher, a
-/// few at a time ([Command.Proceed]).
+/// Applies commands to the settings of queues. The dispatcher releases any occurrences that a
+/// change unblocks, a few at a time ([Command.Proceed]).
 final class QueueTransitions {
   /// The limit per cluster, in log formats before [StorageQuotas#SINCE].
-  static final int MOST = 10_000;
+  static final int MAX_PER_CLUSTER = 10_000;
 
   private QueueTransitions() {}
 
@@ -32,7 +32,7 @@ final class QueueTransitions {
     Queue before = context.writer().queues().queue(pause.name());
     Queue known = Objects.requireNonNullElse(before, Queue.unlimited(pause.name()));
     if (!pause.paused() && context.isSince(10)) {
-      // Whoever resumes it knows better than the receiver that asked for time.
+      // An explicit resume overrides a receiver's `Retry-After`.
       context.writer().queues().hold(pause.name(), null);
     }
     return set(before, known.paused(pause.paused(), pause.reason()), context);
@@ -40,9 +40,13 @@ final class QueueTransitions {
 
   private static Reply set(@Nullable Queue before, Queue after, ApplyContext context) {
     QueueStore.Writer queues = context.writer().queues();
-    if (before == null && !context.isSince(StorageQuotas.SINCE) && queues.count() >= MOST) {
+    if (before == null
+        && !context.isSince(StorageQuotas.SINCE)
+        && queues.count() >= MAX_PER_CLUSTER) {
       return new Reply.Refused(
-          Problem.of(Problem.Kind.CAPACITY, "limit: " + MOST + " queues with limits of their own"));
+          Problem.of(
+              Problem.Kind.CAPACITY,
+              "the limit of " + MAX_PER_CLUSTER + " configured queues is reached"));
     }
     queues.put(after);
     if (before != null && !Objects.equals(before.rate(), after.rate())) {
@@ -52,7 +56,7 @@ final class QueueTransitions {
     return new Reply.QueueSet(after, before == null);
   }
 
-  /// Of several receivers that ask for time, the one that wants most gets it.
+  /// Throttles a queue. If several receivers send `Retry-After`, the latest time wins.
   static Reply hold(Command.HoldQueue hold, ApplyContext context) {
     Instant before = context.writer().queues().heldUntil(hold.queue());
     if (before != null && !hold.until().isAfter(before)) {
@@ -65,7 +69,7 @@ final class QueueTransitions {
   static Reply delete(Command.DeleteQueue delete, ApplyContext context) {
     if (!context.writer().queues().remove(delete.name())) {
       return new Reply.Refused(
-          Problem.of(Problem.Kind.NOT_FOUND, "nothing is set for queue \"" + delete.name() + "\""));
+          Problem.of(Problem.Kind.NOT_FOUND, "queue \"" + delete.name() + "\" has no settings"));
     }
     QueueTicketTransitions.changed(delete.name(), context);
     return new Reply.Deleted();

@@ -15,28 +15,29 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What making up for the past does: occurrences that are over are open again, and past instants of
-/// the schedule that weren't delivered are.
+/// Applies redeliveries, which reopen finished occurrences, and backfills, which open past instants
+/// of the schedule.
 ///
-/// # One after the other
+/// # Pacing
 ///
-/// A job may have thousands of them, and the dispatcher keeps what is due in memory. So the log
-/// starts only a few at a time, one unless they may overlap; the others wait as those of
-/// [OverlapTransitions] do, in no slot that is ever granted. Whatever ends one, or lets the job go
-/// on, calls [#fill]. While a job is paused none starts.
+/// A job may have thousands of these occurrences, and the dispatcher keeps due entries in memory.
+/// So only a few start at a time: one, unless they may overlap. The others are parked, as in
+/// [OverlapTransitions]. Every transition that ends one or resumes the job calls [#fill]. None
+/// starts while the job is paused.
 public final class RedeliveryTransitions {
-  /// So many may wait for a job; a cancel has to end all of them in one transaction.
-  static final int MOST = RedeliveryService.Backfill.MOST;
+  /// The maximum number that can be open per job, because a cancellation ends all of them in one
+  /// transaction.
+  static final int MAX_OPEN = RedeliveryService.Backfill.MOST;
 
-  /// So many are started at once where they may overlap.
-  private static final int TOGETHER = 100;
+  /// The number that run concurrently if they may overlap.
+  private static final int MAX_CONCURRENT = 100;
 
   private RedeliveryTransitions() {}
 
   static Reply redeliver(Command.RedeliverOccurrence wanted, ApplyContext context) {
     Instant due = wanted.due();
     Reply answered =
-        IdempotencyTransitions.answeredBefore(
+        IdempotencyTransitions.repeatedRequestReply(
             wanted.key(), context, (job, _) -> new Reply.Placed(job, due, Origin.REDELIVERED));
     if (answered != null) {
       return answered;
@@ -73,9 +74,9 @@ public final class RedeliveryTransitions {
     return new Reply.Repaired(taken);
   }
 
-  /// Why an occurrence can't be tried again; null when it can.
+  /// Returns why an occurrence can't be redelivered, or null if it can.
   private static @Nullable Problem objection(Job job, Instant due, ApplyContext context) {
-    String which = "the occurrence of job \"" + job.id() + "\" at " + due;
+    String which = "the execution of job \"" + job.id() + "\" at " + due;
     if (job.status() == JobStatus.CANCELLED) {
       return cancelled(job);
     }
@@ -84,16 +85,20 @@ public final class RedeliveryTransitions {
     }
     if (context.writer().outcome(job.number(), due) == null) {
       return Problem.of(
-          Problem.Kind.NOT_FOUND, "job \"" + job.id() + "\" has no execution of " + due);
+          Problem.Kind.NOT_FOUND, "job \"" + job.id() + "\" has no execution at " + due);
     }
     if (due.isAfter(context.now())) {
       return Problem.of(Problem.Kind.CONFLICT, which + " isn't due yet");
     }
-    return context.writer().redeliveries().count(job.number(), MOST) < MOST
+    return context.writer().redeliveries().count(job.number(), MAX_OPEN) < MAX_OPEN
         ? null
         : Problem.of(
             Problem.Kind.UNAVAILABLE,
-            "job \"" + job.id() + "\" has " + MOST + " occurrences to make up for already");
+            "job \""
+                + job.id()
+                + "\" already has "
+                + MAX_OPEN
+                + " open redeliveries and backfills");
   }
 
   static Reply backfill(Command.BackfillJob wanted, ApplyContext context) {
@@ -101,7 +106,7 @@ public final class RedeliveryTransitions {
     if (job == null || job.status() == JobStatus.CANCELLED) {
       return job == null ? JobTransitions.notFound(wanted.id()) : new Reply.Refused(cancelled(job));
     }
-    int room = MOST - context.writer().redeliveries().count(job.number(), MOST);
+    int room = MAX_OPEN - context.writer().redeliveries().count(job.number(), MAX_OPEN);
     Instant purgedThrough = context.writer().earlyPurge().purgedThrough(job.id());
     int taken = 0;
     for (Instant due : wanted.dues()) {
@@ -121,22 +126,23 @@ public final class RedeliveryTransitions {
     return new Reply.Repaired(taken);
   }
 
-  /// Whether a backfill delivers an instant that isn't open. What the schedule is still to come to
-  /// is left to it, and what fell into a pause to the end of that.
+  /// Returns whether a backfill delivers an instant that isn't open. It leaves out instants that
+  /// the schedule hasn't reached, including those of a pause that hasn't ended.
   public static boolean isMissing(Job job, Instant due, @Nullable Outcome outcome, boolean again) {
     Instant next = job.status().isFinal() ? null : job.nextDue();
     return (next == null || due.isBefore(next)) && (again || outcome != Outcome.COMPLETED);
   }
 
-  /// Opens an occurrence that has neither an entry nor an outcome; its attempts are numbered on.
+  /// Opens an occurrence that has neither an entry nor an outcome. Attempt numbers continue from
+  /// any earlier attempts.
   private static Job open(Job job, Instant due, Cause cause, ApplyContext context) {
     Job after = revived(job, due, context);
     context.park(after, context.slots().entry(due, job.number(), due, cause.before() + 1, cause));
     return after;
   }
 
-  /// A one-time job that was over waits for its occurrence again. A recurring one stays over, but
-  /// was touched just now, and so isn't forgotten before this is done.
+  /// Makes a finished one-time job pending again. A finished recurring job keeps its status, but
+  /// gets a new update time so that it isn't purged before the occurrence ends.
   private static Job revived(Job job, Instant due, ApplyContext context) {
     if (!job.status().isFinal() || job.updatedAt().equals(context.now())) {
       return job;
@@ -149,7 +155,7 @@ public final class RedeliveryTransitions {
     return after;
   }
 
-  /// An occurrence of a job has ended: if it made up for the past, the next one can start.
+  /// Starts the next waiting occurrence if the one that ended was a redelivery or backfill.
   static void ended(SlotEntry entry, ApplyContext context) {
     Job job = entry.cause().origin().isRepair() ? context.writer().job(entry.job()) : null;
     if (job != null) {
@@ -157,29 +163,29 @@ public final class RedeliveryTransitions {
     }
   }
 
-  /// Starts as many of those that wait as there may be at once.
+  /// Starts waiting occurrences up to the concurrency limit.
   static void fill(Job job, ApplyContext context) {
     if (job.status() == JobStatus.PAUSED) {
       return;
     }
     int started = context.writer().redeliveries().started(job.number()).size();
     SlotEntry next = context.writer().redeliveries().waiting(job.number());
-    while (next != null && started < atOnce(job, next)) {
+    while (next != null && started < concurrency(job, next)) {
       context.unschedule(next);
-      // Later than any time up to now: what was decided of it before mustn't hit it.
+      // Start after now, so that no earlier decision about the occurrence matches the new entry.
       context.move(job, next, context.now().plusMillis(1), next.attempt());
       started++;
       next = context.writer().redeliveries().waiting(job.number());
     }
   }
 
-  private static int atOnce(Job job, SlotEntry entry) {
+  private static int concurrency(Job job, SlotEntry entry) {
     Overlap wanted = entry.cause().overlap();
     Overlap overlap = wanted == null ? job.spec().policies().overlap() : wanted;
-    return overlap == Overlap.ALLOW ? TOGETHER : 1;
+    return overlap == Overlap.ALLOW ? MAX_CONCURRENT : 1;
   }
 
-  /// The job is paused: what hasn't been tried waits until it goes on.
+  /// Parks the occurrences of a job that is being paused, unless they have been attempted.
   static void hold(Job job, List<Instant> inFlight, ApplyContext context) {
     for (SlotEntry entry : context.writer().redeliveries().started(job.number())) {
       if (entry.isFirst()

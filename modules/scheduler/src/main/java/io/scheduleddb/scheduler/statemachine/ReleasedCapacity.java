@@ -5,10 +5,10 @@ import io.scheduleddb.api.job.QueuePlacement;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/// What a command has made free, for those who stand in line.
+/// The queue capacity that a command has released.
 ///
-/// @param gone entries that were removed; some of them have another one in their place by now
-/// @param lines where somebody may move up
+/// @param gone the entries that were removed; some have since been replaced
+/// @param lines the queues and keys in which an occurrence may be promoted
 record ReleasedCapacity(Deque<SlotEntry> gone, Deque<QueuePlacement> lines) {
   ReleasedCapacity() {
     this(new ArrayDeque<>(), new ArrayDeque<>());

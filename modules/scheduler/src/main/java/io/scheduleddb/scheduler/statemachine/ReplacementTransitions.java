@@ -16,19 +16,18 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// What replacing a job does.
+/// Replaces the spec of a job.
 ///
-/// # Whose occurrence is it
+/// # Switching schedules
 ///
-/// The old schedule holds up to the instant at which the proposer reckoned (`from`), the new one
-/// behind it, so each instant belongs to one of them. An occurrence of the old one that is due by
-/// then keeps its entry and is delivered as the new spec has it; one that may have been started
-/// keeps it in any case. A later one makes room.
+/// The old schedule applies up to the proposer's time (`from`) and the new one after it, so each
+/// instant belongs to exactly one. An old occurrence that is due by then keeps its entry and is
+/// delivered according to the new spec. So does one that may have started. Later ones are removed.
 ///
-/// The new schedule begins behind every occurrence that was started meanwhile, by a leader whose
-/// clock is ahead of the proposer's, or may have been, by one that was deposed: it could come to
-/// the same instant again. A command that doesn't is stale, and the proposer reckons anew, with a
-/// later `from`.
+/// The new schedule must begin after every occurrence that may have started in the meantime, under
+/// a leader whose clock is ahead of the proposer's or under a deposed leader; otherwise it could
+/// produce the same instant again. A command that violates this is stale, and the proposer
+/// recomputes it with a later `from`.
 final class ReplacementTransitions {
   private ReplacementTransitions() {}
 
@@ -39,10 +38,10 @@ final class ReplacementTransitions {
       return new Reply.Stored(job, false);
     }
     if (job != null && spec.isDueAs(job.spec())) {
-      return exchange(job, replace.job(), context);
+      return replaceKeepingSchedule(job, replace.job(), context);
     }
     if (spec.schedule().recurring() && !replace.job().firstDue().isAfter(replace.from())) {
-      // The proposer took it for a job that is due as before, and it no longer is.
+      // The proposer assumed an unchanged schedule, but the job has changed since.
       return new Reply.Stale();
     }
     if (job != null) {
@@ -55,8 +54,9 @@ final class ReplacementTransitions {
     return objection != null ? objection : JobTransitions.store(replace.job(), context);
   }
 
-  /// The same instants, another call: what is pending stays.
-  private static Reply exchange(Job job, Command.CreateJob create, ApplyContext context) {
+  /// Replaces a spec that has the same due instants. Pending entries are kept.
+  private static Reply replaceKeepingSchedule(
+      Job job, Command.CreateJob create, ApplyContext context) {
     Job after = job.replaced(create.spec(), job.nextDue(), job.occurrences(), context.now());
     context.writer().replace(job, after, create.fingerprint());
     context.writer().entries(job.number()).forEach(context::changed);
@@ -71,25 +71,25 @@ final class ReplacementTransitions {
         context.writer().outcome(job.number(), first) != null
             || EarlyPurgeTransitions.mayHaveRun(job.id(), first, context);
     SlotEntry same = context.writer().entry(job.number(), first);
-    boolean open = same != null && stays(same, replace, context);
+    boolean open = same != null && isKept(same, replace, context);
     if (replace.job().spec().schedule().recurring()
-        && (over || isAmid(first, job, replace, context))) {
+        && (over || collidesWithKeptEntry(first, job, replace, context))) {
       return new Reply.Stale();
     }
     if (over) {
       return new Reply.Refused(
           Problem.of(
               Problem.Kind.CONFLICT,
-              "the occurrence of job \"" + job.id() + "\" at " + first + " is over already"));
+              "the execution of job \"" + job.id() + "\" at " + first + " has already finished"));
     }
-    long room =
+    long removed =
         (context.isSince(10) ? uncounted(job, replace, context) : 0)
-            + makeRoom(job, replace, context);
+            + removeUnkept(job, replace, context);
     long missed = context.isSince(10) ? 0 : passed(job, replace.missed(), replace);
     long passed = passed(job, replace.due(), replace) + missed;
     Job after =
         job.replaced(
-            replace.job().spec(), first, job.occurrences() - room + passed + 1, context.now());
+            replace.job().spec(), first, job.occurrences() - removed + passed + 1, context.now());
     after =
         job.status() == JobStatus.PAUSED
             ? after
@@ -108,17 +108,17 @@ final class ReplacementTransitions {
     return new Reply.Stored(after, false);
   }
 
-  /// Whether an entry that stays is due at `first` or later: the new schedule could come to the
-  /// same instant, and begins behind it.
-  private static boolean isAmid(
+  /// Returns whether a kept entry is due at or after `first`, so that the new schedule could
+  /// produce the same instant.
+  private static boolean collidesWithKeptEntry(
       Instant first, Job job, Command.ReplaceJob replace, ApplyContext context) {
     return context.writer().entries(job.number()).stream()
-        .anyMatch(entry -> !entry.due().isBefore(first) && stays(entry, replace, context));
+        .anyMatch(entry -> !entry.due().isBefore(first) && isKept(entry, replace, context));
   }
 
-  /// When the first attempt starts: not with the key of the entry that it takes the place of,
-  /// because what the dispatcher decided of that one may still come, and mustn't hit this. One that
-  /// waits, for an earlier occurrence or in line, had its key at some time up to now.
+  /// Returns the start of the first attempt. It must not give the entry the key of the one that it
+  /// replaces, because a dispatcher's decision about that one may still arrive. A parked or queued
+  /// entry had a key at some time up to now.
   private static Instant startOf(Instant start, @Nullable SlotEntry before, ApplyContext context) {
     if (before == null) {
       return start;
@@ -128,7 +128,7 @@ final class ReplacementTransitions {
     return taken.isBefore(start) ? start : taken.plusMillis(1);
   }
 
-  private static boolean stays(SlotEntry entry, Command.ReplaceJob replace, ApplyContext context) {
+  private static boolean isKept(SlotEntry entry, Command.ReplaceJob replace, ApplyContext context) {
     return entry.attempt() > 1
         || entry.cause().origin() != Origin.SCHEDULED
         || !entry.due().isAfter(replace.from())
@@ -141,11 +141,11 @@ final class ReplacementTransitions {
         || GrantTransitions.mayHaveStarted(entry, context);
   }
 
-  /// Removes the entries that don't stay; returns how many of the scheduled occurrences they were.
-  private static long makeRoom(Job job, Command.ReplaceJob replace, ApplyContext context) {
+  /// Removes the entries that aren't kept; returns their number.
+  private static long removeUnkept(Job job, Command.ReplaceJob replace, ApplyContext context) {
     long removed = 0;
     for (SlotEntry entry : context.writer().entries(job.number())) {
-      if (stays(entry, replace, context)) {
+      if (isKept(entry, replace, context)) {
         context.changed(entry);
       } else {
         context.unschedule(entry);
@@ -155,8 +155,8 @@ final class ReplacementTransitions {
     return removed;
   }
 
-  /// Whether the job's newest occurrence is missed, or gives way without ever having had an entry:
-  /// then it isn't counted.
+  /// Returns 1 if the job's newest occurrence no longer counts, because it is missed or is dropped
+  /// without ever having had an entry. Otherwise, returns 0.
   private static int uncounted(Job job, Command.ReplaceJob replace, ApplyContext context) {
     Instant next = job.nextDue();
     SlotEntry entry = next == null ? null : context.writer().entry(job.number(), next);
@@ -173,7 +173,7 @@ final class ReplacementTransitions {
     return !job.status().isFinal() && job.status() != JobStatus.PAUSED && job.nextDue() != null;
   }
 
-  /// How many of these instants the job hasn't come to.
+  /// Counts the instants that the job hasn't reached.
   private static long passed(Job job, List<Instant> dues, Command.ReplaceJob replace) {
     return dues.stream().filter(due -> isAhead(job, due, replace)).count();
   }
@@ -182,7 +182,8 @@ final class ReplacementTransitions {
     return isRunning(job) && due.isAfter(job.nextDue()) && !due.isAfter(replace.from());
   }
 
-  /// The instant at which a paused job stands: of those before it the proposer has taken care.
+  /// Records the instant at which a paused job stopped as missed. The proposer has handled the
+  /// earlier ones.
   private static void settlePaused(Job job, Command.ReplaceJob replace, ApplyContext context) {
     Instant next = job.nextDue();
     if (next != null
@@ -192,7 +193,7 @@ final class ReplacementTransitions {
     }
   }
 
-  /// Gives each instant of the old schedule that nobody came to its entry or its outcome.
+  /// Gives an entry or an outcome to each overdue instant of the old schedule.
   private static void settleOverdue(
       Job job, Job after, Command.ReplaceJob replace, ApplyContext context) {
     for (Instant missed : replace.missed()) {
@@ -208,7 +209,7 @@ final class ReplacementTransitions {
     }
     replace.due().stream()
         .filter(due -> isAhead(job, due, replace))
-        // It may be open already, as a redelivery of what was cancelled before it was due.
+        // It may already be open, as a redelivery of an occurrence cancelled before it was due.
         .filter(due -> context.writer().entry(job.number(), due) == null)
         .forEach(due -> context.schedule(after, due));
   }

@@ -11,15 +11,15 @@ import java.time.Instant;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// What reckoning a job's next occurrence anew does.
+/// Moves a job's next occurrence after its due instant was recomputed.
 ///
-/// The pending occurrence moves, it isn't over: it leaves no outcome and counts once. Only what is
-/// surely ahead moves, to what is surely ahead, by the log's time: an instant that is past may have
-/// been an occurrence already, and one whose time has come belongs to the node that delivers. Such
-/// a command is stale, and whoever sent it reckons once more: the job stays noted as behind.
+/// The occurrence is moved, not ended: it gets no outcome and counts once. Both its old and its new
+/// instant must be safely in the future by the log's time. A past instant may already have been an
+/// occurrence, and an entry that is due belongs to the delivering node. Otherwise the command is
+/// stale, and the job stays marked so that the proposer computes it again.
 ///
-/// A job that was over because nothing more was due goes on when something is. A paused one moves
-/// without an entry.
+/// A job that completed because nothing more was due becomes active again if something is. A paused
+/// job moves without getting an entry.
 final class ReschedulingTransitions {
   private ReschedulingTransitions() {}
 
@@ -41,9 +41,8 @@ final class ReschedulingTransitions {
     return new Reply.Done(moves ? 1 : 0);
   }
 
-  /// Whether a job in its state goes where its schedule has it. A paused one keeps an instant that
-  /// is past or may have been started, and one behind which there is nothing: where it goes on is
-  /// reckoned when it is resumed.
+  /// Returns whether a job in its current state can be moved. A paused job keeps an instant that is
+  /// past, may have started or has no successor; its next instant is computed when it resumes.
   private static boolean follows(Job job, @Nullable Instant next, ApplyContext context) {
     return switch (job.status()) {
       case PENDING, IN_PROGRESS -> true;
@@ -55,7 +54,7 @@ final class ReschedulingTransitions {
 
   private static boolean followsWhilePaused(Job job, ApplyContext context) {
     Instant due = job.nextDue();
-    // Without a next instant it would be over as soon as nothing of it is open.
+    // Without a next instant, the job would complete as soon as it has no open occurrence.
     return due == null
         ? context.isSince(16) && job.spec().schedule().recurring()
         : due.isAfter(context.now()) && context.writer().entry(job.number(), due) == null;
@@ -74,8 +73,7 @@ final class ReschedulingTransitions {
         && !GrantTransitions.mayHaveStarted(pending, context);
   }
 
-  /// Whether the job has no other occurrence at that instant, over or open: one that a user
-  /// triggered may have it.
+  /// Returns whether the job has no other occurrence at that instant, such as a triggered one.
   private static boolean isFree(Job job, @Nullable Instant next, ApplyContext context) {
     return next == null
         || (next.isAfter(context.now())
@@ -83,14 +81,15 @@ final class ReschedulingTransitions {
             && context.writer().entry(job.number(), next) == null);
   }
 
-  /// How a job goes on that was over: into its pause, when that isn't.
+  /// Returns the status of a completed job that is due again: paused if its pause hasn't ended, and
+  /// pending otherwise.
   private static JobStatus revived(Job job, ApplyContext context) {
     Pause pause = job.pause();
     if (!context.isSince(10) || pause == null || !pause.until().isAfter(context.now())) {
       return JobStatus.PENDING;
     }
     if (pause.ends()) {
-      // A leader that began while the job was over doesn't know of it.
+      // A leader that was elected while the job was completed doesn't know of the pause.
       context.effects().add(new Inbox.Message.Paused(pause.until()));
     }
     return JobStatus.PAUSED;

@@ -20,7 +20,7 @@ final class RetryTransitions {
 
   static Reply retryNow(Command.RetryJob retry, ApplyContext context) {
     Reply repeated =
-        IdempotencyTransitions.answeredBefore(
+        IdempotencyTransitions.repeatedRequestReply(
             retry.key(), context, (job, _) -> new Reply.Changed(job));
     if (repeated != null) {
       return repeated;

@@ -22,33 +22,32 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Applies the log to the store: what each command does to jobs, slot entries, grants and the
-/// ledger.
+/// Applies the log's commands to the jobs, slot entries, grants and ledger in the store.
 ///
-/// Deterministic: the result follows from the entry and the store alone, so that every replica that
-/// applied the same entries holds the same content. What the dispatcher of this node must know is
-/// collected while applying and handed over after the commit, before anybody is answered.
+/// It is deterministic: the result depends only on the log entry and the store, so all replicas
+/// that applied the same entries have the same content. Messages for this node's dispatcher are
+/// collected while applying, and delivered after the commit but before any reply.
 public final class SchedulerStateMachine implements StateMachine {
   private final JobStore store;
   private final String node;
   private final Slots slots;
   private final Telemetry.Deliveries telemetry;
-  private final JobLocks holds;
+  private final JobLocks jobLocks;
   private final DeliveryFence fence;
   private final Inbox inbox;
   private final CalendarCache calendars;
   private final RecentDeliveries deliveries;
 
-  /// The time of the last entry with commands that was applied; later than any while that isn't
-  /// known: after a start, and in the content of another node.
+  /// The time of the last applied entry that had commands. It is [Instant#MAX] while that is
+  /// unknown: after startup, and after installing another node's snapshot.
   private volatile Instant newest = Instant.MAX;
 
-  /// @param holds shared with whoever starts calls, as are `fence` and `inbox`
+  /// Creates a state machine. It shares `jobLocks`, `fence` and `inbox` with the dispatcher.
   public SchedulerStateMachine(
       SchedulerOptions options,
       JobStore store,
       Telemetry.Deliveries telemetry,
-      JobLocks holds,
+      JobLocks jobLocks,
       DeliveryFence fence,
       Inbox inbox,
       CalendarCache calendars,
@@ -57,14 +56,14 @@ public final class SchedulerStateMachine implements StateMachine {
     this.node = options.node();
     this.slots = options.slots();
     this.telemetry = telemetry;
-    this.holds = holds;
+    this.jobLocks = jobLocks;
     this.fence = fence;
     this.inbox = inbox;
     this.calendars = calendars;
     this.deliveries = deliveries;
   }
 
-  /// One whose effects nobody follows.
+  /// Returns a state machine that has no dispatcher.
   public static SchedulerStateMachine alone(SchedulerOptions options, JobStore store) {
     return new SchedulerStateMachine(
         options,
@@ -84,7 +83,7 @@ public final class SchedulerStateMachine implements StateMachine {
 
   @Override
   public Command prepare(Command command) {
-    return holds.prepare(command);
+    return jobLocks.prepare(command);
   }
 
   @Override
@@ -129,23 +128,23 @@ public final class SchedulerStateMachine implements StateMachine {
       if (context.isSince(18) && !entry.commands().isEmpty()) {
         writer.earlyPurge().markNewIfUnused();
       }
-      List<Reply> answers = new ArrayList<>(entry.commands().size());
+      List<Reply> entryReplies = new ArrayList<>(entry.commands().size());
       for (Command command : entry.commands()) {
-        answers.add(kept(apply(command, context)));
-        QueueTicketTransitions.passOn(context);
+        entryReplies.add(compact(apply(command, context)));
+        QueueTicketTransitions.releaseTickets(context);
         if (JobLocks.takes(command)) {
           effects.add(new Inbox.Message.Settled(command));
         }
       }
-      replies.add(answers);
+      replies.add(entryReplies);
     }
     writer.applied(entries.getLast().position());
     return replies;
   }
 
-  /// The reply as it waits for the end of the transaction: small where its command is, for there
-  /// may be thousands, on each replica.
-  private static Reply kept(Reply reply) {
+  /// Strips the spec from the reply to a small command. Thousands of replies may be held until the
+  /// transaction ends, on every replica.
+  private static Reply compact(Reply reply) {
     return switch (reply) {
       case Reply.Cancelled(Job job, boolean inFlight) -> new Reply.Cancelled(job.bare(), inFlight);
       case Reply.Changed(Job job) -> new Reply.Changed(job.bare());
@@ -156,10 +155,10 @@ public final class SchedulerStateMachine implements StateMachine {
 
   private Reply apply(Command command, ApplyContext context) {
     Reply objection = NamespaceTransitions.objection(command, context);
-    return objection != null ? objection : obey(command, context);
+    return objection != null ? objection : execute(command, context);
   }
 
-  private Reply obey(Command command, ApplyContext context) {
+  private Reply execute(Command command, ApplyContext context) {
     return switch (command) {
       case Command.CreateJob create -> JobTransitions.create(create, context);
       case Command.CreateJobs create -> BatchTransitions.create(create, context);
@@ -224,7 +223,8 @@ public final class SchedulerStateMachine implements StateMachine {
     };
   }
 
-  /// Older nodes keep no audit log, and all nodes keep the same.
+  /// Applies and audits a command. Before format 11 no record is written, because older nodes have
+  /// no audit log and all replicas must have the same content.
   private Reply audited(Command.Audited audited, ApplyContext context) {
     Reply reply = apply(audited.command(), context);
     if (context.isSince(11)) {
@@ -233,12 +233,13 @@ public final class SchedulerStateMachine implements StateMachine {
     return reply;
   }
 
-  /// That there is no such job is told by the command, unless that would make one.
+  /// Checks a precondition. If the job is missing, the command itself reports that, unless it would
+  /// create the job.
   private Reply conditional(Command.Conditional conditional, ApplyContext context) {
     Job job = context.writer().job(conditional.id());
-    boolean makes = conditional.command() instanceof Command.ReplaceJob;
+    boolean creates = conditional.command() instanceof Command.ReplaceJob;
     Problem violation = conditional.expected().violation(conditional.id(), job);
-    return violation == null || (job == null && !makes)
+    return violation == null || (job == null && !creates)
         ? apply(conditional.command(), context)
         : new Reply.Refused(violation);
   }

@@ -7,10 +7,10 @@ import io.scheduleddb.api.secret.Secret;
 import io.scheduleddb.api.store.SecretStore;
 import java.util.List;
 
-/// What commands do to secrets.
+/// Applies commands to secrets.
 public final class SecretTransitions {
   /// The limit per cluster, in log formats before [StorageQuotas#SINCE].
-  static final int MOST = 10_000;
+  static final int MAX_PER_CLUSTER = 10_000;
 
   private SecretTransitions() {}
 
@@ -24,8 +24,11 @@ public final class SecretTransitions {
           Problem.Kind.PRECONDITION_FAILED,
           "secret \"" + put.name() + "\" was changed concurrently; retry the request");
     }
-    if (before == null && !context.isSince(StorageQuotas.SINCE) && secrets.count() >= MOST) {
-      return JobTransitions.refused(Problem.Kind.CAPACITY, "there are " + MOST + " secrets");
+    if (before == null
+        && !context.isSince(StorageQuotas.SINCE)
+        && secrets.count() >= MAX_PER_CLUSTER) {
+      return JobTransitions.refused(
+          Problem.Kind.CAPACITY, "the limit of " + MAX_PER_CLUSTER + " secrets is reached");
     }
     Secret after =
         before == null

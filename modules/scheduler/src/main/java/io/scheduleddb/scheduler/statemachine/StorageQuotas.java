@@ -94,7 +94,7 @@ final class StorageQuotas {
       NamespaceName name = job.spec().id().namespace();
       if (maxBytes(name, context) > 0
           && seen.add(job.spec().id())
-          && JobTransitions.answeredBefore(job, context) == null) {
+          && JobTransitions.repeatedRequestReply(job, context) == null) {
         bytes.merge(name, StoredSize.of(job.spec()), Long::sum);
       }
     }

@@ -15,17 +15,17 @@ import java.time.Instant;
 import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
-/// What a user's wish to have a job delivered now does.
+/// Starts an extra occurrence of a job now.
 ///
-/// The occurrence is one beside those of the schedule, which goes on as before. Only the pending
-/// one of a one-time job gives way to it, so that the job is still delivered once; not when it may
-/// have been started, and not when it is paused: then that one stays, and this comes on top.
+/// The schedule is unaffected, with one exception: the trigger replaces the pending occurrence of a
+/// one-time job, so that the job is still delivered once. If that occurrence may have started, or
+/// the job is paused, it is kept and the trigger is additional.
 final class TriggerTransitions {
   private TriggerTransitions() {}
 
   static Reply trigger(Command.TriggerJob trigger, ApplyContext context) {
     Reply answered =
-        IdempotencyTransitions.answeredBefore(
+        IdempotencyTransitions.repeatedRequestReply(
             trigger.key(),
             context,
             (job, use) ->
@@ -48,7 +48,7 @@ final class TriggerTransitions {
     SlotEntry pending = pending(job, context);
     if (pending != null && isMovable(pending, trigger, context)) {
       if (!pending.due().isAfter(context.now()) && !endsWait(pending, trigger, context)) {
-        // It is due, and starts as soon as it can.
+        // It is already due, and starts as soon as it can.
         IdempotencyTransitions.note(trigger.key(), job, pending.due(), context);
         return new Reply.Placed(job, pending.due(), pending.cause().origin());
       }
@@ -57,7 +57,7 @@ final class TriggerTransitions {
       }
       context.unschedule(pending);
     }
-    Instant due = free(job, behindStarted(job, trigger.at(), context), context);
+    Instant due = free(job, afterStarted(job, trigger.at(), context), context);
     Job after = job;
     if (!job.spec().schedule().recurring() && job.status() != JobStatus.PAUSED) {
       after = job.moved(JobStatus.PENDING, due, context.now()).because(null);
@@ -96,7 +96,7 @@ final class TriggerTransitions {
     return new Reply.Placed(job, due, Origin.TRIGGERED);
   }
 
-  /// The entry of the only occurrence of a one-time job, while no attempt of it is recorded.
+  /// Returns the entry of a one-time job's occurrence if no attempt is recorded yet, or null.
   private static @Nullable SlotEntry pending(Job job, ApplyContext context) {
     Instant next = job.spec().schedule().recurring() ? null : job.nextDue();
     SlotEntry entry = next == null ? null : context.writer().entry(job.number(), next);
@@ -109,9 +109,10 @@ final class TriggerTransitions {
         && !GrantTransitions.mayHaveStarted(entry, context);
   }
 
-  /// Not before what has been started, or may have been: else it would count as the earlier one,
-  /// and what a deposed leader has delivered would be recorded as skipped because of it.
-  private static Instant behindStarted(Job job, Instant at, ApplyContext context) {
+  /// Returns the first instant from `at` that is after every occurrence that may have started.
+  /// Otherwise the trigger would count as the earlier one, and an occurrence that a deposed leader
+  /// has delivered would be recorded as skipped.
+  private static Instant afterStarted(Job job, Instant at, ApplyContext context) {
     return context.writer().entries(job.number()).stream()
         .filter(entry ->
             !entry.due().isAfter(context.now()) || GrantTransitions.mayHaveStarted(entry, context))
@@ -121,7 +122,7 @@ final class TriggerTransitions {
         .orElse(at);
   }
 
-  /// The first millisecond from `at` on that no occurrence of the job has.
+  /// Returns the first millisecond at or after `at` at which the job has no occurrence.
   private static Instant free(Job job, Instant at, ApplyContext context) {
     Instant due = at;
     while (context.writer().entry(job.number(), due) != null

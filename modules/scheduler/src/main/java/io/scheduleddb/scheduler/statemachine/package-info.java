@@ -1,2 +1,2 @@
-/// What each command does to the store, the same on every replica.
+/// Applies commands to the store, with the same result on every replica.
 package io.scheduleddb.scheduler.statemachine;
