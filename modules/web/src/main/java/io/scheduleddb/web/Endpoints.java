@@ -33,13 +33,13 @@ import io.scheduleddb.web.http.QueryParameters;
 import java.util.List;
 import java.util.Set;
 
-/// The table of everything that the server answers. A test holds it against the contract.
+/// Lists every endpoint of the server. A test compares the list with the OpenAPI file.
 final class Endpoints {
   private Endpoints() {}
 
   static List<Endpoint> all(
       HealthEndpoints probes,
-      MetricsEndpoint exposition,
+      MetricsEndpoint metrics,
       SigningKeyEndpoints signingKeys,
       SessionEndpoints sessions) {
     Set<String> consistency = Set.of(QueryParameters.CONSISTENCY);
@@ -140,14 +140,14 @@ final class Endpoints {
         Endpoint.post("/session/sign-in", Set.of(), sessions::begin).needing(Permission.NONE),
         Endpoint.delete("/session", sessions::close).needing(Permission.NONE),
         Endpoint.free("/", DashboardEndpoints::home),
-        // Identity providers send browsers back there, with parameters that the page reads.
+        // Identity providers redirect browsers here, with parameters that the page reads.
         Endpoint.free("/ui", Set.of(QueryParameters.ANY), DashboardEndpoints::index),
         Endpoint.free("/ui/{file}", DashboardEndpoints::file),
         Endpoint.free("/health", probes::health),
         Endpoint.free("/health/live", probes::live),
         Endpoint.free("/health/ready", probes::ready),
         Endpoint.free("/health/started", probes::started),
-        Endpoint.free("/metrics", exposition::answer).needing(Permission.METRICS),
+        Endpoint.free("/metrics", metrics::answer).needing(Permission.METRICS),
         Endpoint.get("/debug/cluster", Set.of(), HealthEndpoints::cluster)
             .needing(Permission.OVERVIEW),
         Endpoint.free("/cluster/self", ClusterEndpoints::self),

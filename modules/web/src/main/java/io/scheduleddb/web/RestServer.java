@@ -37,15 +37,15 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 
-/// The HTTP side of a node.
+/// The node's HTTP server.
 ///
-/// It is started before anything else, so that the probes answer from the first second. From
-/// [#introduce] on `/health/started` says 200, other nodes can ask who this one is, and `/health`
-/// what it waits for. Until [#serve] is called, whatever needs data is refused with 503 and
+/// It starts before everything else, so that the probes respond immediately. After [#introduce],
+/// `/health/started` returns 200, other nodes can query this node's identity, and `/health` reports
+/// what the node is waiting for. Until [#serve] is called, requests that need data get 503 with
 /// `Retry-After`.
 ///
-/// Helidon keeps one registry of meters for the process. Several servers in one process count into
-/// the same meters, and the gauges are those of the first; the product runs one.
+/// Helidon keeps one meter registry per process. Several servers in one process therefore share
+/// their counters, and the gauges report the first server. A real node runs only one.
 public final class RestServer implements AutoCloseable {
   private final NodeLifecycle standing = new NodeLifecycle();
   private final NodeChecks checks;
@@ -55,10 +55,10 @@ public final class RestServer implements AutoCloseable {
   private final ConnectionDrain drain = new ConnectionDrain(System::nanoTime);
   private final WebServer server;
 
-  /// @param more what is answered beside the endpoints that every node has
-  private RestServer(WebOptions options, Tracing tracing, List<Endpoint> more) {
-    MetricsEndpoint exposition = MetricsEndpoint.create();
-    registry = exposition.registry();
+  /// @param extraEndpoints served in addition to the standard endpoints
+  private RestServer(WebOptions options, Tracing tracing, List<Endpoint> extraEndpoints) {
+    MetricsEndpoint metrics = MetricsEndpoint.create();
+    registry = metrics.registry();
     MeterFactory maker = new MeterFactory(registry);
     telemetry = Meters.in(maker);
     ProcessMeters.register(maker);
@@ -68,11 +68,11 @@ public final class RestServer implements AutoCloseable {
     List<Endpoint> endpoints =
         Endpoints.all(
             new HealthEndpoints(options.node(), options.version(), checks),
-            exposition.after(gauges::read),
+            metrics.after(gauges::read),
             new SigningKeyEndpoints(options.signingKeys(), options.publicUrl()),
             new SessionEndpoints(
                 control, options.access().people(), options.node(), options.version()));
-    Routes routes = new Routes(Stream.concat(endpoints.stream(), more.stream()).toList());
+    Routes routes = new Routes(Stream.concat(endpoints.stream(), extraEndpoints.stream()).toList());
     stalls = new StallWatch(options.limits().readTimeout());
     BodyLimits bodies = BodyLimits.of(options.limits().bodyBytes());
     RequestHandler handler =
@@ -105,66 +105,68 @@ public final class RestServer implements AutoCloseable {
         new KeylessRequests(maker));
   }
 
-  /// Starts listening; on return the probes answer. Throws when the port can't be had.
+  /// Starts listening. The probes respond once this method returns.
   ///
-  /// @param tracing is told of each request of a client
+  /// @param tracing traces each client request
+  /// @throws IllegalStateException if the port can't be bound
   public static RestServer start(WebOptions options, Tracing tracing) {
     return start(options, tracing, List.of());
   }
 
-  /// The same for a node for tests, whose clock can be moved.
+  /// Starts a server for a test node, with additional endpoints that advance `clock`.
   public static RestServer start(WebOptions options, TestClock clock) {
     return start(options, Tracing.NONE, new TestClockEndpoints(clock).all());
   }
 
-  private static RestServer start(WebOptions options, Tracing tracing, List<Endpoint> more) {
-    RestServer rest = new RestServer(options, tracing, more);
+  private static RestServer start(WebOptions options, Tracing tracing, List<Endpoint> extraEndpoints) {
+    RestServer rest = new RestServer(options, tracing, extraEndpoints);
     rest.server.start();
     if (!rest.server.isRunning()) {
-      // Helidon logs why, and goes on.
+      // Helidon logs the cause but doesn't throw.
       throw new IllegalStateException(
           "can't listen on "
               + options.host()
               + ":"
               + options.port()
-              + ": is it taken? HTTP_PORT chooses another port, and so does --port of scheduled-db dev");
+              + ": the port may be in use. Choose another with HTTP_PORT, or with --port for scheduled-db dev");
     }
     return rest;
   }
 
-  /// The store is open: from now on the node says who it is, and what it waits for.
+  /// Signals that the store is open, so the node can report its identity and startup progress.
   public void introduce(ClusterService cluster) {
     standing.introduced(cluster);
   }
 
-  /// Answers from these parts from now on.
+  /// Starts serving API requests with the given services.
   public void serve(NodeServices parts) {
     standing.serves(parts);
   }
 
-  /// Begins the shutdown: the node isn't ready any more, but still serves requests, and tells
-  /// clients to close their connections.
+  /// Begins the shutdown. The node reports that it isn't ready and asks clients to close their
+  /// connections, but still serves requests.
   public void stopping() {
     standing.stops();
     drain.begin();
   }
 
-  /// The checks of `/health/ready` that don't hold, by name; none when the node is ready.
+  /// Returns the names of the failing checks of `/health/ready`; empty if the node is ready.
   public List<String> unready() {
     return checks.unready();
   }
 
-  /// Where the other modules count what they do; there before anything is served.
+  /// Returns the telemetry in which other modules record metrics. It is available before [#serve].
   public Telemetry telemetry() {
     return telemetry;
   }
 
-  /// The port that it listens on.
+  /// Returns the port that the server is listening on.
   public int port() {
     return server.port();
   }
 
-  /// Stops accepting, lets requests under way finish within the stop timeout, and ends the rest.
+  /// Stops accepting connections, waits up to the stop timeout for requests in flight, and aborts
+  /// the rest.
   @Override
   public void close() {
     drain.await();

@@ -11,18 +11,20 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/// What the HTTP side of a node is started with.
+/// The configuration of a node's HTTP server.
 ///
-/// @param host the address to listen on; `0.0.0.0` for all
+/// @param host the address to listen on; `0.0.0.0` for all interfaces
 /// @param port 0 to 65535; 0 lets the system choose
-/// @param node the id of this node
-/// @param version the version of the program
-/// @param access who may ask for what
-/// @param folder where bodies lie that are too large for the memory, while they are read
-/// @param publicUrl where clients reach the API, without a slash at the end; null: where they say
-/// @param limits what a client may take
-/// @param tls null: plain HTTP
-/// @param signingKeys by what receivers check calls: JSON Web Keys, by their members
+/// @param node this node's ID
+/// @param version the program version
+/// @param access the authentication settings
+/// @param folder the directory for temporary files of large request bodies
+/// @param publicUrl the API's external URL, without a trailing slash; null to derive it from each
+///   request
+/// @param limits the resource limits for clients
+/// @param tls null for plain HTTP
+/// @param signingKeys supplies the JSON Web Keys with which receivers verify calls, each as a map
+///   of its members
 public record WebOptions(
     String host,
     int port,
@@ -35,7 +37,7 @@ public record WebOptions(
     @Nullable Tls tls,
     Supplier<List<Map<String, String>>> signingKeys) {
 
-  /// Plain HTTP.
+  /// Creates options for plain HTTP without signing keys.
   public WebOptions(
       String host,
       int port,
@@ -48,33 +50,34 @@ public record WebOptions(
     this(host, port, node, version, access, folder, publicUrl, limits, null, List::of);
   }
 
-  /// The same over HTTPS; null: HTTP.
+  /// Returns a copy with the given TLS settings; null selects plain HTTP.
   public WebOptions over(@Nullable Tls other) {
     return new WebOptions(
         host, port, node, version, access, folder, publicUrl, limits, other, signingKeys);
   }
 
-  /// The same with these keys.
+  /// Returns a copy with the given signing keys.
   public WebOptions signing(Supplier<List<Map<String, String>>> keys) {
     return new WebOptions(host, port, node, version, access, folder, publicUrl, limits, tls, keys);
   }
 
-  /// How the API is encrypted.
+  /// The API's TLS settings.
   ///
-  /// @param context the certificate of this node, and whose certificates it believes
-  /// @param clients whether clients show one of their own
-  /// @param nodes whether other nodes must
+  /// @param context this node's certificate and its trust store
+  /// @param clients whether clients present a certificate
+  /// @param nodes whether other nodes must present a certificate
   public record Tls(SSLContext context, AccessMode clients, boolean nodes) {}
 
-  /// Who may ask for what.
+  /// The authentication settings.
   ///
-  /// @param clusterToken what other nodes, and operators of the cluster, must know; null: nothing
-  /// @param otherTokens what they may send in its place while it is being changed; an empty one:
-  ///   nothing at all
+  /// @param clusterToken the token that other nodes and cluster operators must send; null if none
+  ///   is required
+  /// @param otherTokens tokens that are also accepted during a rotation; an empty string accepts
+  ///   requests without a token
   /// @param mode whether clients need an API key
-  /// @param guardsMetrics whether `/metrics` needs one
-  /// @param adminKeys what is taken as the administrator's key now; asked at each request
-  /// @param people who knows people by their tokens; null: nobody
+  /// @param guardsMetrics whether `/metrics` needs an API key
+  /// @param adminKeys supplies the current administrator keys; called for each request
+  /// @param people validates users' tokens; null if single sign-on isn't configured
   public record Access(
       @Nullable String clusterToken,
       Set<String> otherTokens,
@@ -86,26 +89,26 @@ public record WebOptions(
       otherTokens = Set.copyOf(otherTokens);
     }
 
-    /// Everybody may ask for everything, but for what the token of the cluster guards.
+    /// Returns settings that require no API key. The cluster token, if any, still applies.
     public static Access open(@Nullable String clusterToken) {
       return new Access(clusterToken, Set.of(), AccessMode.OFF, false, List::of, null);
     }
   }
 
-  /// What a client may take. Each limit answers an attack or a mistake that would otherwise cost
-  /// the other clients.
+  /// Resource limits that keep a faulty or malicious client from affecting the others.
   ///
-  /// @param bodyBytes largest request body, which is held in memory. A batch of jobs may have 32
-  ///   times as much, and all of them together twice that: they lie on the disk
-  /// @param headerBytes largest header section of a request
-  /// @param connections open connections; more wait in the accept queue
-  /// @param requests requests of clients under way at once; more are answered with 503
-  /// @param readTimeout longest time that a client may take to send 16 KB of a request, or the rest
-  ///   of it, or to take as much of an answer
-  /// @param idleTimeout longest time between two requests of a connection
-  /// @param stopTimeout how long a stop waits for requests under way
-  /// @param readyLag entries that a ready node may have committed but not applied yet; a node under
-  ///   load is always a few behind
+  /// @param bodyBytes the maximum size of a request body, which is held in memory. Batches are
+  ///   spooled to disk: one may be 32 times as large, and all concurrent batches together twice
+  ///   that
+  /// @param headerBytes the maximum size of a request's header section
+  /// @param connections the maximum number of open connections; others wait in the accept queue
+  /// @param requests the maximum number of client requests in flight; others get 503
+  /// @param readTimeout the time that a client has to send or receive the next 16 KB, or the
+  ///   remainder if that is less
+  /// @param idleTimeout the maximum time between two requests on a connection
+  /// @param stopTimeout how long a shutdown waits for requests in flight
+  /// @param readyLag the maximum number of committed but unapplied log entries on a ready node; a
+  ///   busy node always lags by a few
   public record Limits(
       int bodyBytes,
       int headerBytes,
@@ -116,7 +119,6 @@ public record WebOptions(
       Duration stopTimeout,
       long readyLag) {
 
-    /// 1 MB bodies, 16 KB headers, 8192 connections, 2048 requests, 30 s, 60 s, 5 s, 1000 entries.
     public static final Limits DEFAULT =
         new Limits(
             1 << 20,
@@ -147,8 +149,8 @@ public record WebOptions(
     require(!version.isBlank(), "version", version);
   }
 
-  private static void require(boolean holds, String name, Object value) {
-    if (!holds) {
+  private static void require(boolean valid, String name, Object value) {
+    if (!valid) {
       throw new IllegalArgumentException("web option " + name + " out of range: " + value);
     }
   }

@@ -19,17 +19,18 @@ import io.scheduleddb.web.http.RequestHandler;
 import io.scheduleddb.web.http.UndecodedBodies;
 import org.jspecify.annotations.Nullable;
 
-/// The settings of Helidon's server.
+/// Configures Helidon's server.
 ///
-/// Nothing is discovered: no content encoding, access log, tracing or protocol besides HTTP/1.1
-/// gets in because a jar happens to be there. A request body above the limit is still read up to
-/// the limit of a batch and eight times more, so that its sender sees the reply instead of a reset.
+/// Service discovery is disabled, so a jar on the module path can't add a content encoding, an
+/// access log, tracing or another protocol. An oversized request body is still read, up to the
+/// batch limit plus eight times the body limit, so that the client gets the error response instead
+/// of a connection reset.
 final class WebServerFactory {
-  /// Longest first line of a request. RFC 9110, 4.1, wants addresses of 8000 bytes to work;
-  /// Helidon's default is half of that, too little for a list by many labels.
-  private static final int FIRST_LINE_BYTES = 8192;
+  /// The maximum length of the request line. RFC 9110, 4.1, recommends supporting URIs of 8000
+  /// bytes. Helidon's default is half of that, which is too short for a filter with many labels.
+  private static final int MAX_REQUEST_LINE_BYTES = 8192;
 
-  /// Messages between nodes may always have 8 MB, and what goes with them.
+  /// Room for the largest message between nodes (8 MB) and its framing, whatever the body limit.
   private static final long MESSAGE_BYTES = 9 << 20;
 
   private WebServerFactory() {}
@@ -73,9 +74,9 @@ final class WebServerFactory {
 
   private static Http1Config http1(WebOptions.Limits limits) {
     return Http1Config.builder()
-        .maxPrologueLength(FIRST_LINE_BYTES)
+        .maxPrologueLength(MAX_REQUEST_LINE_BYTES)
         .maxHeadersSize(limits.headerBytes())
-        // Query reads it, and names the parameter that is wrong.
+        // QueryParameters validates the query instead, and names the invalid parameter.
         .validatePrologue(false)
         .build();
   }
@@ -91,7 +92,7 @@ final class WebServerFactory {
     return handlers.build();
   }
 
-  /// The reply to what the server refuses before it gets to the routing.
+  /// Builds the response to a request that Helidon rejects before routing.
   private static DirectHandler.TransportResponse refused(
       RequestHandler handler, Status status, String detail) {
     ApiResponse answer = ProblemWriter.transport(status, detail);
@@ -101,15 +102,15 @@ final class WebServerFactory {
     return response.header(answer.type()).keepAlive(false).entity(answer.body().toBytes()).build();
   }
 
-  /// Says what is wrong, and names the limits, which the server doesn't.
+  /// Describes the error and names the exceeded limit, which Helidon's own messages omit.
   private static String detail(Status status, @Nullable String message, WebOptions.Limits limits) {
     return switch (status.code()) {
-      case 400 -> "this is not valid HTTP/1.1: " + fault(String.valueOf(message), limits);
-      case 413 -> "the body is larger than any that is taken";
-      case 414 -> "the first line is longer than the limit of " + FIRST_LINE_BYTES + " bytes";
-      case 501 -> "Transfer-Encoding must be chunked, and nothing besides";
+      case 400 -> "the request is not valid HTTP/1.1: " + fault(String.valueOf(message), limits);
+      case 413 -> "the request body exceeds the maximum size";
+      case 414 -> "the request line is longer than the limit of " + MAX_REQUEST_LINE_BYTES + " bytes";
+      case 501 -> "Transfer-Encoding must be chunked; no other encoding is supported";
       case 505 ->
-          "HTTP/1.1 is spoken here, and HTTP/1.0 without Transfer-Encoding: send Content-Length";
+          "only HTTP/1.1 and HTTP/1.0 are supported; with HTTP/1.0, send Content-Length instead of Transfer-Encoding";
       default -> status.reasonPhrase();
     };
   }
@@ -118,9 +119,9 @@ final class WebServerFactory {
     if (message.startsWith("Header size exceeded")) {
       return "its headers are larger than the limit of " + limits.headerBytes() + " bytes";
     }
-    // What the server keeps to itself is about the first line.
+    // Helidon withholds the details only for errors in the request line.
     return message.contains("see server log")
-        ? "its first line must be a method, an address with %XX for special characters, and HTTP/1.1"
+        ? "the request line must consist of a method, a percent-encoded path and HTTP/1.1"
         : message;
   }
 }

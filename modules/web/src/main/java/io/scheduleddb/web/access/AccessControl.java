@@ -11,7 +11,7 @@ import io.scheduleddb.web.observe.NodeLifecycle;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Decides who may ask for what.
+/// Authenticates and authorizes requests.
 public final class AccessControl {
   private static final String SCHEME = "Bearer ";
 
@@ -25,10 +25,11 @@ public final class AccessControl {
   private final RefusalDelay delay = new RefusalDelay(System::nanoTime);
   private final RequestAudit audit;
 
-  /// @param guardsMetrics whether `/metrics` needs a key
-  /// @param clusterToken null: whoever reaches the nodes may do what concerns the cluster
-  /// @param otherTokens what is taken in its place; an empty one: nothing at all
-  /// @param nodesHaveCertificates whether only those who show a certificate are taken for nodes
+  /// @param guardsMetrics whether `/metrics` needs an API key
+  /// @param clusterToken null if cluster operations need no token
+  /// @param otherTokens tokens that are also accepted; an empty string accepts requests without a
+  ///   token
+  /// @param nodesHaveCertificates whether other nodes must present a client certificate
   public AccessControl(
       AccessMode mode,
       boolean guardsMetrics,
@@ -48,18 +49,18 @@ public final class AccessControl {
     this.audit = new RequestAudit(mode != AccessMode.OFF, node);
   }
 
-  /// Tells the audit log of requests.
   public RequestAudit audit() {
     return audit;
   }
 
-  /// Whether clients need a key.
+  /// Returns whether clients need an API key.
   public AccessMode mode() {
     return mode;
   }
 
-  /// Who asks, whatever for; null: somebody who has to sign in first. A key that isn't valid counts
-  /// as a guess, since the answer tells whether it is.
+  /// Identifies the caller without checking a permission. Returns null if the caller has to sign
+  /// in. An invalid key counts as a failed attempt, because the response reveals whether a key is
+  /// valid.
   public @Nullable AccessRights rights(ServerRequest request, String action) {
     String sent = sent(request);
     AccessRights known = sent == null ? null : authenticator.rights(sent);
@@ -71,12 +72,12 @@ public final class AccessControl {
     return known == null && mode != AccessMode.REQUIRED ? AccessRights.ANYONE : known;
   }
 
-  /// Whether somebody may do this wherever they may do anything.
+  /// Returns whether the caller has the permission in the namespaces that they can access.
   public boolean allows(AccessRights rights, Permission needed) {
     return rights.isAnyone() ? !needsKey(needed) : rights.objection(needed) == null;
   }
 
-  /// Who has this key; null when it isn't valid. Guesses take longer and longer.
+  /// Returns the rights of `key`, or null if it is invalid. Repeated failures are delayed.
   public @Nullable AccessRights signIn(String key, ServerRequest request, String action) {
     AccessRights known = authenticator.rights(key);
     if (known == null) {
@@ -91,22 +92,22 @@ public final class AccessControl {
     delay.refused(ClientAddress.of(request));
   }
 
-  /// Who asks.
+  /// Authenticates a request, checks its permission and returns the caller's rights.
   ///
-  /// @param action what for: method and path, as endpoints have them
-  /// @param namespace in which one; null: in all
-  /// @throws ProblemException when they may not
+  /// @param action the endpoint's method and path template, for the audit log
+  /// @param namespace the request's namespace; null for all namespaces
+  /// @throws ProblemException if the request is unauthorized or forbidden
   public AccessRights admit(
       ServerRequest request, String action, Permission needed, @Nullable NamespaceName namespace) {
     if (needed == Permission.NONE || (needed == Permission.METRICS && !guardsMetrics)) {
       return AccessRights.ANYONE;
     }
     requireCertificate(request, needed);
-    if (mode == AccessMode.OFF && !isOfCluster(needed) && !needsKey(needed)) {
+    if (mode == AccessMode.OFF && !isClusterPermission(needed) && !needsKey(needed)) {
       return AccessRights.ANYONE;
     }
     String sent = sent(request);
-    if (isOfCluster(needed) && isToken(sent)) {
+    if (isClusterPermission(needed) && isClusterToken(sent)) {
       return AccessRights.ADMINISTRATOR;
     }
     boolean needsKey = needsKey(needed);
@@ -122,33 +123,33 @@ public final class AccessControl {
       }
       return known;
     }
-    // What a proxy in front has asked for may stand there, too: that is no key.
+    // A credential in another format may be intended for a reverse proxy, so it is ignored.
     if (needsKey || (sent != null && authenticator.isOurs(sent))) {
       refuse(sent, request, action);
-      throw new ProblemException(Problem.Kind.UNAUTHORIZED, missing(needed, sent));
+      throw new ProblemException(Problem.Kind.UNAUTHORIZED, unauthorizedDetail(needed, sent));
     }
     keyless.count(ClientAddress.of(request));
     return AccessRights.ANYONE;
   }
 
-  private static boolean isOfCluster(Permission needed) {
+  private static boolean isClusterPermission(Permission needed) {
     return needed == Permission.CLUSTER || needed == Permission.NODE;
   }
 
-  private boolean isToken(@Nullable String sent) {
-    String told = sent == null ? "" : sent;
+  private boolean isClusterToken(@Nullable String sent) {
+    String presented = sent == null ? "" : sent;
     return clusterToken != null
-        && (Authenticator.isSame(told, clusterToken)
-            || otherTokens.stream().anyMatch(other -> Authenticator.isSame(told, other)));
+        && (Authenticator.isSame(presented, clusterToken)
+            || otherTokens.stream().anyMatch(other -> Authenticator.isSame(presented, other)));
   }
 
-  /// Whoever sent one that isn't believed wasn't let in at all.
+  /// Checks only that a certificate is present. An untrusted one has already failed the handshake.
   private void requireCertificate(ServerRequest request, Permission needed) {
     if (needed == Permission.NODE
         && nodesHaveCertificates
         && request.remotePeer().tlsCertificates().isEmpty()) {
       throw new ProblemException(
-          Problem.Kind.UNAUTHORIZED, "the nodes of this cluster know each other by certificates");
+          Problem.Kind.UNAUTHORIZED, "this endpoint requires a node's client certificate");
     }
   }
 
@@ -160,18 +161,18 @@ public final class AccessControl {
     };
   }
 
-  private String missing(Permission needed, @Nullable String sent) {
-    if (isOfCluster(needed) && clusterToken != null) {
+  private String unauthorizedDetail(Permission needed, @Nullable String sent) {
+    if (isClusterPermission(needed) && clusterToken != null) {
       return sent == null
-          ? "this needs the cluster's token: Authorization: Bearer <CLUSTER_TOKEN>"
-          : "the token that was sent isn't this cluster's: CLUSTER_TOKEN is another one here";
+          ? "this request requires the cluster token: Authorization: Bearer <CLUSTER_TOKEN>"
+          : "invalid cluster token: it doesn't match this node's CLUSTER_TOKEN";
     }
     if (sent != null) {
       return authenticator.objection(sent);
     }
     return mode == AccessMode.OFF && authenticator.adminKeys().get().isEmpty()
-        ? "this needs an API key, and API keys are off: set ADMIN_KEY_FILE on the nodes first"
-        : "this needs an API key: Authorization: Bearer sdb_…";
+        ? "this request requires an API key, but API keys are disabled: set ADMIN_KEY_FILE on the nodes first"
+        : "this request requires an API key: Authorization: Bearer sdb_…";
   }
 
   private static @Nullable String sent(ServerRequest request) {

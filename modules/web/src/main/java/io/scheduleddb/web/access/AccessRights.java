@@ -14,28 +14,28 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// What the sender of a request may do, and who that is.
+/// The identity and permissions of a caller.
 ///
-/// @param name of the key or the person, or what stands for one
-/// @param key its id; null: it isn't one that the cluster keeps
-/// @param binding the jobs that it may see and change
+/// @param name the name of the API key or user, or a placeholder such as `anyone`
+/// @param key the API key's ID; null if the caller didn't use a stored key
+/// @param binding restricts the jobs that the caller can read and change
 public record AccessRights(
     String name, @Nullable String key, Set<Scope> scopes, KeyBinding binding) {
-  /// Somebody without a key, where none is needed.
+  /// A caller without a key, where none is required.
   static final AccessRights ANYONE =
       new AccessRights(
           "anyone", null, EnumSet.complementOf(EnumSet.of(Scope.ADMIN)), KeyBinding.NONE);
 
-  /// Whoever has the administrator's key, or the token of the cluster.
+  /// A caller with the administrator key or the cluster token.
   static final AccessRights ADMINISTRATOR =
       new AccessRights("administrator", null, EnumSet.allOf(Scope.class), KeyBinding.NONE);
 
-  /// Whether it showed no key.
+  /// Returns whether the caller is anonymous.
   public boolean isAnyone() {
     return equals(ANYONE);
   }
 
-  /// Refuses what its key doesn't allow.
+  /// Throws a [ProblemException] if the caller lacks the permission.
   public void require(Permission needed) {
     String objection = objection(needed);
     if (objection != null) {
@@ -43,17 +43,17 @@ public record AccessRights(
     }
   }
 
-  /// The same with its queues as the cluster knows them.
+  /// Returns a copy whose queue names are qualified with their namespaces.
   ///
-  /// @param names what the name of a queue stands for in the namespaces that are asked about
+  /// @param names maps a queue name to its qualified names in the request's namespaces
   public AccessRights qualified(Function<String, Set<String>> names) {
     return binding.queues().isEmpty()
         ? this
         : new AccessRights(name, key, scopes, binding.qualified(names));
   }
 
-  /// Whether it counts in a namespace; null: in all. One that names none counts in the default one
-  /// alone, unless it is for everything.
+  /// Returns whether the caller can access `namespace`, or all namespaces if it is null. A key that
+  /// lists no namespaces can access only `default`, unless it has the admin scope.
   public boolean mayEnter(@Nullable NamespaceName namespace) {
     if (isAnyone() || binding.namespaces().contains(KeyBinding.ALL)) {
       return true;
@@ -78,7 +78,7 @@ public record AccessRights(
     return namespaces().first();
   }
 
-  /// Where it counts; `*`: in all.
+  /// Returns the namespaces that the caller can access; `*` means all.
   public SortedSet<String> namespaces() {
     return mayEnter(null)
         ? new TreeSet<>(Set.of(KeyBinding.ALL))
@@ -87,40 +87,40 @@ public record AccessRights(
             : binding.namespaces();
   }
 
-  /// Why its key doesn't allow something there; null when it does.
+  /// Returns why the caller lacks the permission in `namespace`, or null if they have it.
   @Nullable String objection(Permission needed, @Nullable NamespaceName namespace) {
-    // What concerns all is in no namespace, and is refused below.
+    // Cluster-wide permissions belong to no namespace and are checked below.
     boolean anywhere =
         needed == Permission.NONE || needed == Permission.NAMESPACES || needed.concernsAll();
     if (!anywhere && !mayEnter(namespace)) {
       return refusal(
           namespace == null
-              ? "it doesn't count in all namespaces"
-              : "it doesn't count in namespace \"" + namespace + "\"" + elsewhere());
+              ? "it has no access to some namespaces"
+              : "it has no access to namespace \"" + namespace + "\"" + namespaceHint());
     }
     String objection = objection(needed);
-    return objection == null && needed == Permission.KEYS && !makesKeys(namespace)
-        ? refusal("it isn't for everything, and a key that it makes could be")
+    return objection == null && needed == Permission.KEYS && !mayManageKeys(namespace)
+        ? refusal("it is restricted, so it could manage keys with more access than its own")
         : objection;
   }
 
-  /// Those that are made in the default namespace can be for all.
-  private boolean makesKeys(@Nullable NamespaceName namespace) {
+  /// Keys that are created in the default namespace can grant access to all namespaces.
+  private boolean mayManageKeys(@Nullable NamespaceName namespace) {
     return !binding.isBound()
         && !(NamespaceName.DEFAULT.equals(namespace) && binding.isOfSomeNamespaces());
   }
 
-  private String elsewhere() {
+  private String namespaceHint() {
     return binding.namespaces().isEmpty()
         ? ""
-        : ", but in "
+        : ", only to "
             + String.join(", ", binding.namespaces())
-            + ": ask for /namespaces/"
+            + "; use /namespaces/"
             + binding.namespaces().first()
             + "/…";
   }
 
-  /// Whether it may see what stands in the headers of jobs.
+  /// Returns whether the caller may see confidential header values of jobs.
   public boolean seesHeaders() {
     return scopes.contains(Scope.WRITE) || scopes.contains(Scope.ADMIN);
   }
@@ -133,17 +133,17 @@ public record AccessRights(
     return new AccessRights(key.name(), key.id(), key.scopes(), key.binding());
   }
 
-  /// Why its key doesn't allow something; null when it does.
+  /// Returns why the caller lacks the permission, or null if they have it.
   @Nullable String objection(Permission needed) {
     Scope scope = needed.scope();
     if (scope != null && !scopes.contains(scope) && !scopes.contains(Scope.ADMIN)) {
       return refusal("it needs the scope " + scope.text());
     }
     if (needed.concernsAll() && binding.isOfSomeNamespaces()) {
-      return refusal("it counts in some namespaces only, and this concerns all");
+      return refusal("it is restricted to some namespaces, but this request applies to all");
     }
     return needed.concernsAll() && binding.isBound()
-        ? refusal("it covers only jobs with " + binding + ", and this concerns all")
+        ? refusal("it covers only jobs with " + binding + ", but this request applies to all jobs")
         : null;
   }
 

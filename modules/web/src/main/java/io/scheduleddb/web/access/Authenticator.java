@@ -14,17 +14,17 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Knows who sent a request by the key or token that came with it.
+/// Identifies a caller by their API key or token.
 ///
-/// Keys are recognised by this node alone, from its store. The administrator's key isn't there: it
-/// comes from a file, so that there is one before the first request.
+/// API keys are checked against this node's own store. The administrator key comes from a file
+/// instead, so that it exists before the first request.
 ///
-/// @param adminKeys what is taken as the administrator's key now
-/// @param people null: there is no identity provider
+/// @param adminKeys supplies the current administrator keys
+/// @param people null if no identity provider is configured
 public record Authenticator(
     Supplier<List<String>> adminKeys, @Nullable IdentityProvider people, NodeLifecycle node) {
 
-  /// Whose `sent` is; null when it isn't valid.
+  /// Returns the rights of the credential `sent`, or null if it is invalid.
   @Nullable AccessRights rights(String sent) {
     if (adminKeys.get().stream().anyMatch(key -> isSame(sent, key))) {
       return AccessRights.ADMINISTRATOR;
@@ -40,26 +40,26 @@ public record Authenticator(
     NodeServices parts = node.parts();
     if (parts == null) {
       throw new ProblemException(
-          Problem.Kind.UNAVAILABLE, "this node is starting, and knows no API keys yet");
+          Problem.Kind.UNAVAILABLE, "this node is starting and can't verify API keys yet");
     }
     ApiKey key = parts.services().keys().authenticate(token);
     return key == null ? null : AccessRights.of(key);
   }
 
-  /// Whether it is of a kind that this cluster gives out or takes. What a proxy in front has asked
-  /// for may stand in a request, too.
+  /// Returns whether the credential has the format of an API key. Other credentials may be intended
+  /// for a reverse proxy.
   boolean isOurs(String sent) {
     return sent.startsWith(KeyToken.PREFIX);
   }
 
-  /// Why what was sent isn't valid.
+  /// Returns why the credential is invalid.
   String objection(String sent) {
     return people != null && IdentityProvider.isToken(sent)
-        ? "the token that was sent isn't valid here: " + people.objection(sent)
-        : "the API key that was sent isn't valid here: it was mistyped, has expired or was deleted";
+        ? "invalid token: " + people.objection(sent)
+        : "invalid API key: it is mistyped, expired or deleted";
   }
 
-  /// Takes the same time wherever the two differ.
+  /// Compares two secrets in constant time.
   static boolean isSame(String sent, String key) {
     return MessageDigest.isEqual(
         sent.getBytes(StandardCharsets.UTF_8), key.getBytes(StandardCharsets.UTF_8));

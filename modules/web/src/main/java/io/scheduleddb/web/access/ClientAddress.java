@@ -3,12 +3,12 @@ package io.scheduleddb.web.access;
 import io.helidon.webserver.http.ServerRequest;
 import java.net.InetSocketAddress;
 
-/// Tells where a request comes from.
+/// Determines the address of a request's client.
 final class ClientAddress {
   private ClientAddress() {}
 
-  /// The IP address of the other end. Over TLS, Helidon's `host()` is a name from a reverse lookup,
-  /// which the owner of that address can choose freely.
+  /// Returns the peer's IP address. Over TLS, Helidon's `host()` comes from a reverse DNS lookup,
+  /// which the owner of the address controls.
   static String of(ServerRequest request) {
     return request.remotePeer().address() instanceof InetSocketAddress remote
         ? remote.getAddress().getHostAddress()

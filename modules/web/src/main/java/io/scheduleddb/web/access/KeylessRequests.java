@@ -6,15 +6,15 @@ import io.scheduleddb.web.observe.MeterFactory;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Counts the requests that came without an API key while that is optional, by the address of the
-/// client, so that an operator sees who still has to get one.
+/// Counts requests without an API key by client address while keys are optional, so that operators
+/// can see which clients still need one.
 public final class KeylessRequests {
   private static final String NAME = "scheduled_db_requests_without_key";
   private static final String DESCRIPTION =
-      "Requests without an API key, by the address of the client, while AUTH is optional";
+      "Requests without an API key while AUTH is optional, by client address";
 
-  /// Each address costs a series of metrics; those that come later are counted together.
-  private static final int MOST = 100;
+  /// Each address creates a time series, so further addresses are counted together.
+  private static final int MAX_ADDRESSES = 100;
 
   private final MeterFactory maker;
   private final Map<String, Counter> counters = new ConcurrentHashMap<>();
@@ -27,16 +27,16 @@ public final class KeylessRequests {
 
   void count(String address) {
     Counter known = counters.get(address);
-    if (known == null && counters.size() < MOST) {
-      known = counters.computeIfAbsent(address, this::first);
+    if (known == null && counters.size() < MAX_ADDRESSES) {
+      known = counters.computeIfAbsent(address, this::register);
     }
     (known == null ? others : known).increment();
   }
 
-  private Counter first(String address) {
+  private Counter register(String address) {
     Event.of("request-without-key")
         .with("client", address)
-        .info("a client has no API key yet; with AUTH=required it would be refused");
+        .info("a client sent no API key; AUTH=required would reject its requests");
     return maker.counter(NAME, DESCRIPTION, "client", address);
   }
 }

@@ -3,26 +3,26 @@ package io.scheduleddb.web.access;
 import io.scheduleddb.api.access.Scope;
 import org.jspecify.annotations.Nullable;
 
-/// What a request needs.
+/// The permission that an endpoint requires.
 public enum Permission {
-  /// Nothing: health, and what a node tells of itself.
+  /// No permission, as for health checks and the node's identity.
   NONE(null),
-  /// What `METRICS_AUTH` says.
+  /// Reading metrics. Enforced only if `METRICS_AUTH` is enabled.
   METRICS(Scope.READ),
   READ(Scope.READ),
-  /// To see the namespaces in which a key counts, wherever that is.
+  /// Listing the namespaces that the caller can access, from any namespace.
   NAMESPACES(Scope.READ),
-  /// To see what concerns all jobs of a namespace.
+  /// Reading data that spans all jobs of a namespace.
   OVERVIEW(Scope.READ),
   WRITE(Scope.WRITE),
   TRIGGER(Scope.TRIGGER),
-  /// A key, whether others need one or not.
+  /// Requires an admin key, even if API keys are otherwise optional.
   ADMIN(Scope.ADMIN),
-  /// The same for API keys: one for everything in a namespace allows it there.
+  /// Managing API keys. Like [#ADMIN], but a namespace's admin key suffices in that namespace.
   KEYS(Scope.ADMIN),
-  /// The token of the cluster, or a key for everything.
+  /// Requires the cluster token or an unrestricted admin key.
   CLUSTER(Scope.ADMIN),
-  /// The same; where nodes know each other by certificates, one of these as well.
+  /// Like [#CLUSTER], and also requires a client certificate if nodes use mutual TLS.
   NODE(Scope.ADMIN);
 
   private final @Nullable Scope scope;
@@ -31,12 +31,12 @@ public enum Permission {
     this.scope = scope;
   }
 
-  /// The scope that a key must have; null: none.
+  /// Returns the scope that a key must have, or null if it needs none.
   public @Nullable Scope scope() {
     return scope;
   }
 
-  /// Whether a key that covers some jobs only won't do.
+  /// Returns whether the permission is denied to keys that are restricted to some jobs.
   public boolean concernsAll() {
     return this == METRICS || this == OVERVIEW || this == ADMIN || this == CLUSTER || this == NODE;
   }

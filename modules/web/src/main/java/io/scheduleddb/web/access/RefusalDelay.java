@@ -8,31 +8,30 @@ import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.function.LongSupplier;
 
-/// Slows down those who try one key after another. The first few that are wrong may be a mistake;
-/// after that each costs the address that it came from a second. Requests with a valid key are
-/// never delayed.
+/// Slows down attempts to guess API keys. The first few invalid keys from an address may be
+/// mistakes; each further one is delayed by a second. Requests with a valid key are never delayed.
 final class RefusalDelay {
-  /// So many within [#WINDOW] are answered at once.
+  /// The number of failures per [#WINDOW] that aren't delayed.
   static final int FREE = 10;
 
   static final Duration WINDOW = Duration.ofMinutes(1);
   private static final Duration DELAY = Duration.ofSeconds(1);
 
-  /// Of the others the oldest is forgotten.
-  private static final int ADDRESSES = 10_000;
+  /// Beyond this many addresses, the least recently seen is evicted.
+  private static final int MAX_ADDRESSES = 10_000;
 
-  /// More don't wait, but are told to come back.
-  private static final int WAITING = 100;
+  /// Beyond this many delayed requests, further ones get 503 immediately.
+  private static final int MAX_DELAYED_REQUESTS = 100;
 
   private final LongSupplier nanoTime;
-  private final Semaphore waiting = new Semaphore(WAITING);
+  private final Semaphore waiting = new Semaphore(MAX_DELAYED_REQUESTS);
   private final Map<String, Count> counts =
       new LinkedHashMap<>() {
         private static final long serialVersionUID = 1L;
 
         @Override
         protected boolean removeEldestEntry(Map.Entry<String, Count> eldest) {
-          return size() > ADDRESSES;
+          return size() > MAX_ADDRESSES;
         }
       };
 
@@ -42,14 +41,14 @@ final class RefusalDelay {
     this.nanoTime = nanoTime;
   }
 
-  /// A request from `address` is being refused. Returns when that may be said.
+  /// Records a failure from `address` and blocks until the error response may be sent.
   void refused(String address) {
     if (!isTooMany(address)) {
       return;
     }
     if (!waiting.tryAcquire()) {
       throw new ProblemException(
-          Problem.Kind.UNAVAILABLE, "too many requests with a wrong API key are under way");
+          Problem.Kind.UNAVAILABLE, "too many concurrent requests with an invalid API key");
     }
     try {
       Thread.sleep(DELAY);
@@ -60,7 +59,7 @@ final class RefusalDelay {
     }
   }
 
-  /// Counts one more, and says whether it is to wait.
+  /// Records a failure and returns whether its response must be delayed.
   boolean isTooMany(String address) {
     long now = nanoTime.getAsLong();
     synchronized (counts) {

@@ -14,36 +14,36 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Sees to it that the audit log tells of requests: of those that change something, who sent them,
-/// and of those that are refused, how many there were. Without API keys there is nothing to tell.
+/// Records requests in the audit log: the caller of each change, and counts of denied requests.
+/// Does nothing if API keys are disabled.
 public final class RequestAudit {
-  /// Whoever tries things out mustn't fill the log: so many lines a minute from each node, and the
-  /// others are counted together.
-  private static final int MOST = 50;
+  /// Keeps denied requests from flooding the log. Each node writes this many distinct records per
+  /// minute, and combines the rest into one.
+  private static final int MAX_RECORDS_PER_FLUSH = 50;
 
-  private static final Duration GAP = Duration.ofMinutes(1);
+  private static final Duration FLUSH_INTERVAL = Duration.ofMinutes(1);
   private static final String OTHERS = "others";
 
-  private final boolean kept;
+  private final boolean enabled;
   private final NodeLifecycle node;
   private final Map<AuditEntry, Integer> refused = new LinkedHashMap<>();
-  private boolean telling;
+  private boolean flushing;
 
-  RequestAudit(boolean kept, NodeLifecycle node) {
-    this.kept = kept;
+  RequestAudit(boolean enabled, NodeLifecycle node) {
+    this.enabled = enabled;
     this.node = node;
   }
 
-  /// Has `answer` made; what it changes is said to be changed by their holder.
+  /// Runs `answer`, attributing its changes to the caller with `rights`.
   ///
-  /// @param action method and path, as endpoints have them
+  /// @param action the endpoint's method and path template
   public <T> T of(
       AccessRights rights, ServerRequest request, String action, Supplier<? extends T> answer) {
-    if (!kept) {
+    if (!enabled) {
       return answer.get();
     }
     try {
-      return ScopedValue.where(AuditedRequest.CURRENT, asked(rights, request, action))
+      return ScopedValue.where(AuditedRequest.CURRENT, audited(rights, request, action))
           .call(answer::get);
     } catch (ProblemException refusal) {
       if (refusal.problem().kind() == Problem.Kind.FORBIDDEN) {
@@ -53,58 +53,58 @@ public final class RequestAudit {
     }
   }
 
-  private static AuditedRequest asked(AccessRights by, ServerRequest request, String action) {
+  private static AuditedRequest audited(AccessRights by, ServerRequest request, String action) {
     return new AuditedRequest(by.name(), by.key(), ClientAddress.of(request), action);
   }
 
-  /// Somebody was refused whose key doesn't allow what they asked for.
+  /// Records a request that was denied for lack of a permission.
   void forbidden(AccessRights rights, ServerRequest request, String action) {
-    refused(asked(rights, request, action), AuditEntry.Result.FORBIDDEN);
+    refused(audited(rights, request, action), AuditEntry.Result.FORBIDDEN);
   }
 
-  /// Somebody was refused who has no key that is valid.
+  /// Records a request that was denied for lack of a valid key.
   ///
-  /// @param key the id of the one that was sent, if it has one
+  /// @param key the ID of the key that was sent, if any
   void unauthorized(@Nullable String key, ServerRequest request, String action) {
-    AuditedRequest asked =
+    AuditedRequest audited =
         new AuditedRequest(AccessRights.ANYONE.name(), key, ClientAddress.of(request), action);
-    refused(asked, AuditEntry.Result.UNAUTHORIZED);
+    refused(audited, AuditEntry.Result.UNAUTHORIZED);
   }
 
   private void refused(AuditedRequest request, AuditEntry.Result result) {
-    if (!kept) {
+    if (!enabled) {
       return;
     }
     synchronized (refused) {
       AuditEntry kind = new AuditEntry(request, null, result, 1);
-      if (refused.size() >= MOST && !refused.containsKey(kind)) {
+      if (refused.size() >= MAX_RECORDS_PER_FLUSH && !refused.containsKey(kind)) {
         kind = new AuditEntry(new AuditedRequest(OTHERS, null, OTHERS, OTHERS), null, result, 1);
       }
       refused.merge(kind, 1, Integer::sum);
-      if (telling) {
+      if (flushing) {
         return;
       }
-      telling = true;
+      flushing = true;
     }
-    Thread.ofVirtual().name("audit-refusals").start(this::tell);
+    Thread.ofVirtual().name("audit-refusals").start(this::flushUntilIdle);
   }
 
-  /// The first one is told at once, and what comes within a minute after that together.
-  private void tell() {
+  /// Writes the first denial immediately, and later ones in batches once a minute.
+  private void flushUntilIdle() {
     try {
-      while (note()) {
-        Thread.sleep(GAP);
+      while (flush()) {
+        Thread.sleep(FLUSH_INTERVAL);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  /// Whether there was anything to tell.
-  private boolean note() {
+  /// Writes the pending denials and returns whether there were any.
+  private boolean flush() {
     List<AuditEntry> entries;
     synchronized (refused) {
-      telling = !refused.isEmpty();
+      flushing = !refused.isEmpty();
       entries =
           refused.entrySet().stream().map(each -> counted(each.getKey(), each.getValue())).toList();
       refused.clear();

@@ -12,33 +12,34 @@ import java.util.Base64;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// What a browser keeps of a person who is signed in: their API key, or the token of their identity
-/// provider, where scripts can't read it. So every node knows them, and nobody does any more once
-/// the key is deleted or the token has expired.
+/// The dashboard's session cookie. It holds the user's API key or identity provider token and is
+/// hidden from scripts. Because the server keeps no session state, every node accepts the cookie,
+/// and the session ends when the key is deleted or the token expires.
 ///
-/// Browsers send cookies along with whatever other sites have them ask for. Such a request changes
-/// nothing here: only our own pages can add a header to it.
+/// To prevent cross-site request forgery, the cookie authenticates a write only if the request has
+/// an `X-Requested-With` header, which other sites can't add.
 public final class SessionCookie {
   private static final String NAME = "scheduled-db-session";
-  private static final HeaderName OWN_PAGE = HeaderNames.create("X-Requested-With");
-  private static final Set<String> READING = Set.of("GET", "HEAD");
+  private static final HeaderName REQUESTED_WITH = HeaderNames.create("X-Requested-With");
+  private static final Set<String> SAFE_METHODS = Set.of("GET", "HEAD");
 
-  /// What browsers keep of one cookie, with its name and attributes.
-  private static final int LONGEST = 4_096;
+  /// The browsers' size limit for a cookie, including its name and attributes.
+  private static final int MAX_LENGTH = 4_096;
 
   private SessionCookie() {}
 
-  /// @param root where clients reach the API: only requests below it have the cookie
+  /// Returns the `Set-Cookie` value that starts a session.
+  ///
+  /// @param root the API's external URL, which sets the cookie's path
   public static String opening(String key, URI root) {
     byte[] bytes = key.getBytes(StandardCharsets.UTF_8);
     boolean plain = IdentityProvider.isToken(key);
     String cookie =
         cookie(plain ? key : Base64.getUrlEncoder().withoutPadding().encodeToString(bytes), root);
-    if (cookie.length() > LONGEST) {
+    if (cookie.length() > MAX_LENGTH) {
       throw new ProblemException(
           Problem.Kind.FORBIDDEN,
-          ("the token of the identity provider has %d characters, too many for a cookie: have the"
-                  + " provider leave out what isn't needed, such as other groups")
+          ("the identity provider's token has %d characters, too many for a cookie: configure the" + " provider to omit unneeded claims, such as unrelated groups")
               .formatted(key.length()));
     }
     return cookie;
@@ -53,11 +54,11 @@ public final class SessionCookie {
     return NAME + "=" + value + "; Path=" + root.getPath() + "; HttpOnly; SameSite=Strict" + secure;
   }
 
-  /// The key of whoever sent a request from the dashboard; null when there is none.
+  /// Returns the key or token in the request's cookie, or null if there is no usable one.
   static @Nullable String key(ServerRequest request) {
     boolean trusted =
-        READING.contains(request.prologue().method().text())
-            || request.headers().contains(OWN_PAGE);
+        SAFE_METHODS.contains(request.prologue().method().text())
+            || request.headers().contains(REQUESTED_WITH);
     String value =
         trusted && request.headers().contains(HeaderNames.COOKIE)
             ? request.headers().cookies().first(NAME).orElse("")

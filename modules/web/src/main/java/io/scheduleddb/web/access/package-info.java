@@ -1,2 +1,2 @@
-/// Who asks, and what they may see and do.
+/// Authentication, authorization and auditing of requests.
 package io.scheduleddb.web.access;

@@ -11,13 +11,13 @@ import java.time.LocalDateTime;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// [CalendarService] for a key that covers some jobs only. Every job of the namespace may use its
-/// calendars, so the key can read them and not change them.
+/// A [CalendarService] for a key that is restricted to some jobs. Calendars are shared by all jobs
+/// of a namespace, so the key can read them but not change them.
 record BoundCalendarService(CalendarService all) implements CalendarService {
   @Override
   public Reply.CalendarStored put(
       String name, Exclusions exclusions, @Nullable String description) {
-    throw BoundJobs.forbidden("jobs that it doesn't cover may use the calendar");
+    throw BoundJobs.forbidden("it covers only some jobs, but calendars are shared by all jobs");
   }
 
   @Override
@@ -34,7 +34,7 @@ record BoundCalendarService(CalendarService all) implements CalendarService {
 
   @Override
   public void delete(String name) {
-    throw BoundJobs.forbidden("jobs that it doesn't cover may use the calendar");
+    throw BoundJobs.forbidden("it covers only some jobs, but calendars are shared by all jobs");
   }
 
   @Override

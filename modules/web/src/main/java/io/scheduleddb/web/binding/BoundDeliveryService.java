@@ -9,7 +9,7 @@ import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.service.DeliveryService;
 import org.jspecify.annotations.Nullable;
 
-/// [DeliveryService] for a key that covers only some jobs, or must not see their headers.
+/// A [DeliveryService] for a key that is restricted to some jobs or must not see their headers.
 record BoundDeliveryService(BoundJobs jobs, DeliveryService all) implements DeliveryService {
   @Override
   public Job retryNow(JobId id, @Nullable IdempotencyKey key, Precondition expected) {

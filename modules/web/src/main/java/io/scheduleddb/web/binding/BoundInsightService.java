@@ -9,7 +9,7 @@ import io.scheduleddb.api.service.JobSimulation;
 import io.scheduleddb.api.service.ZoneImpact;
 import java.time.Instant;
 
-/// [InsightService] for a key that covers some jobs only.
+/// An [InsightService] for a key that is restricted to some jobs.
 record BoundInsightService(BoundJobs jobs, InsightService all) implements InsightService {
   @Override
   public Explanation explain(JobId id, Instant at, Consistency consistency) {
@@ -17,7 +17,7 @@ record BoundInsightService(BoundJobs jobs, InsightService all) implements Insigh
     return all.explain(id, at, consistency);
   }
 
-  /// Plays a job alone, which needn't be one that the key could create.
+  /// A simulation stores nothing, so the key doesn't have to cover the job.
   @Override
   public JobSimulation simulate(JobDraft draft, JobSimulation.Script script) {
     return all.simulate(draft, script);
@@ -25,11 +25,11 @@ record BoundInsightService(BoundJobs jobs, InsightService all) implements Insigh
 
   @Override
   public ZoneImpact zoneImpact(long after, int limit, Consistency consistency) {
-    throw BoundJobs.forbidden("it concerns all jobs");
+    throw BoundJobs.forbidden("it covers only some jobs, but this request applies to all jobs");
   }
 
   @Override
   public ZoneImpact applyZones(long after, int limit) {
-    throw BoundJobs.forbidden("it concerns all jobs");
+    throw BoundJobs.forbidden("it covers only some jobs, but this request applies to all jobs");
   }
 }

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// [JobService] for a key that covers some jobs only, or doesn't see all of them.
+/// A [JobService] for a key that is restricted to some jobs or must not see their headers.
 record BoundJobService(BoundJobs jobs) implements JobService {
   @Override
   public Reply.Stored create(JobDraft draft) {
@@ -97,7 +97,7 @@ record BoundJobService(BoundJobs jobs) implements JobService {
     return jobs.shown(jobs.all().jobs(within, after, limit, consistency));
   }
 
-  /// Nobody counts those that a key covers.
+  /// Counts aren't maintained per key, so a restricted key can't read them.
   @Override
   public Map<JobStatus, Long> counts() {
     jobs.requireAll();

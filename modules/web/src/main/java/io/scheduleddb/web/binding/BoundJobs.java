@@ -25,15 +25,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// The jobs that a key covers. Of the others it learns nothing: they are answered as if there were
-/// none.
+/// Restricts access to the jobs that a key covers. Other jobs appear not to exist.
 ///
-/// @param all every job
-/// @param masks whether passwords in their headers are hidden
+/// @param all the unrestricted service
+/// @param masks whether confidential header values are masked
 record BoundJobs(JobService all, KeyBinding binding, boolean masks) {
-  /// A job that the key covers.
+  /// Returns a job that the key covers.
   ///
-  /// @throws ProblemException when there is none
+  /// @throws ProblemException if the job doesn't exist or isn't covered
   Job job(JobId id, Consistency consistency) {
     Job job = all.job(id, consistency);
     if (!binding.covers(job.spec())) {
@@ -50,7 +49,7 @@ record BoundJobs(JobService all, KeyBinding binding, boolean masks) {
     return masks ? new ResultPage<>(new Masked(page.items()), page.read(), page.next()) : page;
   }
 
-  /// One after the other, as they are read.
+  /// Masks jobs lazily, as they are read.
   private record Masked(Iterator<Job> all) implements Iterator<Job> {
     @Override
     public boolean hasNext() {
@@ -63,35 +62,34 @@ record BoundJobs(JobService all, KeyBinding binding, boolean masks) {
     }
   }
 
-  /// Refuses what concerns jobs that the key doesn't cover.
+  /// Throws unless the key covers all jobs.
   void requireAll() {
     if (binding.isBound()) {
-      throw forbidden("it concerns all jobs");
+      throw forbidden("it covers only some jobs, but this request applies to all jobs");
     }
   }
 
-  /// Refuses to touch a job that the key doesn't cover.
+  /// Throws unless the key covers the job.
   void require(JobId id) {
     var _ = job(id, Consistency.LEADER);
   }
 
-  /// Refuses to change a job that the key doesn't cover. Returns `expected`, pinned to the job that
-  /// was checked.
+  /// Throws unless the key covers the job. Returns `expected`, pinned to the job that was checked.
   Precondition require(JobId id, Precondition expected) {
     return expected.pinnedTo(job(id, Consistency.LEADER));
   }
 
-  /// Refuses a new job that the key wouldn't cover.
+  /// Throws unless the key may create the job.
   void require(JobDraft draft) {
     if (!binding.covers(draft.get(JobSchema.QUEUE), draft.get(JobSchema.LABELS, Map.of()))) {
       throw forbidden("a job must have " + binding);
     }
     if (binding.isBound() && hasSecrets(draft)) {
-      throw forbidden("it covers some jobs only, and secrets are for all");
+      throw forbidden("it covers only some jobs, but secrets are shared by all jobs");
     }
   }
 
-  /// Whoever may send a secret to a receiver of their own can read it.
+  /// A caller who can use a secret can also read it, by sending it to their own receiver.
   private static boolean hasSecrets(JobDraft draft) {
     return draft.get(JobSchema.SIGNING_SECRET) != null
         || SecretText.hasSecret(draft.get(JobSchema.WEBHOOK_URL, ""))
@@ -101,15 +99,15 @@ record BoundJobs(JobService all, KeyBinding binding, boolean masks) {
         || hasSecret(draft.get(JobSchema.ON_SUCCESS));
   }
 
-  /// Refuses to have a queue use secrets: its jobs would take them along. What is set already was
-  /// set by somebody who may, and can stay.
+  /// Throws if the change makes a queue use secrets, which its jobs would inherit. Existing
+  /// references to secrets were set by an authorized caller and may stay.
   static void requireNoSecrets(Queue wanted, Queue known) {
     JobNotices notices = wanted.notices();
     boolean signs =
         wanted.signingSecret() != null && !wanted.signingSecret().equals(known.signingSecret());
-    boolean tells = hasSecret(notices.onFailure()) || hasSecret(notices.onSuccess());
-    if (signs || (tells && !notices.equals(known.notices()))) {
-      throw forbidden("it covers some jobs only, and secrets are for all");
+    boolean notifiesWithSecret = hasSecret(notices.onFailure()) || hasSecret(notices.onSuccess());
+    if (signs || (notifiesWithSecret && !notices.equals(known.notices()))) {
+      throw forbidden("it covers only some jobs, but secrets are shared by all jobs");
     }
   }
 
@@ -117,14 +115,14 @@ record BoundJobs(JobService all, KeyBinding binding, boolean masks) {
     return rule != null && rule.url() != null && SecretText.hasSecret(rule.url());
   }
 
-  /// Refuses to put a draft in the place of a job that the key doesn't cover. Returns `expected`,
-  /// narrowed so that the replacement can't reach a job that is created after this check.
+  /// Throws if the draft would replace a job that the key doesn't cover. Returns `expected`,
+  /// narrowed so that the replacement can't affect a job that is created after this check.
   Precondition requireReplaceable(JobDraft draft, Precondition expected) {
     require(draft);
     JobId id = draft.id();
     Job before = id == null ? null : found(id);
     if (before != null && !binding.covers(before.spec())) {
-      throw forbidden("job \"" + id + "\" isn't covered by it");
+      throw forbidden("it doesn't cover job \"" + id + "\"");
     }
     if (before != null) {
       return expected.pinnedTo(before);
@@ -148,22 +146,22 @@ record BoundJobs(JobService all, KeyBinding binding, boolean masks) {
     return new ProblemException(Problem.Kind.FORBIDDEN, "the API key doesn't allow this: " + why);
   }
 
-  /// What is left of a filter; null when no job can meet it.
+  /// Narrows a filter to the jobs that the key covers. Returns null if no job can match.
   @Nullable JobFilter within(JobFilter filter) {
     Map<String, String> labels = labels(filter.labels());
     Set<String> queues = queues(filter.queues());
     return labels == null || queues == null ? null : filter.in(labels, queues);
   }
 
-  /// The same for what is over.
+  /// Narrows a history filter to the jobs that the key covers. Returns null if no job can match.
   LedgerEntry.@Nullable Filter within(LedgerEntry.Filter filter) {
     Map<String, String> labels = labels(filter.labels());
     Set<String> queues = queues(filter.queues());
     return labels == null || queues == null ? null : filter.in(labels, queues);
   }
 
-  private @Nullable Map<String, String> labels(Map<String, String> asked) {
-    Map<String, String> both = new TreeMap<>(asked);
+  private @Nullable Map<String, String> labels(Map<String, String> requested) {
+    Map<String, String> both = new TreeMap<>(requested);
     for (Map.Entry<String, String> own : binding.labels().entrySet()) {
       String other = both.put(own.getKey(), own.getValue());
       if (other != null && !other.equals(own.getValue())) {
@@ -173,11 +171,11 @@ record BoundJobs(JobService all, KeyBinding binding, boolean masks) {
     return both;
   }
 
-  private @Nullable Set<String> queues(Set<String> asked) {
-    if (binding.queues().isEmpty() || asked.isEmpty()) {
-      return binding.queues().isEmpty() ? asked : binding.queues();
+  private @Nullable Set<String> queues(Set<String> requested) {
+    if (binding.queues().isEmpty() || requested.isEmpty()) {
+      return binding.queues().isEmpty() ? requested : binding.queues();
     }
-    Set<String> both = new HashSet<>(asked);
+    Set<String> both = new HashSet<>(requested);
     both.retainAll(binding.queues());
     return both.isEmpty() ? null : both;
   }

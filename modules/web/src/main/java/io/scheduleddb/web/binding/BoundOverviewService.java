@@ -11,7 +11,7 @@ import java.time.LocalDate;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// [OverviewService] for a key that covers some jobs only, or doesn't see all of them.
+/// An [OverviewService] for a key that is restricted to some jobs or must not see their headers.
 record BoundOverviewService(BoundJobs jobs, OverviewService all) implements OverviewService {
   @Override
   public ResultPage<Job, DuePlace> upcoming(

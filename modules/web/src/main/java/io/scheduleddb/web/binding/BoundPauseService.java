@@ -8,7 +8,7 @@ import io.scheduleddb.api.service.PauseService;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// [PauseService] for a key that covers some jobs only.
+/// A [PauseService] for a key that is restricted to some jobs.
 record BoundPauseService(BoundJobs jobs, PauseService all) implements PauseService {
   @Override
   public Job pause(

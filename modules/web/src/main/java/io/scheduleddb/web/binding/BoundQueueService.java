@@ -11,15 +11,15 @@ import java.util.List;
 import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
-/// [QueueService] for a key that covers some queues whole, and no others.
+/// A [QueueService] for a key that is restricted to some queues.
 ///
-/// @param names those queues
+/// @param names the queues in which the key covers every job
 record BoundQueueService(QueueService all, SortedSet<String> names) implements QueueService {
   private void require(String name) {
     if (!names.contains(name)) {
       throw new ProblemException(
           Problem.Kind.FORBIDDEN,
-          "the API key doesn't allow this: it doesn't cover all of queue \"" + name + "\"");
+          "the API key doesn't allow this: it doesn't cover all jobs of queue \"" + name + "\"");
     }
   }
 
@@ -56,14 +56,14 @@ record BoundQueueService(QueueService all, SortedSet<String> names) implements Q
 
   @Override
   public Page<Shown> queues(String after, int limit, Consistency consistency) {
-    List<String> behind = names.stream().filter(name -> name.compareTo(after) > 0).toList();
+    List<String> remaining = names.stream().filter(name -> name.compareTo(after) > 0).toList();
     List<Shown> shown =
-        behind.stream().limit(limit).map(name -> all.queue(name, consistency)).toList();
-    return new Page<>(shown, behind.size() > limit);
+        remaining.stream().limit(limit).map(name -> all.queue(name, consistency)).toList();
+    return new Page<>(shown, remaining.size() > limit);
   }
 
   @Override
   public Page<Shown> watched() {
-    throw BoundJobs.forbidden("it concerns all queues");
+    throw BoundJobs.forbidden("it covers only some jobs, but this request applies to all queues");
   }
 }

@@ -12,7 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// [RedeliveryService] for a key that covers some jobs only.
+/// A [RedeliveryService] for a key that is restricted to some jobs.
 record BoundRedeliveryService(BoundJobs jobs, RedeliveryService all) implements RedeliveryService {
   @Override
   public Reply.Placed redeliver(

@@ -9,11 +9,11 @@ import io.scheduleddb.api.service.SecretService;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/// [SecretService] for a key that covers some jobs only. Every job of the namespace may use its
-/// secrets, so all is refused.
+/// A [SecretService] for a key that is restricted to some jobs. Secrets are shared by all jobs of a
+/// namespace, so every operation is forbidden.
 record BoundSecretService() implements SecretService {
   private static ProblemException refusal() {
-    return BoundJobs.forbidden("secrets are for all jobs");
+    return BoundJobs.forbidden("it covers only some jobs, but secrets are shared by all jobs");
   }
 
   @Override

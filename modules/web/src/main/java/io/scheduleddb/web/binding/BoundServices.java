@@ -5,15 +5,16 @@ import io.scheduleddb.api.service.Services;
 import io.scheduleddb.web.access.AccessRights;
 import java.util.SortedSet;
 
-/// What a key that covers some jobs only can ask for. Whatever concerns others is refused, or
-/// answered as if there were none.
+/// Wraps the services for a restricted key. Requests for other jobs are forbidden, or handled as if
+/// those jobs didn't exist.
 public final class BoundServices {
-  /// A key with labels covers no queue: others have jobs there, too.
+  /// A key that is restricted by labels covers no whole queue, since other jobs may share the
+  /// queue.
   private static final SortedSet<String> NO_QUEUE = KeyBinding.NONE.queues();
 
   private BoundServices() {}
 
-  /// `services` as whoever asks may see them.
+  /// Returns `services`, restricted to the caller's rights.
   public static Services of(Services services, AccessRights rights) {
     KeyBinding binding = rights.binding();
     BoundJobs jobs = new BoundJobs(services.jobs(), binding, !rights.seesHeaders());

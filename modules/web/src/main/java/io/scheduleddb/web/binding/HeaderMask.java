@@ -4,8 +4,8 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Target;
 
-/// Hides passwords that stand in the headers of jobs from those who may only read. What is kept as
-/// a secret isn't there, and so needn't be hidden.
+/// Masks credentials in job headers for read-only callers. Stored secrets need no masking, because
+/// headers contain only references to them.
 final class HeaderMask {
   private HeaderMask() {}
 

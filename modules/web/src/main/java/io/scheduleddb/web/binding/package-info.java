@@ -1,2 +1,2 @@
-/// The services as a key sees them that covers some jobs only.
+/// Service wrappers for API keys that are restricted to some jobs.
 package io.scheduleddb.web.binding;

@@ -11,38 +11,38 @@ import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.HexFormat;
 
-/// The jobs of a batch as they came, each still to be read: either the elements of a JSON array, or
-/// the lines of newline-delimited JSON that aren't blank. That there are no more than [#MAX_JOBS]
-/// is known before the first is read.
+/// The unparsed jobs of a batch: the elements of a JSON array, or the non-blank lines of
+/// newline-delimited JSON. The limit of [#MAX_JOBS] is checked before any job is parsed.
 public final class BatchBody {
   static final int MAX_JOBS = 10_000;
 
   private final ByteBuffer bytes;
-  private final int most;
+  private final int maxJobBytes;
   private int[] bounds = new int[64];
   private int count;
 
-  private BatchBody(ByteBuffer bytes, int most) {
+  private BatchBody(ByteBuffer bytes, int maxJobBytes) {
     this.bytes = bytes;
-    this.most = most;
+    this.maxJobBytes = maxJobBytes;
   }
 
-  /// @param lines whether it is said to be newline-delimited
-  /// @param most bytes of one job
-  static BatchBody of(ByteBuffer bytes, boolean lines, int most) {
-    BatchBody body = new BatchBody(bytes, most);
+  /// @param lines whether the content type is newline-delimited JSON
+  /// @param maxJobBytes the maximum size of one job
+  static BatchBody of(ByteBuffer bytes, boolean lines, int maxJobBytes) {
+    BatchBody body = new BatchBody(bytes, maxJobBytes);
     if (lines && !body.isArray()) {
       body.findLines();
     } else {
       JsonElements.find(bytes, body::add);
     }
     if (body.count == 0) {
-      throw new ProblemException(Problem.field("", "the batch holds no job"));
+      throw new ProblemException(Problem.field("", "the batch contains no jobs"));
     }
     return body;
   }
 
-  /// Whether it begins as one, which no job does: tools that convert files leave the type behind.
+  /// Detects an array that was sent with the wrong content type, as happens after a file is
+  /// converted. No job starts with `[`.
   private boolean isArray() {
     int first = 0;
     while (first < bytes.limit() && " \t\r\n".indexOf(bytes.get(first)) >= 0) {
@@ -68,7 +68,7 @@ public final class BatchBody {
   private void add(int from, int to) {
     if (count == MAX_JOBS) {
       throw new ProblemException(
-          Problem.Kind.TOO_LARGE, "the batch holds more than the limit of " + MAX_JOBS + " jobs");
+          Problem.Kind.TOO_LARGE, "the batch exceeds the limit of " + MAX_JOBS + " jobs");
     }
     if (bounds.length == 2 * count) {
       bounds = Arrays.copyOf(bounds, 4 * count);
@@ -86,21 +86,21 @@ public final class BatchBody {
     return bounds[2 * index + 1] - bounds[2 * index];
   }
 
-  /// The JSON text of a job; refused when it is too long, or no text.
+  /// Returns a job's JSON text. Throws if it is too large or isn't valid UTF-8.
   public String text(int index) {
-    if (length(index) > most) {
+    if (length(index) > maxJobBytes) {
       throw new ProblemException(
-          Problem.Kind.TOO_LARGE, "the job is larger than the limit of " + most + " bytes");
+          Problem.Kind.TOO_LARGE, "the job is larger than the limit of " + maxJobBytes + " bytes");
     }
     byte[] job = new byte[length(index)];
     bytes.get(bounds[2 * index], job);
     return JsonInput.decoded(job);
   }
 
-  /// A digest by which the same batch is known again: like that of a single job it doesn't depend
-  /// on white space or the order of names. Jobs that can't be read count byte by byte.
+  /// Returns a digest that identifies a repeated batch. Like a single job's fingerprint, it ignores
+  /// whitespace and field order. Jobs that can't be parsed are hashed as raw bytes.
   ///
-  /// @param atomic whether all are wanted or none: another request than the same jobs one by one
+  /// @param atomic whether the batch is atomic, which makes it a different request
   public String fingerprint(boolean atomic) {
     MessageDigest digest = Fingerprint.sha256();
     digest.update((byte) (atomic ? 'a' : 'e'));

@@ -4,38 +4,37 @@ import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import java.util.concurrent.Semaphore;
 
-/// How large a request body may be, and what all of them may take of the disk while they come and
-/// while they are worked at.
+/// Limits the size of each request body, and the disk space that all bodies in flight may use.
 ///
-/// @param most bytes of an ordinary body, and of one job in a batch
-/// @param batch bytes of a batch
-/// @param ordinary bytes left for ordinary bodies
-/// @param batches the same for batches: as much as two of the largest
-public record BodyLimits(int most, int batch, Semaphore ordinary, Semaphore batches) {
-  /// A batch may be as large as so many ordinary bodies.
-  private static final int LARGER = 32;
+/// @param maxBytes the maximum size of an ordinary body, and of one job in a batch
+/// @param batch the maximum size of a batch, in bytes
+/// @param ordinary the bytes available for ordinary bodies
+/// @param batches the bytes available for batches; enough for two of the maximum size
+public record BodyLimits(int maxBytes, int batch, Semaphore ordinary, Semaphore batches) {
+  /// The batch limit as a multiple of the ordinary limit.
+  private static final int BATCH_FACTOR = 32;
 
-  private static final int LARGEST = 256 << 20;
+  private static final int MAX_BATCH_BYTES = 256 << 20;
 
-  /// What is made of an ordinary body takes several times as much: no setting lets one have more
-  /// than this part of the heap.
-  private static final int PART_OF_HEAP = 16;
+  /// Processing a body takes several times its size, so the limit is capped at this fraction of the
+  /// heap regardless of the setting.
+  private static final int HEAP_DIVISOR = 16;
 
-  /// @param most as it is set
-  public static BodyLimits of(int most) {
-    int batch = (int) Math.min((long) LARGER * most, LARGEST);
-    long fitting = Runtime.getRuntime().maxMemory() / PART_OF_HEAP;
+  /// @param maxBytes the configured body limit
+  public static BodyLimits of(int maxBytes) {
+    int batch = (int) Math.min((long) BATCH_FACTOR * maxBytes, MAX_BATCH_BYTES);
+    long fitting = Runtime.getRuntime().maxMemory() / HEAP_DIVISOR;
     return new BodyLimits(
-        (int) Math.min(most, fitting), batch, new Semaphore(4 * batch), new Semaphore(2 * batch));
+        (int) Math.min(maxBytes, fitting), batch, new Semaphore(4 * batch), new Semaphore(2 * batch));
   }
 
-  /// What another body takes of some room.
+  /// Returns an empty reservation of `room` for one body.
   static Share share(Semaphore room) {
     return new Share(room);
   }
 
-  /// Grows with the body, so that a client that announces much and sends little keeps nobody out;
-  /// all of it is given back at the end.
+  /// A reservation that grows as the body arrives, so that a client can't block others by declaring
+  /// a large body and sending little. Closing releases it.
   static final class Share implements AutoCloseable {
     private final Semaphore room;
     private int taken;
@@ -44,11 +43,11 @@ public record BodyLimits(int most, int batch, Semaphore ordinary, Semaphore batc
       this.room = room;
     }
 
-    /// Refused when so many more bytes aren't left.
+    /// Reserves more bytes, or throws if they aren't available.
     void take(int bytes) {
       if (!room.tryAcquire(bytes)) {
         throw new ProblemException(
-            Problem.Kind.UNAVAILABLE, "too many large requests are under way");
+            Problem.Kind.UNAVAILABLE, "too many large requests are in flight");
       }
       taken += bytes;
     }

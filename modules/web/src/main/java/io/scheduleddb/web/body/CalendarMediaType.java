@@ -8,13 +8,13 @@ import java.nio.charset.UnsupportedCharsetException;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// The type of a body that is an iCalendar file: `text/calendar`, with whatever parameters programs
-/// add, such as `method=PUBLISH`.
+/// The media type of an iCalendar file: `text/calendar` with any parameters, such as
+/// `method=PUBLISH`.
 ///
-/// @param charset null when none is said
+/// @param charset null if none is specified
 public record CalendarMediaType(@Nullable Charset charset) {
 
-  /// Reads a `Content-Type`; null when it is another.
+  /// Parses a `Content-Type`. Returns null for any other media type.
   public static @Nullable CalendarMediaType of(String contentType) {
     String[] parts = contentType.toLowerCase(Locale.ROOT).split(";", -1);
     if (!parts[0].strip().equals("text/calendar")) {
@@ -35,7 +35,7 @@ public record CalendarMediaType(@Nullable Charset charset) {
     } catch (IllegalCharsetNameException | UnsupportedCharsetException e) {
       throw new ProblemException(
           Problem.Kind.UNSUPPORTED_MEDIA_TYPE,
-          "charset \"" + name + "\" isn't known here; send the file in UTF-8");
+          "charset \"" + name + "\" is not supported; send the file in UTF-8");
     }
   }
 }

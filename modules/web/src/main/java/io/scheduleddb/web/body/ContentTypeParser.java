@@ -3,12 +3,12 @@ package io.scheduleddb.web.body;
 import java.util.Arrays;
 import java.util.Locale;
 
-/// Reads `Content-Type`.
+/// Parses `Content-Type`.
 final class ContentTypeParser {
   private ContentTypeParser() {}
 
-  /// Whether a body is of `type` and in UTF-8. Other parameters than the character set mean nothing
-  /// to the types that are taken here.
+  /// Returns whether the header specifies `type` in UTF-8. Parameters other than `charset` are
+  /// ignored, since they have no meaning for the supported types.
   static boolean isOf(String type, String header) {
     if (header.equals(type)) {
       return true;

@@ -9,45 +9,46 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// A part of the heap that requests share. Each takes from it what its body or its answer may need,
-/// before it needs it. When nothing is left it waits, and is refused after a while: whatever is
-/// asked for, and by how many, the node goes on. A tenant gets at most half of the pool. Any
-/// thread.
+/// A heap budget that requests share. Each request reserves the memory that its body or response
+/// may need before using it. If the pool is exhausted, the request waits and is eventually
+/// rejected, so no mix of requests can exhaust the heap. A tenant gets at most half of the pool.
+/// Thread-safe.
 public final class MemoryPool {
-  /// Longer than the requests before take; shorter than clients wait.
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  /// Long enough for earlier requests to finish, but shorter than typical client timeouts.
+  private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
 
-  /// What is counted, in bytes.
+  /// The unit of accounting, in bytes.
   private static final int UNIT = 1 << 10;
 
-  /// What is less isn't counted: as many small requests as may be under way have room besides.
-  private static final int FREE = 8 << 10;
+  /// Smaller reservations aren't counted. The heap has room for the maximum number of small
+  /// requests.
+  private static final int MIN_COUNTED_BYTES = 8 << 10;
 
   private final int units;
-  private final Duration patience;
+  private final Duration timeout;
   private final TenantShares shares;
 
-  /// In the order of coming: else a large request would never have its turn among small ones.
-  private final Semaphore left;
+  /// Fair, so that small requests can't starve a large one.
+  private final Semaphore available;
 
   public MemoryPool(long bytes) {
-    this(bytes, PATIENCE);
+    this(bytes, DEFAULT_TIMEOUT);
   }
 
-  /// @param patience how long a request waits for its part
-  public MemoryPool(long bytes, Duration patience) {
+  /// @param timeout how long a request waits for memory
+  public MemoryPool(long bytes, Duration timeout) {
     this.units = (int) Math.max(1, Math.min(bytes / UNIT, Integer.MAX_VALUE));
-    this.patience = patience;
+    this.timeout = timeout;
     this.shares = new TenantShares(Math.max(1, units / 2));
-    this.left = new Semaphore(units, true);
+    this.available = new Semaphore(units, true);
   }
 
-  /// The part of one request; nothing so far.
+  /// Returns an empty reservation for one request.
   public Part part() {
     return new Part();
   }
 
-  /// What one request has. One thread.
+  /// One request's reservation. Not thread-safe.
   public final class Part implements AutoCloseable {
     private int taken;
     private @Nullable String tenant;
@@ -60,42 +61,41 @@ public final class MemoryPool {
       this.tenant = tenant;
     }
 
-    /// Has so many bytes from now on, no matter how many it had. One that wants more than there is
-    /// in all gets all.
+    /// Resizes the reservation to `bytes`, or to the whole pool if that is smaller.
     ///
-    /// Who holds a part of a pool and wants more of the same may wait for somebody who does, too:
-    /// that ends by a refusal. So take the most first.
+    /// Two requests that grow their reservations can block each other until one times out, so
+    /// reserve the largest amount first.
     ///
-    /// @throws ProblemException when nothing is left for too long
+    /// @throws ProblemException if the memory doesn't become available in time
     public void have(long bytes) {
-      if (!has(units(bytes), patience)) {
+      if (!tryResize(units(bytes), timeout)) {
         throw new ProblemException(
-            Problem.Kind.UNAVAILABLE, "this node's memory is taken by other large requests");
+            Problem.Kind.UNAVAILABLE, "this node's request memory is in use by other large requests");
       }
     }
 
-    /// The same if nobody has to be waited for.
+    /// Resizes the reservation without waiting, and returns whether it succeeded.
     public boolean isGiven(long bytes) {
-      return has(units(bytes), Duration.ZERO);
+      return tryResize(units(bytes), Duration.ZERO);
     }
 
     private int units(long bytes) {
-      return bytes < FREE ? 0 : (int) Math.min((bytes + UNIT - 1) / UNIT, units);
+      return bytes < MIN_COUNTED_BYTES ? 0 : (int) Math.min((bytes + UNIT - 1) / UNIT, units);
     }
 
-    private boolean has(int wanted, Duration patience) {
+    private boolean tryResize(int wanted, Duration timeout) {
       // A request that is larger than a share takes the whole share, and so runs alone.
       int moreOfShare = Math.min(wanted, shares.share()) - Math.min(taken, shares.share());
-      if (tenant != null && moreOfShare > 0 && !shares.tryAcquire(tenant, moreOfShare, patience)) {
+      if (tenant != null && moreOfShare > 0 && !shares.tryAcquire(tenant, moreOfShare, timeout)) {
         return false;
       }
-      if (wanted > taken && !isTaken(wanted - taken, patience)) {
+      if (wanted > taken && !tryAcquire(wanted - taken, timeout)) {
         releaseShare(moreOfShare);
         return false;
       }
       releaseShare(-moreOfShare);
       if (wanted < taken) {
-        left.release(taken - wanted);
+        available.release(taken - wanted);
       }
       taken = wanted;
       return true;
@@ -107,14 +107,14 @@ public final class MemoryPool {
       }
     }
 
-    /// Gives back what it has beyond so many bytes.
+    /// Shrinks the reservation to at most `bytes`.
     public void keep(long bytes) {
       have(Math.min(bytes, (long) taken * UNIT));
     }
 
-    private boolean isTaken(int more, Duration patience) {
+    private boolean tryAcquire(int more, Duration timeout) {
       try {
-        return left.tryAcquire(more, patience.toNanos(), TimeUnit.NANOSECONDS);
+        return available.tryAcquire(more, timeout.toNanos(), TimeUnit.NANOSECONDS);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         return false;

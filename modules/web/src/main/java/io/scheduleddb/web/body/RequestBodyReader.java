@@ -15,61 +15,60 @@ import java.util.function.IntConsumer;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 
-/// Reads the body of a request. One that is compressed with gzip is inflated meanwhile, and the
-/// limit is that of what comes out.
+/// Reads a request body, decompressing it if it is gzipped. The size limit applies to the
+/// decompressed bytes.
 final class RequestBodyReader {
   private final ServerRequest request;
-  private final int most;
+  private final int maxBytes;
 
-  /// @param most bytes that it may have
-  RequestBodyReader(ServerRequest request, int most) {
+  RequestBodyReader(ServerRequest request, int maxBytes) {
     this.request = request;
-    this.most = most;
+    this.maxBytes = maxBytes;
   }
 
-  /// The whole body; refused when it is too large, or can't be decoded.
+  /// Reads the whole body. Throws if it is too large or can't be decoded.
   ///
-  /// @param folder where it lies if it isn't small
-  /// @param taking told how much room the next piece takes before it is kept; may refuse it
-  SpooledBody spool(Path folder, IntConsumer taking) {
-    return spool(folder, taking, in -> in);
+  /// @param folder the directory in which a large body is spooled
+  /// @param reserve called with the size of each chunk before it is stored; may throw to reject it
+  SpooledBody spool(Path folder, IntConsumer reserve) {
+    return spool(folder, reserve, in -> in);
   }
 
-  /// The same of text, which is in UTF-8 then ([ByteOrderMark]).
-  SpooledBody spoolText(Path folder, IntConsumer taking) {
-    return spool(folder, taking, ByteOrderMark::toUtf8);
+  /// Like [#spool], but converts the text to UTF-8 ([ByteOrderMark]).
+  SpooledBody spoolText(Path folder, IntConsumer reserve) {
+    return spool(folder, reserve, ByteOrderMark::toUtf8);
   }
 
   private interface Decoding {
     InputStream of(InputStream in) throws IOException;
   }
 
-  private SpooledBody spool(Path folder, IntConsumer taking, Decoding decoding) {
+  private SpooledBody spool(Path folder, IntConsumer reserve, Decoding decoding) {
     boolean compressed = isCompressed();
     long length = compressed ? -1 : request.headers().contentLength().orElse(-1);
-    if (length > most) {
+    if (length > maxBytes) {
       throw tooLarge();
     }
     try (InputStream in = request.content().inputStream()) {
       InputStream plain = compressed ? new GZIPInputStream(in, 4096) : in;
-      return SpooledBody.read(decoding.of(new Taken(plain, taking)), length, folder);
+      return SpooledBody.read(decoding.of(new LimitedStream(plain, reserve)), length, folder);
     } catch (ZipException | EOFException e) {
       throw new ProblemException(
-          Problem.Kind.INVALID_REQUEST, "the body is not gzip, which its Content-Encoding says");
+          Problem.Kind.INVALID_REQUEST, "Content-Encoding is gzip, but the body is not valid gzip");
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  /// The body as far as it may go.
-  private final class Taken extends InputStream {
+  /// Enforces the size limit while the body is read.
+  private final class LimitedStream extends InputStream {
     private final InputStream in;
-    private final IntConsumer taking;
+    private final IntConsumer reserve;
     private int size;
 
-    Taken(InputStream in, IntConsumer taking) {
+    LimitedStream(InputStream in, IntConsumer reserve) {
       this.in = in;
-      this.taking = taking;
+      this.reserve = reserve;
     }
 
     @Override
@@ -83,10 +82,10 @@ final class RequestBodyReader {
       int count = in.read(bytes, from, length);
       if (count > 0) {
         size += count;
-        if (size > most) {
+        if (size > maxBytes) {
           throw tooLarge();
         }
-        taking.accept(count);
+        reserve.accept(count);
       }
       return count;
     }
@@ -110,6 +109,6 @@ final class RequestBodyReader {
 
   private ProblemException tooLarge() {
     return new ProblemException(
-        Problem.Kind.TOO_LARGE, "the body is larger than the limit of " + most + " bytes");
+        Problem.Kind.TOO_LARGE, "the body is larger than the limit of " + maxBytes + " bytes");
   }
 }

@@ -11,41 +11,41 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/// The body of a request, read as what the endpoint wants it to be. What is of another type, is too
-/// large or finds no room is refused.
+/// Reads a request body in the format that an endpoint expects. Rejects a body that has another
+/// type, is too large, or doesn't fit in the available memory or disk space.
 ///
-/// @param contentType the header's value, empty when there is none; refused when there are several
-/// @param limits of what bodies may take
-/// @param folder where a body lies that isn't small
-/// @param memory what the request has of the heap
+/// @param contentType supplies the header's value, or an empty string; throws if the header is
+///   repeated
+/// @param folder the directory in which large bodies are spooled
+/// @param memory the request's heap reservation
 public record RequestContent(
     ServerRequest request,
     Supplier<String> contentType,
     BodyLimits limits,
     Path folder,
     MemoryPool.Part memory) {
-  /// The largest message between nodes; an entry of the log has 4 MB.
-  private static final int OCTETS = 8 << 20;
+  /// The maximum size of a message between nodes. A log entry has at most 4 MB.
+  private static final int MAX_NODE_MESSAGE_BYTES = 8 << 20;
 
-  /// The names that newline-delimited JSON goes by; none is registered.
-  private static final List<String> LINES =
+  /// Common media types for newline-delimited JSON, which has no registered type.
+  private static final List<String> NDJSON_TYPES =
       List.of("application/x-ndjson", "application/ndjson", "application/jsonl");
 
-  /// What is under way of a batch, however large that is.
-  private static final long BATCH = 12 << 20;
+  /// The most memory that a batch of any size uses at a time.
+  private static final long BATCH_MEMORY_BYTES = 12 << 20;
 
-  /// A body, its text, the job that is made of it, the command, and its bytes in the log.
-  private static final int TIMES_BODY = 6;
+  /// Accounts for the body, its text, the parsed job, the command and the encoded log entry.
+  private static final int MEMORY_PER_BODY_BYTE = 6;
 
   private static final String MERGE_PATCH = "application/merge-patch+json";
 
-  /// Whether the request has a body.
+  /// Returns whether the request has a body.
   public boolean isPresent() {
     long length = request.headers().contentLength().orElse(-1);
     return length > 0 || request.headers().contains(HeaderNames.TRANSFER_ENCODING);
   }
 
-  /// The body as text; empty when there is none.
+  /// Returns the JSON body as text, or an empty string if there is none.
   public String text() {
     if (!isPresent()) {
       return "";
@@ -54,7 +54,7 @@ public record RequestContent(
     return decoded();
   }
 
-  /// The body as text; refused when there is none.
+  /// Returns the JSON body as text. Throws if there is none.
   public String requiredText() {
     return required(text());
   }
@@ -66,39 +66,40 @@ public record RequestContent(
     return body;
   }
 
-  /// The body of a request that changes what is there (RFC 7396).
+  /// Returns the body as a JSON merge patch (RFC 7396).
   public String mergePatch() {
     if (!isPresent()) {
       return required("");
     }
-    // What most people type; a merge patch is the only one that there is.
+    // Most clients send plain JSON, which is unambiguous because no other patch format is
+    // supported.
     if (!isOf("application/json")) {
       requireType(MERGE_PATCH);
     }
     return required(decoded());
   }
 
-  /// The body as it came, of whatever type; refused when there is none.
+  /// Returns the raw body, whatever its type. Throws if there is none.
   public byte[] bytes() {
-    byte[] body = isPresent() ? read(limits.most()) : new byte[0];
+    byte[] body = isPresent() ? read(limits.maxBytes()) : new byte[0];
     if (body.length == 0) {
       required("");
     }
     return body;
   }
 
-  /// The body of a message between nodes.
+  /// Returns the body of a message between nodes.
   public byte[] octets() {
     requireType("application/octet-stream");
-    return isPresent() ? read(OCTETS) : new byte[0];
+    return isPresent() ? read(MAX_NODE_MESSAGE_BYTES) : new byte[0];
   }
 
-  /// Makes the reply to a batch from its body. What such bodies take of the disk is bounded: with
-  /// no room left, the request is refused.
+  /// Spools a batch and passes it to `action`. Rejects the request if the disk budget for batches
+  /// is exhausted.
   public <T> T batch(Function<BatchBody, T> action) {
-    boolean lines = LINES.stream().anyMatch(this::isOf);
+    boolean lines = NDJSON_TYPES.stream().anyMatch(this::isOf);
     if (!lines && !isOf("application/json")) {
-      throw otherType("application/json or application/x-ndjson");
+      throw unsupportedType("application/json or application/x-ndjson");
     }
     try (BodyLimits.Share share = BodyLimits.share(limits.batches());
         SpooledBody body =
@@ -106,40 +107,40 @@ public record RequestContent(
                 ? new RequestBodyReader(request, limits.batch()).spoolText(folder, share::take)
                 : SpooledBody.EMPTY) {
       int length = body.bytes().limit();
-      memory.have(Math.min((long) TIMES_BODY * length, BATCH));
-      return action.apply(BatchBody.of(body.bytes(), lines, limits.most()));
+      memory.have(Math.min((long) MEMORY_PER_BODY_BYTE * length, BATCH_MEMORY_BYTES));
+      return action.apply(BatchBody.of(body.bytes(), lines, limits.maxBytes()));
     }
   }
 
   private String decoded() {
-    return JsonInput.decoded(ByteOrderMark.toUtf8(read(limits.most())));
+    return JsonInput.decoded(ByteOrderMark.toUtf8(read(limits.maxBytes())));
   }
 
-  private byte[] read(int most) {
+  private byte[] read(int maxBytes) {
     try (BodyLimits.Share share = BodyLimits.share(limits.ordinary());
-        SpooledBody body = new RequestBodyReader(request, most).spool(folder, share::take)) {
-      memory.have((long) TIMES_BODY * body.bytes().limit());
+        SpooledBody body = new RequestBodyReader(request, maxBytes).spool(folder, share::take)) {
+      memory.have((long) MEMORY_PER_BODY_BYTE * body.bytes().limit());
       return body.toBytes();
     }
   }
 
-  /// Whether the body is of this type, in UTF-8.
+  /// Returns whether the body has the given type and is in UTF-8.
   public boolean isOf(String type) {
     return ContentTypeParser.isOf(type, type());
   }
 
-  /// The value of `Content-Type`; empty when there is none.
+  /// Returns the value of `Content-Type`, or an empty string if there is none.
   public String type() {
     return contentType.get();
   }
 
   private void requireType(String wanted) {
     if (!isOf(wanted)) {
-      throw otherType(wanted);
+      throw unsupportedType(wanted);
     }
   }
 
-  private ProblemException otherType(String wanted) {
+  private ProblemException unsupportedType(String wanted) {
     String type = type();
     String set = type.contains("charset") ? " in UTF-8" : "";
     return new ProblemException(

@@ -14,36 +14,36 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// A body as it has come. A small one is in memory; any other lies in a file, of which the system
-/// keeps in memory what it can spare: so it takes nothing of the heap while its sender takes his
-/// time, and may be larger than that. The file has no name: it goes with this, or with the process.
-/// One thread.
+/// A received request body. A small body is kept on the heap. A larger one is written to a
+/// memory-mapped file, so it uses no heap while a slow client sends it, and may exceed the heap
+/// size. The file is unlinked, so it disappears when the body is closed or the process exits. Not
+/// thread-safe.
 final class SpooledBody implements AutoCloseable {
-  /// What is larger goes to a file.
-  private static final int IN_MEMORY = 16 << 10;
+  /// Larger bodies are written to a file.
+  private static final int MAX_HEAP_BYTES = 16 << 10;
 
   static final SpooledBody EMPTY = new SpooledBody(ByteBuffer.allocate(0), null);
 
   private final ByteBuffer bytes;
   private final @Nullable Arena arena;
 
-  /// @param arena of a file; null when there is none
+  /// @param arena owns the file mapping; null for a body on the heap
   private SpooledBody(ByteBuffer bytes, @Nullable Arena arena) {
     this.bytes = bytes;
     this.arena = arena;
   }
 
-  /// @param length how many bytes will most likely come; negative: nobody knows
-  /// @param folder where its file is to lie
-  /// @throws ProblemException when the disk has no room for it
-  @SuppressWarnings("MustBeClosedChecker") // it ends with the body
+  /// @param length the expected size in bytes; negative if unknown
+  /// @param folder the directory for the temporary file
+  /// @throws ProblemException if the disk is full
+  @SuppressWarnings("MustBeClosedChecker") // closed with the body
   static SpooledBody read(InputStream in, long length, Path folder) throws IOException {
-    // Room for one more, to see the end.
-    byte[] piece = new byte[length < 0 ? IN_MEMORY : (int) Math.min(length + 1, IN_MEMORY)];
+    // One extra byte detects the end of the stream.
+    byte[] piece = new byte[length < 0 ? MAX_HEAP_BYTES : (int) Math.min(length + 1, MAX_HEAP_BYTES)];
     int begun = in.readNBytes(piece, 0, piece.length);
-    if (begun == piece.length && begun < IN_MEMORY) {
-      piece = Arrays.copyOf(piece, IN_MEMORY);
-      begun += in.readNBytes(piece, begun, IN_MEMORY - begun);
+    if (begun == piece.length && begun < MAX_HEAP_BYTES) {
+      piece = Arrays.copyOf(piece, MAX_HEAP_BYTES);
+      begun += in.readNBytes(piece, begun, MAX_HEAP_BYTES - begun);
     }
     if (begun < piece.length) {
       return new SpooledBody(ByteBuffer.wrap(piece, 0, begun), null);
@@ -62,7 +62,7 @@ final class SpooledBody implements AutoCloseable {
     }
   }
 
-  /// The system forgets the name of such a file as soon as it is open.
+  /// On Unix, `DELETE_ON_CLOSE` unlinks the file as soon as it is opened.
   private static FileChannel open(Path folder) throws IOException {
     return FileChannel.open(
         Files.createTempFile(folder, "body", null),
@@ -78,7 +78,7 @@ final class SpooledBody implements AutoCloseable {
       }
     } catch (IOException e) {
       throw new ProblemException(
-          Problem.Kind.CAPACITY, "the disk has no room for a body of this size: " + e.getMessage());
+          Problem.Kind.CAPACITY, "not enough disk space for a body of this size: " + e.getMessage());
     }
   }
 
@@ -86,7 +86,7 @@ final class SpooledBody implements AutoCloseable {
     return bytes;
   }
 
-  /// All of it, in memory.
+  /// Copies the body to the heap.
   byte[] toBytes() {
     byte[] all = new byte[bytes.limit()];
     bytes.get(0, all);

@@ -1,2 +1,2 @@
-/// Bodies of requests: their types, their limits, and the room that they take.
+/// Request bodies: media types, size limits, and memory and disk budgets.
 package io.scheduleddb.web.body;

@@ -10,19 +10,19 @@ import io.helidon.webserver.spi.ServerConnectionSelector;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 
-/// A connection of a client. Helidon's HTTP/1.1 serves it; what goes in and out passes through
-/// here, for what Helidon doesn't do:
+/// A client connection. Helidon's HTTP/1.1 implementation serves it, and this wrapper adds the
+/// behavior that Helidon lacks:
 ///
-/// - A client that stands still is cut off ([StallWatch]).
-/// - HTTP/1.0 is answered ([Http10Request], [Http10Response]). It is what nginx speaks to its
-///   upstreams unless told otherwise, and the checks of many load balancers.
+/// - A stalled client is disconnected ([StallWatch]).
+/// - HTTP/1.0 is supported ([Http10Request], [Http10Response]). nginx uses it for upstream requests
+///   by default, as do the health checks of many load balancers.
 /// - Blank lines before a request are skipped (RFC 9112, 2.2).
 /// - The connection is closed after a response with `Connection: close`; Helidon 4.5 would wait for
 ///   the next request.
 public final class ClientConnection implements ServerConnection, InterruptableTask<Void> {
   private static final System.Logger LOG = System.getLogger(ClientConnection.class.getName());
 
-  /// The one that the current thread serves.
+  /// The connection that the current thread is serving.
   private static final ThreadLocal<ClientConnection> CURRENT = new ThreadLocal<>();
 
   private final ConnectionContext socket;
@@ -48,14 +48,15 @@ public final class ClientConnection implements ServerConnection, InterruptableTa
     http1 = selector.connection(new ConnectionContextWrapper(socket, reader, sink));
   }
 
-  /// Whether the next byte that Helidon asks for is the first of a request: it may be interrupted
-  /// only while it waits for a first line, and nothing of that has come.
+  /// Returns whether the next byte that Helidon reads starts a request. Helidon is interruptible
+  /// only while it waits for a request line, and an empty buffer means that none of the line has
+  /// arrived.
   private boolean isAtStart() {
     return canInterrupt() && reader.available() == 0;
   }
 
-  /// The request of the current thread is answered, and its body read: skips blank lines that some
-  /// clients send after a body, and that came with it.
+  /// Skips the buffered blank lines that some clients send after a body. Call it after the current
+  /// thread has read the request body and sent the response.
   public static void answered() {
     ClientConnection connection = CURRENT.get();
     if (connection != null) {
@@ -98,14 +99,14 @@ public final class ClientConnection implements ServerConnection, InterruptableTa
     }
   }
 
-  /// Closes the socket when the client stands still; whoever waits for it gets an exception.
+  /// Closes the socket if the client has stalled, which makes the blocked read or write throw.
   void endIfStalled(long now) {
     if (source.isStalled(now) || sink.isStalled(now)) {
-      socket.log(LOG, System.Logger.Level.DEBUG, "cut off a client that stands still");
+      socket.log(LOG, System.Logger.Level.DEBUG, "disconnected a stalled client");
       try {
         socket.serverSocket().close();
       } catch (UncheckedIOException e) {
-        // The client was faster.
+        // The client has already closed it.
       }
     }
   }

@@ -11,58 +11,58 @@ import io.helidon.webserver.Router;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 
-/// A connection of Helidon's with another reader and writer.
+/// Replaces the reader and writer of a Helidon connection.
 record ConnectionContextWrapper(
-    ConnectionContext plain, DataReader dataReader, DataWriter dataWriter)
+    ConnectionContext delegate, DataReader dataReader, DataWriter dataWriter)
     implements ConnectionContext {
 
   @Override
   public ListenerContext listenerContext() {
-    return plain.listenerContext();
+    return delegate.listenerContext();
   }
 
   @Override
   public ExecutorService executor() {
-    return plain.executor();
+    return delegate.executor();
   }
 
   @Override
   public Router router() {
-    return plain.router();
+    return delegate.router();
   }
 
   @Override
   public Optional<ProxyProtocolData> proxyProtocolData() {
-    return plain.proxyProtocolData();
+    return delegate.proxyProtocolData();
   }
 
   @Override
   public HelidonSocket serverSocket() {
-    return plain.serverSocket();
+    return delegate.serverSocket();
   }
 
   @Override
   public PeerInfo remotePeer() {
-    return plain.remotePeer();
+    return delegate.remotePeer();
   }
 
   @Override
   public PeerInfo localPeer() {
-    return plain.localPeer();
+    return delegate.localPeer();
   }
 
   @Override
   public boolean isSecure() {
-    return plain.isSecure();
+    return delegate.isSecure();
   }
 
   @Override
   public String socketId() {
-    return plain.socketId();
+    return delegate.socketId();
   }
 
   @Override
   public String childSocketId() {
-    return plain.childSocketId();
+    return delegate.childSocketId();
   }
 }

@@ -8,7 +8,7 @@ import io.helidon.webserver.spi.ServerConnection;
 import io.helidon.webserver.spi.ServerConnectionSelector;
 import java.util.Set;
 
-/// Has every connection served by Helidon's HTTP/1.1, behind a [ClientConnection].
+/// Serves every connection with Helidon's HTTP/1.1 implementation, wrapped in a [ClientConnection].
 public final class ConnectionSelector implements ServerConnectionSelector {
   private final ServerConnectionSelector http1;
   private final Http1Config config;

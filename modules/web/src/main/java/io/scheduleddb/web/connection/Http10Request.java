@@ -4,18 +4,18 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// The head of a request of HTTP/1.0 as HTTP/1.1 would say the same (RFC 9110, 2.5; RFC 9112, 9.3):
-/// the connection ends after the reply unless the client asked to keep it, nothing is expected, and
-/// there is a host.
+/// Translates an HTTP/1.0 request head into the equivalent HTTP/1.1 (RFC 9110, 2.5; RFC 9112, 9.3).
+/// The result has a `Host` header and no `Expect` header, and closes the connection unless the
+/// client requested keep-alive.
 final class Http10Request {
   private static final String LINE = "\r\n";
 
-  /// The server never asks for the host: links to itself come from what proxies say.
+  /// A placeholder for requests without a host, because HTTP/1.1 requires one.
   private static final String NO_HOST = "Host: localhost";
 
   private Http10Request() {}
 
-  /// Where the head ends, behind its blank line; -1 when it isn't complete.
+  /// Returns the index after the blank line that ends the head, or -1 if the head is incomplete.
   static int end(byte[] bytes) {
     for (int i = 3; i < bytes.length; i++) {
       if (bytes[i] == '\n'
@@ -28,14 +28,14 @@ final class Http10Request {
     return -1;
   }
 
-  /// The head in the first `end` bytes; null when it can't be translated, because it names a
-  /// transfer encoding. Such a request has no length that can be relied on (RFC 9112, 6.1).
+  /// Translates the head in the first `end` bytes. Returns null if it has a transfer encoding,
+  /// because the length of such a request is unreliable (RFC 9112, 6.1).
   static byte @Nullable [] asHttp11(byte[] bytes, int end) {
     String[] lines = new String(bytes, 0, end, StandardCharsets.ISO_8859_1).strip().split(LINE, -1);
     StringBuilder head = new StringBuilder(end + 64);
     head.append(lines[0], 0, lines[0].length() - 1).append('1').append(LINE);
     boolean host = false;
-    boolean keeps = false;
+    boolean keepAlive = false;
     for (int i = 1; i < lines.length; i++) {
       int colon = lines[i].indexOf(':');
       String name = colon < 0 ? "" : lines[i].substring(0, colon).toLowerCase(Locale.ROOT);
@@ -44,7 +44,7 @@ final class Http10Request {
         case "transfer-encoding" -> {
           return null;
         }
-        case "connection" -> keeps |= value.contains("keep-alive") && !value.contains("close");
+        case "connection" -> keepAlive |= value.contains("keep-alive") && !value.contains("close");
         case "expect", "te" -> {}
         default -> {
           host |= name.equals("host") && !value.isEmpty();
@@ -57,7 +57,7 @@ final class Http10Request {
     if (!host) {
       head.append(NO_HOST).append(LINE);
     }
-    head.append("Connection: ").append(keeps ? "keep-alive" : "close").append(LINE).append(LINE);
+    head.append("Connection: ").append(keepAlive ? "keep-alive" : "close").append(LINE).append(LINE);
     return head.toString().getBytes(StandardCharsets.ISO_8859_1);
   }
 }

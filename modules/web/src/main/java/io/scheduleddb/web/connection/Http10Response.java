@@ -5,8 +5,8 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 
-/// A reply to a client of HTTP/1.0, which knows no chunks: one whose length wasn't known when it
-/// began ends with the connection instead.
+/// Removes chunked encoding, which HTTP/1.0 lacks, from a response. A response of unknown length
+/// ends when the connection closes instead.
 final class Http10Response {
   private static final Pattern CHUNKED =
       Pattern.compile("(?im)^transfer-encoding:\\s*chunked\\r\\n");
@@ -14,25 +14,25 @@ final class Http10Response {
 
   private enum Part {
     HEAD,
-    /// The body of a reply that has no chunks.
+    /// The body of a response that isn't chunked.
     BODY,
     SIZE,
     CHUNK,
-    /// The line end behind a chunk.
+    /// The line break after a chunk.
     CHUNK_END,
-    /// What follows the last chunk.
+    /// Everything after the last chunk.
     END
   }
 
   private Part part = Part.HEAD;
   private long left;
 
-  /// Whether the client knows the end of the reply only by that of the connection.
+  /// Returns whether the connection must be closed to mark the end of the response.
   boolean endsConnection() {
     return part != Part.HEAD && part != Part.BODY;
   }
 
-  /// What of `buffer` goes out. A head is always written as a whole.
+  /// Returns the bytes of `buffer` to send. Helidon always writes a head in one buffer.
   byte[] withoutChunks(BufferData buffer) {
     byte[] bytes = new byte[buffer.available()];
     buffer.read(bytes);
@@ -58,7 +58,7 @@ final class Http10Response {
     return out.toByteArray();
   }
 
-  /// Takes the byte at `i`, or as many as belong to a chunk; where to go on.
+  /// Consumes the byte at `i`, or the available bytes of a chunk, and returns the next index.
   private int next(byte[] bytes, int i, ByteArrayOutputStream out) {
     return switch (part) {
       case SIZE -> {

@@ -2,16 +2,16 @@ package io.scheduleddb.web.connection;
 
 import java.nio.charset.StandardCharsets;
 
-/// What the first bytes of a request say of it.
+/// Inspects the first bytes of a request.
 final class RequestLine {
   private static final byte[] LEGACY = " HTTP/1.0".getBytes(StandardCharsets.US_ASCII);
 
-  /// What a method may consist of besides letters and digits (RFC 9110, 5.6.2).
+  /// The characters that a method may contain in addition to letters and digits (RFC 9110, 5.6.2).
   private static final String MARKS = "!#$%&'*+-.^_`|~";
 
   private RequestLine() {}
 
-  /// Where it ends, before its line end; -1 when that hasn't come.
+  /// Returns the index of the line break that ends the request line, or -1 if it hasn't arrived.
   static int end(byte[] bytes) {
     for (int i = 0; i < bytes.length; i++) {
       if (bytes[i] == '\n') {
@@ -21,7 +21,7 @@ final class RequestLine {
     return -1;
   }
 
-  /// Whether the line that ends at `end` is one of HTTP/1.0.
+  /// Returns whether the request line that ends at `end` specifies HTTP/1.0.
   static boolean isLegacy(byte[] bytes, int end) {
     int from = end - LEGACY.length;
     for (int i = 0; i < LEGACY.length; i++) {
@@ -32,8 +32,8 @@ final class RequestLine {
     return true;
   }
 
-  /// Whether a method, or the beginning of one, comes first. It doesn't when a client speaks
-  /// another protocol, such as TLS.
+  /// Returns whether the bytes start with a method or a prefix of one. They don't if the client
+  /// uses another protocol, such as TLS.
   static boolean hasMethod(byte[] bytes) {
     for (int i = 0; i < bytes.length && bytes[i] != ' '; i++) {
       int c = bytes[i];

@@ -7,30 +7,30 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The bytes that a client sends, as Helidon is to see them: without blank lines before a request,
-/// and with requests of HTTP/1.0 as such of HTTP/1.1.
+/// Supplies a client's bytes to Helidon. Drops blank lines before a request and translates HTTP/1.0
+/// requests to HTTP/1.1.
 final class RequestSource implements Supplier<byte @Nullable []> {
-  /// Stands for what can't be a request, so that Helidon refuses it at once, and as a bad request:
-  /// it would wait for the end of a line, and take a bad method for a fault of its own.
+  /// Replaces input that can't be a request, so that Helidon responds with 400 immediately.
+  /// Otherwise it would wait for a line break and report an invalid method as an internal error.
   private static final byte[] NO_REQUEST = {'?', '\r', '\n'};
 
   private final DataReader socket;
   private final TransferPace pace;
-  private final ResponseSink replies;
+  private final ResponseSink responses;
   private final Http1Config limits;
   private final BooleanSupplier atStart;
 
-  /// @param limits how long a head may be; Helidon refuses one that is longer
-  /// @param atStart whether the next byte is the first of a request
+  /// @param limits the maximum size of a request head, which Helidon enforces
+  /// @param atStart whether the next byte starts a request
   RequestSource(
       DataReader socket,
       TransferPace pace,
-      ResponseSink replies,
+      ResponseSink responses,
       Http1Config limits,
       BooleanSupplier atStart) {
     this.socket = socket;
     this.pace = pace;
-    this.replies = replies;
+    this.responses = responses;
     this.limits = limits;
     this.atStart = atStart;
   }
@@ -39,17 +39,17 @@ final class RequestSource implements Supplier<byte @Nullable []> {
     return pace.isStalled(now);
   }
 
-  /// The next bytes; null when there are no more.
+  /// Returns the next bytes, or null at the end of the input.
   @Override
   public byte @Nullable [] get() {
     if (!atStart.getAsBoolean()) {
       return more();
     }
-    if (replies.isEnded()) {
+    if (responses.isEnded()) {
       return null;
     }
     pace.restart();
-    replies.restart(false);
+    responses.restart(false);
     byte[] bytes = withoutBlankLines();
     int line = RequestLine.end(bytes);
     while (line < 0 && RequestLine.hasMethod(bytes) && bytes.length < limits.maxPrologueLength()) {
@@ -62,7 +62,7 @@ final class RequestSource implements Supplier<byte @Nullable []> {
     return line >= 0 && RequestLine.isLegacy(bytes, line) ? translated(bytes, line) : bytes;
   }
 
-  /// The first bytes of a request, however long they take: the idle timeout is for that.
+  /// Reads the first bytes of a request. Only the idle timeout limits the wait.
   private byte[] withoutBlankLines() {
     while (true) {
       byte[] bytes = next();
@@ -76,9 +76,9 @@ final class RequestSource implements Supplier<byte @Nullable []> {
     }
   }
 
-  /// @param line where the first line ends
+  /// @param line the index at which the request line ends
   private byte[] translated(byte[] begun, int line) {
-    replies.restart(true);
+    responses.restart(true);
     byte[] bytes = begun;
     int end = Http10Request.end(bytes);
     while (end < 0 && bytes.length - line <= limits.maxHeadersSize()) {
@@ -86,7 +86,8 @@ final class RequestSource implements Supplier<byte @Nullable []> {
       end = Http10Request.end(bytes);
     }
     if (end < 0) {
-      // Too long, which is to be said, and not that the version is wrong.
+      // The head is too large. Change the version so that Helidon reports the size, not the
+      // version.
       bytes[line - 1] = '1';
       return bytes;
     }

@@ -4,29 +4,29 @@ import io.helidon.common.buffers.BufferData;
 import io.helidon.common.buffers.DataWriter;
 import org.jspecify.annotations.Nullable;
 
-/// Sends replies piece by piece, so that it shows whether the client takes them, and those to
-/// HTTP/1.0 without chunks.
+/// Sends responses in small pieces, so that a client that stops reading is detected. Removes
+/// chunked encoding for HTTP/1.0 clients.
 final class ResponseSink implements DataWriter {
   private final DataWriter socket;
   private final TransferPace pace;
-  private @Nullable Http10Response plain;
+  private @Nullable Http10Response http10;
 
   ResponseSink(DataWriter socket, TransferPace pace) {
     this.socket = socket;
     this.pace = pace;
   }
 
-  /// A request begins.
+  /// Resets the state for a new request.
   ///
-  /// @param legacy whether its client speaks HTTP/1.0
+  /// @param legacy whether the client uses HTTP/1.0
   void restart(boolean legacy) {
     pace.restart();
-    plain = legacy ? new Http10Response() : null;
+    http10 = legacy ? new Http10Response() : null;
   }
 
-  /// Whether nothing can follow the last reply on this connection.
+  /// Returns whether the last response requires the connection to close.
   boolean isEnded() {
-    return plain != null && plain.endsConnection();
+    return http10 != null && http10.endsConnection();
   }
 
   boolean isStalled(long now) {
@@ -40,7 +40,7 @@ final class ResponseSink implements DataWriter {
 
   @Override
   public void write(BufferData buffer) {
-    BufferData left = plain == null ? buffer : BufferData.create(plain.withoutChunks(buffer));
+    BufferData left = http10 == null ? buffer : BufferData.create(http10.withoutChunks(buffer));
     while (left.available() > TransferPace.PIECE) {
       byte[] piece = new byte[TransferPace.PIECE];
       left.read(piece);

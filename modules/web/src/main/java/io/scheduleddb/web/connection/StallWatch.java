@@ -6,26 +6,24 @@ import java.util.Timer;
 import java.util.TimerTask;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Ends connections whose client sends too little of a request, or takes too little of an answer:
-/// less than [TransferPace#PIECE] bytes in the time that it has for them. Without this a few
-/// clients that stand still would hold what others wait for: connections, the memory of batches,
-/// the copies of the store that are made for backups and for nodes that join. Helidon 4.5 applies
-/// no timeout to reads and writes on its server side, and its idle timeout leaves a connection
-/// alone once the first line of a request has come.
+/// Closes connections whose client sends or receives fewer than [TransferPace#PIECE] bytes within
+/// the timeout. Otherwise, a few stalled clients could tie up connections, batch memory, and the
+/// store copies that are made for backups and joining nodes. Helidon 4.5 has no server-side read or
+/// write timeout, and its idle timeout no longer applies once a request line has arrived.
 public final class StallWatch implements AutoCloseable {
-  private final Duration patience;
+  private final Duration timeout;
   private final Set<ClientConnection> connections = ConcurrentHashMap.newKeySet();
   private final Timer timer = new Timer("stalled-clients", true);
 
-  /// @param patience how long a client has for each piece
-  public StallWatch(Duration patience) {
-    this.patience = patience;
-    long period = Math.clamp(patience.toMillis() / 4, 1, 1_000);
+  /// @param timeout how long a client has to transfer each piece
+  public StallWatch(Duration timeout) {
+    this.timeout = timeout;
+    long period = Math.clamp(timeout.toMillis() / 4, 1, 1_000);
     timer.schedule(
         new TimerTask() {
           @Override
           public void run() {
-            look();
+            closeStalled();
           }
         },
         period,
@@ -33,7 +31,7 @@ public final class StallWatch implements AutoCloseable {
   }
 
   TransferPace pace() {
-    return new TransferPace(patience);
+    return new TransferPace(timeout);
   }
 
   void add(ClientConnection connection) {
@@ -44,7 +42,7 @@ public final class StallWatch implements AutoCloseable {
     connections.remove(connection);
   }
 
-  private void look() {
+  private void closeStalled() {
     long now = System.nanoTime();
     for (ClientConnection connection : connections) {
       connection.endIfStalled(now);

@@ -2,42 +2,41 @@ package io.scheduleddb.web.connection;
 
 import java.time.Duration;
 
-/// How fast bytes go in one direction of a connection. Only the time counts in which this side
-/// waits for the other. The connection's thread moves the bytes; any thread asks whether they still
-/// move.
+/// Tracks progress in one direction of a connection. Only time spent waiting for the client counts.
+/// The connection's thread records transfers, and any thread may call [#isStalled].
 final class TransferPace {
-  /// So many bytes must go in the time that the watch grants. In 30 s that is some 550 bytes a
-  /// second: a slow line does more, and a client that only pretends to go on does less.
+  /// The number of bytes that must be transferred within the timeout. At 30 s that is about 550
+  /// bytes per second, which a slow link exceeds but a deliberately trickling client doesn't.
   static final int PIECE = 16 << 10;
 
   private static final long NOT_WAITING = Long.MIN_VALUE;
 
-  private final long patienceNanos;
+  private final long timeoutNanos;
   private long leftNanos;
   private int bytes;
 
-  /// When the wait under way has lasted too long.
+  /// The time at which the current wait counts as a stall.
   private volatile long deadline = NOT_WAITING;
 
-  TransferPace(Duration patience) {
-    patienceNanos = patience.toNanos();
-    leftNanos = patienceNanos;
+  TransferPace(Duration timeout) {
+    timeoutNanos = timeout.toNanos();
+    leftNanos = timeoutNanos;
   }
 
-  /// Another request, or its answer: the time begins anew.
+  /// Restarts the timeout, as for a new request or response.
   void restart() {
-    leftNanos = patienceNanos;
+    leftNanos = timeoutNanos;
     bytes = 0;
   }
 
-  /// From now on the other side is waited for.
+  /// Records that a wait for the client has started.
   ///
-  /// @param now of [System#nanoTime], as everywhere here
+  /// @param now a [System#nanoTime] value, like all times in this class
   void waits(long now) {
     deadline = now + leftNanos;
   }
 
-  /// So many bytes went.
+  /// Records that the wait has ended and `count` bytes were transferred.
   void moved(int count, long now) {
     leftNanos = deadline - now;
     deadline = NOT_WAITING;

@@ -1,2 +1,2 @@
-/// What passes between a client and Helidon's HTTP/1.1.
+/// The connection layer between clients and Helidon's HTTP/1.1 implementation.
 package io.scheduleddb.web.connection;

@@ -13,7 +13,7 @@ import io.scheduleddb.web.json.JsonBuffer;
 import java.time.Instant;
 import java.util.List;
 
-/// Delivers a part of a job's past.
+/// `POST /jobs/{id}/backfill`: runs a job for the scheduled times of a past period.
 public final class BackfillEndpoints {
   private BackfillEndpoints() {}
 
@@ -61,7 +61,7 @@ public final class BackfillEndpoints {
       errors.add("/from", "must be before " + (form.to == null ? "now" : "to"));
     }
     if (form.overlap != null && !List.of(Overlap.QUEUE, Overlap.ALLOW).contains(form.overlap)) {
-      errors.add("/overlap_policy", "must be queue, one after the other, or allow");
+      errors.add("/overlap_policy", "must be queue (sequential) or allow (concurrent)");
     }
     errors.refuse();
     return new RedeliveryService.Backfill(from, to, form.overlap, form.completed, form.reason);

@@ -22,19 +22,19 @@ import java.util.HexFormat;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
 
-/// Hands out backups. They hold the jobs with all their secrets, so only those who know the
-/// cluster's token get them.
+/// Serves backups. A backup contains all jobs and their credentials, so it requires the cluster
+/// permission.
 public final class BackupEndpoints {
   private static final Header SQLITE =
       HeaderValues.createCached(HeaderNames.CONTENT_TYPE, "application/vnd.sqlite3");
 
-  private static final DateTimeFormatter FOR_NAMES =
+  private static final DateTimeFormatter FILE_NAME_TIME =
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
 
   private BackupEndpoints() {}
 
-  /// `GET /backup`. A `HEAD` says only whether one could be asked for: a copy of everything isn't
-  /// made to tell its length.
+  /// `GET /backup`. A `HEAD` request only checks that a backup is possible; it doesn't copy the
+  /// store to determine the length.
   public static ApiResponse backup(ApiRequest exchange) {
     Consistency consistency = exchange.query().consistency();
     await(exchange.parts().replicator(), consistency);
@@ -74,14 +74,14 @@ public final class BackupEndpoints {
         self.time().truncatedTo(ChronoUnit.MILLIS));
   }
 
-  /// As RFC 9530 has it.
+  /// Formats a digest according to RFC 9530.
   private static String digest(String sha256) {
     return "sha-256=:" + Base64.getEncoder().encodeToString(HexFormat.of().parseHex(sha256)) + ":";
   }
 
-  /// Names of clusters need no quoting: letters, digits, dots, dashes.
+  /// Cluster names need no quoting, since they contain only letters, digits, dots and dashes.
   private static String name(BackupLabel label, LogPosition position) {
     return "%s-%d-%s.db"
-        .formatted(label.clusterName(), position.index(), FOR_NAMES.format(label.createdAt()));
+        .formatted(label.clusterName(), position.index(), FILE_NAME_TIME.format(label.createdAt()));
   }
 }

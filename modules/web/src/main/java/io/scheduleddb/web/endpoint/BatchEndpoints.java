@@ -25,13 +25,13 @@ import org.jspecify.annotations.Nullable;
 
 /// `POST /jobs/batch`.
 ///
-/// The body is read whole before the first job is stored, so that a batch which is too large, or
-/// isn't JSON, leaves no part of it behind. The jobs are then read one at a time.
+/// The whole body is received before the first job is stored, so an oversized or malformed batch
+/// stores nothing. The jobs are then parsed one at a time.
 ///
-/// One by one, jobs are proposed while earlier ones are on their way, so that they share entries of
-/// the log; how many, and how much they weigh together, is bounded.
+/// In a non-atomic batch, proposals are pipelined so that they share log entries. The number and
+/// total size of the proposals in flight are bounded.
 public final class BatchEndpoints {
-  /// Jobs on their way at once for one batch: about an entry of the log.
+  /// The maximum number of proposals in flight per batch, which fills about one log entry.
   private static final int WINDOW = 1_024;
 
   private static final int WINDOW_BYTES = 2 << 20;
@@ -71,7 +71,7 @@ public final class BatchEndpoints {
   }
 
   private JobDraft draft(int index) {
-    // No client's key holds a backslash.
+    // A client's idempotency key can't contain a backslash, so the derived key can't collide.
     JobDraft draft =
         JobForm.read(body.text(index), key == null ? null : key.value() + "\\" + index);
     return LocalNames.qualified(draft, namespace);
@@ -105,7 +105,7 @@ public final class BatchEndpoints {
       if (bytes > Command.MAX_BYTES) {
         throw new ProblemException(
             Problem.Kind.TOO_LARGE,
-            "what is to be stored as a whole can have " + Command.MAX_BYTES + " bytes in the log");
+            "the atomic batch exceeds the limit of " + Command.MAX_BYTES + " bytes once encoded; split it, or omit atomic");
       }
     }
     List<Reply.Stored> stored = scheduling.createAll(drafts, key);
@@ -129,7 +129,8 @@ public final class BatchEndpoints {
     while (!window.isEmpty()) {
       settleFirst();
     }
-    // Clients and load balancers that see the status alone send the batch to another node.
+    // Respond with 503, so that clients and load balancers that check only the status try another
+    // node.
     Problem unavailable = answer.unavailable();
     if (unavailable != null) {
       throw new ProblemException(unavailable);

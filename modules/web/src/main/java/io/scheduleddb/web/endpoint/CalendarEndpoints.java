@@ -29,11 +29,11 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Everything about calendars.
+/// The endpoints under `/calendars`.
 public final class CalendarEndpoints {
   private static final int DEFAULT_LIMIT = 20;
 
-  /// A calendar may have thousands of days.
+  /// Lower than for other lists, because a calendar can have thousands of dates.
   private static final int MAX_LIMIT = 100;
 
   private static final int LAST_YEAR = 9998;
@@ -44,7 +44,7 @@ public final class CalendarEndpoints {
     String name = exchange.name("calendar");
     CalendarService calendars = exchange.parts().services().calendars();
     Instant now = exchange.parts().clock().instant();
-    Storing storing =
+    CalendarSink sink =
         exchange.query().truth("dry_run")
             ? (exclusions, description) ->
                 new Reply.CalendarStored(
@@ -57,10 +57,10 @@ public final class CalendarEndpoints {
       CalendarFile file =
           CalendarFile.read(
               exchange.content().bytes(), type.charset(), zone, now, calendars::beginnings);
-      stored = store(file, storing);
+      stored = store(file, sink);
     } else {
       CalendarForm form = CalendarForm.read(json(exchange), exchange.rawId());
-      stored = storing.store(form.exclusions(zone), form.description);
+      stored = sink.store(form.exclusions(zone), form.description);
     }
     Status status = stored.created() ? Status.CREATED_201 : Status.OK_200;
     JsonBuffer out = new JsonBuffer();
@@ -77,15 +77,15 @@ public final class CalendarEndpoints {
     return exchange.content().requiredText();
   }
 
-  /// What is done with a calendar that was read.
+  /// Stores a parsed calendar, or previews it in a dry run.
   @FunctionalInterface
-  private interface Storing {
+  private interface CalendarSink {
     Reply.CalendarStored store(Exclusions exclusions, @Nullable String description);
   }
 
-  private static Reply.CalendarStored store(CalendarFile file, Storing storing) {
+  private static Reply.CalendarStored store(CalendarFile file, CalendarSink sink) {
     try {
-      return storing.store(file.exclusions(), file.name());
+      return sink.store(file.exclusions(), file.name());
     } catch (ProblemException refusal) {
       throw file.told(refusal);
     }
@@ -144,7 +144,7 @@ public final class CalendarEndpoints {
     out.close('}');
   }
 
-  /// A `PUT /calendars/{name}` body while it is being read.
+  /// The parsed fields of a `PUT /calendars/{name}` body.
   private static final class CalendarForm {
     private static final ObjectReader<CalendarForm> READER =
         new ObjectReader<>(table(), Set.of("namespace", "created_at", "updated_at")).takingBack();
@@ -163,19 +163,19 @@ public final class CalendarEndpoints {
       return table;
     }
 
-    /// Reads the body for the calendar `path`.
+    /// Parses the body for the calendar named `path`.
     static CalendarForm read(String json, String path) {
       CalendarForm form = new CalendarForm();
       FieldErrors errors = new FieldErrors();
       READER.readBody(json, form, errors);
       if (form.name != null && !form.name.equals(path)) {
-        errors.add("/name", "is not the name in the path");
+        errors.add("/name", "must match the name in the path");
       }
       errors.refuse();
       return form;
     }
 
-    /// @param zone where the body says none; null: UTC
+    /// @param zone the time zone to use if the body has none; null for UTC
     Exclusions exclusions(@Nullable String zone) {
       return fields.in(zone == null ? "UTC" : zone);
     }

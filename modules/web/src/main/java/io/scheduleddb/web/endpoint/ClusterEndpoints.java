@@ -28,15 +28,15 @@ import java.util.concurrent.CompletionException;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// What nodes ask of each other, and operators of the cluster.
+/// The endpoints for other nodes and for cluster operators.
 public final class ClusterEndpoints {
   private static final Pattern ADDRESS =
       Pattern.compile("(\\[[0-9a-fA-F:.%]+]|[^\\s:/@]+):\\d{1,5}");
-  private static final Duration LONGEST_SLOT = Duration.ofHours(1);
+  private static final Duration MAX_SLOT_GAP = Duration.ofHours(1);
 
-  private static final ObjectReader<Applicant> APPLICANT =
+  private static final ObjectReader<PeerForm> JOIN_READER =
       new ObjectReader<>(
-          Map.<String, FieldReader<Applicant>>of(
+          Map.<String, FieldReader<PeerForm>>of(
               "peer_id", Scalars.field(in -> Scalars.word(in, 128), (a, v) -> a.peer = v),
               "raft_address", Scalars.field(ClusterEndpoints::address, (a, v) -> a.raft = v),
               "http_address", Scalars.field(ClusterEndpoints::address, (a, v) -> a.http = v),
@@ -44,20 +44,20 @@ public final class ClusterEndpoints {
               "cluster_id", Scalars.field(ClusterEndpoints::uuid, (a, v) -> a.cluster = v),
               "slot_gap",
                   Scalars.field(
-                      in -> Scalars.duration(in, Duration.ofSeconds(1), LONGEST_SLOT),
+                      in -> Scalars.duration(in, Duration.ofSeconds(1), MAX_SLOT_GAP),
                       (a, v) -> a.slotGap = v)),
           Set.of());
 
-  private static final ObjectReader<Applicant> SUCCESSOR =
+  private static final ObjectReader<PeerForm> LEADER_READER =
       new ObjectReader<>(
-          Map.<String, FieldReader<Applicant>>of(
+          Map.<String, FieldReader<PeerForm>>of(
               "node_id", Scalars.field(in -> Scalars.word(in, 128), (a, v) -> a.peer = v)),
           Set.of());
 
   private ClusterEndpoints() {}
 
-  /// A body while it is being read.
-  private static final class Applicant {
+  /// The parsed fields of a request body.
+  private static final class PeerForm {
     @Nullable String peer;
     @Nullable String raft;
     @Nullable String http;
@@ -65,7 +65,7 @@ public final class ClusterEndpoints {
     @Nullable UUID cluster;
     @Nullable Duration slotGap;
 
-    /// Once nothing is missing.
+    /// Builds the request. All fields must be present.
     PeerLink.JoinRequest request() {
       return new PeerLink.JoinRequest(
           new Peer(
@@ -121,17 +121,17 @@ public final class ClusterEndpoints {
 
   /// `POST /join`.
   public static ApiResponse join(ApiRequest exchange) {
-    Applicant said = new Applicant();
+    PeerForm form = new PeerForm();
     FieldErrors errors = new FieldErrors();
-    APPLICANT.readBody(exchange.content().requiredText(), said, errors);
-    errors.require("peer_id", said.peer);
-    errors.require("raft_address", said.raft);
-    errors.require("http_address", said.http);
-    errors.require("cluster_name", said.name);
-    errors.require("cluster_id", said.cluster);
-    errors.require("slot_gap", said.slotGap);
+    JOIN_READER.readBody(exchange.content().requiredText(), form, errors);
+    errors.require("peer_id", form.peer);
+    errors.require("raft_address", form.raft);
+    errors.require("http_address", form.http);
+    errors.require("cluster_name", form.name);
+    errors.require("cluster_id", form.cluster);
+    errors.require("slot_gap", form.slotGap);
     errors.refuse();
-    exchange.cluster().join(said.request());
+    exchange.cluster().join(form.request());
     return ApiResponse.ok(new JsonBuffer().open('{').name("status").text("member").close('}'));
   }
 
@@ -144,15 +144,15 @@ public final class ClusterEndpoints {
 
   /// `POST /cluster/leader`.
   public static ApiResponse lead(ApiRequest exchange) {
-    Applicant said = new Applicant();
+    PeerForm form = new PeerForm();
     String body = exchange.content().text();
     if (!body.isEmpty()) {
       FieldErrors errors = new FieldErrors();
-      SUCCESSOR.readBody(body, said, errors);
+      LEADER_READER.readBody(body, form, errors);
       errors.refuse();
     }
-    exchange.cluster().lead(said.peer);
-    exchange.note(said.peer);
+    exchange.cluster().lead(form.peer);
+    exchange.note(form.peer);
     String leader = exchange.parts().replicator().view().leader();
     JsonBuffer out = new JsonBuffer().open('{');
     if (leader != null) {
@@ -185,7 +185,7 @@ public final class ClusterEndpoints {
         return topic;
       }
     }
-    throw new ProblemException(Problem.Kind.NOT_FOUND, "there is nothing at this path");
+    throw new ProblemException(Problem.Kind.NOT_FOUND, "no resource exists at this path");
   }
 
   /// `GET /cluster/snapshot`.

@@ -23,8 +23,7 @@ import java.util.regex.Pattern;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 
-/// The files of the dashboard, which lie in this module under `META-INF/ui`. They ask for what the
-/// API answers to everybody.
+/// Serves the dashboard's files from `META-INF/ui`. The dashboard itself uses only the public API.
 public final class DashboardEndpoints {
   private static final String FOLDER = "/META-INF/ui/";
   private static final String INDEX = "index.html";
@@ -37,15 +36,15 @@ public final class DashboardEndpoints {
           "js", "text/javascript; charset=utf-8",
           "svg", "image/svg+xml");
 
-  /// Nothing is loaded from elsewhere, and no text of users can become a script.
+  /// Blocks resources from other origins, and keeps user text from running as a script.
   private static final Header POLICY =
       HeaderValues.createCached(
           "Content-Security-Policy",
           "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src"
               + " 'self'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'");
 
-  /// The browser asks whether it has the newest.
-  private static final Header ASK =
+  /// Makes the browser revalidate its cached copy.
+  private static final Header NO_CACHE =
       HeaderValues.createCached(HeaderNames.CACHE_CONTROL, "no-cache");
 
   private static final Header ZIPPED =
@@ -58,18 +57,18 @@ public final class DashboardEndpoints {
 
   private record Asset(Header type, Header tag, byte[] plain, byte[] zipped) {}
 
-  /// `GET /`: where a person wants to go, and nothing for programs.
+  /// `GET /`: redirects browsers to the dashboard. Other clients get 404.
   public static ApiResponse home(ApiRequest exchange) {
     String accepts = exchange.request().headers().first(HeaderNames.ACCEPT).orElse("");
     if (!accepts.contains("text/html")) {
       throw new ProblemException(
           Problem.Kind.NOT_FOUND,
-          "this path has the dashboard for browsers; /openapi.yaml describes the API");
+          "this path serves the dashboard to browsers; see /openapi.yaml for the API");
     }
     return redirect(exchange);
   }
 
-  /// The query names a namespace, as in the links of notices.
+  /// Keeps the query, which selects the namespace in links from notifications.
   private static ApiResponse redirect(ApiRequest exchange) {
     String query = exchange.request().query().rawValue();
     return ApiResponse.json(Status.FOUND_302, new JsonBuffer())
@@ -77,7 +76,7 @@ public final class DashboardEndpoints {
             HeaderValues.create(HeaderNames.LOCATION, query.isEmpty() ? "/ui/" : "/ui/?" + query));
   }
 
-  /// `GET /ui/`. Without the slash at the end, the page wouldn't find its files.
+  /// `GET /ui/`. The page's relative links need the trailing slash, so `/ui` is redirected.
   public static ApiResponse index(ApiRequest exchange) {
     boolean folder = exchange.request().prologue().uriPath().rawPath().endsWith("/");
     return folder ? answer(INDEX, exchange.request()) : redirect(exchange);
@@ -91,18 +90,18 @@ public final class DashboardEndpoints {
   private static ApiResponse answer(String name, ServerRequest request) {
     Asset asset = NAME.matcher(name).matches() ? ASSETS.computeIfAbsent(name, n -> read(n)) : null;
     if (asset == null) {
-      throw new ProblemException(Problem.Kind.NOT_FOUND, "there is nothing at this path");
+      throw new ProblemException(Problem.Kind.NOT_FOUND, "no resource exists at this path");
     }
-    boolean known =
+    boolean cached =
         request.headers().first(HeaderNames.IF_NONE_MATCH).orElse("").contains(asset.tag.get());
     boolean zipped =
         request.headers().first(HeaderNames.ACCEPT_ENCODING).orElse("").contains("gzip");
     ApiResponse answer =
-        known
+        cached
             ? ApiResponse.notModified()
             : ApiResponse.octets(zipped ? asset.zipped : asset.plain).typed(asset.type);
-    answer = answer.with(asset.tag).with(ASK).with(VARY).with(POLICY);
-    return zipped && !known ? answer.with(ZIPPED) : answer;
+    answer = answer.with(asset.tag).with(NO_CACHE).with(VARY).with(POLICY);
+    return zipped && !cached ? answer.with(ZIPPED) : answer;
   }
 
   private static @Nullable Asset read(String name) {

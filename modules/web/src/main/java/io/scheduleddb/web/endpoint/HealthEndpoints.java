@@ -16,24 +16,24 @@ import io.scheduleddb.web.observe.NodeChecks;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// Health, and the three probes of an orchestrator. They answer from the first second on, and never
-/// wait for the cluster.
+/// `/health` and the liveness, startup and readiness probes. They respond as soon as the server is
+/// listening, and never wait for the cluster.
 ///
-/// @param nodeId the id of this node
-/// @param version the version of the program
+/// @param nodeId this node's ID
+/// @param version the program version
 public record HealthEndpoints(String nodeId, String version, NodeChecks checks) {
 
-  /// The process can work.
+  /// Reports whether the process is functioning.
   public ApiResponse live(ApiRequest exchange) {
     return probe(HealthCheckType.LIVENESS);
   }
 
-  /// The store is open; the node may still look for its cluster.
+  /// Reports whether the store is open. The node may still be looking for its cluster.
   public ApiResponse started(ApiRequest exchange) {
     return probe(HealthCheckType.STARTUP);
   }
 
-  /// Requests may be sent here: [NodeChecks#isReady].
+  /// Reports whether the node is ready for requests ([NodeChecks#isReady]).
   public ApiResponse ready(ApiRequest exchange) {
     return probe(HealthCheckType.STARTUP, HealthCheckType.READINESS);
   }
@@ -44,12 +44,12 @@ public record HealthEndpoints(String nodeId, String version, NodeChecks checks) 
     boolean good = !results.containsValue(false);
     JsonBuffer out = new JsonBuffer().open('{');
     out.name("status").text(good ? "ok" : "unhealthy").name("checks").open('{');
-    results.forEach((name, holds) -> out.name(name).truth(holds));
+    results.forEach((name, passes) -> out.name(name).truth(passes));
     return ApiResponse.json(status(good), out.close('}').close('}'));
   }
 
-  /// `ok` when every check holds; `degraded` when this node works but isn't ready; `unhealthy`,
-  /// with 503, when it can't do its work.
+  /// Reports `ok` if every check passes, `degraded` if the node is functioning but not ready, and
+  /// `unhealthy` with status 503 otherwise.
   public ApiResponse health(ApiRequest exchange) {
     NodeServices node = exchange.node();
     boolean ready = checks.isReady();

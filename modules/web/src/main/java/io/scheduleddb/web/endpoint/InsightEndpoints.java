@@ -21,7 +21,7 @@ import java.time.Instant;
 import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
-/// Everything that says what jobs do, and why.
+/// The endpoints that explain and simulate a job's behavior.
 public final class InsightEndpoints {
   private InsightEndpoints() {}
 
@@ -29,51 +29,51 @@ public final class InsightEndpoints {
     QueryParameters query = exchange.query();
     Instant at = query.instant("at");
     InsightService insight = exchange.parts().services().insight();
-    Explanation why = insight.explain(exchange.id(), at, exchange.caughtUp());
-    Instant exact = executionInSameSecond(why, exchange.parts().scheduling());
+    Explanation explanation = insight.explain(exchange.id(), at, exchange.caughtUp());
+    Instant exact = executionInSameSecond(explanation, exchange.parts().scheduling());
     if (exact != null) {
-      why = insight.explain(exchange.id(), exact, Consistency.LOCAL);
+      explanation = insight.explain(exchange.id(), exact, Consistency.LOCAL);
     }
     JsonBuffer out = new JsonBuffer().open('{');
-    LocalNames.write("job_id", why.job().id().value(), out);
-    LocalTimeWriter local = LocalTimeWriter.of(why.job().spec().schedule());
-    out.name("at").instant(why.at());
-    out.name("local_time").text(local.text(why.at()));
-    out.name("verdict").text(why.verdict().text());
-    out.name("summary").text(why.summary());
-    if (why.due() != null) {
-      out.name("due").truth(why.due());
+    LocalNames.write("job_id", explanation.job().id().value(), out);
+    LocalTimeWriter local = LocalTimeWriter.of(explanation.job().spec().schedule());
+    out.name("at").instant(explanation.at());
+    out.name("local_time").text(local.text(explanation.at()));
+    out.name("verdict").text(explanation.verdict().text());
+    out.name("summary").text(explanation.summary());
+    if (explanation.due() != null) {
+      out.name("due").truth(explanation.due());
     }
     out.name("reasons").open('[');
-    why.reasons().forEach(reason -> write(reason, out));
+    explanation.reasons().forEach(reason -> write(reason, out));
     out.close(']');
-    neighbour("before", why.before(), local, out);
-    neighbour("after", why.after(), local, out);
-    if (why.execution() != null) {
+    writeNeighbor("before", explanation.before(), local, out);
+    writeNeighbor("after", explanation.after(), local, out);
+    if (explanation.execution() != null) {
       out.name("execution");
-      String webhookId = exchange.parts().scheduling().webhookId(why.job().id(), why.at());
-      ExecutionWriter.write(why.execution(), webhookId, out);
+      String webhookId = exchange.parts().scheduling().webhookId(explanation.job().id(), explanation.at());
+      ExecutionWriter.write(explanation.execution(), webhookId, out);
     }
     return ApiResponse.ok(out.close('}'));
   }
 
   /// Scheduled times have milliseconds, but the dashboard and the CLI display whole seconds. If
   /// nothing is due at a whole second, returns a scheduled time within that second; otherwise null.
-  private static @Nullable Instant executionInSameSecond(Explanation why, JobService jobs) {
-    if (why.verdict() != Explanation.Verdict.NOT_DUE || why.at().getNano() != 0) {
+  private static @Nullable Instant executionInSameSecond(Explanation explanation, JobService jobs) {
+    if (explanation.verdict() != Explanation.Verdict.NOT_DUE || explanation.at().getNano() != 0) {
       return null;
     }
-    Instant end = why.at().plusSeconds(1);
-    if (why.after() != null && why.after().isBefore(end)) {
-      return why.after();
+    Instant end = explanation.at().plusSeconds(1);
+    if (explanation.after() != null && explanation.after().isBefore(end)) {
+      return explanation.after();
     }
     // Triggered executions, and those of an earlier schedule, are only in the history.
-    Iterator<Execution> latest = jobs.executions(why.job().id(), end, 1, Consistency.LOCAL).items();
+    Iterator<Execution> latest = jobs.executions(explanation.job().id(), end, 1, Consistency.LOCAL).items();
     Instant due = latest.hasNext() ? latest.next().due() : null;
-    return due != null && due.isAfter(why.at()) && due.isBefore(end) ? due : null;
+    return due != null && due.isAfter(explanation.at()) && due.isBefore(end) ? due : null;
   }
 
-  private static void neighbour(
+  private static void writeNeighbor(
       String name, @Nullable Instant due, LocalTimeWriter local, JsonBuffer out) {
     if (due != null) {
       out.name(name);
@@ -102,24 +102,24 @@ public final class InsightEndpoints {
     SimulationForm.Asked asked =
         SimulationForm.read(
             exchange.content().requiredText(), node.clock().instant(), exchange.namespace());
-    JobSimulation rehearsal = node.services().insight().simulate(asked.draft(), asked.script());
+    JobSimulation simulation = node.services().insight().simulate(asked.draft(), asked.script());
     JsonBuffer out = new JsonBuffer().open('{');
     out.name("job").open('{');
-    JobWriter.writeSpec(rehearsal.job().spec(), out);
-    out.name("status").text(rehearsal.job().status().text());
-    JobWriter.writeState(rehearsal.job(), out);
+    JobWriter.writeSpec(simulation.job().spec(), out);
+    out.name("status").text(simulation.job().status().text());
+    JobWriter.writeState(simulation.job(), out);
     out.close('}');
-    out.name("from").instant(asked.script().from()).name("until").instant(rehearsal.until());
-    out.name("end").text(rehearsal.end().text());
-    shared(LocalNames.local(rehearsal.job().spec()).placement(), out);
-    LocalTimeWriter local = LocalTimeWriter.of(rehearsal.job().spec().schedule());
+    out.name("from").instant(asked.script().from()).name("until").instant(simulation.until());
+    out.name("end").text(simulation.end().text());
+    writeSharedLimits(LocalNames.local(simulation.job().spec()).placement(), out);
+    LocalTimeWriter local = LocalTimeWriter.of(simulation.job().spec().schedule());
     out.name("occurrences").open('[');
-    rehearsal.occurrences().forEach(occurrence -> write(occurrence, local, out));
+    simulation.occurrences().forEach(occurrence -> write(occurrence, local, out));
     return ApiResponse.ok(out.close(']').close('}'));
   }
 
-  /// A job is played alone: a client that names what other jobs take places in is told so.
-  private static void shared(QueuePlacement placement, JsonBuffer out) {
+  /// Lists the limits that other jobs share, because the simulation ignores those jobs.
+  private static void writeSharedLimits(QueuePlacement placement, JsonBuffer out) {
     if (!placement.waits()) {
       return;
     }

@@ -14,7 +14,7 @@ import io.scheduleddb.web.job.ControlForm;
 import io.scheduleddb.web.json.JsonBuffer;
 import java.time.Instant;
 
-/// What has a job delivered beside its schedule, or not delivered for a while.
+/// The endpoints that trigger, pause and resume a job.
 public final class JobControlEndpoints {
   private JobControlEndpoints() {}
 

@@ -46,8 +46,8 @@ public final class JobListEndpoints {
   private static final String NEWEST_FIRST = "-created";
   private static final List<String> SORTS = List.of("created", NEWEST_FIRST, BY_DUE);
 
-  /// Matches are counted no further.
-  private static final int MOST_COUNTED = 10_000;
+  /// Counting stops at this many matches.
+  private static final int MAX_COUNTED = 10_000;
 
   private JobListEndpoints() {}
 
@@ -67,7 +67,7 @@ public final class JobListEndpoints {
               out -> {
                 if (matches) {
                   out.name("matches")
-                      .number(overview.count(filter, MOST_COUNTED, Consistency.LOCAL));
+                      .number(overview.count(filter, MAX_COUNTED, Consistency.LOCAL));
                 }
               })
           .answer(exchange, upcoming(exchange, filter, limit));
@@ -93,13 +93,13 @@ public final class JobListEndpoints {
                 out.name("total").number(total(counts, filter.statuses()));
               }
               if (matches) {
-                out.name("matches").number(overview.count(filter, MOST_COUNTED, Consistency.LOCAL));
+                out.name("matches").number(overview.count(filter, MAX_COUNTED, Consistency.LOCAL));
               }
             })
         .answer(exchange, scheduling.jobs(filter, after, limit, exchange.caughtUp()));
   }
 
-  /// Whether the jobs are wanted in the order in which they are due.
+  /// Returns whether the request sorts jobs by their next scheduled time.
   private static boolean isByDue(QueryParameters query) {
     return BY_DUE.equals(query.one("sort"))
         || query.one("due_from") != null
@@ -110,7 +110,7 @@ public final class JobListEndpoints {
       ApiRequest exchange, JobFilter filter, int limit) {
     QueryParameters query = exchange.query();
     if (query.one("sort") != null && !BY_DUE.equals(query.one("sort"))) {
-      throw QueryParameters.bad("sort", "must be next_due beside due_from and due_to");
+      throw QueryParameters.bad("sort", "must be next_due when due_from or due_to is set");
     }
     Instant from = query.maybeInstant("due_from");
     Instant to = query.maybeInstant("due_to");
@@ -169,7 +169,7 @@ public final class JobListEndpoints {
         throw QueryParameters.bad("label", "must be key:value");
       }
       if (labels.put(key, label.substring(colon + 1)) != null) {
-        throw QueryParameters.bad("label", "names " + key + " twice");
+        throw QueryParameters.bad("label", "contains the key " + key + " twice");
       }
     }
     return labels;

@@ -24,27 +24,27 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Everything that shows one job, and the load ahead.
+/// The endpoints that read one job, and `GET /slots`.
 public final class JobReadEndpoints {
-  /// Longest span of `/slots`.
+  /// The longest period that `/slots` accepts.
   private static final Duration MAX_SPAN = Duration.ofDays(7);
 
-  /// While a job is in one of these, what is shown of it may change within a revision.
-  private static final Set<JobStatus> MOVES = Set.of(JobStatus.IN_PROGRESS, JobStatus.PAUSED);
+  /// In these statuses, a job's representation can change while its revision stays the same.
+  private static final Set<JobStatus> UNCACHEABLE = Set.of(JobStatus.IN_PROGRESS, JobStatus.PAUSED);
 
   private JobReadEndpoints() {}
 
   public static ApiResponse job(ApiRequest exchange) {
     JobService scheduling = exchange.parts().scheduling();
     Job job = scheduling.job(exchange.id(), exchange.caughtUp());
-    return !MOVES.contains(job.status())
+    return !UNCACHEABLE.contains(job.status())
             && exchange.knows(job)
             && scheduling.pendingRetry(job) == null
         ? ApiResponse.notModified().with(JobWriteEndpoints.etag(job))
         : JobWriteEndpoints.job(scheduling, job);
   }
 
-  /// The state of a job with what its newest occurrence came to.
+  /// Returns a job's state and the result of its latest execution.
   public static ApiResponse status(ApiRequest exchange) {
     Consistency consistency = exchange.caughtUp();
     JobService scheduling = exchange.parts().scheduling();
@@ -115,7 +115,7 @@ public final class JobReadEndpoints {
     Instant from = query.instant("from");
     Instant to = query.instant("to");
     if (to.isBefore(from) || Duration.between(from, to).compareTo(MAX_SPAN) > 0) {
-      throw QueryParameters.bad("to", "must be after from, by at most " + MAX_SPAN);
+      throw QueryParameters.bad("to", "must be after from, by at most " + MAX_SPAN.toDays() + " days");
     }
     JsonBuffer out = new JsonBuffer().open('{').name("slots").open('[');
     Consistency consistency = exchange.caughtUp();

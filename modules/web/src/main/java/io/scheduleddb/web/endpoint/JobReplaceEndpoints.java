@@ -18,10 +18,10 @@ import io.scheduleddb.web.job.JobPatch;
 import io.scheduleddb.web.json.ObjectReader;
 import java.util.function.Function;
 
-/// `PUT` and `PATCH` of a job.
+/// `PUT` and `PATCH /jobs/{id}`.
 public final class JobReplaceEndpoints {
-  /// How often a patch is made anew because the job has changed since it was read: each occurrence
-  /// of a recurring job is such a change.
+  /// How often a patch is tried if the job changes concurrently. Every execution of a recurring job
+  /// is such a change.
   private static final int MAX_TRIES = 10;
 
   private JobReplaceEndpoints() {}
@@ -45,14 +45,14 @@ public final class JobReplaceEndpoints {
   public static ApiResponse patch(ApiRequest exchange) {
     JobId id = exchange.id();
     String patch = exchange.content().mergePatch();
-    // The job as it is, as text, as a map, and as a form.
+    // The current job is held as text, as a map and as a form.
     exchange.memory().have(2 * RequestMemory.READING);
     Precondition expected = exchange.ifMatch();
     JobService scheduling = exchange.parts().scheduling();
     return JobWriteEndpoints.job(scheduling, patched(scheduling, id, expected, _ -> patch));
   }
 
-  /// The job with the merge patch that is made for it.
+  /// Applies the merge patch that `patch` computes from the current job, and returns the result.
   static Job patched(
       JobService scheduling, JobId id, Precondition expected, Function<Job, String> patch) {
     for (int tries = 1; ; tries++) {
@@ -67,8 +67,8 @@ public final class JobReplaceEndpoints {
         Precondition unchanged = new Precondition.Revision(job.revision()).pinnedTo(job);
         return scheduling.replace(draft, unchanged).job();
       } catch (ProblemException refusal) {
-        boolean moved = refusal.problem().kind() == Problem.Kind.PRECONDITION_FAILED;
-        if (!moved || expected instanceof Precondition.Revision || tries == MAX_TRIES) {
+        boolean modified = refusal.problem().kind() == Problem.Kind.PRECONDITION_FAILED;
+        if (!modified || expected instanceof Precondition.Revision || tries == MAX_TRIES) {
           throw refusal;
         }
       }

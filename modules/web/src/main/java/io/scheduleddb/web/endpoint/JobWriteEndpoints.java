@@ -24,9 +24,9 @@ import io.scheduleddb.web.job.JobWriter;
 import io.scheduleddb.web.json.JsonBuffer;
 import org.jspecify.annotations.Nullable;
 
-/// Everything that changes a job.
+/// The endpoints that create, cancel and delete a job.
 public final class JobWriteEndpoints {
-  /// How many due instants are answered when a job is created, or would be.
+  /// The number of upcoming scheduled times in the response to a create or a dry run.
   static final int PREVIEWED = 5;
 
   private JobWriteEndpoints() {}
@@ -43,7 +43,7 @@ public final class JobWriteEndpoints {
     return stored(scheduling, scheduling.create(draft));
   }
 
-  /// A job that was stored, or had been.
+  /// Builds the response for a job that was stored, by this request or an earlier identical one.
   static ApiResponse stored(JobService scheduling, Reply.Stored stored) {
     Status status = stored.created() ? Status.CREATED_201 : Status.OK_200;
     PendingRetry retry = stored.created() ? null : scheduling.pendingRetry(stored.job());
@@ -90,7 +90,7 @@ public final class JobWriteEndpoints {
     return ApiResponse.noContent();
   }
 
-  /// A job with its `ETag`.
+  /// Builds a response with the job and its `ETag`.
   static ApiResponse job(JobService scheduling, Job job) {
     return job(job, scheduling.outlook(job, 0), scheduling.pendingRetry(job), Status.OK_200);
   }

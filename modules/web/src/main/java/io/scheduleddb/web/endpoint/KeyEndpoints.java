@@ -19,7 +19,7 @@ import io.scheduleddb.web.json.JsonBuffer;
 import io.scheduleddb.web.resource.KeyForm;
 import java.util.Set;
 
-/// Everything under `/keys`.
+/// The endpoints under `/keys`.
 public final class KeyEndpoints {
   private KeyEndpoints() {}
 
@@ -62,12 +62,13 @@ public final class KeyEndpoints {
         exchange, "keys", page, (key, out) -> write(key, out.open('{')).close('}'), ApiKey::id);
   }
 
-  /// Whoever looks after a namespace sees the keys for that alone; in the default one stand all.
+  /// A namespace shows the keys that are restricted to it alone. The default namespace shows all
+  /// keys.
   private static boolean isIn(ApiKey key, NamespaceName namespace) {
     return namespace.isDefault() || key.binding().namespaces().equals(Set.of(namespace.value()));
   }
 
-  /// The key in the path, if it can be seen in the namespace of the request.
+  /// Returns the key that the path names, if it is visible in the request's namespace.
   private static ApiKey key(ApiRequest exchange, Consistency consistency) {
     ApiKey key = keys(exchange).key(exchange.rawId(), consistency);
     if (!isIn(key, exchange.namespace())) {
@@ -76,7 +77,7 @@ public final class KeyEndpoints {
     return key;
   }
 
-  /// The id of a key that is to be changed.
+  /// Returns the ID of the key to change, after checking that it is visible.
   private static String id(ApiRequest exchange) {
     return exchange.namespace().isDefault()
         ? exchange.rawId()
@@ -87,7 +88,7 @@ public final class KeyEndpoints {
     return exchange.parts().services().keys();
   }
 
-  /// The only answer that has the whole token.
+  /// Writes the only response that contains the full token.
   private static JsonBuffer write(ApiKeyService.Issued issued) {
     JsonBuffer out = new JsonBuffer().open('{').name("key").text(issued.token().text());
     write(issued.key(), out);

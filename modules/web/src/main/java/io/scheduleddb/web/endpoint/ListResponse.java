@@ -16,14 +16,14 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Makes the reply with one page of a list: an object whose first member is the page.
+/// Builds the response for one page of a list: an object with an array of items.
 ///
-/// @param <T> an item
-/// @param <K> a place in the list
-/// @param before writes what comes before the items, up to the name of their member
-/// @param item writes one of them
-/// @param cursor what a client is told of a place
-/// @param after writes what comes between the items and the cursor
+/// @param <T> the item type
+/// @param <K> the type of a position in the list
+/// @param before writes the fields before the items, including the array's name
+/// @param item writes one item
+/// @param cursor encodes a position as a cursor
+/// @param after writes the fields between the items and the cursor
 record ListResponse<T, K>(
     Consumer<JsonBuffer> before,
     BiConsumer<T, JsonBuffer> item,
@@ -38,7 +38,7 @@ record ListResponse<T, K>(
     this(before, item, cursor, _ -> {});
   }
 
-  /// The reply with a page of what has names, by which it goes on.
+  /// Builds the response for a list that is paginated by name.
   static <T> ApiResponse named(
       ApiRequest exchange,
       String member,
@@ -50,11 +50,11 @@ record ListResponse<T, K>(
         .answer(exchange, new ResultPage<>(page.items(), next));
   }
 
-  /// The reply to the request of `exchange`: with a `Link` to the next page, if there is one.
+  /// Builds the response, with a `Link` to the next page if there is one.
   ApiResponse answer(ApiRequest exchange, ResultPage<T, K> page) {
     String next = page.next() == null ? null : cursor.apply(page.next());
     Consumer<JsonBuffer> body = out -> write(page, next, out);
-    // What can't be read at all is refused as usual: from the first byte on that is too late.
+    // Read the first item now, while a failure can still become an error response.
     var _ = page.items().hasNext();
     ApiResponse answer = page.read() ? ApiResponse.ok(written(body)) : ApiResponse.streamed(body);
     return next == null ? answer : answer.with(link(exchange, next));
@@ -77,7 +77,7 @@ record ListResponse<T, K>(
     out.close('}');
   }
 
-  /// The same request for the next page.
+  /// Returns a `Link` header that repeats the request with the next cursor.
   static Header link(ApiRequest exchange, String cursor) {
     StringBuilder url = new StringBuilder(exchange.path()).append('?');
     for (String name : exchange.query().names()) {

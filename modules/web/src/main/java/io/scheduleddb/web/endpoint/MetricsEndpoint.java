@@ -21,12 +21,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
 
-/// `GET /metrics`: the registry as text, by the formatter that its provider brings.
+/// `GET /metrics`: formats the registry with its provider's formatter.
 ///
-/// Helidon's observe feature would serve the same text, but it also puts a filter with a request
-/// context and two meters of its own before every request.
+/// Helidon's observe feature would serve the same text, but it also adds a filter with a request
+/// context and two meters to every request.
 ///
-/// @param before done before each answer: what is read off the node
+/// @param before runs before each scrape, to sample the node's state
 public record MetricsEndpoint(MeterRegistry registry, MetricsConfig config, Runnable before) {
   private static final Header PROMETHEUS =
       HeaderValues.createCached(
@@ -35,10 +35,10 @@ public record MetricsEndpoint(MeterRegistry registry, MetricsConfig config, Runn
       HeaderValues.createCached(
           HeaderNames.CONTENT_TYPE, "application/openmetrics-text; version=1.0.0; charset=utf-8");
 
-  /// Of the registry of the process.
+  /// Creates an endpoint for the process-wide registry.
   ///
-  /// There is no label `scope`: it would say of each meter whether Helidon or we made it, as its
-  /// name does. The names of Helidon's meters are written as Prometheus has them.
+  /// The `scope` label is disabled, because a meter's name already shows whether it is Helidon's.
+  /// Helidon's meter names use snake case, as Prometheus recommends.
   public static MetricsEndpoint create() {
     MetricsConfig config =
         MetricsConfig.builder()
@@ -47,12 +47,12 @@ public record MetricsEndpoint(MeterRegistry registry, MetricsConfig config, Runn
             .builtInMeterNameFormat(BuiltInMeterNameFormat.SNAKE)
             .build();
     MetricsFactory factory = Services.get(MetricsFactory.class);
-    // Making the factory has set the labels by its own settings, and the registry doesn't set them.
+    // Creating the factory applied its default labels, and the registry doesn't override them.
     SystemTagsManager.instance(config);
     return new MetricsEndpoint(factory.globalRegistry(config), config, () -> {});
   }
 
-  /// The same, with something to do before each answer.
+  /// Returns a copy that runs `before` ahead of each scrape.
   public MetricsEndpoint after(Runnable before) {
     return new MetricsEndpoint(registry, config, before);
   }

@@ -19,7 +19,7 @@ import io.scheduleddb.web.json.JsonBuffer;
 import io.scheduleddb.web.resource.NamespaceFields;
 import java.time.Instant;
 
-/// Everything about namespaces themselves.
+/// The endpoints that manage namespaces.
 public final class NamespaceEndpoints {
   private NamespaceEndpoints() {}
 
@@ -33,7 +33,7 @@ public final class NamespaceEndpoints {
         .with(exchange.location("/namespaces/" + name));
   }
 
-  /// Answered at once: what a large one has is removed afterwards.
+  /// Responds immediately. The contents of a large namespace are deleted in the background.
   public static ApiResponse delete(ApiRequest exchange) {
     boolean gone = namespaces(exchange).delete(name(exchange), exchange.query().truth("force"));
     return gone
@@ -59,7 +59,7 @@ public final class NamespaceEndpoints {
     return ApiResponse.ok(out);
   }
 
-  /// Those that whoever asks may enter.
+  /// Lists the namespaces that the caller can access.
   public static ApiResponse list(ApiRequest exchange) {
     QueryParameters query = exchange.query();
     int limit = query.count("limit", ListResponse.DEFAULT_LIMIT, ListResponse.MAX_LIMIT);
@@ -86,7 +86,7 @@ public final class NamespaceEndpoints {
     if (!NamespaceName.isValid(exchange.rawId())) {
       throw new ProblemException(
           Problem.Kind.NOT_FOUND,
-          "no namespace can have this name: it must match " + NamespaceName.PATTERN);
+          "invalid namespace name: it must match " + NamespaceName.PATTERN);
     }
     return new NamespaceName(exchange.rawId());
   }

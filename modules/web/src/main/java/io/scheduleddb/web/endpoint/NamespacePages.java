@@ -18,19 +18,19 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Pages of what belongs to a namespace, out of lists of everything in the order of its names.
+/// Paginates one namespace's entries, given a list of all entries sorted by qualified name.
 ///
 /// Another namespace is skipped after reading one of its entries, and reads grow only while they
 /// find wanted entries. A page therefore costs its own size plus one entry per skipped namespace.
 final class NamespacePages {
-  /// Stands behind every name of a namespace.
+  /// Sorts after every name in a namespace.
   private static final char LAST = '\uffff';
 
   private NamespacePages() {}
 
-  /// @param in null: all
-  /// @param after the last name of the page before; empty: there is none
-  /// @param all gives so many behind a name
+  /// @param in the namespace; null for all
+  /// @param after the last name of the previous page; empty for the first page
+  /// @param all returns up to the given number of entries after a name
   static <T> Page<T> of(
       @Nullable NamespaceName in,
       String after,
@@ -38,15 +38,15 @@ final class NamespacePages {
       BiFunction<String, Integer, Page<T>> all,
       Function<T, String> name) {
     List<T> found = new ArrayList<>();
-    String place = first(in, after);
+    String position = first(in, after);
     int size = in == null ? limit + 1 : 1;
-    while (place != null) {
-      Page<T> page = all.apply(place, Math.min(size, limit + 1 - found.size()));
-      place = page.more() ? name.apply(page.items().getLast()) : null;
+    while (position != null) {
+      Page<T> page = all.apply(position, Math.min(size, limit + 1 - found.size()));
+      position = page.more() ? name.apply(page.items().getLast()) : null;
       size = Math.min(2 * size, limit + 1);
       for (T item : page.items()) {
         if (!isIn(name.apply(item), in)) {
-          place = behind(name.apply(item), in);
+          position = positionAfter(name.apply(item), in);
           size = 1;
           break;
         }
@@ -59,30 +59,30 @@ final class NamespacePages {
     return new Page<>(found, false);
   }
 
-  /// The same of a list whose items are read as they are written. It may have fewer than were asked
-  /// for, and others behind it.
+  /// Like [#of], for a list whose items are read lazily. A page can be shorter than `limit` even if
+  /// more pages follow.
   static <T> ResultPage<T, String> streamed(
       @Nullable NamespaceName in,
       String after,
       int limit,
       BiFunction<String, Integer, ResultPage<T, String>> all,
       Function<T, String> name) {
-    String place = first(in, after);
-    while (place != null) {
-      Iterator<T> probe = all.apply(place, 1).items();
+    String position = first(in, after);
+    while (position != null) {
+      Iterator<T> probe = all.apply(position, 1).items();
       if (!probe.hasNext()) {
         break;
       }
       String first = name.apply(probe.next());
       if (isIn(first, in)) {
-        ResultPage<T, String> page = all.apply(place, limit);
+        ResultPage<T, String> page = all.apply(position, limit);
         String next = page.next();
         return new ResultPage<>(
-            new Chosen<>(page.items(), item -> isIn(name.apply(item), in)),
+            new Filtered<>(page.items(), item -> isIn(name.apply(item), in)),
             page.read(),
-            next == null || isIn(next, in) ? next : behind(next, in));
+            next == null || isIn(next, in) ? next : positionAfter(next, in));
       }
-      place = behind(first, in);
+      position = positionAfter(first, in);
     }
     return new ResultPage<>(List.of(), null);
   }
@@ -115,26 +115,27 @@ final class NamespacePages {
     return in == null || in.isDefault() || !after.isEmpty() ? after : in.qualify("");
   }
 
-  /// Those without a name of their own are the cluster's business.
+  /// Entries with an empty local name are internal and are never listed.
   private static boolean isIn(String name, @Nullable NamespaceName in) {
     return (in == null || in.has(name)) && !NamespaceName.local(name).isEmpty();
   }
 
-  /// The names of a namespace stand together, so that others are passed over at once.
-  private static @Nullable String behind(String foreign, @Nullable NamespaceName in) {
+  /// Returns the position from which to continue after the unwanted entry `foreign`, or null if no
+  /// wanted entry can follow. A namespace's names are contiguous, so it is skipped in one step.
+  private static @Nullable String positionAfter(String foreign, @Nullable NamespaceName in) {
     if (NamespaceName.local(foreign).isEmpty()) {
       return foreign;
     }
     return in != null && in.isDefault() ? NamespaceName.of(foreign).qualify("") + LAST : null;
   }
 
-  /// Those of an iterator that are wanted.
-  private static final class Chosen<T> implements Iterator<T> {
+  /// Filters an iterator.
+  private static final class Filtered<T> implements Iterator<T> {
     private final Iterator<T> all;
     private final Predicate<T> wanted;
     private @Nullable T next;
 
-    private Chosen(Iterator<T> all, Predicate<T> wanted) {
+    private Filtered(Iterator<T> all, Predicate<T> wanted) {
       this.all = all;
       this.wanted = wanted;
     }

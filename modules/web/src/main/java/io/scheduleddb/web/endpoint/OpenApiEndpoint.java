@@ -11,8 +11,8 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
-/// The OpenAPI file. It lies under `META-INF`, because only there can a resource of a module be
-/// read without opening a package.
+/// Serves the OpenAPI file. It is in `META-INF`, where a module's resources are readable without
+/// opening a package.
 public final class OpenApiEndpoint {
   private static final String PATH = "/META-INF/openapi.yaml";
   private static final Header YAML =
@@ -28,7 +28,7 @@ public final class OpenApiEndpoint {
   public static String text() {
     try (InputStream file = OpenApiEndpoint.class.getResourceAsStream(PATH)) {
       if (file == null) {
-        throw new IllegalStateException("the module holds no " + PATH);
+        throw new IllegalStateException("missing module resource " + PATH);
       }
       return new String(file.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {

@@ -12,15 +12,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/// What many jobs do together: in the last hour, and from now on.
+/// The endpoints that summarize the last hour's calls and the upcoming load.
 public final class OverviewEndpoints {
-  private static final Duration LONGEST = Duration.ofDays(62);
-  private static final int MOST_PARTS = 500;
-  private static final int USUAL_PARTS = 96;
+  private static final Duration MAX_SPAN = Duration.ofDays(62);
+  private static final int MAX_PARTS = 500;
+  private static final int DEFAULT_PARTS = 96;
 
   private OverviewEndpoints() {}
 
-  /// Whom other teams call is nobody's business who can't see their jobs.
+  /// The hosts that other teams call are hidden from callers who can't see those teams' jobs.
   private static boolean mayNameHosts(ApiRequest exchange) {
     return exchange.rights().mayEnter(null) || !exchange.parts().services().namespaces().areMany();
   }
@@ -54,11 +54,11 @@ public final class OverviewEndpoints {
     QueryParameters query = exchange.query();
     Instant from = query.instant("from");
     Instant to = query.instant("to");
-    int parts = query.count("parts", USUAL_PARTS, MOST_PARTS);
+    int parts = query.count("parts", DEFAULT_PARTS, MAX_PARTS);
     Duration span = Duration.between(from, to);
-    if (!span.isPositive() || span.compareTo(LONGEST) > 0 || span.toMillis() < parts) {
+    if (!span.isPositive() || span.compareTo(MAX_SPAN) > 0 || span.toMillis() < parts) {
       throw QueryParameters.bad(
-          "to", "must be after from, by at most " + LONGEST.toDays() + " days");
+          "to", "must be after from, by at most " + MAX_SPAN.toDays() + " days");
     }
     Duration step = Duration.ofMillis(Math.ceilDiv(span.toMillis(), parts));
     Timeline timeline =
