@@ -7,9 +7,8 @@ import java.util.Comparator;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Prints which time zone of the IANA data stands for each name of Windows, wherever a country
-/// isn't said, those of the most countries first: the table `windowsZones` of the Unicode CLDR, as
-/// ICU4J holds it.
+/// Prints the default IANA time zone for each Windows zone name, starting with those that the most
+/// countries use. The source is the Unicode CLDR's `windowsZones` table in ICU4J.
 class WindowsZones {
   public static void main(String[] arguments) {
     UResourceBundle zones =

@@ -1,2 +1,2 @@
-/// The HTTP side of a node: REST, health and metrics.
+/// The node's HTTP server: the REST API, health checks and metrics.
 package io.scheduleddb.web;

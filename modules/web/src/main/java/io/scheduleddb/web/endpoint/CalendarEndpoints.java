@@ -87,7 +87,7 @@ public final class CalendarEndpoints {
     try {
       return sink.store(file.exclusions(), file.name());
     } catch (ProblemException refusal) {
-      throw file.told(refusal);
+      throw file.withLineNumber(refusal);
     }
   }
 

@@ -40,7 +40,7 @@ public record HealthEndpoints(String nodeId, String version, NodeChecks checks) 
 
   private ApiResponse probe(HealthCheckType... types) {
     Map<String, Boolean> results = new LinkedHashMap<>();
-    checks.of(types).forEach(check -> results.put(check.name(), NodeChecks.holds(check)));
+    checks.of(types).forEach(check -> results.put(check.name(), NodeChecks.passes(check)));
     boolean good = !results.containsValue(false);
     JsonBuffer out = new JsonBuffer().open('{');
     out.name("status").text(good ? "ok" : "unhealthy").name("checks").open('{');

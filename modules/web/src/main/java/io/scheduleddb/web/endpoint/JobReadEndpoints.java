@@ -52,7 +52,7 @@ public final class JobReadEndpoints {
     Job job = scheduling.job(id, consistency);
     List<Execution> newest = new ArrayList<>();
     scheduling
-        .executions(id, null, LatestExecution.LOOKED_AT, Consistency.LOCAL)
+        .executions(id, null, LatestExecution.MAX_EXAMINED, Consistency.LOCAL)
         .items()
         .forEachRemaining(newest::add);
     JsonBuffer out = new JsonBuffer().open('{');

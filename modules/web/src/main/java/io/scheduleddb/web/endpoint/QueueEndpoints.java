@@ -18,7 +18,7 @@ import io.scheduleddb.web.resource.NoticeFields;
 import io.scheduleddb.web.resource.QueueFields;
 import org.jspecify.annotations.Nullable;
 
-/// Everything under `/queues`.
+/// The endpoints under `/queues`.
 public final class QueueEndpoints {
   private QueueEndpoints() {}
 
@@ -91,7 +91,7 @@ public final class QueueEndpoints {
     out.close('}');
   }
 
-  /// Null: there is none, and nothing is written.
+  /// Writes the rate, or nothing if it is null.
   static void write(String name, Queue.@Nullable Rate rate, JsonBuffer out) {
     if (rate != null) {
       out.name(name).open('{').name("starts").number(rate.starts());

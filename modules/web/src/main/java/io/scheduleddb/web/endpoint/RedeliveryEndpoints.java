@@ -28,7 +28,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// What is over, over all jobs, and trying it again.
+/// The endpoints that list finished executions across jobs and redeliver them.
 public final class RedeliveryEndpoints {
   /// The query parameters of a bulk redelivery.
   public static final Set<String> FILTER =
@@ -38,8 +38,8 @@ public final class RedeliveryEndpoints {
       Set.of(
           "status", "job", "label", "from", "to", "cursor", "limit", QueryParameters.CONSISTENCY);
 
-  /// What was to be delivered, and couldn't.
-  private static final Set<Outcome> DEAD = Set.of(Outcome.FAILED, Outcome.TIMEOUT);
+  /// The default filter: executions whose delivery failed.
+  private static final Set<Outcome> UNDELIVERED = Set.of(Outcome.FAILED, Outcome.TIMEOUT);
 
   private RedeliveryEndpoints() {}
 
@@ -57,7 +57,8 @@ public final class RedeliveryEndpoints {
         scheduling);
   }
 
-  /// The due instant of an occurrence, which is named by that or by its webhook-id.
+  /// Resolves an execution's name, which is its scheduled time or its `webhook-id`, to its
+  /// scheduled time.
   private static Instant occurrence(String name, JobId id, JobService scheduling) {
     try {
       String millis = name.substring(name.lastIndexOf('@') + 1);
@@ -69,11 +70,11 @@ public final class RedeliveryEndpoints {
         return due;
       }
     } catch (InvalidFieldException | NumberFormatException e) {
-      // Said below.
+      // Reported below.
     }
     throw new ProblemException(
         Problem.Kind.NOT_FOUND,
-        "an execution of job \"" + id + "\" is named by its scheduled_at or its webhook_id");
+        "an execution of job \"" + id + "\" must be identified by its scheduled_at or its webhook_id");
   }
 
   public static ApiResponse list(ApiRequest exchange) {
@@ -160,7 +161,7 @@ public final class RedeliveryEndpoints {
     QueryParameters query = exchange.query();
     String job = query.one("job");
     if (job != null && !ResourceName.isValid(job)) {
-      throw QueryParameters.bad("job", "can't be the id of a job");
+      throw QueryParameters.bad("job", "is not a valid job ID");
     }
     Instant from = query.maybeInstant("from");
     Instant to = query.maybeInstant("to");
@@ -169,7 +170,7 @@ public final class RedeliveryEndpoints {
     }
     Set<Outcome> outcomes = query.some("status", Outcome.class, Outcome::text);
     return new LedgerEntry.Filter(
-        outcomes.isEmpty() ? DEAD : outcomes,
+        outcomes.isEmpty() ? UNDELIVERED : outcomes,
         job == null
             ? Set.of()
             : exchange.qualified(job).stream().map(JobId::new).collect(Collectors.toSet()),

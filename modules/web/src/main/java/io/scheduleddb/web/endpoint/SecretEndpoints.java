@@ -14,7 +14,7 @@ import io.scheduleddb.web.json.JsonBuffer;
 import io.scheduleddb.web.resource.SecretForm;
 import java.time.Instant;
 
-/// Everything under `/secrets`. No answer has a value.
+/// The endpoints under `/secrets`. No response contains a secret's value.
 public final class SecretEndpoints {
   private SecretEndpoints() {}
 

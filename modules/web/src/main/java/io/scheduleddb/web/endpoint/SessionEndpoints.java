@@ -25,16 +25,17 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/// Signs people in to the dashboard, by their API key or by an identity provider.
+/// Signs users in to the dashboard, with an API key or through an identity provider.
 ///
-/// @param people null: there is no identity provider
-/// @param version of the program
+/// @param people null if no identity provider is configured
+/// @param version the program version
 public record SessionEndpoints(
     AccessControl control, @Nullable IdentityProvider people, String node, String version) {
-  private static final int LONGEST_KEY = 512;
-  private static final int LONGEST_WORD = 4_096;
+  private static final int MAX_KEY_LENGTH = 512;
+  private static final int MAX_FIELD_LENGTH = 4_096;
 
-  /// What is sent to sign in: a key, or what the identity provider gave to the browser.
+  /// The sign-in request: an API key, or the values that the identity provider returned to the
+  /// browser.
   private static final class Form {
     private @Nullable String key;
     private @Nullable String code;
@@ -46,18 +47,18 @@ public record SessionEndpoints(
   private static final ObjectReader<Form> READER =
       new ObjectReader<>(
           Map.of(
-              "key", word(LONGEST_KEY, (form, value) -> form.key = value),
-              "code", word(LONGEST_WORD, (form, value) -> form.code = value),
-              "state", word(LONGEST_WORD, (form, value) -> form.state = value),
-              "memory", word(LONGEST_WORD, (form, value) -> form.memory = value),
-              "return_url", word(LONGEST_WORD, (form, value) -> form.returnUrl = value)),
+              "key", word(MAX_KEY_LENGTH, (form, value) -> form.key = value),
+              "code", word(MAX_FIELD_LENGTH, (form, value) -> form.code = value),
+              "state", word(MAX_FIELD_LENGTH, (form, value) -> form.state = value),
+              "memory", word(MAX_FIELD_LENGTH, (form, value) -> form.memory = value),
+              "return_url", word(MAX_FIELD_LENGTH, (form, value) -> form.returnUrl = value)),
           Set.of());
 
-  private static ObjectReader.FieldReader<Form> word(int longest, BiConsumer<Form, String> setter) {
-    return field(in -> Scalars.word(in, longest), setter);
+  private static ObjectReader.FieldReader<Form> word(int maxLength, BiConsumer<Form, String> setter) {
+    return field(in -> Scalars.word(in, maxLength), setter);
   }
 
-  /// `GET /session`: who asks, and what they may do.
+  /// `GET /session`: returns the caller's identity and permissions.
   public ApiResponse show(ApiRequest exchange) {
     return answer(control.rights(exchange.request(), "GET /session"));
   }
@@ -87,7 +88,7 @@ public record SessionEndpoints(
     return ApiResponse.ok(out.close('}'));
   }
 
-  /// `POST /session/sign-in`: where a browser has to go, so that its user can sign in there.
+  /// `POST /session/sign-in`: returns the URL of the identity provider's sign-in page.
   public ApiResponse begin(ApiRequest exchange) {
     Form form = new Form();
     FieldErrors errors = new FieldErrors();
@@ -108,7 +109,7 @@ public record SessionEndpoints(
   private IdentityProvider provider() {
     if (people == null) {
       throw new ProblemException(
-          Problem.Kind.NOT_FOUND, "no identity provider is set up here: sign in with an API key");
+          Problem.Kind.NOT_FOUND, "no identity provider is configured: sign in with an API key");
     }
     return people;
   }
@@ -120,13 +121,13 @@ public record SessionEndpoints(
         return url;
       }
     } catch (URISyntaxException e) {
-      // Said below.
+      // Reported below.
     }
     throw new ProblemException(
-        Problem.Kind.INVALID_REQUEST, "return_url must be the address of the dashboard");
+        Problem.Kind.INVALID_REQUEST, "return_url must be the dashboard's URL");
   }
 
-  /// The key or token that somebody signs in with.
+  /// Returns the API key in the form, or exchanges its authorization code for a token.
   private String key(Form form, FieldErrors errors) {
     if (form.code == null) {
       errors.require("key", form.key);
@@ -154,7 +155,7 @@ public record SessionEndpoints(
     AccessRights rights = control.signIn(key, exchange.request(), "POST /session");
     if (rights == null) {
       throw new ProblemException(
-          Problem.Kind.UNAUTHORIZED, "this key isn't valid here: mistyped, expired or deleted");
+          Problem.Kind.UNAUTHORIZED, "invalid API key: it is mistyped, expired or deleted");
     }
     return answer(rights).with(cookie(SessionCookie.opening(key, exchange.publicRoot())));
   }

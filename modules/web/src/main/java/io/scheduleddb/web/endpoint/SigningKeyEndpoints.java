@@ -11,11 +11,10 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// By what receivers check who calls them: the public halves of the keys that sign calls and
-/// tokens.
+/// Publishes the public keys with which receivers verify call signatures and tokens.
 ///
-/// @param keys each as the members of a JSON Web Key (RFC 7517)
-/// @param issuer whom tokens name as theirs; null: no tokens are made
+/// @param keys supplies each key as the members of a JSON Web Key (RFC 7517)
+/// @param issuer the issuer of tokens; null if this node issues none
 public record SigningKeyEndpoints(
     Supplier<List<Map<String, String>>> keys, @Nullable String issuer) {
 
@@ -30,11 +29,11 @@ public record SigningKeyEndpoints(
     return ApiResponse.ok(out.close(']').close('}'));
   }
 
-  /// What libraries for OpenID Connect ask for first.
+  /// Returns the discovery document that OpenID Connect libraries request first.
   public ApiResponse configuration(ApiRequest exchange) {
     if (issuer == null) {
       throw new ProblemException(
-          Problem.Kind.NOT_FOUND, "this node makes no tokens: they need PUBLIC_URL");
+          Problem.Kind.NOT_FOUND, "this node issues no tokens because PUBLIC_URL is not set");
     }
     JsonBuffer out = new JsonBuffer().open('{').name("issuer").text(issuer);
     out.name("jwks_uri").text(issuer + "/signing-keys");

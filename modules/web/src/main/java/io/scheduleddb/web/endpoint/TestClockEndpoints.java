@@ -11,7 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 
-/// What only a node for tests answers: where its clock stands, and how to move it.
+/// The endpoints of a test node, which read and advance its clock.
 public final class TestClockEndpoints {
   private final TestClock clock;
 
@@ -19,7 +19,6 @@ public final class TestClockEndpoints {
     this.clock = clock;
   }
 
-  /// All of them.
   public List<Endpoint> all() {
     return List.of(
         Endpoint.get("/test/clock", Set.of(), _ -> now(clock.now())),

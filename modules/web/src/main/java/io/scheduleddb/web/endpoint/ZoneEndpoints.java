@@ -14,9 +14,9 @@ import io.scheduleddb.web.json.LocalTimeWriter;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// What other time-zone data does to jobs.
+/// The endpoints that report and apply the effect of a time zone data update on jobs.
 public final class ZoneEndpoints {
-  private static final int LIMIT = 100;
+  private static final int DEFAULT_LIMIT = 100;
   private static final int MAX_LIMIT = 1_000;
 
   private ZoneEndpoints() {}
@@ -34,7 +34,7 @@ public final class ZoneEndpoints {
   }
 
   private static int limit(QueryParameters query) {
-    return query.count("limit", LIMIT, MAX_LIMIT);
+    return query.count("limit", DEFAULT_LIMIT, MAX_LIMIT);
   }
 
   private static ApiResponse answer(ZoneImpact impact) {

@@ -1,2 +1,2 @@
-/// What each path answers, a class for each resource.
+/// The API's endpoints, with one class per resource.
 package io.scheduleddb.web.endpoint;

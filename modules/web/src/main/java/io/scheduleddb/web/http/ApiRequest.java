@@ -35,14 +35,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// One request, as an [Endpoint.Action] sees it.
+/// A request, as passed to an [Endpoint.Action].
 ///
-/// @param names what stands in the variable parts of the path
-/// @param standing how far the node has come
-/// @param handler knows the limits of reading
-/// @param memory what this request has of the heap, until its answer is sent
-/// @param rights what its sender may do
-/// @param in the namespace that the request is about; null: all
+/// @param names the values of the path variables
+/// @param standing the node's lifecycle state
+/// @param handler provides the limits for reading the body
+/// @param memory the request's heap reservation, held until the response is sent
+/// @param rights the caller's permissions
+/// @param in the request's namespace; null for all namespaces
 public record ApiRequest(
     ServerRequest request,
     List<String> names,
@@ -52,33 +52,34 @@ public record ApiRequest(
     MemoryPool.Part memory,
     AccessRights rights,
     @Nullable NamespaceName in) {
-  /// An entity tag of a job: its revision. Proxies that compress replies make weak ones of them;
-  /// they name the same state.
+  /// A job's entity tag, which contains its revision. Proxies that compress responses turn it into
+  /// a weak tag, which identifies the same state.
   private static final Pattern ETAG =
       Pattern.compile("(?:W/)?\"([0-9]{1,18})(?:\\.([0-9]{1,9}))?\"");
 
   private static final HeaderName IDEMPOTENCY_KEY = HeaderNames.create("Idempotency-Key");
 
-  /// The parts of this node, as whoever asks may see them; refused before it serves.
+  /// Returns the node's services, restricted to the caller's rights. Throws until the node is
+  /// serving.
   public NodeServices parts() {
     NodeServices node = standing.parts();
     if (node == null) {
       String waiting = standing.waitingFor();
       throw new ProblemException(
           Problem.Kind.UNAVAILABLE,
-          waiting == null ? "this node is starting" : "this node is forming: " + waiting);
+          waiting == null ? "this node is starting" : "this node is still forming a cluster: " + waiting);
     }
     Services all = node.services();
     Services seen = BoundServices.of(all, rights.qualified(queue -> qualified(queue, all)));
     return seen.equals(all) ? node : node.with(seen);
   }
 
-  /// The parts of this node; null before it serves.
+  /// Returns the node's unrestricted services, or null until it is serving.
   public @Nullable NodeServices node() {
     return standing.parts();
   }
 
-  /// The cluster; refused before this node was introduced to it.
+  /// Returns the cluster service. Throws until the node's store is open.
   public ClusterService cluster() {
     ClusterService cluster = standing.cluster();
     if (cluster == null) {
@@ -87,10 +88,10 @@ public record ApiRequest(
     return cluster;
   }
 
-  /// Notes in the audit log, if one is kept, that this request was answered: one that changes no
-  /// data, and matters all the same.
+  /// Records this request in the audit log, if there is one. Use it for sensitive requests that
+  /// change no stored data, such as backups.
   ///
-  /// @param subject what it was about; null: nothing that has a name
+  /// @param subject the name of the affected resource, if any
   public void note(@Nullable String subject) {
     if (AuditedRequest.CURRENT.isBound()) {
       AuditedRequest request = AuditedRequest.CURRENT.get();
@@ -101,13 +102,13 @@ public record ApiRequest(
     }
   }
 
-  /// The path that was asked for.
+  /// Returns the request path.
   public String path() {
     return Routes.path(request.prologue().uriPath().rawPath());
   }
 
-  /// Where the client reaches this server, with a slash at the end; only a path when nobody says
-  /// it.
+  /// Returns the server's external URL with a trailing slash, or only its path if the host is
+  /// unknown.
   public URI publicRoot() {
     Header root = HeaderValues.create(HeaderNames.LOCATION, "/");
     URI seen = URI.create(handler.links().seenBy(request.headers(), root).get());
@@ -115,7 +116,6 @@ public record ApiRequest(
     return secure ? URI.create("https://localhost" + seen.getPath()) : seen;
   }
 
-  /// The body.
   public RequestContent content() {
     return new RequestContent(
         request, this::contentType, handler.bodies(), handler.folder(), memory);
@@ -125,7 +125,7 @@ public record ApiRequest(
     return request.prologue().method().text().equals("HEAD");
   }
 
-  /// What the client expects of the job that it changes.
+  /// Returns the precondition in `If-Match`.
   public Precondition ifMatch() {
     String tag = header(HeaderNames.IF_MATCH);
     if (tag == null) {
@@ -142,15 +142,15 @@ public record ApiRequest(
     return new Precondition.Revision(Long.parseLong(revision.group(1)));
   }
 
-  /// The tag of a job as it is shown. Within a revision its failures change; whoever names the tag
-  /// to change the job means the revision.
+  /// Returns a job's `ETag`. It includes the failure count, which can change within a revision;
+  /// `If-Match` compares only the revision.
   public static String tag(Job job) {
     int failures = job.streak().failures();
     return "\"" + job.revision() + (failures == 0 ? "" : "." + failures) + "\"";
   }
 
-  /// Whether a client that reads has a job already as it is: `If-None-Match` is `*`, or has its tag
-  /// among others.
+  /// Returns whether the client's copy of the job is current: `If-None-Match` is `*` or lists the
+  /// job's tag.
   public boolean knows(Job job) {
     if (!request.headers().contains(HeaderNames.IF_NONE_MATCH)) {
       return false;
@@ -160,7 +160,7 @@ public record ApiRequest(
         || ETAG.matcher(tags).results().anyMatch(tag -> tag.group().endsWith(tag(job)));
   }
 
-  /// The same for a request that may create the job: `If-None-Match: *` has it do nothing else.
+  /// Like [#ifMatch], but also accepts `If-None-Match: *`, which allows only creating the job.
   public Precondition ifMatchOrAbsent() {
     String none = header(HeaderNames.IF_NONE_MATCH);
     if (none == null) {
@@ -168,18 +168,18 @@ public record ApiRequest(
     }
     if (!none.equals("*") || header(HeaderNames.IF_MATCH) != null) {
       throw new ProblemException(
-          Problem.Kind.INVALID_REQUEST, "If-None-Match must be *, and come without If-Match");
+          Problem.Kind.INVALID_REQUEST, "If-None-Match must be * and can't be combined with If-Match");
     }
     return new Precondition.Absent();
   }
 
-  /// The namespace that the request is about.
+  /// Returns the request's namespace. Must not be called for a request across all namespaces.
   public NamespaceName namespace() {
     return Objects.requireNonNull(in, "a request about all namespaces");
   }
 
-  /// What a name stands for in the namespace of the request, as the cluster knows it: one thing in
-  /// each namespace when the request is about all of them.
+  /// Qualifies a name with the request's namespace, or with every namespace if the request spans
+  /// all of them.
   public Set<String> qualified(String local) {
     return qualified(local, parts().services());
   }
@@ -190,34 +190,35 @@ public record ApiRequest(
         : EveryNamespace.qualify(local, services.namespaces());
   }
 
-  /// Refuses a request about a namespace that there isn't.
+  /// Throws if the request's namespace doesn't exist.
   void requireNamespace() {
     if (in != null && !in.isDefault()) {
       parts().services().namespaces().require(in);
     }
   }
 
-  /// What the client asks to store, in the namespace of the request.
+  /// Qualifies the names in `draft` with the request's namespace.
   public JobDraft qualified(JobDraft draft) {
     return LocalNames.qualified(draft, namespace());
   }
 
-  /// The name in the path, as the cluster knows it. What can't be a name is the name of nothing.
+  /// Returns the qualified form of the name in the path. An invalid name results in 404.
   ///
-  /// @param kind of what it is the name
+  /// @param kind the resource type, for the error message
   public String name(String kind) {
     if (!ResourceName.isValid(rawId())) {
-      throw new ProblemException(Problem.Kind.NOT_FOUND, "no " + kind + " can have this name");
+      throw new ProblemException(Problem.Kind.NOT_FOUND, "invalid " + kind + " name: it must match " + ResourceName.PATTERN);
     }
     return namespace().qualify(rawId());
   }
 
-  /// The header that says where something new is.
+  /// Returns the `Location` header for a path within the request's namespace.
   public Header location(String local) {
     return HeaderValues.create(HeaderNames.LOCATION, RequestPath.to(namespace(), local));
   }
 
-  /// By what this request is known when it is sent again; null when the client gave no key.
+  /// Returns the idempotency key with this request's fingerprint, or null if the client sent no
+  /// key.
   public @Nullable IdempotencyKey key(String body) {
     String value = qualifiedKey();
     return value == null ? null : new IdempotencyKey(value, Fingerprint.of(path(), body));
@@ -228,34 +229,34 @@ public record ApiRequest(
     return type == null ? "" : type;
   }
 
-  /// The value of a header that may be there once; null when it isn't.
+  /// Returns the value of a single-valued header, or null if it is absent.
   private @Nullable String header(HeaderName name) {
     if (!request.headers().contains(name)) {
       return null;
     }
     if (request.headers().get(name).valueCount() > 1) {
       throw new ProblemException(
-          Problem.Kind.INVALID_REQUEST, "there is more than one " + name.defaultCase());
+          Problem.Kind.INVALID_REQUEST, "the request has more than one " + name.defaultCase() + " header");
     }
     return request.headers().get(name).get().strip();
   }
 
-  /// What stands in the variable part of the path, the first if there are several.
+  /// Returns the first path variable.
   public String rawId() {
     return names.getFirst();
   }
 
-  /// The id in the path. What can't be an id is the id of no job.
+  /// Returns the job ID in the path. An invalid ID results in 404.
   public JobId id() {
     String rawId = rawId();
     if (!ResourceName.isValid(rawId)) {
-      throw new ProblemException(Problem.Kind.NOT_FOUND, "no job can have this id");
+      throw new ProblemException(Problem.Kind.NOT_FOUND, "invalid job ID: it must match " + ResourceName.PATTERN);
     }
     return new JobId(namespace().qualify(rawId));
   }
 
-  /// Waits until this node has what the client wants to see, and then for the memory that it takes
-  /// to read and to answer it. Returns how to read it now: what is in the store here.
+  /// Waits until this node has caught up to the requested consistency, then reserves memory for the
+  /// read and its response. Returns [Consistency#LOCAL], which now suffices.
   public Consistency caughtUp() {
     Consistency wanted = query.consistency();
     try {
@@ -267,13 +268,12 @@ public record ApiRequest(
     return Consistency.LOCAL;
   }
 
-  /// The value of `Idempotency-Key`, as the cluster knows it.
+  /// Returns `Idempotency-Key`, qualified with the namespace, or null if it is absent.
   public @Nullable String qualifiedKey() {
     return LocalNames.key(idempotencyKey(), namespace());
   }
 
-  /// The value of `Idempotency-Key`: a structured-field string (`"abc"`) or the same without
-  /// quotes.
+  /// Returns `Idempotency-Key`, which may be a structured-field string (`"abc"`) or unquoted.
   public @Nullable String idempotencyKey() {
     String value = header(IDEMPOTENCY_KEY);
     if (value == null) {
@@ -285,7 +285,7 @@ public record ApiRequest(
     if (key.isBlank() || key.length() > 255 || !plain) {
       throw new ProblemException(
           Problem.Kind.INVALID_REQUEST,
-          "Idempotency-Key must be 1 to 255 characters of ASCII without quote and backslash");
+          "Idempotency-Key must be 1 to 255 printable ASCII characters, without quotes or backslashes");
     }
     return key;
   }

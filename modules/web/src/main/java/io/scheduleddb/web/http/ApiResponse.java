@@ -12,13 +12,13 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// A reply before it is sent.
+/// A response that hasn't been sent yet.
 ///
-/// @param headers beside those that every reply has
-/// @param stream writes what goes out in place of the body; null: the body
-/// @param file goes out in place of the body, and is closed after that; null: the body
-/// @param refusal why the request was refused; null when it wasn't
-/// @param created how many new jobs there are because of it
+/// @param headers sent in addition to the common headers
+/// @param stream if not null, writes the content instead of `body`
+/// @param file if not null, is sent instead of `body` and then closed
+/// @param refusal the kind of problem; null if the request succeeded
+/// @param created the number of jobs that the request created
 public record ApiResponse(
     Status status,
     Header type,
@@ -42,7 +42,7 @@ public record ApiResponse(
     return json(Status.OK_200, body);
   }
 
-  /// One that is too large to be in memory.
+  /// Returns a response whose body is streamed, because it is too large to hold in memory.
   public static ApiResponse streamed(Consumer<JsonBuffer> body) {
     return new ApiResponse(Status.OK_200, JSON, new JsonBuffer(), List.of(), body, null, null, 0);
   }
@@ -52,12 +52,11 @@ public record ApiResponse(
         Status.NO_CONTENT_204, JSON, new JsonBuffer(), List.of(), null, null, null, 0);
   }
 
-  /// The client has it already.
   public static ApiResponse notModified() {
     return json(Status.NOT_MODIFIED_304, new JsonBuffer());
   }
 
-  /// Bytes of the protocol between nodes.
+  /// Returns a binary response.
   public static ApiResponse octets(byte[] bytes) {
     JsonBuffer body = new JsonBuffer().bytes(bytes);
     return new ApiResponse(Status.OK_200, OCTETS, body, List.of(), null, null, null, 0);

@@ -8,14 +8,14 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.function.Consumer;
 
-/// Sends a body that is too large to be in memory, as it is written.
+/// Streams a response body that is too large to hold in memory.
 final class BodyStream {
   private static final System.Logger LOG = System.getLogger(BodyStream.class.getName());
 
   private BodyStream() {}
 
-  /// In chunks, because nobody knows its length. When it can't be written to its end, the
-  /// connection ends without the last chunk, so that no client takes what it got for the whole.
+  /// Sends the body with chunked encoding. If writing fails, the connection closes without the
+  /// final chunk, so the client can't mistake a truncated body for a complete one.
   static void send(ServerResponse response, Consumer<JsonBuffer> body) {
     try {
       OutputStream stream = response.outputStream();
@@ -24,12 +24,13 @@ final class BodyStream {
       out.endLine().flush();
       stream.close();
     } catch (IOException | RuntimeException e) {
-      LOG.log(System.Logger.Level.DEBUG, "a reply broke off", e);
-      throw new CloseConnectionException("the reply broke off", e);
+      LOG.log(System.Logger.Level.DEBUG, "a streamed response was aborted", e);
+      throw new CloseConnectionException("the streamed response was aborted", e);
     }
   }
 
-  /// Says how long the body is, as a `HEAD` asks. It is written for that, to nowhere.
+  /// Responds to a `HEAD` request with the body's length, which it finds by writing and discarding
+  /// the body.
   static void measure(ServerResponse response, Consumer<JsonBuffer> body) {
     Counter counter = new Counter();
     JsonBuffer out = new JsonBuffer(counter);

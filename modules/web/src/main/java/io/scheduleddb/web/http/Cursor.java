@@ -10,8 +10,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
-/// Where a list goes on, as clients see it: text without meaning to them, and nothing that a server
-/// has to remember.
+/// Encodes a position in a list as an opaque cursor. The server keeps no state for it.
 public final class Cursor {
   private Cursor() {}
 
@@ -36,7 +35,7 @@ public final class Cursor {
     return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
   }
 
-  /// The name in the parameter `cursor`; empty when there is none.
+  /// Returns the name in the `cursor` parameter, or an empty string if there is none.
   public static String text(QueryParameters query) {
     String text = query.one("cursor");
     try {
@@ -44,23 +43,23 @@ public final class Cursor {
           ? ""
           : new String(Base64.getUrlDecoder().decode(text), StandardCharsets.UTF_8);
     } catch (IllegalArgumentException e) {
-      throw QueryParameters.bad("cursor", "is not a cursor of this server");
+      throw QueryParameters.bad("cursor", "is not a valid cursor; use next_cursor from the previous page");
     }
   }
 
-  /// The number in the parameter `cursor`; 0 when there is none.
+  /// Returns the number in the `cursor` parameter, or 0 if there is none.
   public static long number(QueryParameters query) {
     long[] value = values(query, 1);
     return value == null ? 0 : value[0];
   }
 
-  /// The instant in the parameter `cursor`; null when there is none.
+  /// Returns the instant in the `cursor` parameter, or null if there is none.
   public static @Nullable Instant instant(QueryParameters query) {
     long[] value = values(query, 1);
     return value == null ? null : Instant.ofEpochMilli(value[0]);
   }
 
-  /// The place in a list over all jobs in the parameter `cursor`; null when there is none.
+  /// Returns the position in a cross-job list in the `cursor` parameter, or null if there is none.
   public static LedgerEntry.@Nullable Place place(QueryParameters query) {
     long[] value = values(query, 3);
     return value == null
@@ -82,12 +81,12 @@ public final class Cursor {
         return values;
       }
     } catch (IllegalArgumentException | BufferUnderflowException e) {
-      // Said below.
+      // Reported below.
     }
-    throw foreign();
+    throw invalidCursor();
   }
 
-  private static ProblemException foreign() {
-    return QueryParameters.bad("cursor", "is not a cursor of this server");
+  private static ProblemException invalidCursor() {
+    return QueryParameters.bad("cursor", "is not a valid cursor; use next_cursor from the previous page");
   }
 }

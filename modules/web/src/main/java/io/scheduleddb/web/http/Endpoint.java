@@ -5,13 +5,13 @@ import io.scheduleddb.web.access.Permission;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// One thing that can be asked for.
+/// One operation of the API.
 ///
-/// @param template the path, with a `{name}` where what it is about stands
-/// @param route method and path in one, as the key of what is kept per endpoint
-/// @param query the query parameters it knows; any other is refused
-/// @param access which limits hold
-/// @param permission what whoever asks must be allowed
+/// @param template the path, with `{name}` for each variable
+/// @param route the method and the template, which together identify the endpoint
+/// @param query the allowed query parameters; others are rejected
+/// @param access the class of caller, which determines the limits that apply
+/// @param permission the permission that the caller needs
 public record Endpoint(
     String method,
     String template,
@@ -21,19 +21,19 @@ public record Endpoint(
     Permission permission,
     Action action) {
 
-  /// Who asks. Clients share a limit of requests at once, which the nodes don't: a leader that is
-  /// flooded by clients must still hear its followers.
+  /// The class of caller. Clients share a concurrency limit from which nodes are exempt, so that a
+  /// leader that is flooded by clients still hears from its followers.
   enum Access {
-    /// Clients.
+    /// API clients.
     CLIENT,
-    /// Anybody, out of the clients' limit, and from the first second on: it answers from what is
-    /// there.
+    /// Anyone. These endpoints are exempt from the client limit and respond before the node is
+    /// serving.
     FREE,
-    /// Nodes, and operators of the cluster.
+    /// Other nodes and cluster operators.
     CLUSTER
   }
 
-  /// Makes the reply. On the request's virtual thread; may block; may throw a
+  /// Handles a request on its virtual thread. May block, and may throw a
   /// [io.scheduleddb.api.ProblemException].
   @FunctionalInterface
   public interface Action {
@@ -52,7 +52,6 @@ public record Endpoint(
     return of("PUT", template, Set.of(), Access.CLIENT, action);
   }
 
-  /// The same, with query parameters.
   public static Endpoint put(String template, Set<String> query, Action action) {
     return of("PUT", template, query, Access.CLIENT, action);
   }
@@ -65,40 +64,37 @@ public record Endpoint(
     return of("DELETE", template, Set.of(), Access.CLIENT, action);
   }
 
-  /// The same, with query parameters.
   public static Endpoint delete(String template, Set<String> query, Action action) {
     return of("DELETE", template, query, Access.CLIENT, action);
   }
 
-  /// What a node tells of itself.
+  /// Creates a `GET` endpoint that needs no permission and is available during startup.
   public static Endpoint free(String template, Action action) {
     return free(template, Set.of(), action);
   }
 
-  /// The same, with query parameters.
   public static Endpoint free(String template, Set<String> query, Action action) {
     return of("GET", template, query, Access.FREE, action);
   }
 
-  /// The same for whoever has another permission than the method has it.
+  /// Returns a copy that requires `other` instead of the default permission.
   public Endpoint needing(Permission other) {
     return new Endpoint(method, template, route, query, access, other, action);
   }
 
-  /// Something of the cluster, for those who know its token.
+  /// Creates an endpoint that requires the cluster permission.
   public static Endpoint cluster(String method, String template, Action action) {
     return of(method, template, Set.of(), Access.CLUSTER, action);
   }
 
-  /// The same, with query parameters.
   public static Endpoint cluster(String method, String template, Set<String> query, Action action) {
     return of(method, template, query, Access.CLUSTER, action);
   }
 
-  /// Whether it can be asked for behind the name of a namespace. In all of them there are lists
-  /// only.
+  /// Returns whether the endpoint is available under `/namespaces/{name}`. Only lists are available
+  /// across all namespaces.
   ///
-  /// @param namespace null: all
+  /// @param namespace null for all namespaces
   boolean isIn(@Nullable NamespaceName namespace) {
     if (namespace == null) {
       return permission == Permission.READ && method.equals("GET") && template.indexOf('{') < 0;

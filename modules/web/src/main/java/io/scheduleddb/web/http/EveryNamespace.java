@@ -4,11 +4,11 @@ import io.scheduleddb.api.service.NamespaceService;
 import java.util.HashSet;
 import java.util.Set;
 
-/// What one name stands for in all namespaces together.
+/// Resolves a name across all namespaces.
 final class EveryNamespace {
   private EveryNamespace() {}
 
-  /// The names by which the cluster knows what is called `local` in some namespace.
+  /// Returns `local` qualified with each namespace.
   static Set<String> qualify(String local, NamespaceService namespaces) {
     Set<String> names = new HashSet<>(Set.of(local));
     namespaces.names().forEach(name -> names.add(name.qualify(local)));

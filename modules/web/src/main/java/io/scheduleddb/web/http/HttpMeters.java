@@ -14,9 +14,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
-/// How long requests took, by route and class of status; what was created, and what refused.
+/// Records request durations by route and status class, and counts created jobs and rejected
+/// requests.
 ///
-/// A timer is looked up by endpoint and an array index, so that a request makes no list of tags.
+/// Timers are cached by endpoint and status class, so a request doesn't allocate a list of tags.
 public final class HttpMeters {
   private static final double[] BUCKETS = {1, 5, 25, 100, 500, 2500, 10_000};
 
@@ -31,14 +32,14 @@ public final class HttpMeters {
     refusals =
         maker.counters(
             "scheduled_db_refusals",
-            "Requests that this node refused, by the kind of problem",
+            "Requests rejected by this node, by problem type",
             "reason",
             Problem.Kind.class,
             Problem.Kind::slug);
-    created = maker.counter("scheduled_db_jobs_created", "New jobs that this node was asked for");
+    created = maker.counter("scheduled_db_jobs_created", "Jobs created through this node");
   }
 
-  /// Counts what became of a request.
+  /// Counts a request's result.
   public void decided(ApiResponse answer) {
     if (answer.refusal() != null) {
       Objects.requireNonNull(refusals.get(answer.refusal())).increment();
@@ -46,7 +47,7 @@ public final class HttpMeters {
     created.increment(answer.created());
   }
 
-  /// @param endpoint null when the request found none
+  /// @param endpoint null if no endpoint matched
   void answered(@Nullable Endpoint endpoint, Status status, long nanos) {
     timer(endpoint, status.code() / 100).record(nanos, TimeUnit.NANOSECONDS);
   }
@@ -68,7 +69,7 @@ public final class HttpMeters {
   private Timer make(@Nullable Endpoint endpoint, int statusClass) {
     return maker.timer(
         "scheduled_db_http_request_duration_seconds",
-        "Time to answer a request, by route and class of status",
+        "Request duration, by route and status class",
         List.of(
             Tag.create("method", endpoint == null ? "other" : endpoint.method()),
             Tag.create("route", endpoint == null ? "none" : endpoint.template()),

@@ -11,15 +11,15 @@ import io.scheduleddb.web.json.JsonBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Translates between the names that users of a namespace know, and those of the cluster, which
-/// begin with the namespace.
+/// Converts between local names, which users see within a namespace, and qualified names, which
+/// start with the namespace.
 public final class LocalNames {
-  /// Between a namespace and an idempotency key, which may hold anything else.
+  /// Separates a namespace from an idempotency key, which can't contain this character.
   private static final char KEY_SEPARATOR = '"';
 
   private LocalNames() {}
 
-  /// What a user of a namespace asks for, with the names of the cluster.
+  /// Qualifies the names in `draft` with the namespace `in`.
   public static JobDraft qualified(JobDraft draft, NamespaceName in) {
     if (in.isDefault()) {
       return draft;
@@ -29,7 +29,7 @@ public final class LocalNames {
     String queue = values.get(JobSchema.QUEUE);
     List<String> calendars = values.get(JobSchema.EXCLUDE_CALENDARS);
     values.set(JobSchema.ID, id == null ? null : in.qualify(id));
-    // Jobs in no queue share their keys with those of their namespace only.
+    // Without a queue, a concurrency key is still scoped to the job's namespace.
     boolean hasKey = values.get(JobSchema.CONCURRENCY_KEY) != null;
     values.set(JobSchema.QUEUE, queue != null ? in.qualify(queue) : hasKey ? in.qualify("") : null);
     values.set(
@@ -42,7 +42,7 @@ public final class LocalNames {
     return key == null || in.isDefault() ? key : in.value() + KEY_SEPARATOR + key;
   }
 
-  /// A job as the users of its namespace know it. Its id isn't changed.
+  /// Returns `spec` with local queue and calendar names. The ID stays qualified.
   public static JobSpec local(JobSpec spec) {
     if (spec.id().namespace().isDefault()) {
       return spec;
@@ -66,7 +66,7 @@ public final class LocalNames {
         spec.notices());
   }
 
-  /// Writes a name, and its namespace unless that is the default one.
+  /// Writes a local name, followed by its namespace unless that is `default`.
   public static JsonBuffer write(String member, String qualified, JsonBuffer out) {
     out.name(member).text(NamespaceName.local(qualified));
     NamespaceName namespace = NamespaceName.of(qualified);

@@ -9,7 +9,7 @@ import io.scheduleddb.web.json.JsonBuffer;
 import java.time.Duration;
 import java.util.Objects;
 
-/// Writes problems as RFC 9457 has them.
+/// Writes problem details according to RFC 9457.
 public final class ProblemWriter {
   private static final Header TYPE =
       HeaderValues.createCached(HeaderNames.CONTENT_TYPE, "application/problem+json");
@@ -18,14 +18,14 @@ public final class ProblemWriter {
   private static final Header BEARER =
       HeaderValues.createCached(HeaderNames.WWW_AUTHENTICATE, "Bearer");
 
-  /// While a cluster is upgraded.
+  /// For requests that must wait until a rolling upgrade has finished.
   private static final Header RETRY_LATER =
       HeaderValues.createCached(HeaderNames.RETRY_AFTER, "30");
 
   private ProblemWriter() {}
 
-  /// The reply to a request to `path`. What can't be done now may be asked again after a second, or
-  /// when all nodes are upgraded.
+  /// Builds the error response for a request to `path`. Temporary errors get a `Retry-After`
+  /// header.
   static ApiResponse answer(Problem problem, String path) {
     ApiResponse answer =
         answer(Status.create(problem.kind().status()), problem.kind().type(), problem, path);
@@ -38,21 +38,22 @@ public final class ProblemWriter {
     };
   }
 
-  /// Whole seconds, and at least one.
+  /// Rounds the delay up to whole seconds, and to at least one.
   private static Header retryAfter(Problem problem) {
     Duration wait = Objects.requireNonNullElse(problem.retryAfter(), Duration.ZERO);
     long seconds = wait.plusSeconds(1).minusNanos(1).toSeconds();
     return HeaderValues.create(HeaderNames.RETRY_AFTER, Long.toString(Math.max(1, seconds)));
   }
 
-  /// The reply to what went wrong below the routing, with the status that the server chose.
+  /// Builds the response for an error that occurred before routing, with the status that Helidon
+  /// chose.
   public static ApiResponse transport(Status status, String detail) {
     Problem.Kind kind =
         switch (status.code()) {
           case 404 -> Problem.Kind.NOT_FOUND;
           case 413 -> Problem.Kind.TOO_LARGE;
           case 503 -> Problem.Kind.UNAVAILABLE;
-          // No faults of ours: another version of HTTP was asked for, or another encoding.
+          // These are client errors: an unsupported transfer encoding or HTTP version.
           case 501, 505 -> Problem.Kind.INVALID_REQUEST;
           default -> status.code() >= 500 ? Problem.Kind.INTERNAL : Problem.Kind.INVALID_REQUEST;
         };
@@ -65,7 +66,7 @@ public final class ProblemWriter {
     return ApiResponse.json(status, out).typed(TYPE).refusing(problem.kind());
   }
 
-  /// Writes a problem as one object; `path` is what it was asked at, or empty.
+  /// Writes a problem as a JSON object. `path` is the request path, or empty to omit `instance`.
   public static void write(Problem problem, JsonBuffer out, String path) {
     write(problem.kind().type(), problem.kind().status(), problem, out, path);
   }

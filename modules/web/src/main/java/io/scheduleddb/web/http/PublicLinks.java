@@ -11,14 +11,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Has `Location` and `Link` lead where the client reaches this server: to the address that the
-/// operator set, else to the one that proxies tell in `Forwarded` or `X-Forwarded-*`. Without any,
-/// they stay paths, which a client resolves against the address that it has asked.
+/// Rewrites `Location` and `Link` headers to the server's external URL: the configured one, or else
+/// the one that proxies report in `Forwarded` or `X-Forwarded-*`. Without either, the headers keep
+/// their paths, which the client resolves against the request URL.
 ///
-/// Whoever sends a request may send those headers. Nothing but the reply to that request depends on
-/// them, and no cache may store it.
+/// Any client can forge the proxy headers. That is harmless, because they affect only the response
+/// to the same request, which no cache may store.
 ///
-/// @param publicUrl the address that the operator set, without a slash at the end; null: none
+/// @param publicUrl the configured URL, without a trailing slash; null if there is none
 public record PublicLinks(@Nullable String publicUrl) {
   private static final HeaderName PREFIX = HeaderNames.create("X-Forwarded-Prefix");
   private static final Pattern HOST =
@@ -30,13 +30,14 @@ public record PublicLinks(@Nullable String publicUrl) {
   private static final Pattern PARAMETER =
       Pattern.compile("(?i)(?:^|;)\\s*(proto|host)\\s*=\\s*(?:\"([^\"]*)\"|([^;\"\\s]*))");
 
-  /// The header as the client is to see it.
+  /// Returns the header with an external URL if it is `Location` or `Link`, and otherwise
+  /// unchanged.
   Header seenBy(ServerRequestHeaders client, Header header) {
     boolean location = header.headerName().equals(HeaderNames.LOCATION);
     if (!location && !header.headerName().equals(HeaderNames.LINK)) {
       return header;
     }
-    String base = publicUrl == null ? told(client) : publicUrl;
+    String base = publicUrl == null ? forwardedBase(client) : publicUrl;
     String value = header.get();
     return base.isEmpty()
         ? header
@@ -44,9 +45,9 @@ public record PublicLinks(@Nullable String publicUrl) {
             header.headerName(), location ? base + value : "<" + base + value.substring(1));
   }
 
-  /// What proxies tell: an address, only a path, or nothing. The first of several has talked to the
-  /// client.
-  private static String told(ServerRequestHeaders headers) {
+  /// Returns the base that proxies report: a URL, only a path, or an empty string. If a header has
+  /// several values, the first is from the proxy nearest to the client.
+  private static String forwardedBase(ServerRequestHeaders headers) {
     if (!headers.contains(HeaderNames.X_FORWARDED_HOST)
         && !headers.contains(HeaderNames.FORWARDED)
         && !headers.contains(PREFIX)) {
@@ -70,12 +71,12 @@ public record PublicLinks(@Nullable String publicUrl) {
     }
     String port = first(headers, HeaderNames.X_FORWARDED_PORT);
     boolean secure = scheme.isEmpty() ? port.equals("443") : scheme.equalsIgnoreCase("https");
-    boolean usual = known.group(2) != null || port.equals(secure ? "443" : "80");
-    String suffix = usual || !PORT.matcher(port).matches() ? "" : ":" + port;
+    boolean omitPort = known.group(2) != null || port.equals(secure ? "443" : "80");
+    String suffix = omitPort || !PORT.matcher(port).matches() ? "" : ":" + port;
     return (secure ? "https://" : "http://") + host.toLowerCase(Locale.ROOT) + suffix + path;
   }
 
-  /// Each proxy that takes a part off the path adds it to the header.
+  /// Joins the path prefixes. Each proxy that strips a prefix appends it to the header.
   private static String path(ServerRequestHeaders headers) {
     if (!headers.contains(PREFIX)) {
       return "";

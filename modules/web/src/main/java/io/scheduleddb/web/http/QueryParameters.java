@@ -22,25 +22,25 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// The query of a request. Nothing in it is passed over: a parameter that the endpoint doesn't know
-/// is refused, as is one without a value where one is needed, and a second value where one is
-/// meant. A filter or a `dry_run` that silently didn't hold would have real calls made.
+/// A request's query parameters. Parsing is strict: an unknown parameter, a missing value and an
+/// unexpected second value are all rejected, because silently ignoring a filter or `dry_run` could
+/// cause real calls.
 public final class QueryParameters {
   public static final String CONSISTENCY = "consistency";
 
-  /// Among the known parameters: any is, and none of them means anything.
+  /// In a set of known parameters, accepts and ignores all parameters.
   public static final String ANY = "*";
 
-  /// What may stand without a value, and means yes then.
+  /// The parameters that may appear without a value, which then means true.
   private static final Set<String> SWITCHES = Set.of("dry_run", "atomic");
 
-  /// A time, and its offset behind a plus sign that wasn't encoded, and so became a space.
+  /// Matches a time whose offset had an unencoded plus sign, which was decoded as a space.
   private static final Pattern LOST_PLUS =
       Pattern.compile("(.*\\d\\d:\\d\\d(?::\\d\\d(?:\\.\\d+)?)?) (\\d\\d:?\\d\\d)");
 
   private final Map<String, List<String>> values = new LinkedHashMap<>();
 
-  /// @param raw the query as it was sent, without the question mark
+  /// @param raw the encoded query, without the question mark
   QueryParameters(String raw) {
     if (raw.isEmpty()) {
       return;
@@ -64,15 +64,15 @@ public final class QueryParameters {
         return decoded;
       }
     } catch (IllegalArgumentException e) {
-      // Said below.
+      // Reported below.
     }
-    throw bad(name, "is not well encoded: other characters than ASCII, and %, are %XX in UTF-8");
+    throw bad(name, "is not correctly encoded: % and non-ASCII characters must be percent-encoded as UTF-8");
   }
 
-  /// Refuses parameters that aren't in `known`, and those without a value.
+  /// Rejects parameters that aren't in `known` or have no value.
   ///
-  /// @param reads whether the request changes nothing. Then an empty `cursor` is that of the first
-  ///   page, which loops over pages begin with
+  /// @param reads whether the request is read-only. If so, an empty `cursor` selects the first
+  ///   page, since pagination loops often start with one
   void require(Set<String> known, boolean reads) {
     if (values.isEmpty() || known.contains(ANY)) {
       return;
@@ -84,7 +84,7 @@ public final class QueryParameters {
     values.forEach((name, given) -> {
       if (!known.contains(name)) {
         String others = known.isEmpty() ? "none" : String.join(", ", new TreeSet<>(known));
-        errors.add("?" + name, "is not a known parameter; known here: " + others);
+        errors.add("?" + name, "is not a known parameter; allowed parameters: " + others);
       } else if (given.contains("")) {
         errors.add("?" + name, "has no value");
       }
@@ -92,7 +92,7 @@ public final class QueryParameters {
     errors.refuse();
   }
 
-  /// The parameters that were given.
+  /// Returns the names of the parameters that are present.
   public Set<String> names() {
     return values.keySet();
   }
@@ -109,8 +109,8 @@ public final class QueryParameters {
     return all.isEmpty() ? null : all.getFirst();
   }
 
-  /// Some of these values, by their words: repeated, or with commas between them. Empty when the
-  /// parameter isn't there.
+  /// Parses a set of enum values from a repeated or comma-separated parameter. Returns an empty set
+  /// if the parameter is absent.
   public <E extends Enum<E>> Set<E> some(String name, Class<E> type, Function<E, String> word) {
     Map<String, E> words = new LinkedHashMap<>();
     Arrays.stream(type.getEnumConstants()).forEach(each -> words.put(word.apply(each), each));
@@ -119,7 +119,7 @@ public final class QueryParameters {
       for (String each : list.split(",", -1)) {
         E value = words.get(each);
         if (value == null) {
-          throw bad(name, "must be some of " + String.join(", ", words.keySet()));
+          throw bad(name, "must be one or more of " + String.join(", ", words.keySet()));
         }
         some.add(value);
       }
@@ -127,10 +127,10 @@ public final class QueryParameters {
     return some;
   }
 
-  public int count(String name, int otherwise, int max) {
+  public int count(String name, int defaultValue, int max) {
     String text = one(name);
     if (text == null) {
-      return otherwise;
+      return defaultValue;
     }
     boolean digits =
         text.length() < 8 && !text.isEmpty() && text.chars().allMatch(QueryParameters::isDigit);
@@ -150,14 +150,14 @@ public final class QueryParameters {
     };
   }
 
-  /// The name of a time zone; null when there is none. No name has a space, but `Etc/GMT+5` a plus
-  /// sign, which stands for one unless it is encoded.
+  /// Returns a time zone name, or null if the parameter is absent. No zone name contains a space,
+  /// so a space is read as an unencoded plus sign, as in `Etc/GMT+5`.
   public @Nullable String zone(String name) {
     String text = one(name);
     return text == null ? null : text.replace(' ', '+');
   }
 
-  /// An instant that must be there.
+  /// Returns a required instant.
   public Instant instant(String name) {
     Instant instant = maybeInstant(name);
     if (instant == null) {
@@ -166,7 +166,7 @@ public final class QueryParameters {
     return instant;
   }
 
-  /// An instant, or null.
+  /// Returns an instant, or null if the parameter is absent.
   public @Nullable Instant maybeInstant(String name) {
     String text = one(name);
     try {

@@ -9,11 +9,11 @@ import io.scheduleddb.api.log.Replicator;
 import java.time.Duration;
 import java.util.concurrent.CompletionException;
 
-/// The request header `Scheduled-Db-Index`: the answer is to be at least as new as the reply that
-/// had this index in the same header, whichever node gave it.
+/// Implements the `Scheduled-Db-Index` request header. The response is at least as recent as the
+/// earlier response, from any node, that carried this index.
 public final class ReadYourWrites {
   public static final HeaderName INDEX = HeaderNames.create("Scheduled-Db-Index");
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private ReadYourWrites() {}
 
@@ -22,7 +22,7 @@ public final class ReadYourWrites {
       return;
     }
     try {
-      replicator.reached(index(request.headers().get(INDEX).get()), PATIENCE).join();
+      replicator.reached(index(request.headers().get(INDEX).get()), TIMEOUT).join();
     } catch (CompletionException e) {
       throw e.getCause() instanceof ProblemException refusal ? refusal : e;
     }

@@ -34,13 +34,13 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
-/// Takes every request: finds its endpoint, lets that make the reply, and sends it.
+/// Handles every request: finds its endpoint, runs it and sends the response.
 ///
-/// @param standing how far the node has come
-/// @param control who may ask for what
-/// @param clients as many requests of clients as may be under way
+/// @param standing the node's lifecycle state
+/// @param control authenticates and authorizes requests
+/// @param clients limits the number of client requests in flight
 /// @param tenants each tenant's share of those requests
-/// @param folder where bodies lie that are too large for the memory
+/// @param folder the directory in which large bodies are spooled
 public record RequestHandler(
     Routes routes,
     NodeLifecycle standing,
@@ -55,11 +55,11 @@ public record RequestHandler(
     Path folder,
     PublicLinks links)
     implements Handler {
-  // Logs show this name: it stays when the class gets another.
+  // The logger name appears in logs, so it stays fixed when the class moves.
   private static final System.Logger LOG = System.getLogger("io.scheduleddb.web.RequestHandler");
 
-  /// Where other nodes wait until the leader has calls for them: these requests aren't slow.
-  private static final String WAITING = "/cluster/link/calls";
+  /// Other nodes long-poll this path for calls, so it is excluded from the duration metric.
+  private static final String LONG_POLL_PATH = "/cluster/link/calls";
 
   /// The prefix of messages between nodes, which keep their connections until the server stops.
   private static final String LINK = "/cluster/link/";
@@ -93,7 +93,7 @@ public record RequestHandler(
         response.header(HeaderValues.CONNECTION_CLOSE);
       }
       send(request, response, answer);
-      if (!path.equals(WAITING)) {
+      if (!path.equals(LONG_POLL_PATH)) {
         meters.answered(endpoint, answer.status(), System.nanoTime() - start);
       }
       trace.answered(answer.status().code());
@@ -128,7 +128,7 @@ public record RequestHandler(
     try {
       if (match == null) {
         return ProblemWriter.answer(
-            Problem.of(Problem.Kind.NOT_FOUND, "there is nothing at this path"), path);
+            Problem.of(Problem.Kind.NOT_FOUND, "no resource exists at this path"), path);
       }
       if (endpoint == null) {
         return wrongMethod(match, path);
@@ -145,7 +145,7 @@ public record RequestHandler(
     } catch (ProblemException refusal) {
       return ProblemWriter.answer(refusal.problem(), path);
     } catch (DataReader.InsufficientDataAvailableException e) {
-      // Not this node's fault: a peer whose request timed out disconnects, too.
+      // This isn't a server error. A peer also disconnects when its request times out.
       throw new CloseConnectionException(
           "the client disconnected before the end of its request", e);
     } catch (RequestException | CloseConnectionException e) {
@@ -153,7 +153,7 @@ public record RequestHandler(
     } catch (RuntimeException e) {
       LOG.log(System.Logger.Level.ERROR, "request to " + path + " failed", e);
       return ProblemWriter.answer(
-          Problem.of(Problem.Kind.INTERNAL, "see the log of this node"), path);
+          Problem.of(Problem.Kind.INTERNAL, "see this node's log for details"), path);
     }
   }
 
@@ -170,12 +170,12 @@ public record RequestHandler(
     if (tenant != null && !tenants.tryAcquire(tenant, 1, Duration.ZERO)) {
       throw new ProblemException(
           Problem.Kind.UNAVAILABLE,
-          "too many requests of this namespace are in flight; the limit is " + tenants.share());
+          "too many requests for this namespace are in flight; the limit is " + tenants.share());
     }
     boolean admitted = clients.tryAcquire();
     try {
       if (!admitted) {
-        throw new ProblemException(Problem.Kind.UNAVAILABLE, "too many requests are under way");
+        throw new ProblemException(Problem.Kind.UNAVAILABLE, "too many requests are in flight");
       }
       return answer(request, match, endpoint, rights, part);
     } finally {
@@ -209,7 +209,7 @@ public record RequestHandler(
   private static ApiResponse wrongMethod(Match match, String path) {
     String allow = match.allow();
     return ProblemWriter.answer(
-            Problem.of(Problem.Kind.METHOD_NOT_ALLOWED, "allowed here: " + allow), path)
+            Problem.of(Problem.Kind.METHOD_NOT_ALLOWED, "allowed methods: " + allow), path)
         .with(HeaderValues.create(HeaderNames.ALLOW, allow));
   }
 
@@ -246,7 +246,7 @@ public record RequestHandler(
     }
   }
 
-  /// A large answer goes out as it is read.
+  /// Streams a file as it is read.
   private static void stream(ServerResponse response, ApiResponse answer, Snapshots.Copy copy) {
     try (copy) {
       response.header(answer.type());
@@ -259,7 +259,7 @@ public record RequestHandler(
     }
   }
 
-  /// The headers of every reply. The index is -1 before anything is applied.
+  /// Returns the headers that every response has. The index is -1 until the node is serving.
   public List<Header> common() {
     NodeServices parts = standing.parts();
     long applied = parts == null ? -1 : parts.replicator().readable(Consistency.LOCAL).join();

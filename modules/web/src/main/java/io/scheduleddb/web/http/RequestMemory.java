@@ -3,16 +3,16 @@ package io.scheduleddb.web.http;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.web.body.MemoryPool;
 
-/// What requests may take of the heap.
+/// The heap budgets for requests.
 ///
-/// @param working for what is made of a body, and for answers until they are made
-/// @param sending for answers while they are sent: clients that take their time over large ones
-///   hold up others of their kind only
+/// @param working for processing request bodies and building responses
+/// @param sending for responses that are being sent. It is separate so that clients that read large
+///   responses slowly delay only each other
 public record RequestMemory(MemoryPool working, MemoryPool sending) {
-  /// What is read of the store at once, with the answer that is made of it.
+  /// The memory for one read from the store and the response that is built from it.
   public static final int READING = 3 << 20;
 
-  /// The same for one item of a list that is sent item by item.
+  /// The memory for one item of a streamed list.
   static final int ITEM = 1 << 20;
 
   public static RequestMemory ofHeap() {
@@ -20,12 +20,13 @@ public record RequestMemory(MemoryPool working, MemoryPool sending) {
     return new RequestMemory(new MemoryPool(heap / 4), new MemoryPool(heap / 8));
   }
 
-  /// Has an answer counted as one that is sent. One that isn't in memory yet waits for its part, or
-  /// is refused; any other is sent in any case: what was asked for may have been done.
+  /// Moves a response's memory from the working pool to the sending pool. A streamed response waits
+  /// for memory and may be rejected. Any other is always sent, because the request may already have
+  /// taken effect.
   static ApiResponse pass(
       ApiResponse answer, MemoryPool.Part working, MemoryPool.Part sending, String path) {
     if (answer.stream() == null) {
-      // The server copies it.
+      // Helidon copies the body.
       long bytes = 2L * answer.body().length();
       working.keep(sending.isGiven(bytes) ? 0 : bytes);
       return answer;

@@ -3,11 +3,11 @@ package io.scheduleddb.web.http;
 import io.scheduleddb.api.NamespaceName;
 import org.jspecify.annotations.Nullable;
 
-/// Where a request leads: the path of an endpoint, and the namespace in which it is asked.
-/// `/namespaces/billing/jobs` is `/jobs` in `billing`, and `/namespaces/-/jobs` is that in all.
+/// A request path, split into a namespace and an endpoint path. `/namespaces/billing/jobs` is
+/// `/jobs` in `billing`, and `/namespaces/-/jobs` is `/jobs` in all namespaces.
 ///
-/// @param path without the namespace
-/// @param namespace null: all
+/// @param path the path without the namespace
+/// @param namespace null for all namespaces
 public record RequestPath(String path, @Nullable NamespaceName namespace) {
   private static final String PREFIX = "/namespaces/";
   private static final String ALL = "-";
@@ -27,9 +27,9 @@ public record RequestPath(String path, @Nullable NamespaceName namespace) {
         : new RequestPath(path, NamespaceName.DEFAULT);
   }
 
-  /// The address of something in a namespace, as users of the API write it.
+  /// Returns the full API path of a resource in a namespace.
   ///
-  /// @param local its path, from the namespace on
+  /// @param local the path relative to the namespace
   public static String to(NamespaceName namespace, String local) {
     return namespace.isDefault() ? local : PREFIX + namespace + local;
   }

@@ -7,12 +7,12 @@ import io.scheduleddb.api.TraceContext;
 import io.scheduleddb.api.telemetry.Tracing;
 import org.jspecify.annotations.Nullable;
 
-/// The traces of requests: those of clients alone, that lead somewhere. Probes, metrics and what
-/// nodes ask each other come too often and tell too little.
+/// Traces client requests that match an endpoint. Probes, metric scrapes and requests between nodes
+/// are too frequent and uninformative to trace.
 public record RequestTraces(Tracing tracing) {
   private static final HeaderName TRACEPARENT = HeaderNames.create("traceparent");
 
-  /// Begins with what the client tells of its own trace.
+  /// Starts a span, continuing the client's trace if it sent one.
   Tracing.Request begin(ServerRequest request, String path, @Nullable Endpoint endpoint) {
     if (!tracing.isOn() || endpoint == null || endpoint.access() != Endpoint.Access.CLIENT) {
       return Tracing.UNTOLD;

@@ -32,7 +32,7 @@ public final class RequestWork {
   /// Runs `request` on the calling thread. A calculation in it throws a [ProblemException] when a
   /// limit is reached.
   ///
-  /// @param namespace null for a request about all namespaces
+  /// @param namespace null for a request across all namespaces
   public <T> T run(@Nullable NamespaceName namespace, Supplier<T> request) {
     try (Meter meter = new Meter(Objects.requireNonNullElse(namespace, NamespaceName.DEFAULT))) {
       return meter.measure(request);

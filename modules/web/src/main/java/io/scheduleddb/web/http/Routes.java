@@ -14,14 +14,14 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Finds the endpoint for a method and a path.
+/// Finds the endpoint for a method and path.
 ///
-/// Ours and not the server's routing, because that answers 404 where the method is wrong, and
-/// because the table is also what metrics are labelled from and what the contract is compared with.
+/// This replaces Helidon's routing, which responds to a wrong method with 404. The same table also
+/// provides the metric labels and is compared with the OpenAPI file.
 public final class Routes {
   private final List<Resource> resources;
 
-  /// Where the paths without a variable part lead, which most requests have.
+  /// Precomputed matches for paths without variables, which most requests use.
   private final Map<String, Match> fixed = new HashMap<>();
 
   public Routes(List<Endpoint> endpoints) {
@@ -41,8 +41,8 @@ public final class Routes {
     }
   }
 
-  /// The path of a request target. Proxies send the whole address (`http://host/path`), which RFC
-  /// 9112, 3.2.2, has every server take. A slash at the end makes no other path.
+  /// Extracts the path from a request target and drops a trailing slash. Proxies send the absolute
+  /// form (`http://host/path`), which servers must accept (RFC 9112, 3.2.2).
   static String path(String target) {
     int authority = target.startsWith("/") ? -1 : target.indexOf("://");
     int start = authority < 0 ? 0 : Math.max(target.indexOf('/', authority + 3), 0);
@@ -50,50 +50,50 @@ public final class Routes {
     return target.substring(start, target.length() - end);
   }
 
-  /// Where a path leads; null when nowhere.
+  /// Returns the match for a path, or null if there is none.
   @Nullable Match match(String path) {
-    RequestPath place = RequestPath.of(path);
-    Match known = fixed.get(place.path());
-    Match found = known != null ? known : search(place.path());
-    return found == null || place.path().equals(path) ? found : found.in(place.namespace());
+    RequestPath requestPath = RequestPath.of(path);
+    Match known = fixed.get(requestPath.path());
+    Match found = known != null ? known : search(requestPath.path());
+    return found == null || requestPath.path().equals(path) ? found : found.in(requestPath.namespace());
   }
 
   private @Nullable Match search(String path) {
     String[] segments = path.split("/", -1);
-    List<Resource> fitting = new ArrayList<>(2);
+    List<Resource> matching = new ArrayList<>(2);
     for (Resource resource : resources) {
-      if (resource.fits(segments)) {
-        fitting.add(resource);
+      if (resource.matches(segments)) {
+        matching.add(resource);
       }
     }
-    return fitting.isEmpty() ? null : new Match(fitting, segments);
+    return matching.isEmpty() ? null : new Match(matching, segments);
   }
 
-  /// Where a path leads. More than one resource fits `/jobs/batch`: a job may have that name, and
-  /// each method belongs to the first in the table that knows it.
+  /// The resources that match a path. Several match `/jobs/batch`, because `batch` is also a valid
+  /// job ID. Each method goes to the first resource in the table that supports it.
   static final class Match {
-    private final List<Resource> fitting;
+    private final List<Resource> matching;
     private final List<String> names;
     private final @Nullable NamespaceName namespace;
 
-    /// Whether the path names the namespace.
-    private final boolean inside;
+    /// Whether the path has a namespace prefix.
+    private final boolean hasNamespacePrefix;
 
     private Match(
-        List<Resource> fitting,
+        List<Resource> matching,
         List<String> names,
         @Nullable NamespaceName namespace,
-        boolean inside) {
-      this.fitting = fitting;
+        boolean hasNamespacePrefix) {
+      this.matching = matching;
       this.names = names;
       this.namespace = namespace;
-      this.inside = inside;
+      this.hasNamespacePrefix = hasNamespacePrefix;
     }
 
-    private Match(List<Resource> fitting, String[] segments) {
+    private Match(List<Resource> matching, String[] segments) {
       this(
-          fitting,
-          fitting.stream()
+          matching,
+          matching.stream()
               .map(resource -> resource.names(segments))
               .filter(some -> !some.isEmpty())
               .findFirst()
@@ -102,35 +102,34 @@ public final class Routes {
           false);
     }
 
-    /// The same in a namespace; null when nothing there can be asked for in one.
+    /// Returns this match in a namespace, or null if none of its endpoints is available there.
     private @Nullable Match in(@Nullable NamespaceName other) {
-      Match match = new Match(fitting, names, other, true);
+      Match match = new Match(matching, names, other, true);
       return match.methods().isEmpty() ? null : match;
     }
 
-    /// The namespace that is asked about; null: all.
+    /// Returns the request's namespace, or null for all namespaces.
     @Nullable NamespaceName namespace() {
       return namespace;
     }
 
-    /// The endpoint for a method; null when there is none.
+    /// Returns the endpoint for a method, or null if there is none.
     @Nullable Endpoint endpoint(String method) {
-      for (Resource resource : fitting) {
+      for (Resource resource : matching) {
         Endpoint endpoint = resource.endpoint(method);
-        if (endpoint != null && isOpen(endpoint)) {
+        if (endpoint != null && isAvailable(endpoint)) {
           return endpoint;
         }
       }
       return null;
     }
 
-    /// What stands in the variable parts of the path, decoded and in order: the id of a job, the
-    /// name of a node or of a topic, an occurrence; empty when no part is variable.
+    /// Returns the decoded path variables in order, such as a job ID and a scheduled time.
     List<String> names() {
       return names;
     }
 
-    /// The value of `Allow`.
+    /// Returns the value of the `Allow` header.
     String allow() {
       Set<String> methods = methods();
       if (methods.contains("GET")) {
@@ -139,20 +138,20 @@ public final class Routes {
       return String.join(", ", methods);
     }
 
-    private boolean isOpen(Endpoint endpoint) {
-      return !inside || endpoint.isIn(namespace);
+    private boolean isAvailable(Endpoint endpoint) {
+      return !hasNamespacePrefix || endpoint.isIn(namespace);
     }
 
     private Set<String> methods() {
-      return fitting.stream()
+      return matching.stream()
           .flatMap(resource -> resource.byMethod.values().stream())
-          .filter(this::isOpen)
+          .filter(this::isAvailable)
           .map(Endpoint::method)
           .collect(Collectors.toCollection(TreeSet::new));
     }
   }
 
-  /// Everything that can be done at one path.
+  /// The endpoints at one path template.
   private static final class Resource {
     private final String template;
     private final String[] parts;
@@ -163,12 +162,12 @@ public final class Routes {
       this.parts = template.split("/", -1);
     }
 
-    /// The endpoint for a method; `HEAD` is `GET` without the body.
+    /// Returns the endpoint for a method, treating `HEAD` as `GET`.
     private @Nullable Endpoint endpoint(String method) {
       return byMethod.get(method.equals("HEAD") ? "GET" : method);
     }
 
-    private boolean fits(String[] segments) {
+    private boolean matches(String[] segments) {
       if (segments.length != parts.length) {
         return false;
       }

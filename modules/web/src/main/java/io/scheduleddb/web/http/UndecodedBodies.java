@@ -6,9 +6,9 @@ import io.helidon.http.encoding.ContentEncoder;
 import io.helidon.http.encoding.ContentEncodingContext;
 import io.helidon.http.encoding.ContentEncodingContextConfig;
 
-/// Has Helidon leave bodies as they come, whatever their `Content-Encoding` says:
-/// [RequestBodyReader] decodes what it may be, within its limits, and tells the client about
-/// anything else.
+/// Makes Helidon pass bodies through undecoded, whatever their `Content-Encoding`.
+/// `RequestBodyReader` decodes the supported encodings within its size limits and rejects the
+/// others.
 public final class UndecodedBodies implements ContentEncodingContext {
   @Override
   public boolean contentEncodingEnabled() {

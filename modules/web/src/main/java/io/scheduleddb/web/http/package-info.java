@@ -1,2 +1,2 @@
-/// Requests and responses, whatever they are about.
+/// Routing, and the handling of requests and responses that all endpoints share.
 package io.scheduleddb.web.http;

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// What stands between a `BEGIN` and its `END`.
+/// The content between a `BEGIN` line and its `END`.
 ///
-/// @param name in capitals
-/// @param lines its own
-/// @param parts the components in it
+/// @param name the component type, in uppercase
+/// @param lines the component's own properties
+/// @param parts the nested components
 record CalendarComponent(
     String name, ContentLine begin, List<ContentLine> lines, List<CalendarComponent> parts) {
 
@@ -20,7 +20,7 @@ record CalendarComponent(
         begin.value().toUpperCase(Locale.ROOT), begin, new ArrayList<>(), new ArrayList<>());
   }
 
-  /// The calendars of a file.
+  /// Parses the top-level `VCALENDAR` components of a file.
   static List<CalendarComponent> calendars(List<ContentLine> lines) {
     if (lines.isEmpty() || !lines.getFirst().is("BEGIN", "VCALENDAR")) {
       int number = lines.isEmpty() ? 1 : lines.getFirst().number();
@@ -35,14 +35,14 @@ record CalendarComponent(
         (inner == null ? calendars : inner.parts).add(begun);
         open.push(begun);
       } else if (inner == null) {
-        throw line.refused("is outside of the calendar");
+        throw line.refused("is outside the calendar");
       } else if (!line.name().equals("END")) {
         inner.lines.add(line);
       } else if (line.value().equalsIgnoreCase(inner.name)) {
         open.pop();
       } else {
         throw line.refused(
-            "doesn't end " + inner.name + ", which line " + inner.begin.number() + " begins");
+            "doesn't match BEGIN:" + inner.name + " on line " + inner.begin.number());
       }
     }
     if (!open.isEmpty()) {
@@ -51,17 +51,18 @@ record CalendarComponent(
     return calendars;
   }
 
-  /// The components of a kind in it.
+  /// Returns the nested components of the given type.
   List<CalendarComponent> parts(String kind) {
     return parts.stream().filter(part -> part.name.equals(kind)).toList();
   }
 
-  /// The lines with this name.
+  /// Returns the lines of a property.
   List<ContentLine> all(String property) {
     return lines.stream().filter(line -> line.name().equals(property)).toList();
   }
 
-  /// The line with this name; null when there is none.
+  /// Returns the line of a single-valued property, or null if it is absent. Identical duplicates
+  /// are tolerated.
   @Nullable ContentLine one(String property) {
     List<ContentLine> all = all(property);
     for (ContentLine other : all) {
@@ -69,7 +70,7 @@ record CalendarComponent(
           other.value().equals(all.getFirst().value())
               && other.parameters().equals(all.getFirst().parameters());
       if (!same) {
-        throw other.refused("is the second " + property + " of its " + name);
+        throw other.refused("is the second " + property + " in its " + name);
       }
     }
     return all.isEmpty() ? null : all.getFirst();

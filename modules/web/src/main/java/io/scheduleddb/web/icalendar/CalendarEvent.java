@@ -4,31 +4,32 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A `VEVENT`: when it takes place, and nothing of what it is about.
+/// The timing of a `VEVENT`. Its descriptive properties are ignored.
 ///
-/// @param uid null when it has none
-/// @param instead the beginning of the instance of a series that this one stands for; null: of none
-/// @param andLater whether it stands for all later instances, too
-/// @param start null only when it is cancelled
-/// @param rules the lines `RRULE`
-/// @param more instances that are named one by one, with their own length if they have one
-/// @param except the beginnings of those that there are not
+/// @param uid null if the event has none
+/// @param recurrenceId the original start of the instance that this event overrides; null if it
+///   overrides none
+/// @param thisAndFuture whether it also overrides all later instances
+/// @param start null only if the event is cancelled
+/// @param rules the `RRULE` lines
+/// @param extraInstances the instances that `RDATE` lists
+/// @param except the start times that `EXDATE` removes
 record CalendarEvent(
     @Nullable String uid,
     int sequence,
     boolean cancelled,
-    @Nullable EventTime instead,
-    boolean andLater,
+    @Nullable EventTime recurrenceId,
+    boolean thisAndFuture,
     @Nullable EventTime start,
     EventDuration length,
     List<RecurrenceRuleParts> rules,
     List<RecurrenceRuleParts> exceptRules,
-    List<Instance> more,
+    List<Instance> extraInstances,
     List<EventTime> except) {
 
-  /// An instance that `RDATE` names.
+  /// An instance from `RDATE`.
   ///
-  /// @param length null: that of the event
+  /// @param length null to use the event's duration
   record Instance(EventTime start, @Nullable EventDuration length) {}
 
   static CalendarEvent read(CalendarComponent event, CalendarZones zones, boolean allCancelled) {
@@ -39,13 +40,13 @@ record CalendarEvent(
       throw event.begin().refused("begins an event without DTSTART");
     }
     ContentLine uid = event.one("UID");
-    EventTime instead = moment(event, "RECURRENCE-ID", zones);
+    EventTime recurrenceId = moment(event, "RECURRENCE-ID", zones);
     return new CalendarEvent(
         uid == null || uid.value().isEmpty() ? null : uid.value(),
         sequence(event),
         cancelled,
-        instead,
-        instead != null && isAndLater(instead.line()),
+        recurrenceId,
+        recurrenceId != null && isThisAndFuture(recurrenceId.line()),
         start,
         cancelled || start == null
             ? EventDuration.NONE
@@ -68,15 +69,15 @@ record CalendarEvent(
       return 0;
     }
     if (!line.value().matches("\\d{1,9}")) {
-      throw line.refused("is no whole number from 0 on");
+      throw line.refused("must be a non-negative integer");
     }
     return Integer.parseInt(line.value());
   }
 
-  private static boolean isAndLater(ContentLine line) {
+  private static boolean isThisAndFuture(ContentLine line) {
     String range = line.parameters().get("RANGE");
     if (range != null && !range.equalsIgnoreCase("THISANDFUTURE")) {
-      throw line.refused("has RANGE=" + range + "; only THISANDFUTURE is known");
+      throw line.refused("has RANGE=" + range + "; only THISANDFUTURE is supported");
     }
     return range != null;
   }
@@ -107,7 +108,7 @@ record CalendarEvent(
     return all;
   }
 
-  /// Programs write a comma behind the last value, and a line without any.
+  /// Splits a list of values. Some programs write a trailing comma or an empty list.
   private static List<String> values(ContentLine line) {
     return List.of(line.value().split(",", -1)).stream().filter(v -> !v.isBlank()).toList();
   }

@@ -13,38 +13,38 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// An iCalendar file (RFC 5545), read as exclusions: its events, whatever they are about.
+/// An iCalendar file (RFC 5545) whose events are read as exclusions.
 public final class CalendarFile {
   private final List<CalendarComponent> calendars;
   private final ExclusionCollector excluded;
-  private @Nullable EventZone own;
+  private @Nullable EventZone fileZone;
 
   private CalendarFile(List<CalendarComponent> calendars, Instant now) {
     this.calendars = calendars;
     this.excluded = new ExclusionCollector(now);
   }
 
-  /// Reads a file.
+  /// Parses a file.
   ///
-  /// @param charset its encoding, when something beside it says one
-  /// @param zone where times are that name no zone; null: as the file says
-  /// @param now tells which changes of clocks still matter
-  /// @throws ProblemException naming the line
+  /// @param charset the encoding from `Content-Type`, if any
+  /// @param zone the time zone for times without one; null to use the file's default
+  /// @param now determines which DST transitions and events are still relevant
+  /// @throws ProblemException if the file is invalid; the message names the line
   public static CalendarFile read(
       byte[] file,
       @Nullable Charset charset,
       @Nullable String zone,
       Instant now,
       RecurrenceExpander recurrences) {
-    EventZone asked = zone == null ? null : asked(zone);
+    EventZone requested = zone == null ? null : requested(zone);
     CalendarFile read =
         new CalendarFile(
             CalendarComponent.calendars(ContentLine.all(UnfoldedLines.lines(file, charset))), now);
-    read.exclude(asked, now, new RuleInstances(recurrences));
+    read.exclude(requested, now, new RuleInstances(recurrences));
     return read;
   }
 
-  private static EventZone asked(String zone) {
+  private static EventZone requested(String zone) {
     ZoneId found = ZoneNames.iana(zone);
     if (found == null && !zone.equals(Exclusions.JOB_ZONE)) {
       throw new ProblemException(Problem.field("?time_zone", ZoneParser.objection(zone)));
@@ -52,10 +52,10 @@ public final class CalendarFile {
     return found == null ? EventZone.JOB : EventZone.of(found);
   }
 
-  private void exclude(@Nullable EventZone asked, Instant now, RuleInstances instances) {
+  private void exclude(@Nullable EventZone requested, Instant now, RuleInstances instances) {
     Map<Object, List<CalendarEvent>> byId = new LinkedHashMap<>();
     for (CalendarComponent calendar : calendars) {
-      CalendarZones zones = new CalendarZones(calendar, asked, now, instances);
+      CalendarZones zones = new CalendarZones(calendar, requested, now, instances);
       ContentLine method = calendar.one("METHOD");
       boolean cancelled = method != null && method.is("METHOD", "CANCEL");
       for (CalendarComponent part : calendar.parts("VEVENT")) {
@@ -63,35 +63,36 @@ public final class CalendarFile {
         Object id = event.uid() == null ? part.begin() : event.uid();
         byId.computeIfAbsent(id, _ -> new ArrayList<>()).add(event);
       }
-      own = own == null ? zones.clock() : own;
-      refuseOtherDays(calendar);
+      fileZone = fileZone == null ? zones.clock() : fileZone;
+      requireGregorian(calendar);
     }
     if (byId.isEmpty()) {
-      refuseOtherParts();
+      rejectOtherComponents();
     }
     EventSeries series = new EventSeries(excluded, instances);
     byId.values().forEach(series::exclude);
   }
 
-  private static void refuseOtherDays(CalendarComponent calendar) {
+  private static void requireGregorian(CalendarComponent calendar) {
     ContentLine scale = calendar.one("CALSCALE");
     if (scale != null && !scale.is("CALSCALE", "GREGORIAN")) {
-      throw scale.refused("isn't known; days are read as GREGORIAN only");
+      throw scale.refused("is not supported; the calendar scale must be GREGORIAN");
     }
   }
 
-  /// A calendar without events is one that excludes nothing yet; a list of tasks is a mistake.
-  private void refuseOtherParts() {
+  /// A calendar without events is valid and excludes nothing, but a file with only tasks or other
+  /// components is probably a mistake.
+  private void rejectOtherComponents() {
     for (CalendarComponent calendar : calendars) {
       for (CalendarComponent part : calendar.parts()) {
         if (!part.name().equals("VTIMEZONE")) {
-          throw part.begin().refused("excludes nothing, and the file has no VEVENT, which does");
+          throw part.begin().refused("is not an event, and the file has no VEVENT; only events exclude times");
         }
       }
     }
   }
 
-  /// What the file calls itself; null when it doesn't.
+  /// Returns the calendar's display name, or null if it has none.
   public @Nullable String name() {
     for (String property : List.of("X-WR-CALNAME", "NAME")) {
       for (CalendarComponent calendar : calendars) {
@@ -104,13 +105,13 @@ public final class CalendarFile {
     return null;
   }
 
-  /// What its events exclude.
+  /// Returns the times that the events exclude.
   public Exclusions exclusions() {
-    return excluded.all(own);
+    return excluded.all(fileZone);
   }
 
-  /// A refusal of what [#exclusions] gave, told of the line that it is about.
-  public ProblemException told(ProblemException refusal) {
-    return excluded.told(refusal);
+  /// Rewrites a rejection of [#exclusions] so that it names the offending line.
+  public ProblemException withLineNumber(ProblemException refusal) {
+    return excluded.withLineNumber(refusal);
   }
 }

@@ -8,34 +8,34 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Where the times of a `VCALENDAR` are.
+/// Resolves the time zones of a `VCALENDAR`.
 final class CalendarZones {
   private final CalendarComponent calendar;
   private final @Nullable ContentLine line;
-  private final @Nullable EventZone asked;
+  private final @Nullable EventZone requested;
   private final Instant now;
   private final RuleInstances instances;
   private final Map<String, EventZone> known = new HashMap<>();
 
-  /// @param asked where times are that name no zone, whatever the file says; null: as it says
+  /// @param requested the zone for times without one, overriding the file's default; may be null
   CalendarZones(
-      CalendarComponent calendar, @Nullable EventZone asked, Instant now, RuleInstances instances) {
+      CalendarComponent calendar, @Nullable EventZone requested, Instant now, RuleInstances instances) {
     this.calendar = calendar;
     this.line = line(calendar);
-    this.asked = asked;
+    this.requested = requested;
     this.now = now;
     this.instances = instances;
   }
 
-  /// The zone of the whole calendar; null when nobody says one.
-  private @Nullable EventZone own() {
-    return asked != null || line == null ? asked : place(line, line.value());
+  /// Returns the calendar's default zone, or null if none is specified.
+  private @Nullable EventZone defaultZone() {
+    return requested != null || line == null ? requested : place(line, line.value());
   }
 
-  /// The same, if it is known by its name alone.
+  /// Returns the default zone if it can be resolved by name alone, otherwise null.
   @Nullable EventZone clock() {
     ZoneId named = line == null ? null : ZoneNames.iana(line.value());
-    return asked != null || named == null ? asked : EventZone.of(named);
+    return requested != null || named == null ? requested : EventZone.of(named);
   }
 
   private static @Nullable ContentLine line(CalendarComponent calendar) {
@@ -44,15 +44,15 @@ final class CalendarZones {
     return line == null || line.value().isEmpty() ? null : line;
   }
 
-  /// Reads the value of a line, or one of several.
+  /// Parses one date or time value of a line.
   EventTime moment(ContentLine line, String value) {
     IcalendarTimeParser read = IcalendarTimeParser.read(value);
     if (read == null) {
-      throw line.refused("has no date or time such as 20261225 or 20261225T080000Z");
+      throw line.refused("must be a date or time such as 20261225 or 20261225T080000Z");
     }
     boolean day = "DATE".equalsIgnoreCase(line.parameters().get("VALUE"));
     if (day && !read.time().toLocalTime().equals(LocalTime.MIDNIGHT)) {
-      throw line.refused("has VALUE=DATE, but a time; a date is written as 20261225");
+      throw line.refused("has VALUE=DATE but includes a time; expected a date such as 20261225");
     }
     boolean date = read.date() || day;
     String name = line.parameters().get("TZID");
@@ -60,21 +60,21 @@ final class CalendarZones {
     if (read.offset() != null && !date) {
       place = EventZone.of(read.offset());
     } else {
-      place = name == null || name.isEmpty() ? own() : place(line, name);
+      place = name == null || name.isEmpty() ? defaultZone() : place(line, name);
     }
-    return new EventTime(line, read.time(), date, date ? dayPlace(place) : local(place));
+    return new EventTime(line, read.time(), date, date ? dateZone(place) : local(place));
   }
 
   private static EventZone local(@Nullable EventZone place) {
     return place == null ? EventZone.JOB : place;
   }
 
-  /// A holiday is no day in Greenwich: feeds for all the world name UTC where they mean no zone.
-  private EventZone dayPlace(@Nullable EventZone place) {
-    return EventZone.UTC.equals(place) ? local(asked) : local(place);
+  /// Worldwide holiday feeds specify UTC when they mean no time zone, so UTC is ignored for dates.
+  private EventZone dateZone(@Nullable EventZone place) {
+    return EventZone.UTC.equals(place) ? local(requested) : local(place);
   }
 
-  /// The zone with this name, which a line has.
+  /// Returns the zone that `line` refers to by `name`.
   private EventZone place(ContentLine line, String name) {
     EventZone found = known.get(name);
     if (found == null) {
@@ -84,8 +84,8 @@ final class CalendarZones {
     return found;
   }
 
-  /// A name of the IANA data means what it says there, because definitions in files are often cut
-  /// short; any other name means what the file defines, and what Windows means if it doesn't.
+  /// Resolves a zone name. An IANA name takes precedence over the file's definition, which is often
+  /// truncated. Any other name uses the file's definition, and then the Windows zone of that name.
   private EventZone find(ContentLine line, String name) {
     ZoneId iana = ZoneNames.iana(name);
     if (iana != null) {
@@ -107,9 +107,9 @@ final class CalendarZones {
     }
     if (windows == null) {
       throw line.refused(
-          "names the time zone \"%s\", which the file doesn't define; known are those of the IANA"
+          "names the time zone \"%s\", which the file doesn't define; expected an IANA"
                   .formatted(name)
-              + " data, such as Europe/Berlin, and of Windows");
+              + " name such as Europe/Berlin, or a Windows name");
     }
     return EventZone.of(windows);
   }

@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
 
 /// A content line of an iCalendar file (RFC 5545 §3.1).
 ///
-/// @param number of its first line in the file, from 1 on
-/// @param name in capitals
-/// @param parameters by name in capitals, without quotes
-/// @param value as it stands, without blanks around it
+/// @param number the 1-based number of its first physical line
+/// @param name the property name, in uppercase
+/// @param parameters the unquoted values, by uppercase name
+/// @param value the raw value, without surrounding whitespace
 record ContentLine(int number, String name, Map<String, String> parameters, String value) {
-  /// What decides what a file excludes. Whatever else it says may be malformed.
-  private static final Set<String> DECISIVE =
+  /// The properties that determine what a file excludes. Other properties may be malformed.
+  private static final Set<String> SIGNIFICANT =
       Set.of(
           "BEGIN",
           "END",
@@ -42,30 +42,30 @@ record ContentLine(int number, String name, Map<String, String> parameters, Stri
           "X-WR-TIMEZONE",
           "TIMEZONE-ID");
 
-  /// The rest of a `TZID` with a colon, as in `(UTC+01:00) Berlin`, that isn't quoted.
-  private static final Pattern CUT = Pattern.compile("(?!\\d{4})(.*):(\\d{8}\\D?.*)");
+  /// Matches the remainder of an unquoted `TZID` that contains a colon, as in `(UTC+01:00) Berlin`.
+  private static final Pattern TZID_REMAINDER = Pattern.compile("(?!\\d{4})(.*):(\\d{8}\\D?.*)");
 
-  /// The longest value that a refusal repeats.
-  private static final int SHOWN = 100;
+  /// The maximum length of a value that is quoted in an error message.
+  private static final int MAX_QUOTED_LENGTH = 100;
 
-  /// Reads the lines of a file.
+  /// Parses the lines of a file.
   static List<ContentLine> all(List<UnfoldedLines.Line> file) {
     List<ContentLine> lines = new ArrayList<>(file.size());
     for (UnfoldedLines.Line text : file) {
       ContentLine line = read(text.number(), text.text());
       if (line != null) {
         lines.add(line);
-      } else if (lines.isEmpty() || isDecisive(text.text()) || isDecisive(lines.getLast().name)) {
-        throw refused(text.number(), "is no content line such as DTSTART:20261225T080000Z");
+      } else if (lines.isEmpty() || isSignificant(text.text()) || isSignificant(lines.getLast().name)) {
+        throw refused(text.number(), "is not a content line such as DTSTART:20261225T080000Z");
       }
-      // Else a text that was broken without being folded.
+      // Otherwise, ignore it: it continues a text value that was wrapped without folding.
     }
     return lines;
   }
 
-  private static boolean isDecisive(String line) {
+  private static boolean isSignificant(String line) {
     String name = line.strip().split("[^A-Za-z0-9-]", 2)[0];
-    return DECISIVE.contains(name.toUpperCase(Locale.ROOT));
+    return SIGNIFICANT.contains(name.toUpperCase(Locale.ROOT));
   }
 
   private static @Nullable ContentLine read(int number, String line) {
@@ -95,11 +95,11 @@ record ContentLine(int number, String name, Map<String, String> parameters, Stri
         parameters.put(
             part.substring(0, equals).strip().toUpperCase(Locale.ROOT),
             part.substring(equals + 1).replace("\"", "").strip());
-      } else if (DECISIVE.contains(name) && !part.isBlank()) {
-        throw refused(number, "\"" + part + "\" is no parameter such as TZID=Europe/Berlin");
+      } else if (SIGNIFICANT.contains(name) && !part.isBlank()) {
+        throw refused(number, "\"" + part + "\" is not a parameter such as TZID=Europe/Berlin");
       }
     }
-    Matcher cut = CUT.matcher(value);
+    Matcher cut = TZID_REMAINDER.matcher(value);
     if (parameters.containsKey("TZID") && cut.matches()) {
       parameters.merge("TZID", cut.group(1), (begin, end) -> begin + ":" + end);
       return new ContentLine(number, name, parameters, cut.group(2));
@@ -111,7 +111,7 @@ record ContentLine(int number, String name, Map<String, String> parameters, Stri
     return this.name.equals(name) && this.value.equalsIgnoreCase(value);
   }
 
-  /// The value as text, without its escapes.
+  /// Returns the value with its escape sequences decoded.
   String text() {
     StringBuilder text = new StringBuilder(value.length());
     for (int i = 0; i < value.length(); i++) {
@@ -126,9 +126,9 @@ record ContentLine(int number, String name, Map<String, String> parameters, Stri
     return text.toString();
   }
 
-  /// The refusal of a file because of this line.
+  /// Returns an exception that rejects the file because of this line.
   ProblemException refused(String why) {
-    String shown = value.length() > SHOWN ? value.substring(0, SHOWN) + "…" : value;
+    String shown = value.length() > MAX_QUOTED_LENGTH ? value.substring(0, MAX_QUOTED_LENGTH) + "…" : value;
     return refused(number, name + " \"" + shown + "\" " + why);
   }
 

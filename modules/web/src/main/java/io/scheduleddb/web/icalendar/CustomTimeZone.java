@@ -14,18 +14,18 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// A time zone that a file defines itself (`VTIMEZONE`, RFC 5545 §3.6.5): changes of the clock.
+/// A time zone that a file defines by its offset transitions (`VTIMEZONE`, RFC 5545 §3.6.5).
 ///
-/// Rules that recur can be stored only in a zone of the IANA data. So a definition is taken for the
-/// first of these that changes its clock at the same moments, from two years ago on for ten years:
-/// what was before is excluded for nobody.
+/// Recurrence rules can be stored only with an IANA zone, so a definition is mapped to the first
+/// IANA zone that has the same transitions from two years ago until ten years from now. Earlier
+/// times no longer affect any job.
 final class CustomTimeZone {
   private static final long YEARS = 10;
 
   private final Instant from;
   private final Instant to;
 
-  /// What the clock is ahead of UTC from a moment on.
+  /// The UTC offset that takes effect at each instant.
   private final TreeMap<Instant, ZoneOffset> changes = new TreeMap<>();
 
   private @Nullable ZoneOffset before;
@@ -35,10 +35,10 @@ final class CustomTimeZone {
     to = now.plus(366 * YEARS, ChronoUnit.DAYS);
   }
 
-  /// Reads a definition.
+  /// Parses a definition.
   ///
-  /// @param likely the zone that its name tells of; null: none
-  /// @return null when it defines nothing
+  /// @param likely the zone that its name suggests, if any
+  /// @return null if it has no transitions
   static @Nullable EventZone read(
       CalendarComponent zone, @Nullable ZoneId likely, Instant now, RuleInstances instances) {
     CustomTimeZone defined = new CustomTimeZone(now);
@@ -81,7 +81,7 @@ final class CustomTimeZone {
   private static ContentLine required(CalendarComponent part, String name) {
     ContentLine line = part.one(name);
     if (line == null) {
-      throw part.begin().refused("has no " + name + ", which a VTIMEZONE needs");
+      throw part.begin().refused("has no " + name + ", which a VTIMEZONE requires");
     }
     return line;
   }
@@ -89,10 +89,10 @@ final class CustomTimeZone {
   private static LocalDateTime time(ContentLine line, String value, ZoneOffset local) {
     IcalendarTimeParser read = IcalendarTimeParser.read(value);
     if (read == null) {
-      throw line.refused("has no date or time such as 20261025T030000");
+      throw line.refused("must be a date or time such as 20261025T030000");
     }
-    ZoneOffset said = read.offset();
-    return said == null ? read.time() : LocalDateTime.ofInstant(read.time().toInstant(said), local);
+    ZoneOffset explicitOffset = read.offset();
+    return explicitOffset == null ? read.time() : LocalDateTime.ofInstant(read.time().toInstant(explicitOffset), local);
   }
 
   private static ZoneOffset offset(ContentLine line) {
@@ -100,7 +100,7 @@ final class CustomTimeZone {
     try {
       return ZoneOffset.of(value.matches("\\d+") ? "+" + value : value);
     } catch (DateTimeException e) {
-      throw line.refused("is no offset such as +0100");
+      throw line.refused("must be an offset such as +0100");
     }
   }
 
@@ -128,18 +128,18 @@ final class CustomTimeZone {
     if (rules.nextTransition(from) == null) {
       return EventZone.of(rules.getOffset(from));
     }
-    ZoneId like = like(rules, to);
-    // Programs that write the changes of one year only mean those of the next years, too.
-    like = like == null && isCutShort(rules) ? like(rules, known) : like;
-    return like == null ? new EventZone(null, rules) : EventZone.of(like);
+    ZoneId equivalent = equivalent(rules, to);
+    // Some programs write only one year's transitions, intending them to repeat.
+    equivalent = equivalent == null && looksTruncated(rules) ? equivalent(rules, known) : equivalent;
+    return equivalent == null ? new EventZone(null, rules) : EventZone.of(equivalent);
   }
 
-  private boolean isCutShort(ZoneRules rules) {
+  private boolean looksTruncated(ZoneRules rules) {
     ZoneOffsetTransition first = rules.nextTransition(from);
     return first != null && rules.nextTransition(first.getInstant()) != null;
   }
 
-  private @Nullable ZoneId like(ZoneRules rules, Instant end) {
+  private @Nullable ZoneId equivalent(ZoneRules rules, Instant end) {
     for (ZoneId zone : ZoneNames.usual()) {
       if (isSame(rules, zone, end)) {
         return zone;
@@ -148,7 +148,7 @@ final class CustomTimeZone {
     return null;
   }
 
-  /// Whether the clock of a zone is changed as here, up to `end`.
+  /// Returns whether `zone` has the same offsets as `rules` until `end`.
   private boolean isSame(ZoneRules rules, ZoneId zone, Instant end) {
     ZoneRules others = zone.getRules();
     Instant first = changes.firstKey();

@@ -7,46 +7,46 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// How long an event lasts: days of the calendar, then time.
+/// The duration of an event: a number of calendar days, followed by a time.
 ///
-/// @param exact whether `time` is what passes, whatever becomes of the clock meanwhile
+/// @param exact whether `time` is elapsed time, which DST transitions don't affect
 record EventDuration(long days, Duration time, boolean exact) {
   private static final EventDuration DAY = new EventDuration(1, Duration.ZERO, false);
   static final EventDuration NONE = new EventDuration(0, Duration.ZERO, false);
 
-  /// RFC 5545 §3.3.6. Numbers of more digits lead out of any calendar.
+  /// RFC 5545 §3.3.6. Longer numbers would exceed the supported range of dates.
   private static final Pattern DURATION =
       Pattern.compile(
           "\\+?P(?=[\\dT])(?:(\\d{1,7})W)?(?:(\\d{1,7})D)?"
               + "(?:T(?=\\d)(?:(\\d{1,9})H)?(?:(\\d{1,9})M)?(?:(\\d{1,9})S)?)?",
           Pattern.CASE_INSENSITIVE);
 
-  /// The length of an event. A date lasts for a day when nothing longer is said, and so does what
-  /// begins at midnight and ends at once: programs write days like this, too. Any other event
-  /// without a length is a moment.
+  /// Determines an event's duration. A zero-length event that starts on a date or at midnight lasts
+  /// one day, because some programs write all-day events that way. Any other event without a
+  /// duration is instantaneous.
   ///
-  /// @param end null when there is none
-  /// @param duration null when there is none
+  /// @param end null if there is no `DTEND`
+  /// @param duration null if there is no `DURATION`
   static EventDuration of(
       EventTime start, @Nullable EventTime end, @Nullable ContentLine duration) {
     EventDuration length = end == null ? NONE : between(start, end);
     if (duration != null) {
-      EventDuration said = read(duration, duration.value());
-      if (end != null && !said.end(start).equals(length.end(start))) {
-        throw duration.refused("says another end than DTEND \"" + end.line().value() + "\"");
+      EventDuration declared = read(duration, duration.value());
+      if (end != null && !declared.end(start).equals(length.end(start))) {
+        throw duration.refused("contradicts DTEND \"" + end.line().value() + "\"");
       }
-      length = start.date() ? new EventDuration(said.days, said.time, false) : said;
+      length = start.date() ? new EventDuration(declared.days, declared.time, false) : declared;
     }
     return length.wall().isZero() && isMidnight(start.time()) ? DAY : length;
   }
 
-  /// From one moment to another, by the clock of the first.
+  /// Returns the wall-clock duration between two times, in the zone of `start`.
   static EventDuration between(EventTime start, EventTime end) {
     LocalDateTime last = end.in(start.place());
-    LocalDateTime time = end.date() ? last : free(last);
+    LocalDateTime time = end.date() ? last : exclusiveEnd(last);
     if (end.date() != start.date() && !isMidnight(start.date() ? time : start.time())) {
       throw end.line()
-          .refused("and DTSTART \"" + start.line().value() + "\" are a date and a time");
+          .refused("and DTSTART \"" + start.line().value() + "\" must both be dates or both be times");
     }
     Duration length = Duration.between(start.time(), time);
     if (length.isNegative()) {
@@ -59,18 +59,18 @@ record EventDuration(long days, Duration time, boolean exact) {
     return time.toLocalTime().equals(LocalTime.MIDNIGHT);
   }
 
-  /// The first moment that is free behind an end: 23:59 and 23:59:59 are that of a day, and what
-  /// ends at second 59 ends with it.
-  private static LocalDateTime free(LocalDateTime end) {
+  /// Converts an inclusive end to an exclusive one. 23:59 and 23:59:59 mean the end of the day, and
+  /// second 59 means the end of the minute.
+  private static LocalDateTime exclusiveEnd(LocalDateTime end) {
     LocalDateTime minute = end.getSecond() == 59 ? end.plusSeconds(1) : end;
     return minute.toLocalTime().equals(LocalTime.of(23, 59)) ? minute.plusMinutes(1) : minute;
   }
 
-  /// Reads a duration, which may stand beside other values of its line.
+  /// Parses a duration, which may be one of several values on its line.
   static EventDuration read(ContentLine line, String value) {
     Matcher parts = DURATION.matcher(value.strip());
     if (!parts.matches()) {
-      throw line.refused("has no duration such as P1D or PT1H30M, which isn't negative");
+      throw line.refused("must be a non-negative duration such as P1D or PT1H30M");
     }
     Duration time =
         Duration.ofHours(number(parts, 3))
@@ -83,7 +83,7 @@ record EventDuration(long days, Duration time, boolean exact) {
     return parts.group(group) == null ? 0 : Long.parseLong(parts.group(group));
   }
 
-  /// As the clock on the wall shows it when it isn't changed.
+  /// Returns the duration in the absence of DST transitions.
   Duration wall() {
     return time.plusDays(days);
   }
@@ -92,7 +92,7 @@ record EventDuration(long days, Duration time, boolean exact) {
     return end(start.time(), start.place());
   }
 
-  /// The end of an event that begins at `start`, by the same clock.
+  /// Returns the local end time of an event that starts at `start`.
   LocalDateTime end(LocalDateTime start, EventZone place) {
     LocalDateTime day = start.plusDays(days);
     return exact && !place.isJob() && !time.isZero()

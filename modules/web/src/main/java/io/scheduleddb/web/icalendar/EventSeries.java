@@ -12,8 +12,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Excludes what the events with one `UID` take: a series, and those that stand for some of its
-/// instances, in whatever order the file has them.
+/// Converts the events that share a `UID` to exclusions: a series and the overrides of its
+/// instances, in any order.
 final class EventSeries {
   private final SeriesSpans spans;
   private final RuleInstances instances;
@@ -23,25 +23,25 @@ final class EventSeries {
     this.instances = instances;
   }
 
-  /// Adds what they exclude.
+  /// Adds the exclusions for the events of one `UID`.
   void exclude(Collection<CalendarEvent> events) {
     List<CalendarEvent> newest = newest(events);
-    List<CalendarEvent> whole = newest.stream().filter(event -> event.instead() == null).toList();
-    List<CalendarEvent> changes = newest.stream().filter(event -> event.instead() != null).toList();
+    List<CalendarEvent> whole = newest.stream().filter(event -> event.recurrenceId() == null).toList();
+    List<CalendarEvent> overrides = newest.stream().filter(event -> event.recurrenceId() != null).toList();
     if (!whole.isEmpty() && whole.stream().allMatch(CalendarEvent::cancelled)) {
       return;
     }
     for (CalendarEvent event : whole) {
-      add(event, changes);
+      add(event, overrides);
     }
-    for (CalendarEvent change : changes) {
-      if (whole.isEmpty() || !change.andLater()) {
-        add(change, List.of());
+    for (CalendarEvent override : overrides) {
+      if (whole.isEmpty() || !override.thisAndFuture()) {
+        add(override, List.of());
       }
     }
   }
 
-  /// Of events that stand for the same, those with the highest `SEQUENCE`.
+  /// Keeps the events with the highest `SEQUENCE` for each `RECURRENCE-ID`.
   private static List<CalendarEvent> newest(Collection<CalendarEvent> events) {
     Map<Object, Integer> highest = new HashMap<>();
     events.forEach(event -> highest.merge(key(event), event.sequence(), Math::max));
@@ -51,30 +51,30 @@ final class EventSeries {
   }
 
   private static Object key(CalendarEvent event) {
-    EventTime instead = event.instead();
-    if (instead == null) {
+    EventTime recurrenceId = event.recurrenceId();
+    if (recurrenceId == null) {
       return "";
     }
-    return instead.place().isJob() ? instead.time() : instead.place().instant(instead.time());
+    return recurrenceId.place().isJob() ? recurrenceId.time() : recurrenceId.place().instant(recurrenceId.time());
   }
 
-  private void add(CalendarEvent event, List<CalendarEvent> changes) {
+  private void add(CalendarEvent event, List<CalendarEvent> overrides) {
     EventTime start = event.start();
     if (event.cancelled() || start == null) {
       return;
     }
-    ExceptionDates gone = new ExceptionDates();
-    event.except().forEach(each -> gone.add(each, start));
+    ExceptionDates exceptions = new ExceptionDates();
+    event.except().forEach(each -> exceptions.add(each, start));
     List<CalendarEvent> later = new ArrayList<>();
-    for (CalendarEvent change : changes) {
-      if (change.andLater()) {
-        later.add(change);
+    for (CalendarEvent override : overrides) {
+      if (override.thisAndFuture()) {
+        later.add(override);
       } else {
-        gone.add(Objects.requireNonNull(change.instead()), start);
+        exceptions.add(Objects.requireNonNull(override.recurrenceId()), start);
       }
     }
-    SeriesPart whole = new SeriesPart(start, event.length(), gone);
-    for (CalendarEvent.Instance each : event.more()) {
+    SeriesPart whole = new SeriesPart(start, event.length(), exceptions);
+    for (CalendarEvent.Instance each : event.extraInstances()) {
       spans.add(whole, each);
     }
     if (event.rules().isEmpty()) {
@@ -82,16 +82,16 @@ final class EventSeries {
     }
     for (RecurrenceRuleParts rule : event.rules()) {
       RecurrenceRuleParts ending = rule.endingBy(start);
-      event.exceptRules().forEach(except -> leaveOut(except.endingBy(start), ending, whole));
+      event.exceptRules().forEach(except -> applyExceptionRule(except.endingBy(start), ending, whole));
       add(whole, ending, later);
     }
   }
 
-  /// Takes out of a series what another rule names.
-  private void leaveOut(RecurrenceRuleParts except, RecurrenceRuleParts rule, SeriesPart part) {
+  /// Removes the instances that an `EXRULE` matches from a series.
+  private void applyExceptionRule(RecurrenceRuleParts except, RecurrenceRuleParts rule, SeriesPart part) {
     LocalDateTime start = part.start().time();
     if (!except.hasEnd() && !rule.hasEnd()) {
-      throw except.line().refused("has no end, and neither has RRULE: give one of them an UNTIL");
+      throw except.line().refused("has no end, and neither has RRULE: add UNTIL to one of them");
     }
     RecurrenceRuleParts ending = except.hasEnd() ? except : rule;
     List<LocalDateTime> all = instances.from(start, ending, start);
@@ -99,58 +99,58 @@ final class EventSeries {
       LocalDateTime end = all.getLast().plusSeconds(1);
       Set<LocalDateTime> named = new TreeSet<>(instances.between(start, end, rule, start));
       named.retainAll(instances.between(start, end, except, start));
-      part.gone().times().addAll(named);
+      part.exceptions().times().addAll(named);
     }
   }
 
-  /// Adds a series, part by part: each event that stands for all later instances begins another.
+  /// Adds a series in parts. Each `THISANDFUTURE` override starts a new part.
   private void add(SeriesPart whole, RecurrenceRuleParts rule, List<CalendarEvent> later) {
     SeriesPart part = whole;
     RecurrenceRuleParts text = rule;
     List<CalendarEvent> inOrder =
-        later.stream().sorted(Comparator.comparing(change -> at(change, whole))).toList();
-    for (CalendarEvent change : inOrder) {
-      LocalDateTime at = at(change, whole);
+        later.stream().sorted(Comparator.comparing(override -> at(override, whole))).toList();
+    for (CalendarEvent override : inOrder) {
+      LocalDateTime at = at(override, whole);
       if (at.isAfter(part.start().time())) {
         spans.add(part, text.until(at.minusSeconds(1)));
       }
-      EventTime start = change.start();
-      if (change.cancelled() || start == null) {
+      EventTime start = override.start();
+      if (override.cancelled() || start == null) {
         return;
       }
-      text = next(change, start, at, part, text);
-      instances.count(text, part.gone().size());
+      text = next(override, start, at, part, text);
+      instances.count(text, part.exceptions().size());
       Duration moved = Duration.between(at, start.time());
-      part = new SeriesPart(start, change.length(), part.gone().moved(at, moved));
+      part = new SeriesPart(start, override.length(), part.exceptions().moved(at, moved));
     }
     spans.add(part, text);
   }
 
-  private static LocalDateTime at(CalendarEvent change, SeriesPart whole) {
-    EventTime instead = Objects.requireNonNull(change.instead());
+  private static LocalDateTime at(CalendarEvent override, SeriesPart whole) {
+    EventTime recurrenceId = Objects.requireNonNull(override.recurrenceId());
     return whole.start().date()
-        ? instead.day(whole.place()).atStartOfDay()
-        : instead.in(whole.place());
+        ? recurrenceId.day(whole.place()).atStartOfDay()
+        : recurrenceId.in(whole.place());
   }
 
-  /// The rule of what follows a change.
+  /// Returns the rule for the part of the series that follows an override.
   private RecurrenceRuleParts next(
-      CalendarEvent change,
+      CalendarEvent override,
       EventTime start,
       LocalDateTime at,
       SeriesPart part,
       RecurrenceRuleParts before) {
-    if (!change.rules().isEmpty()) {
-      return change.rules().getFirst().endingBy(start);
+    if (!override.rules().isEmpty()) {
+      return override.rules().getFirst().endingBy(start);
     }
     boolean otherDay = !start.time().toLocalDate().equals(at.toLocalDate());
     boolean otherTime = !start.time().toLocalTime().equals(at.toLocalTime());
-    if ((otherDay && before.names("BYDAY", "BYMONTHDAY", "BYMONTH", "BYYEARDAY", "BYWEEKNO"))
-        || (otherTime && before.names("BYHOUR", "BYMINUTE", "BYSECOND"))) {
+    if ((otherDay && before.hasAny("BYDAY", "BYMONTHDAY", "BYMONTH", "BYYEARDAY", "BYWEEKNO"))
+        || (otherTime && before.hasAny("BYHOUR", "BYMINUTE", "BYSECOND"))) {
       throw start
           .line()
           .refused(
-              "moves a series whose RRULE names its days or times: give it an RRULE of its own");
+              "moves a series whose RRULE specifies days or times: add an RRULE to this event");
     }
     if (!before.hasEnd()) {
       return before;

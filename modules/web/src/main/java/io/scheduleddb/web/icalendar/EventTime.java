@@ -6,30 +6,30 @@ import java.time.LocalTime;
 
 /// A date or time of an event.
 ///
-/// @param line that says it
+/// @param line the line that contains it
 /// @param time midnight for a date
-/// @param date whether it is a date
+/// @param date whether it is a date without a time
 record EventTime(ContentLine line, LocalDateTime time, boolean date, EventZone place) {
 
-  /// The time that the clock of `other` shows then. A local time beside one with a zone is in that
-  /// zone: programs write it only once.
+  /// Converts this time to the zone `other`. A time without a zone is assumed to be in `other`
+  /// already, because some programs write the zone only once per event.
   LocalDateTime in(EventZone other) {
     if (place.equals(other) || place.isJob() || date) {
       return time;
     }
     if (other.isJob()) {
       throw line.refused(
-          "has a time zone, but DTSTART has none: say where it is by ?time_zone=Europe/Berlin");
+          "has a time zone, but DTSTART has none: specify one with ?time_zone=Europe/Berlin");
     }
     return other.time(place.instant(time));
   }
 
-  /// The day of a series of days, where `other` is, said by a date or by the midnight that begins
-  /// it.
+  /// Returns the day that this value identifies in an all-day series. It must be a date, or
+  /// midnight in the zone `other`.
   LocalDate day(EventZone other) {
     LocalDateTime begin = other.isJob() ? time : in(other);
     if (!begin.toLocalTime().equals(LocalTime.MIDNIGHT)) {
-      throw line.refused("has a time, but DTSTART is a date; name a day such as 20261225");
+      throw line.refused("has a time, but DTSTART is a date; expected a date such as 20261225");
     }
     return begin.toLocalDate();
   }

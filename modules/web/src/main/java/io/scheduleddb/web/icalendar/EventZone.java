@@ -9,13 +9,14 @@ import java.time.zone.ZoneOffsetTransition;
 import java.time.zone.ZoneRules;
 import org.jspecify.annotations.Nullable;
 
-/// Where a time is: the clock that shows it.
+/// The time zone of an event's time.
 ///
-/// @param id the name under which it is stored; null: the file defines a clock like no other
+/// @param id the name under which the zone is stored; null for a custom zone without an IANA
+///   equivalent
 record EventZone(@Nullable String id, ZoneRules rules) {
   static final EventZone UTC = new EventZone("UTC", ZoneOffset.UTC.getRules());
 
-  /// Wherever the job is that is asked about. It has no rules to go by.
+  /// A placeholder for the zone of whichever job uses the calendar. Its rules are meaningless.
   static final EventZone JOB = new EventZone(Exclusions.JOB_ZONE, ZoneOffset.UTC.getRules());
 
   static EventZone of(ZoneId zone) {
@@ -31,8 +32,8 @@ record EventZone(@Nullable String id, ZoneRules rules) {
     return equals(JOB);
   }
 
-  /// When its clock shows a time: the first time when that comes twice, and as much later as the
-  /// clock is put forward when it doesn't come at all.
+  /// Converts a local time to an instant. An ambiguous time uses the earlier instant, and a time in
+  /// a DST gap is shifted forward by the length of the gap.
   Instant instant(LocalDateTime time) {
     ZoneOffsetTransition change = rules.getTransition(time);
     return time.toInstant(change == null ? rules.getOffset(time) : change.getOffsetBefore());

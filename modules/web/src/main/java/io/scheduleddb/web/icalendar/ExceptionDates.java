@@ -6,24 +6,23 @@ import java.time.LocalDateTime;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Instances that a series hasn't got, by its clock: because `EXDATE` says so, or because another
-/// event stands for them.
+/// The instances that `EXDATE` or an override removes from a series, in the series' zone.
 ///
-/// @param times their beginnings
-/// @param days all that begin on them
+/// @param times the start times of removed instances
+/// @param days the days on which all instances are removed
 record ExceptionDates(Set<LocalDateTime> times, Set<LocalDate> days) {
   ExceptionDates() {
     this(new TreeSet<>(), new TreeSet<>());
   }
 
-  /// Takes out what `gone` names of a series with this start.
-  void add(EventTime gone, EventTime start) {
+  /// Removes the instances that `removed` identifies from the series that begins at `start`.
+  void add(EventTime removed, EventTime start) {
     if (start.date()) {
-      times.add(gone.day(start.place()).atStartOfDay());
-    } else if (gone.date()) {
-      days.add(gone.time().toLocalDate());
+      times.add(removed.day(start.place()).atStartOfDay());
+    } else if (removed.date()) {
+      days.add(removed.time().toLocalDate());
     } else {
-      times.add(gone.in(start.place()));
+      times.add(removed.in(start.place()));
     }
   }
 
@@ -35,15 +34,15 @@ record ExceptionDates(Set<LocalDateTime> times, Set<LocalDate> days) {
     return times.contains(begin) || days.contains(begin.toLocalDate());
   }
 
-  /// Those from `from` on, for a series that goes on `later` by so much.
-  ExceptionDates moved(LocalDateTime from, Duration later) {
+  /// Returns the exceptions at or after `from`, shifted by `shift`.
+  ExceptionDates moved(LocalDateTime from, Duration shift) {
     ExceptionDates moved = new ExceptionDates();
     times.stream()
         .filter(time -> !time.isBefore(from))
-        .forEach(t -> moved.times.add(t.plus(later)));
+        .forEach(t -> moved.times.add(t.plus(shift)));
     days.stream()
         .filter(day -> !day.isBefore(from.toLocalDate()))
-        .forEach(day -> moved.days.add(day.atStartOfDay().plus(later).toLocalDate()));
+        .forEach(day -> moved.days.add(day.atStartOfDay().plus(shift).toLocalDate()));
     return moved;
   }
 }

@@ -22,21 +22,21 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// What the events of a file exclude, while it is being collected.
+/// Collects the exclusions of a file's events.
 final class ExclusionCollector {
   private static final Pattern RULE = Pattern.compile("/rules/(\\d+)/.*");
 
-  /// Nothing ends later: it couldn't be written.
+  /// Later times have no four-digit year.
   private static final LocalDateTime END = LocalDateTime.of(10_000, 1, 1, 0, 0);
 
-  /// What a calendar takes. Of a file with more, as years of meetings make it, only what isn't over
-  /// is kept.
-  private static final int MOST_TIMES = 10_000;
+  /// The limits of a calendar. If a file exceeds them, as years of meetings can, past events are
+  /// dropped.
+  private static final int MAX_ENTRIES = 10_000;
 
-  private static final int MOST_RULES = 200;
+  private static final int MAX_RULES = 200;
 
-  /// So much may be over.
-  private static final int MOST_SPANS = 100_000;
+  /// The limit before past events are dropped.
+  private static final int MAX_SPANS = 100_000;
 
   private record Span(LocalDateTime from, LocalDateTime to, EventZone place) {}
 
@@ -51,26 +51,26 @@ final class ExclusionCollector {
     this.now = now;
   }
 
-  /// Adds what lies between two times; nothing when they are the same.
+  /// Adds the period between two times, unless it is empty.
   ///
-  /// @param line that says it
+  /// @param line the source line, for error messages
   void add(ContentLine line, LocalDateTime from, LocalDateTime to, EventZone place) {
-    // A day less where it becomes an instant, which may be in any zone.
+    // Leave a day's margin if the time is converted to an instant, since the zone shifts it.
     if (to.isAfter(place.isJob() ? END : END.minusDays(1))) {
-      throw line.refused("has the event end after the year 9999");
+      throw line.refused("makes the event end after the year 9999");
     }
-    if (spans.size() == MOST_SPANS) {
-      throw line.refused("comes after %,d other times".formatted(MOST_SPANS));
+    if (spans.size() == MAX_SPANS) {
+      throw line.refused("exceeds the limit of %,d periods per file".formatted(MAX_SPANS));
     }
     if (from.isBefore(to)) {
       spans.add(new Span(from, to, place));
     }
   }
 
-  /// Adds what recurs.
+  /// Adds a recurrence rule.
   ///
-  /// @param line that says it
-  /// @param over whether no span ends after [#today]
+  /// @param line the source line, for error messages
+  /// @param over whether all its instances end before [#today]
   void add(ContentLine line, Exclusions.Rule rule, EventZone place, boolean over) {
     Recurring recurring = new Recurring(rule, place);
     rules.putIfAbsent(recurring, line);
@@ -79,27 +79,28 @@ final class ExclusionCollector {
     }
   }
 
-  /// What ends before this is over, by the clock of a place: wherever a job is, a day ago.
+  /// Returns the local time before which an event is in the past in every zone: one day ago.
   LocalDateTime today(EventZone place) {
     return place.time(now).minusDays(1);
   }
 
-  private void leaveOutWhatIsOver() {
-    if (rules.size() > MOST_RULES) {
+  private void dropPastEvents() {
+    if (rules.size() > MAX_RULES) {
       rules.keySet().removeAll(over);
     }
-    if (spans.size() + rules.size() > MOST_TIMES) {
+    if (spans.size() + rules.size() > MAX_ENTRIES) {
       spans.removeIf(span -> span.to.isBefore(today(span.place)));
     }
   }
 
-  /// All of it. Times are by one clock as far as possible: that of each job when some are, else
-  /// `own`, else that of the first event. Those of other clocks become instants.
+  /// Returns all exclusions, as local times in one zone where possible. That is the job's zone if
+  /// any event has no zone, otherwise `fileZone`, otherwise the first event's zone. Times in other
+  /// zones become instants.
   ///
-  /// @param own the zone of the file; null when it has none
-  Exclusions all(@Nullable EventZone own) {
-    leaveOutWhatIsOver();
-    EventZone clock = clock(own);
+  /// @param fileZone the file's default zone; null if it has none
+  Exclusions all(@Nullable EventZone fileZone) {
+    dropPastEvents();
+    EventZone clock = clock(fileZone);
     Set<LocalDate> dates = new TreeSet<>();
     List<Period> periods = new ArrayList<>();
     for (Span span : spans) {
@@ -123,7 +124,7 @@ final class ExclusionCollector {
         rules.keySet().stream().map(each -> in(clock, each)).toList());
   }
 
-  private EventZone clock(@Nullable EventZone own) {
+  private EventZone clock(@Nullable EventZone fileZone) {
     List<EventZone> places =
         Stream.concat(
                 spans.stream().map(Span::place), rules.keySet().stream().map(Recurring::place))
@@ -131,8 +132,8 @@ final class ExclusionCollector {
     if (places.contains(EventZone.JOB)) {
       return EventZone.JOB;
     }
-    if (own != null && own.id() != null) {
-      return own;
+    if (fileZone != null && fileZone.id() != null) {
+      return fileZone;
     }
     return places.stream()
         .filter(place -> place.id() != null && !place.equals(EventZone.UTC))
@@ -151,8 +152,8 @@ final class ExclusionCollector {
         rule.except());
   }
 
-  /// A refusal of what [#all] gave, told of the line that it is about.
-  ProblemException told(ProblemException refusal) {
+  /// Rewrites a rejection of [#all] so that it names the offending line.
+  ProblemException withLineNumber(ProblemException refusal) {
     Problem problem = refusal.problem();
     Matcher rule =
         RULE.matcher(problem.errors().isEmpty() ? "" : problem.errors().getFirst().pointer());

@@ -9,18 +9,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// A date or time as text (RFC 5545 §3.3.4 and 3.3.5), also in the longer forms of ISO 8601.
+/// Parses a date or time (RFC 5545 §3.3.4 and 3.3.5), including the extended forms of ISO 8601.
 ///
 /// @param time midnight for a date
-/// @param date whether it is a date
-/// @param offset null when it is local
+/// @param date whether it is a date without a time
+/// @param offset null for a local time
 record IcalendarTimeParser(LocalDateTime time, boolean date, @Nullable ZoneOffset offset) {
   private static final Pattern SHAPE =
       Pattern.compile(
           "(\\d{4})(-?)(\\d\\d)\\2(\\d\\d)"
               + "(?:[Tt](\\d\\d):?(\\d\\d)(?::?(\\d\\d))?([Zz]|[+-]\\d\\d:?\\d\\d)?)?");
 
-  /// Reads it; null when it is none, or doesn't exist.
+  /// Parses `text`. Returns null if it is malformed or the date doesn't exist.
   static @Nullable IcalendarTimeParser read(String text) {
     Matcher parts = SHAPE.matcher(text.strip());
     if (!parts.matches()) {
@@ -35,7 +35,7 @@ record IcalendarTimeParser(LocalDateTime time, boolean date, @Nullable ZoneOffse
       int minute = number(parts, 6);
       int second = parts.group(7) == null ? 0 : number(parts, 7);
       boolean midnight = hour == 24 && minute == 0 && second == 0;
-      // A leap second, of which the clock here knows none, is the next one.
+      // `java.time` has no leap seconds, so one is read as the following second.
       boolean leap = second == 60;
       LocalDateTime time = day.atTime(midnight ? 0 : hour, minute, leap ? 59 : second);
       LocalDateTime moved = time.plusDays(midnight ? 1 : 0).plusSeconds(leap ? 1 : 0);

@@ -4,12 +4,13 @@ import io.scheduleddb.api.schedule.Exclusions;
 import java.time.LocalDateTime;
 import java.util.List;
 
-/// Works out recurrence rules: [io.scheduleddb.api.service.CalendarService#beginnings].
+/// Expands recurrence rules; see [io.scheduleddb.api.service.CalendarService#beginnings].
 @FunctionalInterface
 public interface RecurrenceExpander {
-  /// When the spans of a rule begin, in order: from `from` on, before `to`, `most` of them at most.
+  /// Returns up to `limit` start times of a rule in order, from `from` (inclusive) to `to`
+  /// (exclusive).
   ///
-  /// @throws IllegalArgumentException when the rule can't be read, with a message for the user
+  /// @throws IllegalArgumentException if the rule is invalid, with a message for the user
   List<LocalDateTime> beginnings(
-      Exclusions.Rule rule, LocalDateTime from, LocalDateTime to, int most);
+      Exclusions.Rule rule, LocalDateTime from, LocalDateTime to, int limit);
 }

@@ -15,26 +15,26 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The value of an `RRULE`, by its parts. What they mean is known to [RuleInstances].
+/// The parts of an `RRULE` value. [RuleInstances] interprets them.
 ///
-/// @param line that it is from
+/// @param line the source line
 record RecurrenceRuleParts(ContentLine line, List<String> parts) {
   private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss");
 
-  /// Parts that say what goes without saying.
-  private static final List<String> USUAL = List.of("RSCALE=GREGORIAN", "SKIP=OMIT");
+  /// Parts that only restate the default.
+  private static final List<String> DEFAULT_PARTS = List.of("RSCALE=GREGORIAN", "SKIP=OMIT");
 
-  /// Reads it; programs end it with a semicolon, too.
+  /// Parses a rule, tolerating the trailing semicolon that some programs write.
   static RecurrenceRuleParts read(ContentLine line) {
     String plain = line.value().replace(" ", "").toUpperCase(Locale.ROOT);
     return new RecurrenceRuleParts(
         line,
         Arrays.stream(plain.split(";", -1))
-            .filter(part -> !part.isEmpty() && !USUAL.contains(part))
+            .filter(part -> !part.isEmpty() && !DEFAULT_PARTS.contains(part))
             .toList());
   }
 
-  /// A part; null when there is none.
+  /// Returns the value of a part, or null if it is absent.
   @Nullable String part(String name) {
     String begin = name + "=";
     return parts.stream()
@@ -48,8 +48,8 @@ record RecurrenceRuleParts(ContentLine line, List<String> parts) {
     return part("COUNT") != null || part("UNTIL") != null;
   }
 
-  /// Whether it names days or times itself, and takes none of them from its start.
-  boolean names(String... parts) {
+  /// Returns whether the rule has any of the given parts.
+  boolean hasAny(String... parts) {
     return Arrays.stream(parts).anyMatch(part -> part(part) != null);
   }
 
@@ -62,11 +62,11 @@ record RecurrenceRuleParts(ContentLine line, List<String> parts) {
     return new RecurrenceRuleParts(line, Stream.concat(parts.stream(), Stream.of(part)).toList());
   }
 
-  /// The same with its end as the clock of a series shows it. A series of days ends with a day,
-  /// also where its end is told by the instant at which that day begins or is over somewhere.
+  /// Returns a copy with `UNTIL` converted to the series' zone. An all-day series ends at the end
+  /// of a day, even if `UNTIL` is the instant at which that day starts or ends in some zone.
   RecurrenceRuleParts endingBy(EventTime start) {
-    String said = part("UNTIL");
-    IcalendarTimeParser end = said == null ? null : IcalendarTimeParser.read(said);
+    String untilText = part("UNTIL");
+    IcalendarTimeParser end = untilText == null ? null : IcalendarTimeParser.read(untilText);
     if (end == null || (!start.date() && (end.offset() == null || start.place().isJob()))) {
       return this;
     }
@@ -78,8 +78,8 @@ record RecurrenceRuleParts(ContentLine line, List<String> parts) {
     return until(start.date() ? time.toLocalDate().atTime(LocalTime.of(23, 59, 59)) : time);
   }
 
-  /// A time within the day that begins at `instant`, or ends there or a second later, wherever its
-  /// clock is up to half a day from UTC.
+  /// Returns a time within the day that starts at `instant`, or ends there or one second later, in
+  /// any zone within 12 hours of UTC.
   private static LocalDateTime middle(Instant instant) {
     LocalDateTime time = LocalDateTime.ofInstant(instant, ZoneOffset.UTC);
     return time.getSecond() == 59
@@ -87,17 +87,17 @@ record RecurrenceRuleParts(ContentLine line, List<String> parts) {
         : time.plusHours(12).minusSeconds(1);
   }
 
-  /// The same with `last` as the last moment at which it may be due, in local time.
+  /// Returns a copy that ends at the local time `last`, inclusive.
   RecurrenceRuleParts until(LocalDateTime last) {
     return without("COUNT").without("UNTIL").with("UNTIL=" + TIME.format(last));
   }
 
-  /// The same, due so many times.
+  /// Returns a copy that ends after `count` instances.
   RecurrenceRuleParts times(int count) {
     return without("COUNT").without("UNTIL").with("COUNT=" + count);
   }
 
-  /// Spans that begin where it is due, by the clock of whoever has it.
+  /// Converts this to an exclusion rule without a zone of its own.
   Exclusions.Rule rule(LocalDateTime start, Duration length, Set<LocalDateTime> except) {
     return new Exclusions.Rule(
         String.join(";", parts), start, length, null, null, new TreeSet<>(except));

@@ -5,89 +5,89 @@ import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Set;
 
-/// Works out when the rules of one file are due, within bounds.
+/// Expands the recurrence rules of one file, within limits.
 final class RuleInstances {
-  /// How often a rule is worked out: a file may have a thousand, and each exception that is named
-  /// by its day needs a look, too.
-  private static final int MOST_WORK = 5_000;
+  /// The maximum number of expansions. A file may have a thousand rules, and each exception that is
+  /// given as a date needs an expansion too.
+  private static final int MAX_EXPANSIONS = 5_000;
 
-  /// More than `COUNT` can count, and than a calendar takes.
-  private static final int MOST = 10_000;
+  /// The limit for one rule, which is more than `COUNT` allows or a calendar can store.
+  private static final int MAX_INSTANCES_PER_RULE = 10_000;
 
-  /// Instances that are worked out for a file, and exceptions that are copied for its rules. The
-  /// other limits multiply; this one keeps all of it within some 10 MB.
-  private static final int MOST_INSTANCES = 100_000;
+  /// The total number of instances that are expanded and exceptions that are copied for one file.
+  /// The other limits multiply; this one keeps memory use to about 10 MB.
+  private static final int MAX_INSTANCES_PER_FILE = 100_000;
 
-  /// Nothing recurs later.
+  /// The end of the supported range of dates.
   private static final LocalDateTime END = LocalDateTime.of(10_000, 1, 1, 0, 0);
 
   private final RecurrenceExpander recurrences;
-  private int done;
+  private int expansions;
   private long instances;
 
   RuleInstances(RecurrenceExpander recurrences) {
     this.recurrences = recurrences;
   }
 
-  /// Whether a rule is due at a time.
+  /// Returns whether the rule has an instance at `time`.
   boolean has(RecurrenceRuleParts rule, LocalDateTime start, LocalDateTime time) {
-    return !work(rule, start, time, time.plusSeconds(1), 1).isEmpty();
+    return !expand(rule, start, time, time.plusSeconds(1), 1).isEmpty();
   }
 
-  /// Whether a rule is due once.
+  /// Returns whether the rule has any instance.
   boolean hasAny(RecurrenceRuleParts rule, LocalDateTime start) {
     return hasAny(rule, start, start);
   }
 
-  /// Whether a rule is due once from `from` on.
+  /// Returns whether the rule has an instance at or after `from`.
   boolean hasAny(RecurrenceRuleParts rule, LocalDateTime start, LocalDateTime from) {
-    return !work(rule, start, from, END, 1).isEmpty();
+    return !expand(rule, start, from, END, 1).isEmpty();
   }
 
-  /// When a rule with an end is due from `from` on.
+  /// Returns the instances of a finite rule at or after `from`.
   List<LocalDateTime> from(LocalDateTime from, RecurrenceRuleParts rule, LocalDateTime start) {
     return between(from, END, rule, start);
   }
 
-  /// When a rule is due from `from` on and before `to`.
+  /// Returns the rule's instances from `from` (inclusive) to `to` (exclusive).
   List<LocalDateTime> between(
       LocalDateTime from, LocalDateTime to, RecurrenceRuleParts rule, LocalDateTime start) {
-    List<LocalDateTime> all = work(rule, start, from, to, MOST + 1);
-    if (all.size() > MOST) {
+    List<LocalDateTime> all = expand(rule, start, from, to, MAX_INSTANCES_PER_RULE + 1);
+    if (all.size() > MAX_INSTANCES_PER_RULE) {
       throw rule.line()
-          .refused("is due more than %,d times: give it an earlier end".formatted(MOST));
+          .refused("has more than %,d instances: set an earlier end".formatted(MAX_INSTANCES_PER_RULE));
     }
     return all;
   }
 
-  /// Counts instances or exceptions that are held for a rule; refuses the file when it has too
-  /// many.
+  /// Counts instances or exceptions that are kept in memory for a rule, and rejects the file if it
+  /// has too many.
   void count(RecurrenceRuleParts rule, int more) {
     instances += more;
-    if (instances > MOST_INSTANCES) {
+    if (instances > MAX_INSTANCES_PER_FILE) {
       throw rule.line()
           .refused(
-              "gives the file more than %,d instances and exceptions to work out: split it"
-                  .formatted(MOST_INSTANCES));
+              "exceeds the limit of %,d instances and exceptions per file: split the file"
+                  .formatted(MAX_INSTANCES_PER_FILE));
     }
   }
 
-  private List<LocalDateTime> work(
+  private List<LocalDateTime> expand(
       RecurrenceRuleParts rule,
       LocalDateTime start,
       LocalDateTime from,
       LocalDateTime to,
-      int most) {
-    if (++done > MOST_WORK) {
+      int limit) {
+    if (++expansions > MAX_EXPANSIONS) {
       throw rule.line()
-          .refused("is one rule too many: %,d are worked out for a file".formatted(MOST_WORK));
+          .refused("exceeds the limit of %,d rule expansions per file".formatted(MAX_EXPANSIONS));
     }
     List<LocalDateTime> found;
     try {
       found =
-          recurrences.beginnings(rule.rule(start, Duration.ofDays(1), Set.of()), from, to, most);
+          recurrences.beginnings(rule.rule(start, Duration.ofDays(1), Set.of()), from, to, limit);
     } catch (IllegalArgumentException e) {
-      throw rule.line().refused("isn't understood: " + e.getMessage());
+      throw rule.line().refused("is invalid: " + e.getMessage());
     }
     count(rule, found.size());
     return found;

@@ -1,10 +1,10 @@
 package io.scheduleddb.web.icalendar;
 
-/// Instances of a series that are alike.
+/// Consecutive instances of a series that share a duration and a rule.
 ///
-/// @param start the beginning of the first
-/// @param gone those that there are not
-record SeriesPart(EventTime start, EventDuration length, ExceptionDates gone) {
+/// @param start the start of the first instance
+/// @param exceptions the instances that are removed
+record SeriesPart(EventTime start, EventDuration length, ExceptionDates exceptions) {
   EventZone place() {
     return start.place();
   }

@@ -6,20 +6,20 @@ import java.time.LocalDateTime;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Excludes the spans that instances of a series take.
+/// Adds the periods that the instances of a series occupy to the exclusions.
 record SeriesSpans(ExclusionCollector out, RuleInstances instances) {
-  /// Longer spans are no rule.
-  private static final Duration LONGEST = Duration.ofDays(366);
+  /// The longest event that a rule may repeat.
+  private static final Duration MAX_DURATION = Duration.ofDays(366);
 
   /// Adds the first instance.
   void addStart(SeriesPart part) {
     LocalDateTime begin = part.start().time();
-    if (!part.gone().has(begin)) {
+    if (!part.exceptions().has(begin)) {
       out.add(part.start().line(), begin, part.length().end(part.start()), part.place());
     }
   }
 
-  /// Adds an instance that is named by itself.
+  /// Adds an instance from `RDATE`.
   void add(SeriesPart part, CalendarEvent.Instance each) {
     EventTime named = each.start();
     if (named.date() && !part.start().date()) {
@@ -29,17 +29,17 @@ record SeriesSpans(ExclusionCollector out, RuleInstances instances) {
         part.start().date() && each.length() == null
             ? named.day(part.place()).atStartOfDay()
             : named.in(part.place());
-    if (!part.gone().has(begin)) {
+    if (!part.exceptions().has(begin)) {
       EventDuration length = each.length() == null ? part.length() : each.length();
       out.add(named.line(), begin, length.end(begin, part.place()), part.place());
     }
   }
 
-  /// Adds those that a rule names. The start is the first instance, and the first that `COUNT`
-  /// counts, also when the rule doesn't name it.
-  void add(SeriesPart part, RecurrenceRuleParts said) {
+  /// Adds the instances of a rule. `DTSTART` is always the first instance and counts toward
+  /// `COUNT`, even if the rule doesn't match it.
+  void add(SeriesPart part, RecurrenceRuleParts original) {
     LocalDateTime start = part.start().time();
-    RecurrenceRuleParts rule = said;
+    RecurrenceRuleParts rule = original;
     if (!instances.has(rule, start, start)) {
       addStart(part);
       String count = rule.part("COUNT");
@@ -50,19 +50,19 @@ record SeriesSpans(ExclusionCollector out, RuleInstances instances) {
       rule = count == null ? rule : rule.times(left);
     }
     Duration length = part.length().wall();
-    if (length.compareTo(LONGEST) > 0) {
+    if (length.compareTo(MAX_DURATION) > 0) {
       throw rule.line().refused("repeats an event that lasts for more than 366 days");
     }
     if (length.isZero()) {
       return;
     }
     if (part.place().id() == null) {
-      oneByOne(part, rule);
+      addExpanded(part, rule);
       return;
     }
-    instances.count(rule, part.gone().size());
-    Set<LocalDateTime> except = new TreeSet<>(part.gone().times());
-    for (LocalDate day : part.gone().days()) {
+    instances.count(rule, part.exceptions().size());
+    Set<LocalDateTime> except = new TreeSet<>(part.exceptions().times());
+    for (LocalDate day : part.exceptions().days()) {
       LocalDateTime midnight = day.atStartOfDay();
       except.addAll(instances.between(midnight, midnight.plusDays(1), rule, start));
     }
@@ -71,16 +71,15 @@ record SeriesSpans(ExclusionCollector out, RuleInstances instances) {
     out.add(rule.line(), rule.rule(start, length, except), part.place(), over);
   }
 
-  /// A clock that only the file knows can't be stored; instants can.
-  private void oneByOne(SeriesPart part, RecurrenceRuleParts rule) {
+  /// A custom zone can't be stored, so the rule is expanded to instants.
+  private void addExpanded(SeriesPart part, RecurrenceRuleParts rule) {
     if (!rule.hasEnd()) {
       throw rule.line()
           .refused(
-              "has no end, and its time zone is like none of the IANA data: give it an UNTIL, or"
-                  + " DTSTART a TZID such as Europe/Berlin");
+              "has no end, and its time zone matches no IANA zone: add UNTIL, or give" + " DTSTART a TZID such as Europe/Berlin");
     }
     for (LocalDateTime begin : instances.from(part.start().time(), rule, part.start().time())) {
-      if (!part.gone().has(begin)) {
+      if (!part.exceptions().has(begin)) {
         LocalDateTime end = part.length().end(begin, part.place());
         out.add(rule.line(), begin, end, part.place());
       }

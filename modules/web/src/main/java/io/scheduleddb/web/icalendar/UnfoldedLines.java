@@ -9,37 +9,37 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// The text of a file, in the lines that it had before they were folded (RFC 5545 §3.1).
+/// Decodes a file and unfolds its lines (RFC 5545 §3.1).
 ///
-/// Folding counts octets, so that a fold may lie within a character: lines are put together before
-/// they are decoded. A byte-order mark says the encoding, else `Content-Type` does, else it is
-/// UTF-8. A line that isn't valid in that is taken for Windows-1252: nothing that is read of a file
-/// but names depends on it.
+/// Folding counts octets and can split a character, so lines are joined before they are decoded.
+/// The encoding comes from the byte-order mark, then from `Content-Type`, and defaults to UTF-8. A
+/// line that is invalid in that encoding is read as Windows-1252, which can affect only names.
 final class UnfoldedLines {
-  private static final Charset OTHERWISE = Charset.forName("windows-1252");
+  private static final Charset FALLBACK = Charset.forName("windows-1252");
 
-  /// @param number of its first line in the file, from 1 on
+  /// @param number the 1-based number of its first physical line
   record Line(int number, String text) {}
 
   private UnfoldedLines() {}
 
-  /// The lines of a file; blank ones are passed over.
+  /// Returns the file's non-blank lines.
   ///
-  /// @param said the encoding that came with the file; null: none
-  static List<Line> lines(byte[] file, @Nullable Charset said) {
+  /// @param declared the encoding from `Content-Type`, if any
+  static List<Line> lines(byte[] file, @Nullable Charset declared) {
     Charset wide = wide(file);
     if (wide != null) {
       return unfolded(new String(file, wide), text -> text);
     }
     boolean marked = startsWith(file, 0xef, 0xbb, 0xbf);
-    Charset charset = marked || said == null ? StandardCharsets.UTF_8 : said;
+    Charset charset = marked || declared == null ? StandardCharsets.UTF_8 : declared;
     int begin = marked ? 3 : 0;
     return unfolded(
         new String(file, begin, file.length - begin, StandardCharsets.ISO_8859_1),
         octets -> decoded(octets.getBytes(StandardCharsets.ISO_8859_1), charset));
   }
 
-  /// UTF-16, which a file shows by its mark or by the zeros in its first letter; null: it isn't.
+  /// Detects UTF-16 by its byte-order mark or a zero byte in the first character. Returns null for
+  /// other encodings.
   private static @Nullable Charset wide(byte[] file) {
     if (startsWith(file, 0xff, 0xfe) || startsWith(file, 0xfe, 0xff)) {
       return StandardCharsets.UTF_16;
@@ -63,7 +63,7 @@ final class UnfoldedLines {
     try {
       return charset.newDecoder().decode(ByteBuffer.wrap(line)).toString();
     } catch (CharacterCodingException e) {
-      return new String(line, OTHERWISE);
+      return new String(line, FALLBACK);
     }
   }
 

@@ -10,17 +10,17 @@ import io.scheduleddb.web.http.ProblemWriter;
 import io.scheduleddb.web.json.JsonBuffer;
 import org.jspecify.annotations.Nullable;
 
-/// The reply to a batch: one result for each job, in order. It names a job and doesn't repeat it,
-/// so that the largest batch has a reply of a few megabytes.
+/// The response to a batch, with one result per job in request order. A result has the job's ID but
+/// not its fields, so even the largest batch has a response of only a few megabytes.
 public final class BatchResponse {
-  /// Bad fields that are told of one job.
-  private static final int ERRORS = 5;
+  /// The maximum number of field errors that are reported per job.
+  private static final int MAX_ERRORS_PER_JOB = 5;
 
-  /// From so many bytes on, only what went wrong is told of a job, and no field by its name, which
-  /// may be as long as the client made it.
-  private static final int LONG = 4 << 20;
+  /// Beyond this response size, each problem has a truncated detail and no field errors, whose
+  /// pointers contain names of the client's choosing.
+  private static final int ABBREVIATE_AFTER_BYTES = 4 << 20;
 
-  private static final int SHORT = 100;
+  private static final int ABBREVIATED_LENGTH = 100;
 
   private final JsonBuffer out = new JsonBuffer().open('{').name("results").open('[');
   private int created;
@@ -42,7 +42,7 @@ public final class BatchResponse {
     out.name("revision").number(stored.job().revision()).close('}');
   }
 
-  /// What a dry run found: nothing is stored, so there is no id but the client's own.
+  /// Adds the result of a dry run. Nothing is stored, so it has an ID only if the client set one.
   public void previewed(int index, @Nullable JobId id, JobService.Preview preview) {
     begin(index, 200);
     if (id != null) {
@@ -51,7 +51,8 @@ public final class BatchResponse {
     out.name("next_due").instant(preview.outlook().next().getFirst()).close('}');
   }
 
-  /// The job changed nothing, or nobody knows when the problem is that it can't be stored now.
+  /// Adds a rejection. The job wasn't stored, except that the result is unknown if the problem is
+  /// `UNAVAILABLE`.
   public void refused(int index, Problem problem) {
     refused++;
     if (unavailable == null && problem.kind() == Problem.Kind.UNAVAILABLE) {
@@ -59,25 +60,25 @@ public final class BatchResponse {
     }
     begin(index, problem.kind().status());
     out.name("problem");
-    ProblemWriter.write(told(problem.of(index)), out, "");
+    ProblemWriter.write(abbreviated(problem.of(index)), out, "");
     out.close('}');
   }
 
-  private Problem told(Problem problem) {
-    if (out.length() > LONG) {
+  private Problem abbreviated(Problem problem) {
+    if (out.length() > ABBREVIATE_AFTER_BYTES) {
       String detail = problem.detail();
-      return Problem.of(problem.kind(), detail.substring(0, Math.min(detail.length(), SHORT)));
+      return Problem.of(problem.kind(), detail.substring(0, Math.min(detail.length(), ABBREVIATED_LENGTH)));
     }
-    int most = Math.min(problem.errors().size(), ERRORS);
-    return new Problem(problem.kind(), problem.detail(), problem.errors().subList(0, most));
+    int errorCount = Math.min(problem.errors().size(), MAX_ERRORS_PER_JOB);
+    return new Problem(problem.kind(), problem.detail(), problem.errors().subList(0, errorCount));
   }
 
   private void begin(int index, int status) {
     out.open('{').name("index").number(index).name("status").number(status);
   }
 
-  /// Why no job of the batch was stored, although another node, or this one later, may store them;
-  /// null when some were, or all were refused for good.
+  /// Returns the temporary problem that kept the whole batch from being stored. Returns null if any
+  /// job was stored or all were rejected permanently.
   public @Nullable Problem unavailable() {
     return created + existing == 0 ? unavailable : null;
   }

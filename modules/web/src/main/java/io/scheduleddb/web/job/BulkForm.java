@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
 public record BulkForm(
     Action action, @Nullable String reason, @Nullable Duration by, @Nullable List<String> ids) {
   private static final int MAX_IDS = 1_000;
-  private static final Duration LONGEST = Duration.ofDays(3650);
+  private static final Duration MAX_OFFSET = Duration.ofDays(3650);
 
-  /// What is done to each job.
+  /// The action to apply to each job.
   public enum Action {
     PAUSE,
     RESUME,
@@ -64,12 +64,12 @@ public record BulkForm(
     private @Nullable List<String> ids;
   }
 
-  /// A duration, with a minus sign or without.
+  /// Parses a duration that may be negative.
   private static Duration by(JsonInput in) {
     String text = Scalars.text(in, 64);
     boolean earlier = text.startsWith("-");
     Duration read = DurationParser.parse(earlier ? text.substring(1) : text);
-    if (read == null || read.isZero() || read.compareTo(LONGEST) > 0) {
+    if (read == null || read.isZero() || read.compareTo(MAX_OFFSET) > 0) {
       throw new InvalidFieldException("must be a duration such as 1h, or -1h for earlier");
     }
     return earlier ? read.negated() : read;
@@ -83,7 +83,7 @@ public record BulkForm(
     if (form.action == Action.MOVE) {
       errors.require("by", form.by);
     } else if (form.by != null) {
-      errors.add("/by", "is for the action move only");
+      errors.add("/by", "is allowed only with the action move");
     }
     errors.refuse();
     return new BulkForm(Objects.requireNonNull(form.action), form.reason, form.by, form.ids);

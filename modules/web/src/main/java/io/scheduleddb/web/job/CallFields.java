@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/// Readers of the fields that say what to call.
+/// Parses the job fields that describe the HTTP request.
 public final class CallFields {
   static final int MAX_HEADERS = 64;
   static final int MAX_HEADER_NAME = 128;
@@ -24,7 +24,7 @@ public final class CallFields {
   private static final Set<String> METHODS =
       Set.of("GET", "POST", "PUT", "PATCH", "DELETE", "HEAD");
 
-  /// Headers that belong to the connection, or that the call sets itself.
+  /// Hop-by-hop headers, and headers that the scheduler sets on each call.
   static final Set<String> RESERVED =
       Set.of(
           "host",
@@ -52,7 +52,7 @@ public final class CallFields {
     return method;
   }
 
-  /// JSON of any kind; the limit counts its compact form.
+  /// Accepts any JSON value. The size limit applies to its compact form.
   static String payload(JsonInput in) {
     String json = CompactJson.copy(in);
     boolean large = json.length() > MAX_PAYLOAD_BYTES / 3;
@@ -73,7 +73,7 @@ public final class CallFields {
         (name, value) -> {
           checkHeaderName(name);
           if (!names.add(name.toLowerCase(Locale.ROOT))) {
-            throw new InvalidFieldException("appears twice; names don't differ by case");
+            throw new InvalidFieldException("appears twice; header names are case-insensitive");
           }
           checkHeaderValue(value);
           headers.add(new Header(name, value));
@@ -85,10 +85,10 @@ public final class CallFields {
     String lower = name.toLowerCase(Locale.ROOT);
     if (!HttpTokens.isToken(name) || name.length() > MAX_HEADER_NAME) {
       throw new InvalidFieldException(
-          "is not a header name of at most " + MAX_HEADER_NAME + " characters");
+          "must be a valid header name of at most " + MAX_HEADER_NAME + " characters");
     }
     if (RESERVED.contains(lower) || RESERVED_PREFIXES.stream().anyMatch(lower::startsWith)) {
-      throw new InvalidFieldException("is a header that the call sets itself");
+      throw new InvalidFieldException("is a reserved header and can't be set");
     }
   }
 
@@ -101,10 +101,10 @@ public final class CallFields {
       throw new InvalidFieldException("must be at most " + MAX_HEADER_VALUE + " bytes");
     }
     if (!value.chars().allMatch(c -> (c >= ' ' && c != 0x7f && c <= 0xff) || c == '\t')) {
-      throw new InvalidFieldException("holds a character that a header can't carry");
+      throw new InvalidFieldException("contains a character that is not allowed in a header");
     }
     if (!value.equals(value.strip())) {
-      throw new InvalidFieldException("must not begin or end with white space");
+      throw new InvalidFieldException("must not begin or end with whitespace");
     }
   }
 }

@@ -19,12 +19,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// The body of a request that changes what runs, while it is being read. Each such request knows
-/// some of the fields; a body may be left out.
+/// The parsed body of a request that controls a job or queue, such as pause or trigger. Each
+/// request accepts a subset of the fields, and the body is optional.
 public final class ControlForm {
   static final int MAX_REASON = 500;
 
-  private static final Duration LONGEST = Duration.ofDays(3650);
+  private static final Duration MAX_PAUSE = Duration.ofDays(3650);
 
   static final Map<String, FieldReader<ControlForm>> TABLE =
       Map.of(
@@ -55,20 +55,20 @@ public final class ControlForm {
   public @Nullable Misfire misfire;
   public @Nullable Instant until;
 
-  /// `until` as a duration from now on.
+  /// The value of `until` if it was given as a duration from now.
   public @Nullable Duration span;
 
   private static void readUntil(JsonInput in, ControlForm form) {
-    // "18:00:00" could as well be a time of the day.
+    // "18:00:00" could also be a time of day, so it isn't read as a duration.
     boolean timed = in.event() == Event.VALUE_STRING && in.text().indexOf(':') < 0;
     if (timed && DurationParser.parse(in.text()) != null) {
-      form.span = Scalars.duration(in, Duration.ofMillis(1), LONGEST);
+      form.span = Scalars.duration(in, Duration.ofMillis(1), MAX_PAUSE);
     } else {
       form.until = Scalars.instant(in);
     }
   }
 
-  /// Reads a body with some of these fields.
+  /// Parses a body that may contain only the given fields.
   public static ControlForm read(String body, String... fields) {
     ControlForm form = new ControlForm();
     if (body.isEmpty()) {

@@ -6,7 +6,7 @@ import io.scheduleddb.api.delivery.LedgerEntry;
 import io.scheduleddb.web.http.LocalNames;
 import io.scheduleddb.web.json.JsonBuffer;
 
-/// Writes what the ledger holds.
+/// Writes executions as JSON.
 public final class ExecutionWriter {
   private ExecutionWriter() {}
 
@@ -16,7 +16,7 @@ public final class ExecutionWriter {
     out.close('}');
   }
 
-  /// The same with the job that it is of.
+  /// Writes an execution with its job's ID.
   public static void write(LedgerEntry settled, String webhookId, JsonBuffer out) {
     LocalNames.write("job_id", settled.id().value(), out.open('{'));
     writeMembers(settled.execution(), webhookId, out);

@@ -13,12 +13,13 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 
-/// Readers of all fields of `POST /jobs`, as [JobSchema] has them. What isn't there is refused.
+/// The readers for the fields of `POST /jobs`, derived from [JobSchema]. Unknown fields are
+/// rejected.
 public final class JobFields {
-  /// What `type` may say, and whether the job is recurring then.
+  /// Maps each value of `type` to whether the job is recurring.
   public static final Map<String, Boolean> TYPES = new LinkedHashMap<>();
 
-  private static final Set<String> OLDER_TYPES = Set.of("unico", "recurrente");
+  private static final Set<String> LEGACY_TYPES = Set.of("unico", "recurrente");
 
   static {
     TYPES.put("one_time", false);
@@ -27,8 +28,8 @@ public final class JobFields {
     TYPES.put("recurrente", true);
   }
 
-  /// Those that the older system has, too.
-  private static final Set<JobField<?>> OLDER_FIELDS =
+  /// The fields that the legacy API also has.
+  private static final Set<JobField<?>> LEGACY_FIELDS =
       Set.of(
           JobSchema.ID,
           JobSchema.TIMESTAMP,
@@ -43,12 +44,12 @@ public final class JobFields {
 
   public static final ObjectReader<JobForm> READER = new ObjectReader<>(TABLE, JobSchema.SHOWN);
 
-  /// Takes back what `GET` answered.
+  /// Also accepts the read-only fields of a `GET` response, and ignores them.
   public static final ObjectReader<JobForm> READER_OF_ANSWERS = READER.takingBack();
 
   private JobFields() {}
 
-  /// The fields of `retry`.
+  /// Returns the field names of `retry`.
   public static Set<String> namesOfRetries() {
     return RETRIES.fields().keySet();
   }
@@ -65,7 +66,7 @@ public final class JobFields {
     for (JobField<?> field : JobSchema.fields()) {
       if (field.group().equals(group)) {
         FieldReader<JobForm> reader = (in, form) -> form.take(field, in);
-        table.put(field.name(), OLDER_FIELDS.contains(field) ? forgiving(field, reader) : reader);
+        table.put(field.name(), LEGACY_FIELDS.contains(field) ? lenient(field, reader) : reader);
       }
     }
     return Map.copyOf(table);
@@ -73,7 +74,7 @@ public final class JobFields {
 
   private static void readType(JsonInput in, JobForm form) {
     form.values.set(JobSchema.TYPE, Scalars.choice(in, TYPES));
-    form.older = OLDER_TYPES.contains(in.text());
+    form.legacy = LEGACY_TYPES.contains(in.text());
   }
 
   private static void readRetries(JsonInput in, JobForm form) {
@@ -81,9 +82,9 @@ public final class JobFields {
     RETRIES.readInside(in, form);
   }
 
-  /// There `null` and an empty string say nothing. Whether a job is of that system is known only
-  /// when all of it is read.
-  private static FieldReader<JobForm> forgiving(JobField<?> field, FieldReader<JobForm> reader) {
+  /// The legacy API treats `null` and an empty string as absent. The error is deferred, because a
+  /// request is known to be a legacy one only after all of it is read.
+  private static FieldReader<JobForm> lenient(JobField<?> field, FieldReader<JobForm> reader) {
     return (in, form) -> {
       boolean empty =
           in.event() == Event.VALUE_NULL
@@ -94,7 +95,7 @@ public final class JobFields {
         if (!empty) {
           throw bad;
         }
-        form.forgiven.put(field.name(), bad);
+        form.deferredErrors.put(field.name(), bad);
       }
     };
   }

@@ -21,22 +21,22 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// A `POST /jobs` body while it is being read: what has been said so far.
+/// Accumulates the fields of a `POST /jobs` body during parsing.
 public final class JobForm {
   final JobValues values = new JobValues();
 
-  /// Whether `type` is a word of the older system whose requests are taken as they are.
-  boolean older;
+  /// Whether `type` has a value of the legacy API, whose requests are accepted unchanged.
+  boolean legacy;
 
-  /// What only that system takes, and what is wrong with it for all others.
-  final Map<String, InvalidFieldException> forgiven = new LinkedHashMap<>();
+  /// Errors that apply unless this turns out to be a legacy request.
+  final Map<String, InvalidFieldException> deferredErrors = new LinkedHashMap<>();
 
-  /// Instants, of which some may be local times.
+  /// The time fields, which may be local times until `time_zone` is known.
   private final Map<JobField<?>, TimeValue> times = new HashMap<>();
 
   private String interval = "";
 
-  /// Takes the value at which the input stands.
+  /// Reads the input's current value into `field`.
   <T> void take(JobField<T> field, JsonInput in) {
     if (field.type() instanceof FieldType.Moment) {
       times.put(field, Scalars.time(in));
@@ -48,7 +48,7 @@ public final class JobForm {
     }
   }
 
-  /// Reads a body. Throws a [io.scheduleddb.api.ProblemException] that names every bad field.
+  /// Parses a body. Throws a [io.scheduleddb.api.ProblemException] that lists every invalid field.
   public static JobDraft read(String json, @Nullable String idempotencyKey) {
     JobForm form = new JobForm();
     FieldErrors errors = new FieldErrors();
@@ -56,25 +56,26 @@ public final class JobForm {
     return form.draft(json, idempotencyKey, errors);
   }
 
-  /// Reads the body of a job that is to have the id `path`, whether it says so or not.
+  /// Parses the body of the job whose ID is `path`. The body may omit the ID.
   ///
-  /// @param reader whether it may hold what only the server sets
+  /// @param reader determines whether read-only fields are accepted
   public static JobDraft read(String json, String path, ObjectReader<JobForm> reader) {
     JobForm form = new JobForm();
     FieldErrors errors = new FieldErrors();
     reader.readBody(json, form, errors);
     if (!form.values.get(JobSchema.ID, path).equals(path)) {
-      errors.add("/id", "is not the id in the path; a job keeps its id");
+      errors.add("/id", "must match the ID in the path; a job's ID can't be changed");
     }
     form.values.set(JobSchema.ID, path);
     return form.draft(json, null, errors);
   }
 
-  /// What was read of `json`. Throws a [io.scheduleddb.api.ProblemException] when there are errors.
+  /// Builds the draft from the parsed fields. Throws a [io.scheduleddb.api.ProblemException] if
+  /// there are errors.
   JobDraft draft(String json, @Nullable String idempotencyKey, FieldErrors errors) {
     checkTogether(errors);
     String zone = values.get(JobSchema.TIME_ZONE);
-    LocalInstants instants = new LocalInstants(older && zone == null ? "UTC" : zone, errors);
+    LocalInstants instants = new LocalInstants(legacy && zone == null ? "UTC" : zone, errors);
     resolve(JobSchema.TIMESTAMP, instants);
     resolve(JobSchema.ANCHOR, instants);
     resolve(JobSchema.START_DATE, instants);
@@ -90,74 +91,73 @@ public final class JobForm {
     values.set(field, instants.at(field.name(), times.get(field)));
   }
 
-  private boolean says(JobField<?> field) {
+  private boolean isSet(JobField<?> field) {
     return values.get(field) != null || times.containsKey(field);
   }
 
   private void checkTogether(FieldErrors errors) {
-    if (older) {
-      forgetWhatDoesNotApply();
+    if (legacy) {
+      dropInapplicableFields();
     } else {
-      forgiven.forEach(errors::add);
+      deferredErrors.forEach(errors::add);
     }
     checkCall(errors);
     if (times.get(JobSchema.TIMESTAMP) instanceof TimeValue.Day) {
-      errors.add("/timestamp", "is a day; add the time, such as T09:00");
+      errors.add("/timestamp", "is a date without a time; add one, such as T09:00");
     }
     String zone = values.get(JobSchema.TIME_ZONE);
     if (zone != null && IntervalParser.isAmbiguous(interval, zone)) {
       errors.add(
           "/interval",
-          "could be exact time, or the same time of the day in time_zone: write hours, such as"
-              + " PT24H, or ISO 8601, such as P1D");
+          "is ambiguous with time_zone: use hours, such as PT24H, for elapsed time, or" + " ISO 8601 days, such as P1D, to keep the time of day");
     }
     checkType(errors);
   }
 
   private void checkType(FieldErrors errors) {
     Boolean recurring = values.get(JobSchema.TYPE);
-    // Beside the expression of a job that is said to be recurring a timestamp is its first run.
-    boolean first = Boolean.TRUE.equals(recurring) && says(JobSchema.CRON_EXPRESSION);
-    boolean once = (says(JobSchema.TIMESTAMP) && !first) || says(JobSchema.DELAY);
-    boolean often =
-        says(JobSchema.CRON_EXPRESSION) || says(JobSchema.INTERVAL) || says(JobSchema.RRULE);
-    if (!once && !often) {
+    // With `type: recurring` and a cron expression, `timestamp` is the first scheduled time.
+    boolean first = Boolean.TRUE.equals(recurring) && isSet(JobSchema.CRON_EXPRESSION);
+    boolean once = (isSet(JobSchema.TIMESTAMP) && !first) || isSet(JobSchema.DELAY);
+    boolean repeats =
+        isSet(JobSchema.CRON_EXPRESSION) || isSet(JobSchema.INTERVAL) || isSet(JobSchema.RRULE);
+    if (!once && !repeats) {
       requireSchedule(errors);
     }
-    if (recurring != null && (recurring ? once : often)) {
+    if (recurring != null && (recurring ? once : repeats)) {
       errors.add(
           "/type",
           recurring
-              ? "is recurring, but timestamp or delay make a one-time job"
-              : "is one_time, but cron_expression, interval or rrule make a recurring job");
+              ? "is recurring, but timestamp and delay are for one-time jobs"
+              : "is one_time, but cron_expression, interval and rrule are for recurring jobs");
     }
   }
 
   private static void requireSchedule(FieldErrors errors) {
     List<String> names = JobSchema.SCHEDULES.stream().map(JobField::name).toList();
-    if (names.stream().noneMatch(errors::tells)) {
-      errors.add("/timestamp", "is missing; a job has exactly one of " + String.join(", ", names));
+    if (names.stream().noneMatch(errors::hasError)) {
+      errors.add("/timestamp", "is missing; a job needs exactly one of " + String.join(", ", names));
     }
   }
 
-  /// That system passes over what a one-time job has no use for.
-  private void forgetWhatDoesNotApply() {
+  /// The legacy API ignores the fields that don't apply to a one-time job.
+  private void dropInapplicableFields() {
     if (!values.get(JobSchema.TYPE, true)) {
       values.set(JobSchema.CRON_EXPRESSION, null);
       times.remove(JobSchema.LAST_DATE);
     }
   }
 
-  /// A job without an address calls nobody. What else says how to call would be of no use then, and
-  /// most likely the address was forgotten.
+  /// A job without a URL makes no calls. Other call settings would then have no effect, so the URL
+  /// was most likely forgotten.
   private void checkCall(FieldErrors errors) {
-    if (says(JobSchema.WEBHOOK_URL) || errors.tells("webhook_url")) {
+    if (isSet(JobSchema.WEBHOOK_URL) || errors.hasError("webhook_url")) {
       return;
     }
-    if (says(JobSchema.QUEUE)) {
-      errors.add("/webhook_url", "is required of a job in a queue");
-    } else if (says(JobSchema.WEBHOOK_METHOD)
-        || says(JobSchema.WEBHOOK_BODY)
+    if (isSet(JobSchema.QUEUE)) {
+      errors.add("/webhook_url", "is required for a job in a queue");
+    } else if (isSet(JobSchema.WEBHOOK_METHOD)
+        || isSet(JobSchema.WEBHOOK_BODY)
         || !values.get(JobSchema.WEBHOOK_HEADERS, List.of()).isEmpty()) {
       errors.add(
           "/webhook_url", "is required with webhook_method, webhook_headers or webhook_body");

@@ -13,26 +13,26 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// A merge patch (RFC 7396) over a job as the API shows it. What can't be set isn't there to be
-/// patched; nor is `type`, which follows from the schedule. What the patch doesn't touch stays as
-/// it was written, digit for digit.
+/// Applies a merge patch (RFC 7396) to a job's API representation. Read-only fields are removed
+/// first, and so is `type`, which follows from the schedule. Unpatched values keep their exact
+/// text.
 public final class JobPatch {
-  static final String NOTHING = "null";
+  static final String JSON_NULL = "null";
 
   private JobPatch() {}
 
-  /// The body of a request that creates what `spec` becomes.
+  /// Returns the request body for the patched job.
   ///
-  /// @throws ProblemException when the patch is no JSON object
+  /// @throws ProblemException if the patch isn't a JSON object
   public static String apply(String patch, JobSpec spec) {
     JsonBuffer shown = new JsonBuffer().open('{');
     JobWriter.writeSpec(spec, shown);
     Map<String, Object> job = read(JsonInput.decoded(shown.close('}').toBytes()));
     job.keySet().removeIf(name -> !JobFields.TABLE.containsKey(name) || name.equals("type"));
     Map<String, Object> changes = read(patch);
-    SchedulePatch.makeRoom(job, changes);
-    if (NOTHING.equals(changes.get("webhook_url"))) {
-      // Nobody is to be called any more: how it was done goes with it.
+    SchedulePatch.removeReplacedSchedule(job, changes);
+    if (JSON_NULL.equals(changes.get("webhook_url"))) {
+      // Removing the URL also removes the other call settings.
       job.keySet().removeIf(name -> name.startsWith("webhook_"));
     }
     StringBuilder merged = new StringBuilder();
@@ -40,7 +40,7 @@ public final class JobPatch {
     return merged.toString();
   }
 
-  /// The members of an object: a value that is an object is a map of its own, any other its compact
+  /// Parses an object's members. A nested object becomes a map, and any other value its compact
   /// text.
   private static Map<String, Object> read(String json) {
     try (JsonInput in = new JsonInput(json)) {
@@ -80,7 +80,7 @@ public final class JobPatch {
       members.forEach((name, value) -> merged.put((String) name, value));
     }
     changes.forEach((name, value) -> {
-      if (value.equals(NOTHING)) {
+      if (value.equals(JSON_NULL)) {
         merged.remove((String) name);
       } else {
         merged.put((String) name, merge(merged.get((String) name), value));

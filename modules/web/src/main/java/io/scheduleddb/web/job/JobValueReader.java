@@ -14,12 +14,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Reads the value of a job's field as its type has it.
+/// Parses the value of a job field according to its type.
 final class JobValueReader {
   private JobValueReader() {}
 
-  /// Throws [InvalidFieldException] when it isn't one.
-  @SuppressWarnings("unchecked") // each line gives what its type holds
+  /// Throws [InvalidFieldException] if the value is invalid.
+  @SuppressWarnings("unchecked") // each case returns its type's value class
   static <T> T read(FieldType<T> type, JsonInput in) {
     return (T) value(type, in);
   }
@@ -57,7 +57,7 @@ final class JobValueReader {
     return words;
   }
 
-  /// Its words, or a truth value, also in quotes.
+  /// Accepts the flag's two keywords, or a boolean with or without quotes.
   private static boolean flag(FieldType.Flag flag, JsonInput in) {
     if (in.event() == Event.VALUE_TRUE || in.event() == Event.VALUE_FALSE) {
       return Scalars.truth(in);

@@ -13,11 +13,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
-/// Writes the value of a job's field as its type has it; nothing for an empty list or object.
+/// Writes the value of a job field according to its type. Empty lists and objects are omitted.
 final class JobValueWriter {
   private JobValueWriter() {}
 
-  @SuppressWarnings("unchecked") // a value is of its field's type
+  @SuppressWarnings("unchecked") // the value matches its field's type
   static void write(String name, FieldType<?> type, Object value, JsonBuffer out) {
     switch (type) {
       case FieldType.Choice<?> _ -> out.name(name).text(Scalars.word((Enum<?>) value));

@@ -17,17 +17,17 @@ import io.scheduleddb.web.json.Scalars;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Writes jobs as the API shows them: the fields that apply, with the defaults filled in.
+/// Writes a job's API representation: the applicable fields, with defaults filled in.
 public final class JobWriter {
-  private static final Outlook NOTHING = new Outlook(null, null, List.of());
+  private static final Outlook NO_OUTLOOK = new Outlook(null, null, List.of());
 
   private JobWriter() {}
 
   public static void write(Job job, @Nullable PendingRetry retry, JsonBuffer out) {
-    write(job, NOTHING, retry, out);
+    write(job, NO_OUTLOOK, retry, out);
   }
 
-  /// A job, and how its schedule is understood.
+  /// Writes a job together with the interpretation of its schedule.
   public static void write(Job job, Outlook outlook, @Nullable PendingRetry retry, JsonBuffer out) {
     out.open('{');
     writeSpec(job.spec(), out);
@@ -58,7 +58,7 @@ public final class JobWriter {
     }
   }
 
-  /// The fields that every view of a job's state has.
+  /// Writes the fields that all views of a job's state share.
   public static void writeState(Job job, JsonBuffer out) {
     out.name("created_at").instant(job.createdAt());
     out.name("updated_at").instant(job.updatedAt());
@@ -76,7 +76,7 @@ public final class JobWriter {
     }
   }
 
-  /// The fields of a spec, without the brackets around them.
+  /// Writes a spec's fields, without the enclosing braces.
   public static void writeSpec(JobSpec stored, JsonBuffer out) {
     JobSpec spec = LocalNames.local(stored);
     String group = "";
@@ -106,22 +106,22 @@ public final class JobWriter {
     }
   }
 
-  /// What follows from a spec: no client sends it.
+  /// Writes the read-only fields that are derived from a spec.
   public static void writeOutlook(JobSpec spec, Outlook outlook, JsonBuffer out) {
     if (outlook.normalized() != null) {
       out.name("cron_normalized").text(outlook.normalized());
     }
-    DstRules said =
+    DstRules explicit =
         switch (spec.schedule()) {
           case Schedule.Cron cron -> cron.dst();
           case Schedule.EveryPeriod every -> every.dst();
           default -> DstRules.UNSAID;
         };
     DstRules dst = outlook.dst();
-    if (dst != null && said.gap() == DstRules.UNSAID.gap()) {
+    if (dst != null && explicit.gap() == DstRules.UNSAID.gap()) {
       out.name("dst_gap").text(Scalars.word(dst.gap()));
     }
-    if (dst != null && said.overlap() == DstRules.UNSAID.overlap()) {
+    if (dst != null && explicit.overlap() == DstRules.UNSAID.overlap()) {
       out.name("dst_overlap").text(Scalars.word(dst.overlap()));
     }
     if (spec.schedule().recurring() && !outlook.next().isEmpty()) {

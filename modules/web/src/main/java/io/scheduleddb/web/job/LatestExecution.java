@@ -11,25 +11,27 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Which execution tells where a job stands. Not always the one that is due last: a job that was
-/// cancelled has one ahead of it that never ran, and may have been given another schedule since.
+/// Selects the execution that represents a job's current state. That isn't always the one with the
+/// latest scheduled time: cancelling a job records a future execution that never ran, and the job
+/// may have been rescheduled since.
 public final class LatestExecution {
-  /// How many are looked at: a job has one more ahead each time that it is cancelled and goes on.
-  public static final int LOOKED_AT = 5;
+  /// The number of executions to examine. Each time a job is cancelled and rescheduled, it gains
+  /// one more future execution.
+  public static final int MAX_EXAMINED = 5;
 
   private static final Comparator<Execution> BY_END =
       Comparator.comparing(execution -> Objects.requireNonNull(execution.recordedAt()));
 
   private LatestExecution() {}
 
-  /// @param newest of the job, the latest due instant first
-  /// @return null when none of them is about the job as it is now
+  /// @param newest the job's executions, latest scheduled time first
+  /// @return null if none of them reflects the job's current state
   public static @Nullable Execution of(Job job, List<Execution> newest) {
-    Stream<Execution> told = newest.stream().filter(each -> tells(job, each));
+    Stream<Execution> relevant = newest.stream().filter(each -> isRelevant(job, each));
     if (job.spec().schedule().recurring()) {
-      return told.findFirst().orElse(null);
+      return relevant.findFirst().orElse(null);
     }
-    List<Execution> all = told.toList();
+    List<Execution> all = relevant.toList();
     return all.stream()
         .filter(each -> each.outcome() == null && !each.attempts().isEmpty())
         .findFirst()
@@ -43,9 +45,9 @@ public final class LatestExecution {
         : all.stream().findFirst();
   }
 
-  /// One that a cancel has ended says nothing of a job that has gone on, but for attempts of a
-  /// recurring job: another occurrence may have taken its place.
-  private static boolean tells(Job job, Execution execution) {
+  /// A cancelled execution is irrelevant once the job has been rescheduled. The exception is a
+  /// recurring job's execution with attempts, which a newer execution may have replaced.
+  private static boolean isRelevant(Job job, Execution execution) {
     boolean called = job.spec().schedule().recurring() && !execution.attempts().isEmpty();
     return job.status() == JobStatus.CANCELLED
         || execution.outcome() != Outcome.CANCELLED

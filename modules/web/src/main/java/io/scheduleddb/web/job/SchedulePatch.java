@@ -4,22 +4,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// What a patch that names another schedule does to the one that a job has: a job has exactly one,
-/// so the new one takes its place.
+/// Handles a patch that sets a different kind of schedule. A job has exactly one schedule, so the
+/// new one replaces the old one.
 final class SchedulePatch {
   private static final Set<String> ONCE = Set.of("timestamp", "delay");
   private static final Set<String> RECURRING = Set.of("cron_expression", "interval", "rrule");
 
-  /// What belongs to a recurring schedule, and means nothing, or something else, to another one.
+  /// The settings of a recurring schedule that don't carry over to a different kind.
   private static final List<String> DETAILS =
       List.of("anchor", "cron_dialect", "dst_gap", "dst_overlap");
 
   private SchedulePatch() {}
 
-  /// Removes from `job`, the members as they are shown, what gives way to those of `patch`. A patch
-  /// that would make a recurring job of a one-time one, or the other way round, has to say what
-  /// becomes of the old schedule.
-  static void makeRoom(Map<String, Object> job, Map<String, Object> patch) {
+  /// Removes the schedule fields of `job` that `patch` replaces. A patch that switches between a
+  /// one-time and a recurring schedule must remove the old schedule explicitly.
+  static void removeReplacedSchedule(Map<String, Object> job, Map<String, Object> patch) {
     for (Set<String> kind : List.of(ONCE, RECURRING)) {
       boolean named = kind.stream().anyMatch(name -> !job.containsKey(name) && isSet(patch, name));
       if (named && job.keySet().removeIf(kind::contains) && kind.equals(RECURRING)) {
@@ -29,6 +28,6 @@ final class SchedulePatch {
   }
 
   private static boolean isSet(Map<String, Object> patch, String name) {
-    return patch.containsKey(name) && !JobPatch.NOTHING.equals(patch.get(name));
+    return patch.containsKey(name) && !JobPatch.JSON_NULL.equals(patch.get(name));
   }
 }

@@ -28,11 +28,11 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// A `POST /simulate` body while it is being read: a job as for `POST /jobs`, and what befalls it.
+/// The parsed body of `POST /simulate`: a job as for `POST /jobs`, and a scenario.
 public final class SimulationForm {
-  private static final int MOST_OUTAGES = 100;
+  private static final int MAX_OUTAGES = 100;
 
-  /// The fields that a job doesn't have.
+  /// The scenario fields.
   public static final Map<String, FieldReader<SimulationForm>> TABLE =
       Map.of(
           "from", field(Scalars::instant, (form, v) -> form.from = v),
@@ -50,11 +50,11 @@ public final class SimulationForm {
   private Receiver receiver = new ReceiverForm().receiver();
   private @Nullable QueueFields limits;
 
-  /// What is asked for.
+  /// The job and the scenario to simulate.
   public record Asked(JobDraft draft, JobSimulation.Script script) {}
 
-  /// @param now where it begins unless the client says otherwise
-  /// @param in the namespace in which the job would be
+  /// @param now the default start of the simulation
+  /// @param in the job's namespace
   public static Asked read(String json, Instant now, NamespaceName in) {
     SimulationForm form = new SimulationForm();
     FieldErrors errors = new FieldErrors();
@@ -66,7 +66,7 @@ public final class SimulationForm {
       form.checkSpan(from, to, errors);
     }
     if (form.limits != null && form.job.values.get(JobSchema.QUEUE) == null) {
-      errors.add("/queue_limits", "needs a queue");
+      errors.add("/queue_limits", "requires queue");
     }
     JobDraft draft = LocalNames.qualified(form.job.draft(json, null, errors), in);
     Queue limits = form.limits(draft.get(JobSchema.QUEUE));
@@ -93,7 +93,7 @@ public final class SimulationForm {
       if (!inOrder || outage.to().isAfter(to)) {
         errors.add(
             "/outages/" + i,
-            "must end after it begins, after the one before, and within from and to");
+            "must end after it starts, follow the previous outage, and be between from and to");
       }
       before = outage.to();
     }
@@ -110,8 +110,8 @@ public final class SimulationForm {
     Scalars.expect(in, Event.START_ARRAY, "an array");
     List<Outage> outages = new ArrayList<>();
     while (in.next() != Event.END_ARRAY) {
-      if (outages.size() == MOST_OUTAGES) {
-        throw new InvalidFieldException("has more than " + MOST_OUTAGES + " elements");
+      if (outages.size() == MAX_OUTAGES) {
+        throw new InvalidFieldException("has more than " + MAX_OUTAGES + " elements");
       }
       outages.add(OutageForm.read(in));
     }
@@ -141,7 +141,7 @@ public final class SimulationForm {
     }
   }
 
-  /// The object `receiver`.
+  /// The `receiver` object.
   public static final class ReceiverForm {
     public static final Map<String, FieldReader<ReceiverForm>> TABLE =
         Map.of(

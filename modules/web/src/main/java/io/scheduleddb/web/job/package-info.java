@@ -1,2 +1,2 @@
-/// Jobs, what is asked of them, and their calls as JSON.
+/// JSON parsing and writing for jobs, job operations and executions.
 package io.scheduleddb.web.job;

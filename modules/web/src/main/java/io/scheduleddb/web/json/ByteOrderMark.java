@@ -11,15 +11,15 @@ import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/// Text that says by a byte-order mark how it is encoded: Windows' editors, PowerShell and Excel
-/// write it so.
+/// Decodes text that starts with a byte-order mark, as Windows editors, PowerShell and Excel write
+/// it.
 public final class ByteOrderMark {
   private ByteOrderMark() {}
 
-  /// The same in UTF-8 without the mark; text without one as it is.
+  /// Converts `text` to UTF-8 and removes the mark. Text without a mark is returned unchanged.
   public static byte[] toUtf8(byte[] text) {
     if (text.length == 0 || text[0] >= 0) {
-      // ASCII comes first, as in nearly all requests.
+      // Fast path: nearly all requests start with an ASCII character.
       return text;
     }
     if (begins(text, 0xef, 0xbb, 0xbf)) {
@@ -31,7 +31,7 @@ public final class ByteOrderMark {
     return text;
   }
 
-  /// The same of text that is still to come.
+  /// Converts a stream to UTF-8 and removes the mark.
   public static InputStream toUtf8(InputStream text) throws IOException {
     byte[] mark = text.readNBytes(3);
     if (begins(mark, 0xef, 0xbb, 0xbf)) {
@@ -42,7 +42,7 @@ public final class ByteOrderMark {
     return wide ? new Encoded(new InputStreamReader(whole, StandardCharsets.UTF_16)) : whole;
   }
 
-  /// Characters in UTF-8.
+  /// Encodes a reader's characters as UTF-8.
   private static final class Encoded extends InputStream {
     private final Reader text;
     private final char[] piece = new char[4096];
@@ -71,7 +71,7 @@ public final class ByteOrderMark {
       if (ready.hasRemaining()) {
         return true;
       }
-      // With room for the second half of a pair.
+      // Leave room for the second half of a surrogate pair.
       int count = text.read(piece, 0, piece.length - 1);
       if (count > 0 && Character.isHighSurrogate(piece[count - 1])) {
         count += Math.max(0, text.read(piece, count, 1));

@@ -6,10 +6,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Copies one JSON value as compact text: no white space, strings with the fewest escapes, numbers
-/// digit for digit as they were written (`1.0`, `1e400` and integers of any length stay what they
-/// are). An object with a name twice is a [InvalidFieldException], because receivers don't agree on
-/// what it means.
+/// Copies one JSON value as compact text, without whitespace and with minimal escapes. Numbers keep
+/// their exact digits, so `1.0`, `1e400` and integers of any length are preserved. A duplicate
+/// member name causes an [InvalidFieldException], because receivers interpret duplicates
+/// differently.
 public final class CompactJson {
   private final JsonInput in;
   private final StringBuilder out = new StringBuilder();
@@ -19,7 +19,7 @@ public final class CompactJson {
     this.in = in;
   }
 
-  /// The value at which the input stands, with everything inside it.
+  /// Copies the input's current value, including nested values.
   public static String copy(JsonInput in) {
     CompactJson copy = new CompactJson(in);
     copy.value();

@@ -15,9 +15,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Reads dates and times as programs write them: RFC 3339 and the rest of ISO 8601's calendar
-/// dates, with or without seconds, separators and offset; a zone in brackets, as Java has it; the
-/// forms of HTTP, of JavaScript's `Date` and of older .NET. What is left open stays open.
+/// Parses common date and time formats: RFC 3339 and other ISO 8601 calendar dates, with optional
+/// seconds, separators and offset; Java's bracketed zone suffix; and the formats of HTTP,
+/// JavaScript's `Date` and older .NET. A missing time or zone is left unresolved.
 final class DateTimeParser {
   private static final Pattern ISO =
       Pattern.compile(
@@ -37,9 +37,9 @@ final class DateTimeParser {
 
   private DateTimeParser() {}
 
-  /// What `text` says; null when it has none of these forms.
+  /// Parses `text`. Returns null if it has none of the supported formats.
   ///
-  /// @throws InvalidFieldException when there is no such day, time or zone
+  /// @throws InvalidFieldException if the date, time or zone doesn't exist
   static @Nullable TimeValue parse(String text) {
     Matcher dotNet = DOT_NET.matcher(text);
     if (dotNet.matches()) {
@@ -49,7 +49,7 @@ final class DateTimeParser {
     try {
       return iso.matches() ? read(iso) : other(text);
     } catch (DateTimeException e) {
-      throw new InvalidFieldException("is not a date and time that exists: " + e.getMessage());
+      throw new InvalidFieldException("is not a valid date and time: " + e.getMessage());
     }
   }
 
@@ -59,7 +59,7 @@ final class DateTimeParser {
         String plain = text.replaceFirst(" \\(.*\\)$", "");
         return new TimeValue.Exact(OffsetDateTime.parse(plain, form).toInstant());
       } catch (DateTimeException e) {
-        // The next one may fit.
+        // Try the next format.
       }
     }
     return null;
@@ -84,7 +84,7 @@ final class DateTimeParser {
     ZoneOffset offset = utc ? ZoneOffset.UTC : ZoneOffset.of(iso.group(9));
     if (zone != null && !utc && !zone.getRules().isValidOffset(local, offset)) {
       throw new InvalidFieldException(
-          "has the offset " + offset + ", which " + zone + " doesn't have then");
+          "has the offset " + offset + ", which " + zone + " doesn't use at that time");
     }
     return new TimeValue.Exact(local.toInstant(offset));
   }

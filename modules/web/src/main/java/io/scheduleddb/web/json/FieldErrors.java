@@ -7,46 +7,46 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The bad fields of one request.
+/// Collects the field errors of one request.
 public final class FieldErrors {
-  /// How many are told: enough to mend a request, and a bound on what a hostile one costs.
-  private static final int MAX = 50;
+  /// Enough errors to fix a request, while bounding the cost of a hostile one.
+  private static final int MAX_ERRORS = 50;
 
   private final List<FieldError> errors = new ArrayList<>(0);
 
   public void add(String pointer, String detail) {
-    if (errors.size() < MAX) {
+    if (errors.size() < MAX_ERRORS) {
       errors.add(new FieldError(pointer, detail));
     }
   }
 
-  /// Notes what is wrong with, or inside, the member `name`.
+  /// Adds the errors of the member `name`, including nested ones.
   public void add(String name, InvalidFieldException bad) {
     String pointer = pointer("", name);
     bad.inside().forEach(error -> add(pointer + error.pointer(), error.detail()));
   }
 
-  /// Notes that the member `name` is missing, if it has no value, and not because that was bad.
+  /// Adds an error if the member `name` has no value, unless it already has an error.
   public void require(String name, @Nullable Object value) {
-    if (value == null && !tells(name)) {
+    if (value == null && !hasError(name)) {
       add(pointer("", name), "is required");
     }
   }
 
-  /// Whether something is wrong with the member `name`.
-  public boolean tells(String name) {
+  /// Returns whether the member `name` has an error.
+  public boolean hasError(String name) {
     String pointer = pointer("", name);
     return errors.stream().anyMatch(error -> error.pointer().equals(pointer));
   }
 
-  /// Throws a [InvalidFieldException] when there are any, for the object that they are in.
+  /// Throws any errors as an [InvalidFieldException], for the enclosing object's reader to collect.
   public void throwInside() {
     if (!errors.isEmpty()) {
       throw new InvalidFieldException(errors);
     }
   }
 
-  /// Throws a [ProblemException] when there are any.
+  /// Throws any errors as a [ProblemException].
   public void refuse() {
     if (errors.isEmpty()) {
       return;
@@ -58,7 +58,7 @@ public final class FieldErrors {
             Problem.Kind.INVALID_REQUEST, first.pointer() + " " + first.detail() + more, errors));
   }
 
-  /// The JSON Pointer of `name` in the object at `at`.
+  /// Returns the JSON Pointer of `name` in the object at `at`.
   static String pointer(String at, String name) {
     String shown = name.length() > 100 ? name.substring(0, 100) : name;
     return at + "/" + shown.replace("~", "~0").replace("/", "~1");

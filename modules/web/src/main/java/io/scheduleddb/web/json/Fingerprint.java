@@ -8,13 +8,13 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// A digest by which a request that is sent again is known: SHA-256 over the body with the names of
-/// every object in order and without white space. Numbers count as they were written; fields that
-/// are null count as little as they do to whoever reads them, but for those of a payload.
+/// Computes the digest that identifies a repeated request: the SHA-256 of the body with sorted
+/// member names and no whitespace. Numbers are hashed as written. Null fields are ignored, as they
+/// are during parsing, except in a payload.
 public final class Fingerprint {
   private Fingerprint() {}
 
-  /// Of a body that has been read without an error.
+  /// Returns the fingerprint of a body that is known to be valid JSON.
   public static String of(String json) {
     StringBuilder canonical = new StringBuilder(json.length());
     try (JsonInput in = new JsonInput(json)) {
@@ -25,7 +25,7 @@ public final class Fingerprint {
         .formatHex(sha256().digest(canonical.toString().getBytes(StandardCharsets.UTF_8)));
   }
 
-  /// Of a request to `path` with such a body, which may be empty.
+  /// Returns the fingerprint of a request to `path`. The body may be empty.
   public static String of(String path, String json) {
     MessageDigest digest = sha256();
     digest.update(path.getBytes(StandardCharsets.UTF_8));
@@ -33,7 +33,7 @@ public final class Fingerprint {
     return HexFormat.of().formatHex(digest.digest());
   }
 
-  /// @param payload whether it is part of one
+  /// @param payload whether the value is inside a payload
   private static void value(JsonInput in, StringBuilder out, boolean payload) {
     switch (in.event()) {
       case START_OBJECT -> object(in, out, payload);
@@ -55,9 +55,9 @@ public final class Fingerprint {
       StringBuilder member = new StringBuilder();
       String name = in.text();
       CompactJson.quote(name, member);
-      boolean nothing = in.next() == Event.VALUE_NULL && !payload;
+      boolean ignored = in.next() == Event.VALUE_NULL && !payload;
       value(in, member.append(':'), payload || name.equals("payload"));
-      if (!nothing || name.equals("payload")) {
+      if (!ignored || name.equals("payload")) {
         members.put(name, member.toString());
       }
     }

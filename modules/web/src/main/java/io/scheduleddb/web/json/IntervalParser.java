@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Reads intervals as clients write them.
+/// Parses a job's `interval`.
 public final class IntervalParser {
   private static final Pattern MONTHS =
       Pattern.compile("(\\d{1,4}) *(months?|years?)", Pattern.CASE_INSENSITIVE);
@@ -20,18 +20,19 @@ public final class IntervalParser {
 
   private IntervalParser() {}
 
-  /// Whether it is in days or weeks but not in ISO 8601, for a zone whose clock changes: that is
-  /// exact time, and whoever names such a zone may mean the time of the day.
+  /// Returns whether `text` is a short-form number of days or weeks and `zone` has offset
+  /// transitions. The short form means elapsed time, but a user who sets such a zone may expect a
+  /// fixed time of day.
   public static boolean isAmbiguous(String text, String zone) {
     ZoneId known = ZoneParser.parse(zone);
     boolean changes = known != null && !known.getRules().isFixedOffset();
     return changes && DAYS.matcher(text.strip()).matches();
   }
 
-  /// `PT…` and the short form are exact time; `P…` of years, months, weeks and days is civil time,
-  /// as are `2 months`.
-  public static JobInterval parse(String said) {
-    String text = civil(said.strip());
+  /// Parses an interval. `PT…` and the short form are elapsed time. `P…` with years, months, weeks
+  /// or days is calendar time, and so is `2 months`.
+  public static JobInterval parse(String input) {
+    String text = civil(input.strip());
     if (!text.startsWith("P") || text.startsWith("PT")) {
       Duration exact = TimeParser.duration(text);
       if (exact.toMillis() < 1_000) {
@@ -42,15 +43,16 @@ public final class IntervalParser {
     try {
       Period period = Period.parse(text.length() > TimeParser.MAX_LENGTH ? "" : text);
       if (period.isZero() || period.isNegative()) {
-        throw new InvalidFieldException("must be longer than nothing");
+        throw new InvalidFieldException("must be positive");
       }
       return new JobInterval.Civil(period);
     } catch (DateTimeException | ArithmeticException e) {
-      throw new InvalidFieldException(TimeParser.SHAPE_OF_DURATION + "; days and hours do not mix");
+      throw new InvalidFieldException(TimeParser.SHAPE_OF_DURATION + "; days and hours can't be combined");
     }
   }
 
-  /// ISO 8601 without the parts that are zero (`P0DT1H`, `P1DT0H0M0S`), and months in words.
+  /// Normalizes to ISO 8601: drops an all-zero date or time part (`P0DT1H`, `P1DT0H0M0S`) and
+  /// converts months and years that are written as words.
   private static String civil(String text) {
     Matcher months = MONTHS.matcher(text);
     if (months.matches()) {

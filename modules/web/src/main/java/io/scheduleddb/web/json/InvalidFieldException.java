@@ -3,8 +3,8 @@ package io.scheduleddb.web.json;
 import io.scheduleddb.api.Problem.FieldError;
 import java.util.List;
 
-/// Ends the reading of one field; whoever reads the object around it notes the details and goes on
-/// with the next field. Carries no stack trace: bad input is ordinary.
+/// Aborts the parsing of one field. The enclosing object's reader records the errors and continues
+/// with the next field. It has no stack trace, because invalid input is routine.
 public final class InvalidFieldException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -14,12 +14,12 @@ public final class InvalidFieldException extends RuntimeException {
     this("", detail);
   }
 
-  /// @param below JSON Pointer from the field to what is wrong inside it
+  /// @param below the JSON Pointer of the error, relative to the field
   public InvalidFieldException(String below, String detail) {
     this(List.of(new FieldError(below, detail)));
   }
 
-  /// @param inside what is wrong, with pointers from the field on
+  /// @param inside the errors, with pointers relative to the field
   InvalidFieldException(List<FieldError> inside) {
     super(inside.getFirst().detail(), null, false, false);
     this.inside = List.copyOf(inside);

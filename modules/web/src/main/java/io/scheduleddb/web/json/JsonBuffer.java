@@ -12,37 +12,37 @@ import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Compact JSON, written as UTF-8 into a growing array, or through a small one to a stream.
+/// Writes compact JSON as UTF-8, either to a growing array or through a small buffer to a stream.
 ///
-/// This and not a JSON-P generator, because a stored payload has to go out as it stands (a
-/// generator has no raw value, and numbers such as `1e400` change in any number type) and because
-/// every reply is written here: it takes a fifth of the time.
+/// It replaces a JSON-P generator for two reasons. A stored payload must be written verbatim, but a
+/// generator has no raw values and would alter numbers such as `1e400`. It also writes every
+/// response, and is five times as fast.
 ///
-/// Names must be ASCII that needs no escape. Commas are set by looking at the last byte written.
+/// Names must be ASCII that needs no escaping. Commas are inserted based on the last byte written.
 public final class JsonBuffer {
   private static final byte[] HEX = "0123456789abcdef".getBytes(StandardCharsets.US_ASCII);
 
-  /// What is collected before it goes to the stream.
-  private static final int PIECE = 16 << 10;
+  /// The buffer size when writing to a stream.
+  private static final int STREAM_BUFFER_BYTES = 16 << 10;
 
-  /// Text that is encoded at once.
+  /// The maximum number of characters that are encoded in one step.
   private static final int SLICE = 4 << 10;
 
   private final @Nullable OutputStream stream;
   private byte[] bytes;
   private int length;
 
-  /// Keeps all that is written.
+  /// Creates a buffer that keeps all output in memory.
   public JsonBuffer() {
     stream = null;
     bytes = new byte[1024];
   }
 
-  /// Hands what is written to `stream`, piece by piece; what that throws comes as an
+  /// Creates a buffer that writes to `stream` whenever it fills. I/O errors are thrown as
   /// [UncheckedIOException].
   public JsonBuffer(OutputStream stream) {
     this.stream = stream;
-    bytes = new byte[PIECE];
+    bytes = new byte[STREAM_BUFFER_BYTES];
   }
 
   public JsonBuffer open(char bracket) {
@@ -99,7 +99,7 @@ public final class JsonBuffer {
     return this;
   }
 
-  /// JSON text as it stands.
+  /// Writes JSON text verbatim.
   public JsonBuffer raw(String json) {
     separate();
     if (stream == null) {
@@ -114,21 +114,21 @@ public final class JsonBuffer {
     return this;
   }
 
-  /// Bytes as they stand.
+  /// Writes bytes verbatim.
   public JsonBuffer bytes(byte[] content) {
-    room(content.length);
+    ensureCapacity(content.length);
     System.arraycopy(content, 0, bytes, length, content.length);
     length += content.length;
     return this;
   }
 
-  /// Ends a reply, so that what a terminal shows next has its own line.
+  /// Ends a response with a newline, so that a shell prompt starts on its own line.
   public JsonBuffer endLine() {
     put('\n');
     return this;
   }
 
-  /// RFC 3339 in UTC with milliseconds.
+  /// Writes an instant as RFC 3339 in UTC, with milliseconds.
   public JsonBuffer instant(Instant value) {
     separate();
     put('"');
@@ -164,10 +164,10 @@ public final class JsonBuffer {
     }
   }
 
-  /// Writes what stands before the first character that isn't plain ASCII, mostly all of `value`;
-  /// how many characters those are.
+  /// Writes the longest prefix of `value` that is ASCII and needs no escaping, usually all of it,
+  /// and returns its length.
   private int plain(String value) {
-    room(value.length());
+    ensureCapacity(value.length());
     byte[] into = bytes;
     int from = length;
     int i = 0;
@@ -183,7 +183,7 @@ public final class JsonBuffer {
   }
 
   private void digits(int value, int width, char after) {
-    room(width + 1);
+    ensureCapacity(width + 1);
     for (int i = width - 1, rest = value; i >= 0; i--, rest /= 10) {
       bytes[length + i] = (byte) ('0' + rest % 10);
     }
@@ -191,7 +191,8 @@ public final class JsonBuffer {
     put(after);
   }
 
-  /// Writes the character at `i`, which isn't plain ASCII; returns how many more it took.
+  /// Escapes or encodes the character at `i`, and returns the number of additional characters
+  /// consumed.
   private int escaped(String value, int i, char c) {
     if (c == '"' || c == '\\') {
       put('\\');
@@ -213,7 +214,7 @@ public final class JsonBuffer {
 
   private void ascii(String text) {
     int size = text.length();
-    room(size);
+    ensureCapacity(size);
     byte[] into = bytes;
     int from = length;
     for (int i = 0; i < size; i++) {
@@ -223,17 +224,17 @@ public final class JsonBuffer {
   }
 
   private void put(char c) {
-    room(1);
+    ensureCapacity(1);
     bytes[length++] = (byte) c;
   }
 
-  /// Hands what is left to the stream.
+  /// Writes the buffered bytes to the stream.
   public void flush() {
-    pass(0);
+    drain(0);
   }
 
-  /// Hands on all but the last `kept` bytes: by the last one commas are set.
-  private void pass(int kept) {
+  /// Writes all but the last `kept` bytes to the stream. [#separate] needs the last byte.
+  private void drain(int kept) {
     int passed = Math.max(0, length - kept);
     try {
       Objects.requireNonNull(stream).write(bytes, 0, passed);
@@ -244,9 +245,9 @@ public final class JsonBuffer {
     length -= passed;
   }
 
-  private void room(int more) {
+  private void ensureCapacity(int more) {
     if (stream != null && bytes.length - length < more) {
-      pass(1);
+      drain(1);
     }
     if (bytes.length - length < more) {
       bytes = Arrays.copyOf(bytes, Math.max(bytes.length * 2, length + more));

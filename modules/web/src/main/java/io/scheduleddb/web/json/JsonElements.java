@@ -4,15 +4,14 @@ import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import java.nio.ByteBuffer;
 
-/// Finds where the elements of a JSON array begin and end, without reading them: what is within an
-/// element is left to whoever reads it. Brackets must fit together all the same, so that no element
-/// is taken for another because of a mistake in one before it.
+/// Finds the boundaries of a JSON array's elements without parsing them. Brackets must still match,
+/// so that an error in one element can't shift the boundaries of later ones.
 public final class JsonElements {
   private final ByteBuffer json;
   private final Parts parts;
   private int at;
 
-  /// Is told of the parts of a body.
+  /// Receives the byte range of each element.
   @FunctionalInterface
   public interface Parts {
     void part(int from, int to);
@@ -23,7 +22,7 @@ public final class JsonElements {
     this.parts = parts;
   }
 
-  /// Throws a [ProblemException] when `json` isn't an array.
+  /// Throws a [ProblemException] if `json` isn't an array.
   public static void find(ByteBuffer json, Parts parts) {
     new JsonElements(json, parts).array();
   }
@@ -34,7 +33,7 @@ public final class JsonElements {
           Problem.field(
               "",
               "the body must be a JSON array of jobs, or have the Content-Type"
-                  + " application/x-ndjson with one job a line"));
+                  + " application/x-ndjson with one job per line"));
     }
     at++;
     if (afterSpace() == ']') {
@@ -43,7 +42,7 @@ public final class JsonElements {
       elements();
     }
     if (afterSpace() != 0) {
-      throw invalid("the body goes on after its end");
+      throw invalid("unexpected content after the JSON value");
     }
   }
 
@@ -61,7 +60,7 @@ public final class JsonElements {
     } while (end == ',');
   }
 
-  /// Goes to the comma or bracket after an element, and returns it.
+  /// Advances to the comma or bracket after an element and returns it.
   private int element() {
     long open = 0;
     int depth = 0;
@@ -86,10 +85,10 @@ public final class JsonElements {
       }
       at++;
     }
-    throw invalid("the body ends too early");
+    throw invalid("the body ends unexpectedly");
   }
 
-  /// Goes to the quote that ends a string.
+  /// Advances to a string's closing quote.
   private void string() {
     for (at++; at < json.limit() && json.get(at) != '"'; at++) {
       if (json.get(at) == '\\') {
@@ -98,7 +97,7 @@ public final class JsonElements {
     }
   }
 
-  /// The next byte that isn't white space, 0 at the end.
+  /// Skips whitespace and returns the next byte, or 0 at the end.
   private int afterSpace() {
     while (at < json.limit() && " \t\r\n".indexOf(json.get(at)) >= 0) {
       at++;

@@ -14,14 +14,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.NoSuchElementException;
 
-/// A request body read event by event: one JSON text in UTF-8, nested no deeper than [#MAX_DEPTH].
-/// Anything else is a [ProblemException] that says where.
+/// A streaming parser for a request body, which must be one JSON value in UTF-8 that is nested no
+/// deeper than [#MAX_DEPTH]. Other input causes a [ProblemException] with the error's position.
 public final class JsonInput implements AutoCloseable {
-  /// Deeper nesting serves nobody and would cost stack.
+  /// Bounds the stack depth of recursive readers.
   static final int MAX_DEPTH = 32;
 
-  /// Without Parsson's own limit of 15 million characters: bodies are limited where they are read,
-  /// and those of batches may be longer.
+  /// Disables Parsson's limit of 15 million characters. Body sizes are limited when they are
+  /// received, and a batch may be larger.
   private static final JsonParserFactory PARSERS =
       Json.createParserFactory(Map.of("org.eclipse.parsson.maxParsingLimit", Integer.MAX_VALUE));
 
@@ -35,8 +35,8 @@ public final class JsonInput implements AutoCloseable {
     parser = PARSERS.createParser(new StringReader(json));
   }
 
-  /// Decodes a body, or a line of one, without its byte-order mark; malformed UTF-8 is refused, not
-  /// replaced.
+  /// Decodes a body or one of its lines and removes the byte-order mark. Malformed UTF-8 is
+  /// rejected, not replaced.
   public static String decoded(byte[] body) {
     String text = new String(body, StandardCharsets.UTF_8);
     if (text.indexOf('\uFFFD') >= 0) {
@@ -49,12 +49,12 @@ public final class JsonInput implements AutoCloseable {
     return text.startsWith("\uFEFF") ? text.substring(1) : text;
   }
 
-  /// Goes to the next event and returns it.
+  /// Advances to the next event and returns it.
   public Event next() {
     try {
       event = parser.next();
     } catch (JsonException | NoSuchElementException e) {
-      throw refused("the body is not valid JSON" + place());
+      throw refused("the body is not valid JSON" + position());
     }
     switch (event) {
       case START_OBJECT, START_ARRAY -> depth++;
@@ -62,7 +62,7 @@ public final class JsonInput implements AutoCloseable {
       default -> {}
     }
     if (depth > MAX_DEPTH) {
-      throw refused("the body is nested deeper than " + MAX_DEPTH + " levels" + place());
+      throw refused("the body is nested deeper than " + MAX_DEPTH + " levels" + position());
     }
     return event;
   }
@@ -71,40 +71,40 @@ public final class JsonInput implements AutoCloseable {
     return event;
   }
 
-  /// How many objects and arrays are open.
+  /// Returns the number of open objects and arrays.
   int depth() {
     return depth;
   }
 
-  /// The current name, string, or number as it was written.
+  /// Returns the current name or string, or the current number as it was written.
   public String text() {
     return parser.getString();
   }
 
-  /// Skips what is left of a value that began at `depth`.
+  /// Skips the rest of a value that started at `depth`.
   void skipTo(int depth) {
     while (this.depth > depth) {
       next();
     }
   }
 
-  /// Requires that nothing follows.
+  /// Throws unless the input is exhausted.
   public void end() {
     try {
       if (!parser.hasNext()) {
         return;
       }
     } catch (JsonException e) {
-      // Said below.
+      // Reported below.
     }
-    throw refused("the body goes on after its end" + place());
+    throw refused("unexpected content after the JSON value" + position());
   }
 
-  private String place() {
+  private String position() {
     var location = parser.getLocation();
     if (location.getStreamOffset() > length) {
-      // Parsson counts the end again.
-      return " (it ends too early)";
+      // At the end of the input, Parsson reports a position beyond it.
+      return " (it ends unexpectedly)";
     }
     return " (line " + location.getLineNumber() + ", column " + location.getColumnNumber() + ")";
   }

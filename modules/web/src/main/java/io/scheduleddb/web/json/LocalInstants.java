@@ -5,13 +5,13 @@ import java.time.Instant;
 import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
 
-/// Makes instants of the local times in a request, once it is known which `time_zone` it names.
+/// Converts a request's local times to instants, once its `time_zone` is known.
 ///
-/// @param name what it names; null: nothing, and local times are refused
-/// @param errors what is wrong with them
+/// @param name the time zone; if null, local times are rejected
+/// @param errors receives the conversion errors
 public record LocalInstants(@Nullable String name, FieldErrors errors) {
 
-  /// The instant of the field `field`; null when there is none, or it can't be told.
+  /// Returns the instant of `field`, or null if the field is absent or can't be converted.
   public @Nullable Instant at(String field, @Nullable TimeValue value) {
     if (value instanceof TimeValue.Exact(Instant instant)) {
       return instant;
@@ -25,7 +25,7 @@ public record LocalInstants(@Nullable String name, FieldErrors errors) {
     }
   }
 
-  /// The same of a field that ends something: a day alone is meant up to its end.
+  /// Like [#at], for an end time: a date without a time means the end of that day.
   public @Nullable Instant end(String field, @Nullable TimeValue value) {
     ZoneId zone = value instanceof TimeValue.Day ? zone(field) : null;
     return value instanceof TimeValue.Day day && zone != null
@@ -37,7 +37,7 @@ public record LocalInstants(@Nullable String name, FieldErrors errors) {
     if (name == null) {
       errors.add(
           FieldErrors.pointer("", field),
-          "is a local time: add Z, or an offset such as +01:00, or name its time_zone");
+          "is a local time: add Z or an offset such as +01:00, or set time_zone");
       return null;
     }
     ZoneId zone = ZoneParser.parse(name);

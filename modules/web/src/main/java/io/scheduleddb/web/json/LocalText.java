@@ -8,8 +8,8 @@ import java.time.MonthDay;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/// Reads and writes local times as clients write them: `2026-12-25`, `2026-12-25T18:00`, `18:00`,
-/// `12-25`. A date alone is that whole day: as an end it is the next midnight.
+/// Parses and formats local dates and times: `2026-12-25`, `2026-12-25T18:00`, `18:00`, `12-25`. A
+/// date means the whole day, so as an end it is the following midnight.
 public final class LocalText {
   private static final Pattern LOCAL =
       Pattern.compile("\\d{4}-\\d\\d-\\d\\d(T\\d\\d:\\d\\d(:\\d\\d)?)?");
@@ -18,12 +18,12 @@ public final class LocalText {
 
   private LocalText() {}
 
-  /// Whether it looks like a date or a local time, and not like an instant.
+  /// Returns whether `text` is a date or local time rather than an instant.
   public static boolean isLocal(String text) {
     return LOCAL.matcher(text).matches();
   }
 
-  /// The same date or time in the form that is read here, if it has another one; else as it is.
+  /// Normalizes a date or local time to the format of this class. Other text is returned unchanged.
   public static String plain(String text) {
     try {
       return switch (DateTimeParser.parse(text.strip())) {
@@ -37,7 +37,7 @@ public final class LocalText {
     }
   }
 
-  /// A day; programs that know no days write its midnight.
+  /// Parses a date. Midnight is also accepted, because some languages have no date-only type.
   public static LocalDate date(JsonInput in) {
     String text = plain(Scalars.text(in, 64)).replaceFirst("T00:00$", "");
     return parse(text, text.length() == DATE, LocalDate::parse, "a date such as 2026-12-25");
@@ -52,8 +52,8 @@ public final class LocalText {
         "a month and day such as 12-25");
   }
 
-  public static LocalTime time(String said) {
-    String text = said.indexOf(':') == 1 ? "0" + said : said;
+  public static LocalTime time(String input) {
+    String text = input.indexOf(':') == 1 ? "0" + input : input;
     return parse(
         text, TIME.matcher(text).matches(), LocalTime::parse, "a local time such as 18:00");
   }
@@ -81,19 +81,19 @@ public final class LocalText {
         return read.apply(text);
       }
     } catch (DateTimeException e) {
-      // Said below: there is no such day or time.
+      // The date or time doesn't exist; reported below.
     }
     throw new InvalidFieldException("must be " + what);
   }
 
-  /// What [#begin] reads.
+  /// Formats a start time; the inverse of [#begin].
   public static String ofBegin(LocalDateTime time) {
     return time.toLocalTime().equals(LocalTime.MIDNIGHT)
         ? time.toLocalDate().toString()
         : time.toString();
   }
 
-  /// What [#end] reads.
+  /// Formats an end time; the inverse of [#end].
   public static String ofEnd(LocalDateTime time) {
     return time.toLocalTime().equals(LocalTime.MIDNIGHT)
         ? time.toLocalDate().minusDays(1).toString()

@@ -8,12 +8,13 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 
-/// Writes due instants with the local time of their schedule's zone.
+/// Writes scheduled times together with their local time in the schedule's zone.
 public record LocalTimeWriter(ZoneId zone) {
   private static final DateTimeFormatter LOCAL =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSxxx");
 
-  /// In the zone of a schedule; in UTC where it has none, or one that this node doesn't know.
+  /// Returns a writer for the schedule's zone, or for UTC if it has none or this node doesn't know
+  /// it.
   public static LocalTimeWriter of(Schedule schedule) {
     String name =
         switch (schedule) {
@@ -30,14 +31,14 @@ public record LocalTimeWriter(ZoneId zone) {
     }
   }
 
-  /// The member `next` of an object.
+  /// Writes the `next` member of an object.
   public void write(List<Instant> instants, JsonBuffer out) {
     out.name("next").open('[');
     instants.forEach(due -> write(due, out));
     out.close(']');
   }
 
-  /// One due instant, as an object.
+  /// Writes one scheduled time as an object.
   public void write(Instant due, JsonBuffer out) {
     out.open('{').name("scheduled_at").instant(due);
     out.name("local_time").text(text(due)).close('}');

@@ -13,38 +13,39 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 
-/// Reads one JSON object field by field out of a table, and notes what is wrong with each.
+/// Parses a JSON object with a table of field readers, and collects the errors of all fields.
 ///
-/// A field that is null is taken as if it weren't there: programs that are made from a description
-/// of the API write every field that they know.
+/// A null field is treated as absent, because generated clients send every field that they know.
 ///
-/// @param fields every field that is known, with its reader
-/// @param shown fields that only the server sets, which a client has from an answer
-/// @param <T> what the readers fill
-public record ObjectReader<T>(Map<String, FieldReader<T>> fields, Set<String> shown) {
-  /// Any JSON, so that null is a value.
+/// @param fields the reader of each known field
+/// @param readOnly the fields that only the server sets, which a client may have copied from a
+///   response
+/// @param <T> the object that the readers populate
+public record ObjectReader<T>(Map<String, FieldReader<T>> fields, Set<String> readOnly) {
+  /// Accepts any JSON, so null is a value here.
   private static final String PAYLOAD = "payload";
 
-  /// Takes the value at which the input stands; throws [InvalidFieldException] when it isn't one.
+  /// Reads the input's current value. Throws [InvalidFieldException] if it is invalid.
   @FunctionalInterface
   public interface FieldReader<T> {
     void read(JsonInput in, T into);
   }
 
-  /// Takes the value of the member `name`.
+  /// Reads the value of the member `name`.
   @FunctionalInterface
   public interface MemberReader {
     void read(String name);
   }
 
-  /// The same, which passes over what only the server sets: it takes back what it answered.
+  /// Returns a reader that ignores read-only fields, so that a response can be sent back as a
+  /// request.
   public ObjectReader<T> takingBack() {
     Map<String, FieldReader<T>> all = new HashMap<>(fields);
-    shown.forEach(name -> all.put(name, (_, _) -> {}));
+    readOnly.forEach(name -> all.put(name, (_, _) -> {}));
     return new ObjectReader<>(Map.copyOf(all), Set.of());
   }
 
-  /// Reads a whole body that must be one object; notes every bad field.
+  /// Parses a whole body, which must be one object, and adds every field error to `errors`.
   public void readBody(String json, T into, FieldErrors errors) {
     try (JsonInput in = new JsonInput(json)) {
       if (in.next() != Event.START_OBJECT) {
@@ -55,15 +56,15 @@ public record ObjectReader<T>(Map<String, FieldReader<T>> fields, Set<String> sh
     }
   }
 
-  /// Reads the object that has just begun, to its end; throws one [InvalidFieldException] for all
-  /// in it.
+  /// Parses the object that has just started. Throws one [InvalidFieldException] with all its
+  /// errors.
   public void readInside(JsonInput in, T into) {
     FieldErrors errors = new FieldErrors();
     readMembers(in, errors, name -> readField(in, name, into));
     errors.throwInside();
   }
 
-  /// Goes through the members of the object that has just begun, to its end.
+  /// Passes each member of the object that has just started to `reader`.
   public static void readMembers(JsonInput in, FieldErrors errors, MemberReader reader) {
     int depth = in.depth();
     Set<String> seen = HashSet.newHashSet(16);
@@ -82,7 +83,7 @@ public record ObjectReader<T>(Map<String, FieldReader<T>> fields, Set<String> sh
     }
   }
 
-  /// Takes the members of an object of strings; every bad one is told.
+  /// Parses an object of strings, and reports every invalid member.
   public static void readTexts(
       JsonInput in, int max, int maxLength, BiConsumer<String, String> sink) {
     Scalars.expect(in, Event.START_OBJECT, "an object of strings");
@@ -102,7 +103,8 @@ public record ObjectReader<T>(Map<String, FieldReader<T>> fields, Set<String> sh
     errors.throwInside();
   }
 
-  /// The fields whose names contain this one, as `webhook_url` does `url`; all when none does.
+  /// Suggests the fields whose names contain `name`, such as `webhook_url` for `url`, or lists all
+  /// fields if none does.
   private String suggestion(String name) {
     String wanted = letters(name);
     List<String> near =
@@ -111,7 +113,7 @@ public record ObjectReader<T>(Map<String, FieldReader<T>> fields, Set<String> sh
             .sorted()
             .toList();
     return near.isEmpty()
-        ? "; known here: " + String.join(", ", new TreeSet<>(fields.keySet()))
+        ? "; allowed fields: " + String.join(", ", new TreeSet<>(fields.keySet()))
         : "; did you mean " + String.join(" or ", near) + "?";
   }
 
@@ -124,7 +126,7 @@ public record ObjectReader<T>(Map<String, FieldReader<T>> fields, Set<String> sh
     if (reader == null) {
       throw new InvalidFieldException(
           "is not a known field"
-              + (shown.contains(name) ? " of a request: the server sets it" : suggestion(name)));
+              + (readOnly.contains(name) ? " in a request: it is read-only" : suggestion(name)));
     }
     if (in.event() != Event.VALUE_NULL || name.equals(PAYLOAD)) {
       reader.read(in, into);

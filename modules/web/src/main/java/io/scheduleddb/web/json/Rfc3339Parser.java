@@ -6,22 +6,21 @@ import java.time.Month;
 import java.time.Year;
 import org.jspecify.annotations.Nullable;
 
-/// Reads date-times as nearly all programs write them: `2026-12-31T10:00:00.123Z`, or with an
-/// offset such as `+01:00`. [DateTimeParser] reads them too, and all others, but takes ten times as
-/// long.
+/// A fast path for the most common date-time format: `2026-12-31T10:00:00.123Z`, or with an offset
+/// such as `+01:00`. [DateTimeParser] also handles it, but is ten times slower.
 final class Rfc3339Parser {
   private static final int SECONDS_END = "2026-12-31T10:00:00".length();
   private static final int OFFSET_LENGTH = "+01:00".length();
 
-  /// Stands for what isn't a number, or is none that a date or time can have.
+  /// Marks a component that isn't a number or is out of range.
   private static final int NONE = -1;
 
   private static final int NO_OFFSET = Integer.MAX_VALUE;
 
   private Rfc3339Parser() {}
 
-  /// What `text` says; null when it has another form, when it lies before 1970, and when there is
-  /// no such day or time.
+  /// Parses `text`. Returns null if it has another format, is before 1970, or isn't a valid date
+  /// and time.
   static @Nullable Instant parse(String text) {
     int end = text.length();
     if (end <= SECONDS_END || !isPunctuated(text)) {
@@ -69,7 +68,7 @@ final class Rfc3339Parser {
         : NONE;
   }
 
-  /// The fraction that stands between the seconds and `end`.
+  /// Parses the fraction between the seconds and `end`.
   private static int nanos(String text, int end) {
     int digits = end - SECONDS_END - 1;
     if (digits < 1 || digits > 9 || text.charAt(SECONDS_END) != '.') {
@@ -82,7 +81,7 @@ final class Rfc3339Parser {
     return nanos;
   }
 
-  /// In seconds.
+  /// Returns the offset in seconds.
   private static int offset(String text, int from) {
     char sign = text.charAt(from);
     int hours = number(text, from + 1, from + 3);

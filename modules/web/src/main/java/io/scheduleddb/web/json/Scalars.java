@@ -13,16 +13,16 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
-/// Readers of single values.
+/// Parses single JSON values.
 public final class Scalars {
   private Scalars() {}
 
-  /// A reader that takes a value with `take` and hands it on.
+  /// Returns a reader that parses a value with `take` and stores it with `set`.
   public static <T, V> FieldReader<T> field(Function<JsonInput, V> take, BiConsumer<T, V> set) {
     return (in, into) -> set.accept(into, take.apply(in));
   }
 
-  /// A string of at most `max` characters that UTF-8 can express.
+  /// Parses a string of at most `max` characters, without NUL or unpaired surrogates.
   public static String text(JsonInput in, int max) {
     expect(in, Event.VALUE_STRING, "a string");
     String text = in.text();
@@ -31,12 +31,12 @@ public final class Scalars {
           "must be at most " + max + " characters long, not " + text.length());
     }
     if (text.indexOf(0) >= 0 || Surrogates.anyAlone(text)) {
-      throw new InvalidFieldException("holds a character that is not text");
+      throw new InvalidFieldException("contains a NUL character or an unpaired surrogate");
     }
     return text;
   }
 
-  /// Like [#text], and not blank.
+  /// Like [#text], but rejects a blank string.
   public static String word(JsonInput in, int max) {
     String text = text(in, max);
     if (text.isBlank()) {
@@ -45,7 +45,7 @@ public final class Scalars {
     return text;
   }
 
-  /// What can be the name of a job, a queue and the like: a [ResourceName].
+  /// Parses a [ResourceName], such as a job ID or queue name.
   public static String name(JsonInput in) {
     String name = text(in, ResourceName.MAX_LENGTH);
     if (!ResourceName.isValid(name)) {
@@ -54,7 +54,7 @@ public final class Scalars {
     return name;
   }
 
-  /// The elements of an array, at most `max`; all that are wrong are told together.
+  /// Parses an array of at most `max` elements, and reports all invalid elements together.
   public static <V> List<V> list(JsonInput in, int max, Function<JsonInput, V> element) {
     expect(in, Event.START_ARRAY, "an array");
     int depth = in.depth();
@@ -75,7 +75,7 @@ public final class Scalars {
     return all;
   }
 
-  /// One of a few words.
+  /// Parses one of the keys of `values` and returns its value.
   public static <V> V choice(JsonInput in, Map<String, V> values) {
     String text = text(in, 1024);
     for (Map.Entry<String, V> word : values.entrySet()) {
@@ -86,12 +86,12 @@ public final class Scalars {
     throw new InvalidFieldException("must be one of " + String.join(", ", values.keySet()));
   }
 
-  /// A word without what languages write differently: `FIRE_ALL`, `fire-all`, `FireAll`.
+  /// Normalizes case and separators, so that `FIRE_ALL`, `fire-all` and `FireAll` are equal.
   private static String folded(String word) {
     return word.toLowerCase(Locale.ROOT).replace("_", "").replace("-", "");
   }
 
-  /// A number as it was written, also in quotes.
+  /// Parses a number exactly. It may be quoted.
   private static BigDecimal number(JsonInput in) {
     boolean quoted = in.event() == Event.VALUE_STRING;
     if (!quoted && in.event() != Event.VALUE_NUMBER) {
@@ -105,7 +105,7 @@ public final class Scalars {
     }
   }
 
-  /// A whole number within bounds; `5.0` is one.
+  /// Parses an integer within bounds. `5.0` counts as an integer.
   public static long whole(JsonInput in, long min, long max) {
     BigDecimal number = number(in);
     try {
@@ -114,12 +114,12 @@ public final class Scalars {
         return value;
       }
     } catch (ArithmeticException e) {
-      // Said below: too large, or not whole.
+      // Too large or not an integer; reported below.
     }
     throw new InvalidFieldException("must be a whole number from " + min + " to " + max);
   }
 
-  /// A number within bounds.
+  /// Parses a number within bounds.
   public static double decimal(JsonInput in, int min, int max) {
     double value = number(in).doubleValue();
     if (!(value >= min && value <= max)) {
@@ -143,7 +143,7 @@ public final class Scalars {
     return TimeParser.exact(time(in));
   }
 
-  /// An instant, or a local time whose zone stands in another field.
+  /// Parses an instant, or a local time whose zone is in another field.
   public static TimeValue time(JsonInput in) {
     return switch (in.event()) {
       case VALUE_STRING -> TimeParser.time(in.text());
@@ -153,12 +153,12 @@ public final class Scalars {
     };
   }
 
-  /// A duration within bounds.
+  /// Parses a duration within bounds.
   public static Duration duration(JsonInput in, Duration min, Duration max) {
     expect(in, Event.VALUE_STRING, "a duration: a string such as PT30S or 30s");
     Duration duration = TimeParser.duration(in.text());
     if (duration.compareTo(min) < 0 || duration.compareTo(max) > 0) {
-      throw new InvalidFieldException("must lie between " + min + " and " + max);
+      throw new InvalidFieldException("must be between " + min + " and " + max);
     }
     return duration;
   }
@@ -173,7 +173,7 @@ public final class Scalars {
     return new InvalidFieldException("must be " + what);
   }
 
-  /// The name of a constant in the API.
+  /// Returns the API name of an enum constant.
   public static String word(Enum<?> policy) {
     return policy.name().toLowerCase(Locale.ROOT);
   }

@@ -1,10 +1,10 @@
 package io.scheduleddb.web.json;
 
-/// Halves of a UTF-16 pair without the other half: JSON can express them, UTF-8 can't.
+/// Detects unpaired UTF-16 surrogates, which JSON can represent but UTF-8 can't.
 final class Surrogates {
   private Surrogates() {}
 
-  /// Whether the character at `i` is such a half.
+  /// Returns whether the character at `i` is an unpaired surrogate.
   static boolean isAlone(String text, int i) {
     char c = text.charAt(i);
     if (Character.isHighSurrogate(c)) {
@@ -14,7 +14,7 @@ final class Surrogates {
         && (i == 0 || !Character.isHighSurrogate(text.charAt(i - 1)));
   }
 
-  /// Whether `text` has any.
+  /// Returns whether `text` contains an unpaired surrogate.
   static boolean anyAlone(String text) {
     for (int i = 0; i < text.length(); i++) {
       if (isAlone(text, i)) {

@@ -12,48 +12,48 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// Reads instants and durations as clients write them.
+/// Parses instants and durations in requests.
 public final class TimeParser {
   /// The end of the year 9999: later instants have no four-digit year in RFC 3339.
   static final Instant LATEST = Instant.parse("9999-12-31T23:59:59.999Z");
 
-  /// Longest text that is looked at.
+  /// The maximum length of the input.
   static final int MAX_LENGTH = 100;
 
   private static final String SHAPE_OF_INSTANT =
       "must be an RFC 3339 date-time with an offset, or seconds since 1970";
-  private static final String YEARS = "must lie in the years 1970 to 9999";
+  private static final String YEARS = "must be in the years 1970 to 9999";
 
-  /// 2000-01-01: nobody means earlier times by a number that is too large.
-  private static final long MODERN = 946_684_800;
+  /// 2000-01-01. A hint about the unit is given only if it results in a later time.
+  private static final long MIN_PLAUSIBLE_SECONDS = 946_684_800;
 
   static final String SHAPE_OF_DURATION = "must be " + DurationParser.SHAPE;
   private static final Pattern NUMBER = Pattern.compile("[+-]?[0-9.]+([eE][+-]?[0-9]+)?");
 
-  /// A day without separators, which would be a second of 1970.
+  /// A date without separators, which would otherwise be read as epoch seconds in 1970.
   private static final Pattern DAY =
       Pattern.compile("(19|2\\d)\\d\\d(0[1-9]|1[0-2])([0-2]\\d|3[01])");
 
   private TimeParser() {}
 
-  /// RFC 3339 and its relatives with any offset, or epoch seconds. Finer than a millisecond is
-  /// rounded up, so that nothing is due before what was asked for.
+  /// Parses RFC 3339 or a related format with an offset, or epoch seconds. Rounds up to a whole
+  /// millisecond, so that nothing is due earlier than requested.
   public static Instant instant(String text) {
     return exact(time(text));
   }
 
-  /// What needs no zone.
+  /// Returns the instant of `value`, or throws if it needs a time zone.
   static Instant exact(TimeValue value) {
     if (value instanceof TimeValue.Exact(Instant instant)) {
       return instant;
     }
     throw new InvalidFieldException(
-        SHAPE_OF_INSTANT + "; this has none: add Z, or one such as +01:00");
+        SHAPE_OF_INSTANT + "; the offset is missing: add Z or an offset such as +01:00");
   }
 
-  /// The same, or a local time or a day, whose zone stands elsewhere.
-  static TimeValue time(String said) {
-    String text = said.strip();
+  /// Parses an instant, or a local time or date whose zone is specified elsewhere.
+  static TimeValue time(String input) {
+    String text = input.strip();
     Instant usual = Rfc3339Parser.parse(text);
     if (usual != null) {
       return new TimeValue.Exact(whole(usual));
@@ -73,8 +73,8 @@ public final class TimeParser {
         : value;
   }
 
-  /// Year, month, day, hour, minute, second and nanosecond, of which the last may be missing: so
-  /// writes Jackson what has no zone.
+  /// Converts Jackson's array form of a local time: year, month and day, optionally followed by
+  /// hour, minute, second and nanosecond.
   static TimeValue local(List<Integer> parts) {
     if (parts.size() < 3) {
       throw new InvalidFieldException(SHAPE_OF_INSTANT);
@@ -88,11 +88,11 @@ public final class TimeParser {
       time.addAll(List.of(0, 0, 0));
       return new TimeValue.Local(day.atTime(time.get(0), time.get(1), time.get(2), time.get(3)));
     } catch (DateTimeException e) {
-      throw new InvalidFieldException("is not a date and time that exists");
+      throw new InvalidFieldException("is not a valid date and time");
     }
   }
 
-  /// Seconds since 1970 as a decimal number.
+  /// Parses a decimal number of seconds since 1970.
   static Instant epochSeconds(String number) {
     BigDecimal seconds;
     try {
@@ -105,32 +105,32 @@ public final class TimeParser {
     }
     if (DAY.matcher(number).matches()) {
       throw new InvalidFieldException(
-          "could be a day or seconds since 1970: write a day as 2026-12-31");
+          "could be a date or seconds since 1970: write a date as 2026-12-31");
     }
     BigDecimal millis = seconds.movePointRight(3).setScale(0, RoundingMode.CEILING);
     if (seconds.signum() < 0 || millis.compareTo(BigDecimal.valueOf(LATEST.toEpochMilli())) > 0) {
-      throw new InvalidFieldException(YEARS + finer(seconds));
+      throw new InvalidFieldException(YEARS + unitHint(seconds));
     }
     return Instant.ofEpochMilli(millis.longValueExact());
   }
 
-  /// A hint for whoever counts in a smaller unit than seconds.
-  private static String finer(BigDecimal number) {
+  /// Returns a hint if the number appears to be in a unit smaller than seconds.
+  private static String unitHint(BigDecimal number) {
     List<String> units = List.of("milliseconds", "microseconds", "nanoseconds");
     BigDecimal latest = BigDecimal.valueOf(LATEST.getEpochSecond());
     for (int i = 0; i < units.size() && number.signum() > 0; i++) {
       BigDecimal seconds = number.movePointLeft(3 * (i + 1));
       if (seconds.compareTo(latest) <= 0) {
         String given = seconds.stripTrailingZeros().toPlainString();
-        return seconds.longValue() < MODERN
+        return seconds.longValue() < MIN_PLAUSIBLE_SECONDS
             ? ""
-            : "; this looks like " + units.get(i) + " since 1970: give seconds, " + given;
+            : "; this looks like " + units.get(i) + " since 1970; in seconds, it is " + given;
       }
     }
     return "";
   }
 
-  /// An instant in whole milliseconds, never earlier than it was.
+  /// Rounds an instant up to a whole millisecond and checks its range.
   static Instant whole(Instant instant) {
     Instant floor = instant.truncatedTo(ChronoUnit.MILLIS);
     Instant whole = floor.equals(instant) ? instant : floor.plusMillis(1);
@@ -140,15 +140,16 @@ public final class TimeParser {
     return whole;
   }
 
-  /// `PT1H30M`, `P2D` (48 hours), `P1W`, `1h30m`, `250ms`; whole milliseconds, not negative.
+  /// Parses a non-negative duration in whole milliseconds: `PT1H30M`, `P2D` (48 hours), `P1W`,
+  /// `1h30m`, `250ms`.
   static Duration duration(String text) {
     Duration duration = DurationParser.parse(text);
     if (duration == null) {
       boolean bare = NUMBER.matcher(text.strip()).matches();
-      throw new InvalidFieldException(SHAPE_OF_DURATION + (bare ? "; this has no unit" : ""));
+      throw new InvalidFieldException(SHAPE_OF_DURATION + (bare ? "; the unit is missing" : ""));
     }
     if (!duration.equals(duration.truncatedTo(ChronoUnit.MILLIS))) {
-      throw new InvalidFieldException("must be whole milliseconds");
+      throw new InvalidFieldException("must be a whole number of milliseconds");
     }
     return duration;
   }

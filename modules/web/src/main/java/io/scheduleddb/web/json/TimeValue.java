@@ -7,13 +7,13 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
 
-/// A point in time as a client gives it. A local one becomes an instant once its zone is known,
-/// which another field may say.
+/// A time as a client specified it. A local time becomes an instant once its zone, which may be in
+/// another field, is known.
 public sealed interface TimeValue {
 
-  /// The instant in `zone`.
+  /// Returns the instant in `zone`.
   ///
-  /// @throws InvalidFieldException when a change of the clock there leaves it out or repeats it
+  /// @throws InvalidFieldException if a DST transition skips or repeats the local time
   Instant in(ZoneId zone);
 
   record Exact(Instant instant) implements TimeValue {
@@ -29,25 +29,25 @@ public sealed interface TimeValue {
       List<ZoneOffset> offsets = zone.getRules().getValidOffsets(time);
       if (offsets.isEmpty()) {
         throw new InvalidFieldException(
-            time + " doesn't exist in " + zone + ", where the clock is put forward then");
+            time + " doesn't exist in " + zone + " because the clocks move forward");
       }
       if (offsets.size() > 1) {
         throw new InvalidFieldException(
-            "%s comes twice in %s, where the clock is put back then: add its offset, %s or %s"
+            "%s occurs twice in %s because the clocks move back: add its offset, %s or %s"
                 .formatted(time, zone, offsets.getFirst(), offsets.getLast()));
       }
       return time.toInstant(offsets.getFirst());
     }
   }
 
-  /// A day, which begins when its first moment does.
+  /// A date, which converts to the start of that day.
   record Day(LocalDate date) implements TimeValue {
     @Override
     public Instant in(ZoneId zone) {
       return date.atStartOfDay(zone).toInstant();
     }
 
-    /// The last millisecond of the day.
+    /// Returns the last millisecond of the day.
     Instant endIn(ZoneId zone) {
       return date.plusDays(1).atStartOfDay(zone).toInstant().minusMillis(1);
     }

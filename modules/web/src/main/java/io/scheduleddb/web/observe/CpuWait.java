@@ -8,18 +8,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// How long the threads of the process have waited for a processor, as Linux counts it: because
-/// others had them, or because the process had used up its CPU limit. That is what tells a node
-/// that is too slow from one that waits for receivers. Thread-safe.
+/// Measures how long the process's threads have waited for a CPU, as reported by Linux. Threads
+/// wait when the CPUs are busy or the process has reached its CPU limit. This distinguishes an
+/// overloaded node from one that is waiting for slow receivers. Thread-safe.
 final class CpuWait {
   private final Path threads;
 
-  /// What each thread had waited when it was looked at last, in nanoseconds.
+  /// Each thread's wait time at the last sample, in nanoseconds.
   private Map<String, Long> seen = new HashMap<>();
 
   private long total;
 
-  /// @param threads the folder in which each thread of the process has one
+  /// @param threads the directory that has a subdirectory for each thread
   CpuWait(Path threads) {
     this.threads = threads;
   }
@@ -28,14 +28,14 @@ final class CpuWait {
     return new CpuWait(Path.of("/proc/self/task"));
   }
 
-  /// Whether the kernel counts it.
+  /// Returns whether the kernel reports wait times.
   synchronized boolean isKnown() {
     seconds();
     return !seen.isEmpty();
   }
 
-  /// Since the process began, but for what threads waited in the end, after they were looked at
-  /// last.
+  /// Returns the total since the process started. It omits the time between a thread's last sample
+  /// and its exit.
   synchronized long seconds() {
     Map<String, Long> now = new HashMap<>();
     for (Path thread : folders()) {
@@ -43,7 +43,7 @@ final class CpuWait {
       if (waited >= 0) {
         String id = thread.getFileName().toString();
         long before = seen.getOrDefault(id, 0L);
-        // A number that has gone down is that of another thread, which got the same id.
+        // A lower value means that a new thread has reused the ID.
         total += waited < before ? waited : waited - before;
         now.put(id, waited);
       }
@@ -60,7 +60,8 @@ final class CpuWait {
     }
   }
 
-  /// The second of three numbers; -1 when the thread has ended, or the kernel doesn't tell.
+  /// Returns the second field of `schedstat`, or -1 if the thread has exited or the kernel doesn't
+  /// report it.
   private static long waited(Path thread) {
     try {
       return Long.parseLong(Files.readString(thread.resolve("schedstat")).split(" ", 3)[1]);

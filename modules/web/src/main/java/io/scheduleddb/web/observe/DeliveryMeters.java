@@ -9,11 +9,11 @@ import io.scheduleddb.api.telemetry.Telemetry;
 import java.util.Map;
 import java.util.Objects;
 
-/// Counts what the scheduler tells.
+/// The scheduler's metrics.
 final class DeliveryMeters implements Telemetry.Deliveries {
   private static final String ATTEMPTS = "scheduled_db_attempts";
-  private static final String ATTEMPTS_MEANING =
-      "Calls that ended, by error type; none: the receiver answered 2xx";
+  private static final String ATTEMPTS_HELP =
+      "Finished attempts, by error type; none means a 2xx response";
 
   private final Counter delivered;
   private final Map<ErrorType, Counter> failed;
@@ -25,20 +25,20 @@ final class DeliveryMeters implements Telemetry.Deliveries {
   private final Counter purgedEarly;
 
   DeliveryMeters(MeterFactory maker) {
-    delivered = maker.counter(ATTEMPTS, ATTEMPTS_MEANING, "error_type", "none");
+    delivered = maker.counter(ATTEMPTS, ATTEMPTS_HELP, "error_type", "none");
     failed =
-        maker.counters(ATTEMPTS, ATTEMPTS_MEANING, "error_type", ErrorType.class, ErrorType::text);
+        maker.counters(ATTEMPTS, ATTEMPTS_HELP, "error_type", ErrorType.class, ErrorType::text);
     outcomes =
         maker.counters(
             "scheduled_db_occurrences",
-            "Occurrences that ended, by outcome",
+            "Finished executions, by outcome",
             "outcome",
             Outcome.class,
             Outcome::text);
     lateness =
         maker.timer(
             "scheduled_db_lateness_seconds",
-            "From due to the start of a call",
+            "Time from when a call was due until it started",
             1,
             2,
             5,
@@ -57,7 +57,7 @@ final class DeliveryMeters implements Telemetry.Deliveries {
     calls =
         maker.timer(
             "scheduled_db_call_duration_seconds",
-            "Time that a call took",
+            "Call duration",
             5,
             25,
             100,
@@ -69,8 +69,8 @@ final class DeliveryMeters implements Telemetry.Deliveries {
             10_000,
             30_000,
             60_000);
-    grants = maker.counter("scheduled_db_grants", "Slots granted to this node");
-    purged = maker.counter("scheduled_db_ledger_purged", "Jobs that retention removed");
+    grants = maker.counter("scheduled_db_grants", "Time slots that this node was granted to dispatch");
+    purged = maker.counter("scheduled_db_ledger_purged", "Jobs removed by retention");
     purgedEarly =
         maker.counter(
             "scheduled_db_history_purged_early",

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Gauges of one name, told apart by a label, that come and go with what they are about.
+/// A family of gauges with one label, whose values are added and removed at runtime.
 final class DynamicGauges {
   private final MeterFactory maker;
   private final String name;
@@ -21,7 +21,7 @@ final class DynamicGauges {
     this.label = label;
   }
 
-  /// From now on there are these, by the text of the label, and no others.
+  /// Replaces the gauges with `now`, which maps label values to gauge values.
   synchronized void show(Map<String, Double> now) {
     values.putAll(now);
     now.keySet().forEach(text -> gauges.computeIfAbsent(text, this::make));

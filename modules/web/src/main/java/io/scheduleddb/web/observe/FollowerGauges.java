@@ -5,7 +5,7 @@ import io.scheduleddb.api.log.ClusterView.Member;
 import java.util.HashMap;
 import java.util.Map;
 
-/// Since when the leader hasn't heard of each member. There are none on a node that doesn't lead.
+/// The time since the leader last heard from each member. Only the leader has these gauges.
 final class FollowerGauges {
   private final DynamicGauges silences;
 
@@ -14,11 +14,11 @@ final class FollowerGauges {
         new DynamicGauges(
             maker,
             "scheduled_db_raft_member_silence_seconds",
-            "Since when the leader hasn't heard of a member",
+            "Time since the leader last heard from a member",
             "member");
   }
 
-  /// From now on shows those of this view.
+  /// Updates the gauges from `view`.
   void show(ClusterView view) {
     Map<String, Double> heard = new HashMap<>();
     for (Member member : view.members()) {

@@ -8,12 +8,11 @@ import io.scheduleddb.api.service.NodeServices;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
-/// What is read off the node when metrics are asked for: once each time, by [#read]. All are 0
-/// before it serves.
+/// The node's gauges, which [#read] samples once per scrape. They are 0 until the node is serving.
 public final class Gauges {
   private final NodeLifecycle standing;
   private final MeterFactory maker;
-  private final FollowerGauges silences;
+  private final FollowerGauges followers;
   private final QueueGauges queues;
   private final NamespaceGauges namespaces;
   private volatile @Nullable NodeReading latest;
@@ -21,24 +20,24 @@ public final class Gauges {
   public Gauges(MeterFactory maker, NodeLifecycle standing, NodeChecks checks, String version) {
     this.maker = maker;
     this.standing = standing;
-    this.silences = new FollowerGauges(maker);
+    this.followers = new FollowerGauges(maker);
     this.queues = new QueueGauges(maker);
     this.namespaces = new NamespaceGauges(maker);
-    maker.gauge("scheduled_db_build_info", "1; tells the version", "version", version, () -> 1);
-    maker.gauge("scheduled_db_ready", "1: ready for requests", () -> checks.isReady() ? 1 : 0);
-    maker.gauge("scheduled_db_healthy", "1: does its work", () -> checks.isHealthy() ? 1 : 0);
+    maker.gauge("scheduled_db_build_info", "Always 1; the label holds the version", "version", version, () -> 1);
+    maker.gauge("scheduled_db_ready", "1 if the node is ready for requests", () -> checks.isReady() ? 1 : 0);
+    maker.gauge("scheduled_db_healthy", "1 if the node is healthy", () -> checks.isHealthy() ? 1 : 0);
     work();
     log();
     disk();
   }
 
-  /// Looks at the node; to be called before the gauges are shown. Waits for no writer.
+  /// Samples the node's state without waiting for any writer. Call it before each scrape.
   public void read() {
     NodeServices parts = standing.parts();
     if (parts != null) {
       NodeReading reading = NodeReading.of(parts);
       latest = reading;
-      silences.show(reading.view());
+      followers.show(reading.view());
       queues.show(reading);
       namespaces.show(parts.services().namespaces());
     }
@@ -59,21 +58,21 @@ public final class Gauges {
     entries("held", Backlog::held);
     add(
         "scheduled_db_deliveries_paused",
-        "1: all deliveries are paused",
+        "1 if all deliveries are paused",
         n -> n.deliveries() instanceof DeliveryState.Paused ? 1 : 0);
-    add("scheduled_db_calls_in_flight", "Calls under way", n -> n.vitals().inFlight());
+    add("scheduled_db_calls_in_flight", "Calls in flight", n -> n.vitals().inFlight());
     add(
         "scheduled_db_calls_in_flight_limit",
-        "Most calls under way at once",
+        "Maximum number of calls in flight",
         n -> n.vitals().inFlightLimit());
     add(
         "scheduled_db_calls_for_leader",
         "Calls that this node makes for the leader",
         n -> n.vitals().forLeader());
-    add("scheduled_db_buffered_entries", "Due entries held in memory", n -> n.vitals().buffered());
+    add("scheduled_db_buffered_entries", "Due executions held in memory", n -> n.vitals().buffered());
     add(
         "scheduled_db_oldest_due_age_seconds",
-        "For how long the first entry in memory that waits to be started has been due",
+        "How long the oldest waiting execution in memory has been due",
         NodeReading::oldestDueAge);
     add(
         "scheduled_db_dispatcher_stall_seconds",
@@ -85,41 +84,41 @@ public final class Gauges {
         n -> n.vitals().searches());
     add(
         "scheduled_db_granted_slots",
-        "Granted slots that aren't over",
+        "Granted time slots that are still open",
         n -> n.vitals().slots().size());
     add(
         "scheduled_db_queues_left_out",
-        "1: there are more queues than are shown",
+        "1 if the queue metrics omit some queues",
         n -> n.queues().more() ? 1 : 0);
   }
 
   private void entries(String slot, ToDoubleFunction<Backlog> number) {
     maker.gauge(
         "scheduled_db_slot_entries",
-        "Pending entries of the slot of now, of the next one, and of all before",
+        "Pending executions in the current time slot, the next one and earlier ones",
         "slot",
         slot,
         () -> value(node -> number.applyAsDouble(node.backlog())));
   }
 
   private void log() {
-    see("scheduled_db_raft_term", "Current Raft term", ClusterView::term);
-    see("scheduled_db_raft_commit_index", "Committed log index", ClusterView::commitIndex);
-    see("scheduled_db_raft_applied_index", "Applied log index", ClusterView::appliedIndex);
+    addFromView("scheduled_db_raft_term", "Current Raft term", ClusterView::term);
+    addFromView("scheduled_db_raft_commit_index", "Committed log index", ClusterView::commitIndex);
+    addFromView("scheduled_db_raft_applied_index", "Applied log index", ClusterView::appliedIndex);
     add(
         "scheduled_db_raft_apply_lag_entries",
-        "Log entries that are committed and not applied here",
+        "Committed log entries that this node hasn't applied",
         NodeReading::applyLag);
-    see("scheduled_db_raft_is_leader", "1 on the leader", view -> view.leads() ? 1 : 0);
-    see(
+    addFromView("scheduled_db_raft_is_leader", "1 on the leader", view -> view.leads() ? 1 : 0);
+    addFromView(
         "scheduled_db_raft_has_leader",
-        "1: this node knows who leads",
+        "1 if this node knows the leader",
         view -> view.leader() == null ? 0 : 1);
-    see("scheduled_db_members", "Members of the cluster", view -> view.members().size());
-    see("scheduled_db_voters", "Members that vote", ClusterView::voters);
-    see(
+    addFromView("scheduled_db_members", "Members of the cluster", view -> view.members().size());
+    addFromView("scheduled_db_voters", "Voting members", ClusterView::voters);
+    addFromView(
         "scheduled_db_follower_lag_entries",
-        "Log entries that the slowest member lacks; 0 unless this node leads",
+        "Log entries by which the slowest member lags; 0 on followers",
         ClusterView::lag);
   }
 
@@ -129,18 +128,18 @@ public final class Gauges {
         "scheduled_db_storage_wal_bytes",
         "Size of the store's write-ahead log",
         n -> n.storage().walBytes());
-    add("scheduled_db_disk_used_ratio", "Disk in use, 0 to 1", n -> n.storage().diskUsed());
+    add("scheduled_db_disk_used_ratio", "Fraction of the disk in use", n -> n.storage().diskUsed());
     add(
         "scheduled_db_disk_limit_ratio",
-        "Disk in use from which on no more jobs are taken, 0 to 1",
+        "Fraction of the disk in use at which new jobs are rejected",
         n -> n.storage().diskLimit());
     add(
         "scheduled_db_storage_full",
-        "1: no more jobs are taken, because this disk is full",
+        "1 if new jobs are rejected because this node's disk is full",
         n -> n.storage().full() ? 1 : 0);
   }
 
-  private void see(String name, String description, ToDoubleFunction<ClusterView> of) {
+  private void addFromView(String name, String description, ToDoubleFunction<ClusterView> of) {
     add(name, description, node -> of.applyAsDouble(node.view()));
   }
 

@@ -7,15 +7,15 @@ import io.scheduleddb.web.json.Scalars;
 import java.util.Map;
 import java.util.Objects;
 
-/// Counts what the link to other nodes tells.
+/// The metrics of requests to other nodes.
 final class LinkMeters implements Telemetry.Link {
-  private final Map<Answered, Counter> questions;
+  private final Map<Answered, Counter> requests;
 
   LinkMeters(MeterFactory maker) {
-    questions =
+    requests =
         maker.counters(
             "scheduled_db_link_requests",
-            "Questions of this node to others over HTTP, by what came of them",
+            "HTTP requests from this node to other nodes, by result",
             "result",
             Answered.class,
             Scalars::word);
@@ -23,6 +23,6 @@ final class LinkMeters implements Telemetry.Link {
 
   @Override
   public void asked(Answered answered) {
-    Objects.requireNonNull(questions.get(answered)).increment();
+    Objects.requireNonNull(requests.get(answered)).increment();
   }
 }

@@ -5,7 +5,7 @@ import io.helidon.metrics.api.Timer;
 import io.scheduleddb.api.telemetry.Telemetry;
 import java.time.Duration;
 
-/// Counts what the replicated log tells.
+/// The replicated log's metrics.
 final class LogMeters implements Telemetry.Log {
   private final Timer applies;
   private final Counter entries;
@@ -35,12 +35,12 @@ final class LogMeters implements Telemetry.Log {
     syncs =
         maker.timer(
             "scheduled_db_raft_log_sync_duration_seconds",
-            "Time of a sync of the log to the disk",
+            "Time to sync the log to disk",
             StoreMeters.DISK);
     leaderChanges =
         maker.counter(
             "scheduled_db_raft_leader_changes",
-            "How often the leader that this node knows became another one");
+            "Leader changes observed by this node");
     checks =
         maker.timer(
             "scheduled_db_content_check_duration_seconds",
@@ -52,7 +52,7 @@ final class LogMeters implements Telemetry.Log {
             600_000);
     maker.gauge(
         "scheduled_db_replicas_differ",
-        "1: the leader's last content check found replicas that differ",
+        "1 if the leader's last content check found replicas that differ",
         () -> replicasDiffer ? 1 : 0);
   }
 

@@ -16,8 +16,8 @@ import java.util.function.DoubleSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
-/// Makes meters in one registry. Every meter exists from the start, so that a rate can be taken
-/// from its first event on.
+/// Creates meters in one registry. Meters are registered at startup, so that rates include their
+/// first event.
 public record MeterFactory(MeterRegistry registry) {
 
   public Counter counter(String name, String description) {
@@ -40,7 +40,7 @@ public record MeterFactory(MeterRegistry registry) {
             .description(description));
   }
 
-  /// One counter for each constant, so that counting is one look-up.
+  /// Creates one counter per enum constant, so that counting takes a single lookup.
   public <E extends Enum<E>> Map<E, Counter> counters(
       String name, String description, String label, Class<E> type, Function<E, String> text) {
     Map<E, Counter> all = new EnumMap<>(type);
@@ -50,9 +50,9 @@ public record MeterFactory(MeterRegistry registry) {
     return all;
   }
 
-  /// A histogram in seconds.
+  /// Creates a histogram in seconds.
   ///
-  /// @param bounds of the buckets, in milliseconds
+  /// @param bounds the bucket boundaries, in milliseconds
   Timer timer(String name, String description, double... bounds) {
     return timer(name, description, List.of(), bounds);
   }

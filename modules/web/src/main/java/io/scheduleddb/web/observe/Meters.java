@@ -2,7 +2,7 @@ package io.scheduleddb.web.observe;
 
 import io.scheduleddb.api.telemetry.Telemetry;
 
-/// What the modules of a node tell, counted.
+/// Implements the node's [Telemetry] with meters.
 public final class Meters {
   private Meters() {}
 

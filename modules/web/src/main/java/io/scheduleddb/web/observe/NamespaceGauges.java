@@ -10,13 +10,13 @@ import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
-/// The jobs and bytes of the largest namespaces, once there is a namespace besides the default one
-/// or that one has a byte quota.
+/// The job counts and sizes of the largest namespaces. They are reported only if a namespace other
+/// than `default` exists, or if `default` has a byte quota.
 final class NamespaceGauges {
-  /// Each costs a few series of metrics for each node.
-  private static final int SHOWN = 100;
+  /// Each namespace adds a few time series per node.
+  private static final int MAX_REPORTED = 100;
 
-  private static final int LOOKED_AT = 1_000;
+  private static final int MAX_EXAMINED = 1_000;
 
   private final DynamicGauges jobs;
   private final DynamicGauges limits;
@@ -24,19 +24,19 @@ final class NamespaceGauges {
   private final DynamicGauges byteLimits;
 
   NamespaceGauges(MeterFactory maker) {
-    jobs = of(maker, "scheduled_db_namespace_jobs", "Jobs of a namespace");
-    limits = of(maker, "scheduled_db_namespace_jobs_limit", "How many jobs a namespace may have");
+    jobs = of(maker, "scheduled_db_namespace_jobs", "Jobs in a namespace");
+    limits = of(maker, "scheduled_db_namespace_jobs_limit", "The max_jobs of a namespace");
     bytes = of(maker, "scheduled_db_namespace_bytes", "Bytes that a namespace stores");
     byteLimits = of(maker, "scheduled_db_namespace_bytes_limit", "The max_bytes of a namespace");
   }
 
-  /// Prometheus says by `namespace` in which one of Kubernetes a node is.
+  /// The label isn't `namespace`, because Prometheus uses that for the Kubernetes namespace.
   private static DynamicGauges of(MeterFactory maker, String name, String description) {
     return new DynamicGauges(maker, name, description, "job_namespace");
   }
 
   void show(NamespaceService namespaces) {
-    List<Shown> all = namespaces.namespaces("", LOOKED_AT, Consistency.LOCAL).items();
+    List<Shown> all = namespaces.namespaces("", MAX_EXAMINED, Consistency.LOCAL).items();
     boolean many = namespaces.areMany();
     List<Shown> byJobs = many ? largest(all, Shown::jobs) : List.of();
     show(jobs, byJobs, Shown::jobs);
@@ -48,7 +48,7 @@ final class NamespaceGauges {
   }
 
   private static List<Shown> largest(List<Shown> all, ToLongFunction<Shown> size) {
-    return all.stream().sorted(Comparator.comparingLong(size).reversed()).limit(SHOWN).toList();
+    return all.stream().sorted(Comparator.comparingLong(size).reversed()).limit(MAX_REPORTED).toList();
   }
 
   private static void showLimits(

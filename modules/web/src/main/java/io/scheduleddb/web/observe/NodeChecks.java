@@ -11,33 +11,31 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// What must hold for a node to do its work, as health checks of Helidon. Each asks one thing, and
-/// answers at once from what the node knows.
+/// The node's health checks. Each tests one condition and returns immediately from local state.
 ///
-/// They are evaluated by `HealthEndpoints` and not by Helidon's observe feature: that serves other
-/// paths and other bodies than the contract has, and puts itself before every request of the API,
-/// health asked for or not.
+/// `HealthEndpoints` evaluates them instead of Helidon's observe feature, which has different paths
+/// and response bodies than the API specifies, and adds a filter to every request.
 ///
-/// @param standing how far the node has come; until it serves, no check of its parts holds
-/// @param readyLag entries that may be committed but not applied yet
+/// @param standing the node's lifecycle state; the cluster checks fail until the node is serving
+/// @param readyLag the maximum number of committed but unapplied log entries
 public record NodeChecks(NodeLifecycle standing, long readyLag) {
-  /// A step of the dispatcher takes milliseconds. After this long, executions begin to misfire.
+  /// A dispatcher step normally takes milliseconds. After this long, executions begin to misfire.
   private static final Duration STALLED = Duration.ofSeconds(10);
 
-  /// After this long, only a restart is likely to help. It also moves the leadership.
+  /// After this long, only a restart is likely to help. A restart also causes a failover.
   private static final Duration HUNG = Duration.ofMinutes(2);
 
-  /// That it answers is the proof.
+  /// Always passes: responding at all proves that the process is alive.
   HealthCheck process() {
     return new Check("process", HealthCheckType.LIVENESS, () -> true);
   }
 
-  /// The store is open. The node may still look for its cluster.
+  /// The store is open. The node may still be looking for its cluster.
   HealthCheck store() {
     return new Check("store", HealthCheckType.STARTUP, () -> standing.cluster() != null);
   }
 
-  /// No stop was asked for.
+  /// The node isn't shutting down.
   HealthCheck staying() {
     return new Check("staying", HealthCheckType.READINESS, () -> !standing.isStopping());
   }
@@ -52,12 +50,12 @@ public record NodeChecks(NodeLifecycle standing, long readyLag) {
     return ready("leader", ClusterView::hasLeaderContact);
   }
 
-  /// What is committed is applied here, but for a few entries.
+  /// This node has applied all but a few committed entries.
   HealthCheck applied() {
     return ready("applied", view -> view.commitIndex() - view.appliedIndex() <= readyLag);
   }
 
-  /// The log runs, and nothing keeps this node from its work.
+  /// The log is running and reports no fault.
   HealthCheck working() {
     return ready("working", view -> view.trouble() == null);
   }
@@ -80,21 +78,21 @@ public record NodeChecks(NodeLifecycle standing, long readyLag) {
 
   /// Returns why this node makes no calls if its dispatcher is stalled, otherwise null.
   public @Nullable String stall() {
-    return holds(dispatching())
+    return passes(dispatching())
         ? null
         : "the dispatcher has been stalled for more than " + STALLED.toSeconds() + " s";
   }
 
-  private HealthCheck ready(String name, Predicate<ClusterView> holds) {
-    return new Check(name, HealthCheckType.READINESS, () -> seen(holds));
+  private HealthCheck ready(String name, Predicate<ClusterView> passes) {
+    return new Check(name, HealthCheckType.READINESS, () -> viewMatches(passes));
   }
 
-  private boolean seen(Predicate<ClusterView> holds) {
+  private boolean viewMatches(Predicate<ClusterView> passes) {
     NodeServices parts = standing.parts();
-    return parts != null && holds.test(parts.replicator().view());
+    return parts != null && passes.test(parts.replicator().view());
   }
 
-  /// All of them, in the order in which they come to hold.
+  /// Returns all checks, in the order in which they start to pass.
   List<HealthCheck> all() {
     return List.of(
         process(),
@@ -108,41 +106,39 @@ public record NodeChecks(NodeLifecycle standing, long readyLag) {
         staying());
   }
 
-  /// The names of those of readiness that don't hold.
+  /// Returns the names of the failing readiness checks.
   public List<String> unready() {
     return of(HealthCheckType.READINESS).stream()
-        .filter(check -> !holds(check))
+        .filter(check -> !passes(check))
         .map(HealthCheck::name)
         .toList();
   }
 
-  /// Those of some types.
+  /// Returns the checks of the given types.
   public List<HealthCheck> of(HealthCheckType... types) {
     return all().stream().filter(check -> List.of(types).contains(check.type())).toList();
   }
 
-  /// Whether requests may be sent here: started, a member, with a leader, that has applied what is
-  /// committed.
+  /// Returns whether the node is ready for requests, which requires every check to pass.
   public boolean isReady() {
-    return all().stream().allMatch(NodeChecks::holds);
+    return all().stream().allMatch(NodeChecks::passes);
   }
 
-  /// Whether this node does its work, ready or not.
+  /// Returns whether the node is functioning, even if it isn't ready.
   public boolean isHealthy() {
-    return isReady() || (holds(working()) && holds(dispatching()));
+    return isReady() || (passes(working()) && passes(dispatching()));
   }
 
-  /// Whether a check holds.
-  public static boolean holds(HealthCheck check) {
+  public static boolean passes(HealthCheck check) {
     return check.call().status() == HealthCheckResponse.Status.UP;
   }
 
-  private record Check(String name, HealthCheckType type, BooleanSupplier holds)
+  private record Check(String name, HealthCheckType type, BooleanSupplier passes)
       implements HealthCheck {
 
     @Override
     public HealthCheckResponse call() {
-      return HealthCheckResponse.builder().status(holds.getAsBoolean()).build();
+      return HealthCheckResponse.builder().status(passes.getAsBoolean()).build();
     }
   }
 }

@@ -4,13 +4,14 @@ import io.scheduleddb.api.cluster.ClusterService;
 import io.scheduleddb.api.service.NodeServices;
 import org.jspecify.annotations.Nullable;
 
-/// How far the node has come, and so what can be asked of it. Any thread.
+/// Tracks the node's startup and shutdown, which determine the requests that it can serve.
+/// Thread-safe.
 public final class NodeLifecycle {
   private volatile @Nullable ClusterService cluster;
   private volatile @Nullable NodeServices parts;
   private volatile boolean stopping;
 
-  /// The store is open; the node may still be without a cluster.
+  /// Records that the store is open. The node may not belong to a cluster yet.
   public void introduced(ClusterService cluster) {
     this.cluster = cluster;
   }
@@ -23,22 +24,22 @@ public final class NodeLifecycle {
     stopping = true;
   }
 
-  /// The cluster as this node knows it; null before it was introduced.
+  /// Returns the cluster service, or null until the store is open.
   public @Nullable ClusterService cluster() {
     return cluster;
   }
 
-  /// The parts of the node; null before it serves.
+  /// Returns the node's services, or null until it is serving.
   public @Nullable NodeServices parts() {
     return parts;
   }
 
-  /// Whether a stop was asked for.
   boolean isStopping() {
     return stopping;
   }
 
-  /// What the node waits for before it belongs to a cluster; null when it does.
+  /// Returns what the node is waiting for before it can join a cluster, or null if it isn't
+  /// waiting.
   public @Nullable String waitingFor() {
     ClusterService known = cluster;
     return known == null ? null : known.waitingFor();

@@ -13,7 +13,7 @@ import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// A node as it was when metrics were asked for: read once, for all gauges.
+/// A sample of the node's state, taken once per scrape and shared by all gauges.
 record NodeReading(
     Map<JobStatus, Long> jobs,
     JobService.Backlog backlog,
@@ -40,18 +40,17 @@ record NodeReading(
     return jobs.getOrDefault(status, 0L);
   }
 
-  /// For how long the first entry that waits to be started has been due, in seconds; 0 when nothing
-  /// that waits is due.
+  /// Returns how long the oldest waiting entry has been due, in seconds; 0 if none is due.
   double oldestDueAge() {
     return age(vitals.oldestDue());
   }
 
-  /// How long ago that was, in seconds; 0 when it is still to come, or there is nothing.
+  /// Returns the seconds since `then`; 0 if it is null or in the future.
   double age(@Nullable Instant then) {
     return then == null || then.isAfter(at) ? 0 : seconds(Duration.between(then, at));
   }
 
-  /// How many entries are committed and not applied here.
+  /// Returns the number of committed entries that this node hasn't applied.
   long applyLag() {
     return Math.max(0, view.commitIndex() - view.appliedIndex());
   }

@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.stream.Stream;
 
-/// The process as Linux sees it, under the names that Prometheus' own clients use where they have
-/// one. NaN where the system doesn't tell.
+/// Process metrics from Linux, named as in the official Prometheus clients where possible. A gauge
+/// is NaN if the system doesn't provide its value.
 public final class ProcessMeters {
   private static final Path PROC = Path.of("/proc/self");
 
@@ -21,7 +21,7 @@ public final class ProcessMeters {
   static void register(MeterFactory maker, CpuWait wait) {
     ProcessHandle process = ProcessHandle.current();
     double start = process.info().startInstant().map(Instant::toEpochMilli).orElse(0L) / 1000.0;
-    maker.gauge("process_start_time_seconds", "When the process began, since 1970", () -> start);
+    maker.gauge("process_start_time_seconds", "Process start time, in seconds since 1970", () -> start);
     maker.counter(
         "process_cpu_seconds",
         "CPU time of the process, in whole seconds",
@@ -29,21 +29,21 @@ public final class ProcessMeters {
     if (wait.isKnown()) {
       maker.counter(
           "process_cpu_wait_seconds",
-          "How long threads have waited for a processor, in whole seconds",
+          "Time that threads have waited for a CPU, in whole seconds",
           wait::seconds);
     }
     maker.gauge(
         "process_resident_memory_bytes",
-        "Memory of the process that is in RAM",
+        "Resident memory of the process",
         () -> 1024 * number("status", "VmRSS:"));
     maker.gauge("process_open_fds", "Open file descriptors", ProcessMeters::openFiles);
     maker.gauge(
         "process_max_fds",
-        "File descriptors that may be open",
+        "Maximum number of open file descriptors",
         () -> number("limits", "Max open files"));
   }
 
-  /// The first number behind `label` in a file of the process; NaN when there is none.
+  /// Returns the first number after `label` in a file under `/proc/self`, or NaN if there is none.
   private static double number(String file, String label) {
     try (Stream<String> lines = Files.lines(PROC.resolve(file))) {
       return lines
@@ -58,7 +58,7 @@ public final class ProcessMeters {
     }
   }
 
-  /// But for the one that counting them takes.
+  /// Excludes the descriptor that is opened to list them.
   private static double openFiles() {
     try (Stream<Path> files = Files.list(PROC.resolve("fd"))) {
       return files.count() - 1;

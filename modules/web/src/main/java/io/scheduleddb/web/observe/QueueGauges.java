@@ -7,7 +7,7 @@ import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
-/// How full the queues are, for those that an operator watches.
+/// The load of each monitored queue.
 final class QueueGauges {
   private final DynamicGauges waiting;
   private final DynamicGauges oldest;
@@ -19,25 +19,25 @@ final class QueueGauges {
         of(
             maker,
             "scheduled_db_queue_waiting",
-            "Occurrences that are due and wait for their queue, or their concurrency key");
+            "Due executions that are waiting for their queue or concurrency key");
     oldest =
         of(
             maker,
             "scheduled_db_queue_oldest_wait_seconds",
-            "For how long the first of those that wait in a queue has been waiting");
+            "How long the oldest execution in a queue has been waiting");
     inFlight =
         of(
             maker,
             "scheduled_db_queue_in_flight",
-            "Attempts that have their turn in a queue with limits");
-    paused = of(maker, "scheduled_db_queue_paused", "1: nothing of the queue starts");
+            "Attempts in flight in a queue with limits");
+    paused = of(maker, "scheduled_db_queue_paused", "1 if the queue is paused");
   }
 
   private static DynamicGauges of(MeterFactory maker, String name, String description) {
     return new DynamicGauges(maker, name, description, "queue");
   }
 
-  /// From now on shows these queues.
+  /// Updates the gauges from `reading`.
   void show(NodeReading reading) {
     List<Shown> queues = reading.queues().items();
     waiting.show(values(queues, shown -> true, shown -> shown.load().waiting()));

@@ -5,9 +5,9 @@ import io.scheduleddb.api.telemetry.Telemetry;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
-/// Counts what the store tells.
+/// The store's metrics.
 final class StoreMeters implements Telemetry.Store {
-  /// Bounds in milliseconds for what a disk does: from one that has a cache to one that is ill.
+  /// Bucket boundaries for disk operations in milliseconds, from a cached write to a failing disk.
   static final double[] DISK = {
     0.1, 0.25, 0.5, 1, 2.5, 5, 10, 25, 50, 100, 250, 500, 1000, 2500, 10_000
   };
@@ -20,12 +20,12 @@ final class StoreMeters implements Telemetry.Store {
     commits =
         maker.timer(
             "scheduled_db_storage_commit_duration_seconds",
-            "Time of the COMMIT of a transaction",
+            "Time to commit a transaction",
             DISK);
     checkpoints =
         maker.timer(
             "scheduled_db_storage_checkpoint_duration_seconds",
-            "Time to sync the store's write-ahead log and to move it into the database",
+            "Time to sync the store's write-ahead log and checkpoint it into the database",
             DISK);
     maker.gauge(
         "scheduled_db_quarantine_bytes",

@@ -1,2 +1,2 @@
-/// The state of the node, measured and checked.
+/// The node's metrics and health checks.
 package io.scheduleddb.web.observe;

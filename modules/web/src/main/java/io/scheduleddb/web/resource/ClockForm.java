@@ -16,41 +16,41 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// The body of a request about the clock of a node for tests, while it is being read.
+/// The parsed body of a request that controls a test node's clock.
 public final class ClockForm {
-  /// So many calls are made on one way unless the request says otherwise.
-  private static final long USUAL_CALLS = 10_000;
+  /// The default limit on the calls that one advance of the clock makes.
+  private static final long DEFAULT_MAX_CALLS = 10_000;
 
-  private static final long MOST_CALLS = 1_000_000;
-  private static final Duration LONGEST = Duration.ofDays(366 * 1_000);
+  private static final long MAX_CALLS = 1_000_000;
+  private static final Duration MAX_DURATION = Duration.ofDays(366 * 1_000);
   private static final int URL_LENGTH = 2_048;
 
   private static final Map<String, FieldReader<ClockForm>> TABLE =
       Map.of(
           "advance",
-          field(in -> Scalars.duration(in, Duration.ZERO, LONGEST), (form, v) -> form.advance = v),
+          field(in -> Scalars.duration(in, Duration.ZERO, MAX_DURATION), (form, v) -> form.advance = v),
           "now",
           field(Scalars::instant, (form, v) -> form.now = v),
           "outage",
           field(Scalars::truth, (form, v) -> form.outage = v),
           "max_calls",
-          field(in -> Scalars.whole(in, 1, MOST_CALLS), (form, v) -> form.mostCalls = v),
+          field(in -> Scalars.whole(in, 1, MAX_CALLS), (form, v) -> form.maxCalls = v),
           "url",
           field(in -> Scalars.text(in, URL_LENGTH), (form, v) -> form.url = v),
           "duration",
           field(
-              in -> Scalars.duration(in, Duration.ZERO, LONGEST), (form, v) -> form.duration = v));
+              in -> Scalars.duration(in, Duration.ZERO, MAX_DURATION), (form, v) -> form.duration = v));
 
   private @Nullable Duration advance;
   private boolean outage;
-  private long mostCalls = USUAL_CALLS;
+  private long maxCalls = DEFAULT_MAX_CALLS;
   private @Nullable String url;
   private @Nullable Duration duration;
 
-  /// Where the clock is to be set.
+  /// The time to set the clock to.
   public @Nullable Instant now;
 
-  /// Reads a body with some of these fields.
+  /// Parses a body that may contain only the given fields.
   public static ClockForm read(String body, String... fields) {
     ClockForm form = new ClockForm();
     if (!body.isEmpty()) {
@@ -63,21 +63,21 @@ public final class ClockForm {
     return form;
   }
 
-  /// How to move the clock.
+  /// Returns the requested clock change.
   public Move move() {
     if ((advance == null) == (now == null)) {
       throw new ProblemException(
-          Problem.field("", "give either advance, such as PT24H, or now, an instant"));
+          Problem.field("", "set exactly one of advance (a duration such as PT24H) and now (a date-time)"));
     }
-    return new Move(now, advance, outage, mostCalls);
+    return new Move(now, advance, outage, maxCalls);
   }
 
-  /// What calls are to take time.
+  /// Returns the URL whose calls get a simulated duration.
   public String url() {
     return required("url", url);
   }
 
-  /// How long they take.
+  /// Returns the simulated duration of those calls.
   public Duration duration() {
     return required("duration", duration);
   }

@@ -30,16 +30,16 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// What a calendar, or a job of its own, excludes: every field, while it is being read.
+/// The parsed exclusion fields of a calendar or a job.
 public final class ExclusionFields {
-  /// As many as a calendar may have in all.
-  private static final int MOST = 10_000;
+  /// The maximum number of entries in a whole calendar.
+  private static final int MAX_ENTRIES = 10_000;
 
-  /// Longer spans are periods.
-  static final Duration LONGEST = Duration.ofDays(366);
+  /// The longest duration of a rule. Use `periods` for anything longer.
+  static final Duration MAX_RULE_DURATION = Duration.ofDays(366);
 
-  /// Where rules start that don't say it: a Monday.
-  private static final LocalDateTime START = LocalDate.of(2001, 1, 1).atStartOfDay();
+  /// The default start of a rule, which is a Monday.
+  private static final LocalDateTime DEFAULT_START = LocalDate.of(2001, 1, 1).atStartOfDay();
 
   static final Map<String, DayOfWeek> WEEKDAYS = new LinkedHashMap<>();
 
@@ -53,19 +53,19 @@ public final class ExclusionFields {
           "time_zone",
           field(in -> Scalars.word(in, 64), (f, v) -> f.zone = v),
           "dates",
-          field(in -> Scalars.list(in, MOST, LocalText::date), (f, v) -> f.dates = v),
+          field(in -> Scalars.list(in, MAX_ENTRIES, LocalText::date), (f, v) -> f.dates = v),
           "yearly",
-          field(in -> Scalars.list(in, MOST, LocalText::monthDay), (f, v) -> f.yearly = v),
+          field(in -> Scalars.list(in, MAX_ENTRIES, LocalText::monthDay), (f, v) -> f.yearly = v),
           "weekdays",
           field(
               in -> Scalars.list(in, 7, day -> Scalars.choice(day, WEEKDAYS)),
               (f, v) -> f.weekdays = v),
           "hours",
-          field(in -> Scalars.list(in, MOST, ExclusionFields::hours), (f, v) -> f.hours = v),
+          field(in -> Scalars.list(in, MAX_ENTRIES, ExclusionFields::hours), (f, v) -> f.hours = v),
           "periods",
-          field(in -> Scalars.list(in, MOST, ExclusionFields::period), (f, v) -> f.periods = v),
+          field(in -> Scalars.list(in, MAX_ENTRIES, ExclusionFields::period), (f, v) -> f.periods = v),
           "rules",
-          field(in -> Scalars.list(in, MOST, RuleFields::read), (f, v) -> f.rules = v));
+          field(in -> Scalars.list(in, MAX_ENTRIES, RuleFields::read), (f, v) -> f.rules = v));
 
   private static final ObjectReader<ExclusionFields> READER = new ObjectReader<>(TABLE, Set.of());
 
@@ -77,17 +77,17 @@ public final class ExclusionFields {
   private List<Period> periods = List.of();
   private List<Rule> rules = List.of();
 
-  /// Reads the object; throws the [InvalidFieldException]s of all its fields together.
+  /// Parses the object. Throws one [InvalidFieldException] with the errors of all its fields.
   public static ExclusionFields read(JsonInput in) {
     Scalars.expect(in, Event.START_OBJECT, "an object");
-    ExclusionFields said = new ExclusionFields();
-    READER.readInside(in, said);
-    return said;
+    ExclusionFields fields = new ExclusionFields();
+    READER.readInside(in, fields);
+    return fields;
   }
 
-  /// What was said.
+  /// Returns the exclusions.
   ///
-  /// @param zone where nothing else was said
+  /// @param zone the time zone to use if the fields specify none
   public Exclusions in(String zone) {
     return new Exclusions(
         this.zone == null ? zone : this.zone,
@@ -112,7 +112,7 @@ public final class ExclusionFields {
     return new Period.Exact(ends.from(TimeParser::instant), ends.to(TimeParser::instant));
   }
 
-  /// An object with a beginning and an end.
+  /// An object with `from` and `to`.
   private static final class Ends {
     private static final ObjectReader<Ends> READER =
         new ObjectReader<>(
@@ -129,7 +129,7 @@ public final class ExclusionFields {
       Ends ends = new Ends();
       READER.readInside(in, ends);
       if (ends.from.isEmpty() || ends.to.isEmpty()) {
-        throw new InvalidFieldException("needs from and to");
+        throw new InvalidFieldException("must have from and to");
       }
       return ends;
     }
@@ -151,7 +151,7 @@ public final class ExclusionFields {
     }
   }
 
-  /// A span that recurs.
+  /// One element of `rules`.
   private static final class RuleFields {
     private static final ObjectReader<RuleFields> READER =
         new ObjectReader<>(
@@ -160,7 +160,7 @@ public final class ExclusionFields {
                 "start", field(LocalText::begin, (f, v) -> f.start = v),
                 "duration",
                     field(
-                        in -> Scalars.duration(in, Duration.ofSeconds(1), LONGEST),
+                        in -> Scalars.duration(in, Duration.ofSeconds(1), MAX_RULE_DURATION),
                         (f, v) -> f.duration = v),
                 "time_zone", field(in -> Scalars.word(in, 64), (f, v) -> f.zone = v),
                 "except",
@@ -168,25 +168,25 @@ public final class ExclusionFields {
             Set.of());
 
     private @Nullable String rrule;
-    private LocalDateTime start = START;
+    private LocalDateTime start = DEFAULT_START;
     private Duration duration = Duration.ofDays(1);
     private @Nullable String zone;
     private List<LocalDateTime> except = List.of();
 
     static Rule read(JsonInput in) {
       Scalars.expect(in, Event.START_OBJECT, "an object with an rrule");
-      RuleFields said = new RuleFields();
-      READER.readInside(in, said);
-      if (said.rrule == null) {
+      RuleFields fields = new RuleFields();
+      READER.readInside(in, fields);
+      if (fields.rrule == null) {
         throw new InvalidFieldException("/rrule", "is required");
       }
       return new Rule(
-          said.rrule,
-          said.start.truncatedTo(ChronoUnit.SECONDS),
-          said.duration,
-          said.zone,
+          fields.rrule,
+          fields.start.truncatedTo(ChronoUnit.SECONDS),
+          fields.duration,
+          fields.zone,
           null,
-          new TreeSet<>(said.except));
+          new TreeSet<>(fields.except));
     }
   }
 }

@@ -13,11 +13,11 @@ import java.util.Collection;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/// Writes exclusions as [ExclusionFields] reads them.
+/// Writes exclusions in the format that [ExclusionFields] parses.
 public final class ExclusionWriter {
   private ExclusionWriter() {}
 
-  /// The members, without the brackets around them.
+  /// Writes the members, without the enclosing braces.
   public static void write(Exclusions all, JsonBuffer out) {
     out.name("time_zone").text(all.zone());
     texts("dates", all.dates(), LocalDate::toString, out);

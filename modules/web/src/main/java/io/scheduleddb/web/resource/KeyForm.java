@@ -25,11 +25,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// The body of a request about an API key, while it is being read.
+/// The parsed body of a request that creates or rotates an API key.
 public final class KeyForm {
   private static final int MAX_QUEUES = 100;
-  private static final Duration LONGEST_OVERLAP = Duration.ofDays(30);
-  private static final Duration OVERLAP = Duration.ofDays(1);
+  private static final Duration MAX_OVERLAP = Duration.ofDays(30);
+  private static final Duration DEFAULT_OVERLAP = Duration.ofDays(1);
 
   static final Map<String, Scope> SCOPES = new LinkedHashMap<>();
 
@@ -69,7 +69,7 @@ public final class KeyForm {
       Map.of(
           "overlap",
           field(
-              in -> Scalars.duration(in, Duration.ZERO, LONGEST_OVERLAP),
+              in -> Scalars.duration(in, Duration.ZERO, MAX_OVERLAP),
               (form, v) -> form.overlap = v));
 
   private @Nullable String name;
@@ -79,30 +79,30 @@ public final class KeyForm {
   private Map<String, String> labels = Map.of();
   private List<String> namespaces = List.of();
   private @Nullable Instant expiresAt;
-  private Duration overlap = OVERLAP;
+  private Duration overlap = DEFAULT_OVERLAP;
 
-  /// Reads what is asked for at `now`.
+  /// Parses a request to create a key.
   ///
-  /// @param in the namespace in which it is asked for; but for the default one, the key is for that
+  /// @param in the request's namespace; unless it is `default`, the key is restricted to it
   public static ApiKeyService.Draft read(String json, Instant now, NamespaceName in) {
     KeyForm form = new KeyForm();
     FieldErrors errors = new FieldErrors();
     new ObjectReader<>(TABLE, Set.of()).readBody(json, form, errors);
     errors.require("name", form.name);
     if (form.role != null && !form.scopes.isEmpty()) {
-      errors.add("/role", "stands for scopes: a key has one or the other");
+      errors.add("/role", "can't be combined with scopes");
     }
     Set<Scope> scopes = form.role == null ? Set.copyOf(form.scopes) : form.role.scopes();
     errors.require("scopes", scopes.isEmpty() ? null : scopes);
     if (!in.isDefault() && !form.namespaces.isEmpty()) {
-      errors.add("/namespaces", "follow from the path: the key is for \"" + in + "\"");
+      errors.add("/namespaces", "can't be set here: the path restricts the key to \"" + in + "\"");
     }
     KeyBinding everywhere =
         new KeyBinding(
             new TreeSet<>(form.queues), new TreeMap<>(form.labels), new TreeSet<>(form.namespaces));
     KeyBinding binding = in.isDefault() ? everywhere : everywhere.in(in);
     if (scopes.contains(Scope.ADMIN) && binding.isBound()) {
-      errors.add("/scopes", "admin covers all jobs, and can't go with queues or labels");
+      errors.add("/scopes", "admin covers all jobs and can't be combined with queues or labels");
     }
     if (form.expiresAt != null && !form.expiresAt.isAfter(now)) {
       errors.add("/expires_at", "must be in the future");
@@ -120,7 +120,7 @@ public final class KeyForm {
     return name;
   }
 
-  /// Reads for how long the token before is still taken after a rotation.
+  /// Parses how long the previous token stays valid after a rotation.
   public static Duration readOverlap(String json) {
     KeyForm form = new KeyForm();
     if (!json.isEmpty()) {

@@ -7,7 +7,7 @@ import io.scheduleddb.web.json.ObjectReader;
 import java.util.HashMap;
 import java.util.Map;
 
-/// Reads labels: those of a job, and those of the jobs that a key covers.
+/// Parses the labels of a job, or the labels that restrict an API key.
 public final class LabelFields {
   public static final int MAX_LABELS = 32;
   static final int MAX_KEY = 63;
@@ -23,14 +23,14 @@ public final class LabelFields {
         MAX_VALUE,
         (name, value) -> {
           if (!isKey(name)) {
-            throw new InvalidFieldException("is not a label key: [A-Za-z0-9._/-]{1,63}");
+            throw new InvalidFieldException("is not a valid label key: it must match [A-Za-z0-9._/-]{1,63}");
           }
           labels.put(name, value);
         });
     return labels;
   }
 
-  /// Whether `name` is `[A-Za-z0-9._/-]{1,63}`.
+  /// Returns whether `name` matches `[A-Za-z0-9._/-]{1,63}`.
   public static boolean isKey(String name) {
     return !name.isEmpty()
         && name.length() <= MAX_KEY

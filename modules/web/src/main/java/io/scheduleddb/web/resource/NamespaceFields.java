@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The body of `PUT /namespaces/{name}` while it is being read.
+/// The parsed body of `PUT /namespaces/{name}`.
 public final class NamespaceFields {
   public static final Map<String, FieldReader<NamespaceFields>> TABLE =
       Map.of(
@@ -31,7 +31,7 @@ public final class NamespaceFields {
           "name",
           field(in -> Scalars.text(in, 63), (f, v) -> f.name = v));
 
-  /// What an answer says of a namespace, and no request.
+  /// The read-only fields, which appear only in responses.
   static final Set<String> SHOWN =
       Set.of("jobs", "bytes", "bytes_by_kind", "deleting", "created_at", "updated_at");
 
@@ -45,14 +45,14 @@ public final class NamespaceFields {
   private @Nullable Rate callRate;
   private int concurrency;
 
-  /// Reads the body for the namespace `path`; an empty one sets no limits.
+  /// Parses the body for the namespace named `path`. An empty body sets no quotas.
   public static Quota read(String json, String path) {
     NamespaceFields fields = new NamespaceFields();
     if (!json.isEmpty()) {
       FieldErrors errors = new FieldErrors();
       READER.readBody(json, fields, errors);
       if (fields.name != null && !fields.name.equals(path)) {
-        errors.add("/name", "is not the name in the path");
+        errors.add("/name", "must match the name in the path");
       }
       errors.refuse();
     }

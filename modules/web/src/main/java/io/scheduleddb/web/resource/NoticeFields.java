@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// `on_failure` and `on_success`: an address, or an object with more.
+/// Parses and writes `on_failure` and `on_success`, each of which is a URL or an object.
 public final class NoticeFields {
   private static final FieldReader<NoticeFields> URL =
       field(NoticeFields::url, (f, v) -> f.url = v);
@@ -39,18 +39,18 @@ public final class NoticeFields {
 
   private NoticeFields() {}
 
-  /// @param counts whether it can say after how many failures
+  /// @param counts whether `after`, the number of failures, is allowed
   public static NoticeRule read(JsonInput in, boolean counts) {
     if (in.event() == Event.VALUE_STRING) {
       return new NoticeRule(url(in));
     }
     Scalars.expect(in, Event.START_OBJECT, "a URL, or an object with url");
-    NoticeFields said = new NoticeFields();
-    (counts ? COUNTING : PLAIN).readInside(in, said);
-    if (said.url == null && said.after == 0) {
+    NoticeFields fields = new NoticeFields();
+    (counts ? COUNTING : PLAIN).readInside(in, fields);
+    if (fields.url == null && fields.after == 0) {
       throw new InvalidFieldException("must have a url");
     }
-    return new NoticeRule(said.url, Math.max(said.after, 1));
+    return new NoticeRule(fields.url, Math.max(fields.after, 1));
   }
 
   private static String url(JsonInput in) {
@@ -70,7 +70,7 @@ public final class NoticeFields {
     out.close('}');
   }
 
-  /// What is said of a queue, as far as something is.
+  /// Writes the notification settings that a queue has.
   public static void write(JobNotices notices, JsonBuffer out) {
     if (notices.onFailure() != null) {
       write("on_failure", notices.onFailure(), true, out);

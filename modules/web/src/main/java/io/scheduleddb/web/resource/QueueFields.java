@@ -18,9 +18,9 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The body of `PUT /queues/{name}` while it is being read.
+/// The parsed body of `PUT /queues/{name}`.
 public final class QueueFields {
-  private static final Duration LONGEST = Duration.ofDays(7);
+  private static final Duration MAX_RATE_PERIOD = Duration.ofDays(7);
 
   public static final Map<String, FieldReader<QueueFields>> TABLE =
       Map.of(
@@ -41,7 +41,7 @@ public final class QueueFields {
           "name",
           field(Scalars::name, (f, v) -> f.name = v));
 
-  /// What an answer says of a queue, and no request.
+  /// The read-only fields, which appear only in responses.
   static final Set<String> SHOWN =
       Set.of("namespace", "waiting", "waiting_since", "held_until", "in_flight", "reason");
 
@@ -53,7 +53,7 @@ public final class QueueFields {
           "starts",
           field(in -> (int) Scalars.whole(in, 1, 1_000_000), (f, v) -> f.starts = v),
           "per",
-          field(in -> Scalars.duration(in, Duration.ofSeconds(1), LONGEST), (f, v) -> f.per = v));
+          field(in -> Scalars.duration(in, Duration.ofSeconds(1), MAX_RATE_PERIOD), (f, v) -> f.per = v));
 
   private @Nullable String name;
   private @Nullable Rate rate;
@@ -63,7 +63,7 @@ public final class QueueFields {
   private @Nullable NoticeRule onFailure;
   private @Nullable NoticeRule onSuccess;
 
-  /// Null: the client didn't say.
+  /// Null if the request doesn't specify it.
   public @Nullable Boolean paused;
 
   private static final class RateFields {
@@ -71,19 +71,19 @@ public final class QueueFields {
     private @Nullable Duration per;
   }
 
-  /// Reads the body for the queue `path`.
+  /// Parses the body for the queue named `path`.
   public static QueueFields read(String json, String path) {
     QueueFields fields = new QueueFields();
     FieldErrors errors = new FieldErrors();
     READER.readBody(json, fields, errors);
     if (fields.name != null && !fields.name.equals(path)) {
-      errors.add("/name", "is not the name in the path");
+      errors.add("/name", "must match the name in the path");
     }
     errors.refuse();
     return fields;
   }
 
-  /// The same as a part of another body.
+  /// Parses queue settings that are nested in another body.
   public static QueueFields readInside(JsonInput in) {
     Scalars.expect(in, Event.START_OBJECT, "an object");
     QueueFields fields = new QueueFields();
@@ -105,12 +105,12 @@ public final class QueueFields {
 
   static Rate rate(JsonInput in) {
     Scalars.expect(in, Event.START_OBJECT, "an object");
-    RateFields said = new RateFields();
-    new ObjectReader<>(RATE_TABLE, Set.of()).readInside(in, said);
-    if (said.starts == 0 || said.per == null) {
+    RateFields fields = new RateFields();
+    new ObjectReader<>(RATE_TABLE, Set.of()).readInside(in, fields);
+    if (fields.starts == 0 || fields.per == null) {
       throw new InvalidFieldException("must have starts and per");
     }
-    return new Rate(said.starts, said.per);
+    return new Rate(fields.starts, fields.per);
   }
 
   private static int concurrency(JsonInput in) {

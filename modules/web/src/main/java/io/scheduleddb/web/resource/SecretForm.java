@@ -18,26 +18,26 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param overlap how long earlier values may still sign calls; null if not specified
 public record SecretForm(String value, @Nullable Duration overlap) {
-  private static final Duration LONGEST = Duration.ofDays(30);
+  private static final Duration MAX_OVERLAP = Duration.ofDays(30);
 
   private static final Map<String, FieldReader<Draft>> TABLE =
       Map.of(
           "value",
           field(SecretForm::value, (form, v) -> form.value = v),
           "overlap",
-          field(in -> Scalars.duration(in, Duration.ZERO, LONGEST), (form, v) -> form.overlap = v));
+          field(in -> Scalars.duration(in, Duration.ZERO, MAX_OVERLAP), (form, v) -> form.overlap = v));
 
   private static final class Draft {
     private String value = "";
     private @Nullable Duration overlap;
   }
 
-  /// What a header can carry, for there it may be used.
+  /// Accepts only characters that are valid in a header, since the secret may be used in one.
   private static String value(JsonInput in) {
     String value = Scalars.word(in, Secret.MAX_LENGTH);
     if (!value.chars().allMatch(c -> c >= ' ' && c < 0x7f) || !value.equals(value.strip())) {
       throw new InvalidFieldException(
-          "must be visible ASCII characters, without white space around them");
+          "must consist of printable ASCII characters, without leading or trailing whitespace");
     }
     return value;
   }
@@ -51,7 +51,7 @@ public record SecretForm(String value, @Nullable Duration overlap) {
     return new SecretForm(form.value, form.overlap);
   }
 
-  /// Without the value.
+  /// Omits the secret value.
   @Override
   public String toString() {
     return "SecretForm[overlap=" + overlap + "]";

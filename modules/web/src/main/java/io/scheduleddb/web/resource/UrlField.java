@@ -10,29 +10,29 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.regex.Pattern;
 
-/// Reads the address that a job calls.
+/// Parses the URL that a job calls.
 public final class UrlField {
-  private static final int LONGEST = 2048;
+  private static final int MAX_LENGTH = 2048;
 
-  /// With `http://` pasted before a whole address: the name of its host would be `http`.
-  private static final Pattern TWICE =
+  /// Matches `http://` pasted before a complete URL, whose host would then be `http`.
+  private static final Pattern DOUBLE_SCHEME =
       Pattern.compile("https?://https?://.*", Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
 
   private UrlField() {}
 
-  /// An `http` or `https` address, as it was given; in ASCII when it wasn't. A fragment is refused:
-  /// it would never be sent.
+  /// Parses an `http` or `https` URL. It is returned unchanged unless it has non-ASCII characters,
+  /// which are encoded. A fragment is rejected, because it would never be sent.
   public static String read(JsonInput in) {
-    return address(Scalars.word(in, LONGEST).strip());
+    return address(Scalars.word(in, MAX_LENGTH).strip());
   }
 
-  /// Most addresses need no more than a look at each character.
+  /// Validates a URL. Most URLs take a fast path that avoids `java.net.URI`.
   static String address(String text) {
     return isPlain(text) ? checked(text) : parsed(text);
   }
 
-  /// Whether `text` has a scheme, a host and perhaps a port, path and query, in characters of which
-  /// none has a meaning beyond that: `java.net.URI` takes them all.
+  /// Returns whether `text` has a scheme, a host and an optional port, path and query, using only
+  /// characters that `java.net.URI` always accepts.
   private static boolean isPlain(String text) {
     int host = text.startsWith("https://") ? 8 : text.startsWith("http://") ? 7 : text.length();
     int path = host;
@@ -62,25 +62,25 @@ public final class UrlField {
     }
   }
 
-  /// The same of any address.
+  /// Validates any URL, without the fast path.
   static String parsed(String text) {
-    if (TWICE.matcher(text).matches()) {
-      throw new InvalidFieldException("names http:// or https:// twice");
+    if (DOUBLE_SCHEME.matcher(text).matches()) {
+      throw new InvalidFieldException("contains http:// or https:// twice");
     }
     try {
-      // First, because URI takes 127.0.0.1:8080 for a scheme, and complains of its characters.
+      // Check this first, because URI reads 127.0.0.1:8080 as a scheme and gives a confusing error.
       HttpUrl.requireScheme(text);
       URI uri = new URI(SecretText.blank(text));
       if (uri.getRawAuthority() != null && uri.getRawAuthority().indexOf('@') >= 0) {
         throw new InvalidFieldException(
-            "must not hold a user name or password; use webhook_headers");
+            "must not contain a user name or password; use webhook_headers");
       }
       if (uri.getRawFragment() != null) {
         throw new InvalidFieldException("must not have a fragment");
       }
       HttpUrl url = HttpUrl.of(text);
       if (SecretText.hasSecret(url.authority())) {
-        throw new InvalidFieldException("must name its host; a secret may stand behind that");
+        throw new InvalidFieldException("must have a literal host; secrets are allowed only after the host");
       }
       return text.chars().allMatch(c -> c < 0x80) ? text : encoded(url);
     } catch (URISyntaxException e) {
@@ -92,9 +92,9 @@ public final class UrlField {
 
   private static String encoded(HttpUrl url) {
     String text = url.toString();
-    if (text.length() > LONGEST) {
+    if (text.length() > MAX_LENGTH) {
       throw new InvalidFieldException(
-          "must be at most " + LONGEST + " characters long when it is encoded");
+          "must be at most " + MAX_LENGTH + " characters long when it is encoded");
     }
     return text;
   }

@@ -1,3 +1,3 @@
-/// Queues, calendars, keys, namespaces and secrets as JSON, and the parts that jobs share with
-/// them.
+/// JSON parsing and writing for queues, calendars, API keys, namespaces and secrets, including the
+/// fields that they share with jobs.
 package io.scheduleddb.web.resource;
