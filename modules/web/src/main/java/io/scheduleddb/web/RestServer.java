@@ -47,7 +47,7 @@ import java.util.stream.Stream;
 /// Helidon keeps one meter registry per process. Several servers in one process therefore share
 /// their counters, and the gauges report the first server. A real node runs only one.
 public final class RestServer implements AutoCloseable {
-  private final NodeLifecycle standing = new NodeLifecycle();
+  private final NodeLifecycle lifecycle = new NodeLifecycle();
   private final NodeChecks checks;
   private final MeterRegistry registry;
   private final Telemetry telemetry;
@@ -59,28 +59,28 @@ public final class RestServer implements AutoCloseable {
   private RestServer(WebOptions options, Tracing tracing, List<Endpoint> extraEndpoints) {
     MetricsEndpoint metrics = MetricsEndpoint.create();
     registry = metrics.registry();
-    MeterFactory maker = new MeterFactory(registry);
-    telemetry = Meters.in(maker);
-    ProcessMeters.register(maker);
-    checks = new NodeChecks(standing, options.limits().readyLag());
-    Gauges gauges = new Gauges(maker, standing, checks, options.version());
-    AccessControl control = control(options, maker);
+    MeterFactory meterFactory = new MeterFactory(registry);
+    telemetry = Meters.in(meterFactory);
+    ProcessMeters.register(meterFactory);
+    checks = new NodeChecks(lifecycle, options.limits().readyLag());
+    Gauges gauges = new Gauges(meterFactory, lifecycle, checks, options.version());
+    AccessControl control = control(options, meterFactory);
     List<Endpoint> endpoints =
         Endpoints.all(
             new HealthEndpoints(options.node(), options.version(), checks),
             metrics.after(gauges::read),
             new SigningKeyEndpoints(options.signingKeys(), options.publicUrl()),
             new SessionEndpoints(
-                control, options.access().people(), options.node(), options.version()));
+                control, options.access().identityProvider(), options.node(), options.version()));
     Routes routes = new Routes(Stream.concat(endpoints.stream(), extraEndpoints.stream()).toList());
     stalls = new StallWatch(options.limits().readTimeout());
     BodyLimits bodies = BodyLimits.of(options.limits().bodyBytes());
     RequestHandler handler =
         new RequestHandler(
             routes,
-            standing,
+            lifecycle,
             control,
-            new HttpMeters(maker),
+            new HttpMeters(meterFactory),
             new RequestTraces(tracing),
             new Semaphore(options.limits().requests()),
             new TenantShares(Math.max(1, options.limits().requests() / 2)),
@@ -92,17 +92,17 @@ public final class RestServer implements AutoCloseable {
     server = WebServerFactory.server(options, handler, stalls, drain);
   }
 
-  private AccessControl control(WebOptions options, MeterFactory maker) {
+  private AccessControl control(WebOptions options, MeterFactory meterFactory) {
     WebOptions.Access access = options.access();
     return new AccessControl(
         access.mode(),
         access.guardsMetrics(),
         access.clusterToken(),
         access.otherTokens(),
-        new Authenticator(access.adminKeys(), access.people(), standing),
+        new Authenticator(access.adminKeys(), access.identityProvider(), lifecycle),
         options.tls() != null && options.tls().nodes(),
-        standing,
-        new KeylessRequests(maker));
+        lifecycle,
+        new KeylessRequests(meterFactory));
   }
 
   /// Starts listening. The probes respond once this method returns.
@@ -135,18 +135,18 @@ public final class RestServer implements AutoCloseable {
 
   /// Signals that the store is open, so the node can report its identity and startup progress.
   public void introduce(ClusterService cluster) {
-    standing.introduced(cluster);
+    lifecycle.introduced(cluster);
   }
 
   /// Starts serving API requests with the given services.
   public void serve(NodeServices parts) {
-    standing.serves(parts);
+    lifecycle.serves(parts);
   }
 
   /// Begins the shutdown. The node reports that it isn't ready and asks clients to close their
   /// connections, but still serves requests.
   public void stopping() {
-    standing.stops();
+    lifecycle.stops();
     drain.begin();
   }
 

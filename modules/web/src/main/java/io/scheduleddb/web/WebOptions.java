@@ -77,14 +77,14 @@ public record WebOptions(
   /// @param mode whether clients need an API key
   /// @param guardsMetrics whether `/metrics` needs an API key
   /// @param adminKeys supplies the current administrator keys; called for each request
-  /// @param people validates users' tokens; null if single sign-on isn't configured
+  /// @param identityProvider validates users' tokens; null if single sign-on isn't configured
   public record Access(
       @Nullable String clusterToken,
       Set<String> otherTokens,
       AccessMode mode,
       boolean guardsMetrics,
       Supplier<List<String>> adminKeys,
-      @Nullable IdentityProvider people) {
+      @Nullable IdentityProvider identityProvider) {
     public Access {
       otherTokens = Set.copyOf(otherTokens);
     }

@@ -20,17 +20,17 @@ import org.jspecify.annotations.Nullable;
 /// instead, so that it exists before the first request.
 ///
 /// @param adminKeys supplies the current administrator keys
-/// @param people null if no identity provider is configured
+/// @param identityProvider null if no identity provider is configured
 public record Authenticator(
-    Supplier<List<String>> adminKeys, @Nullable IdentityProvider people, NodeLifecycle node) {
+    Supplier<List<String>> adminKeys, @Nullable IdentityProvider identityProvider, NodeLifecycle node) {
 
   /// Returns the rights of the credential `sent`, or null if it is invalid.
   @Nullable AccessRights rights(String sent) {
     if (adminKeys.get().stream().anyMatch(key -> isSame(sent, key))) {
       return AccessRights.ADMINISTRATOR;
     }
-    if (people != null && IdentityProvider.isToken(sent)) {
-      Identity identity = people.identify(sent);
+    if (identityProvider != null && IdentityProvider.isToken(sent)) {
+      Identity identity = identityProvider.identify(sent);
       return identity == null ? null : AccessRights.of(identity);
     }
     KeyToken token = KeyToken.parse(sent);
@@ -54,8 +54,8 @@ public record Authenticator(
 
   /// Returns why the credential is invalid.
   String objection(String sent) {
-    return people != null && IdentityProvider.isToken(sent)
-        ? "invalid token: " + people.objection(sent)
+    return identityProvider != null && IdentityProvider.isToken(sent)
+        ? "invalid token: " + identityProvider.objection(sent)
         : "invalid API key: it is mistyped, expired or deleted";
   }
 

@@ -16,13 +16,13 @@ public final class KeylessRequests {
   /// Each address creates a time series, so further addresses are counted together.
   private static final int MAX_ADDRESSES = 100;
 
-  private final MeterFactory maker;
+  private final MeterFactory meterFactory;
   private final Map<String, Counter> counters = new ConcurrentHashMap<>();
   private final Counter others;
 
-  public KeylessRequests(MeterFactory maker) {
-    this.maker = maker;
-    this.others = maker.counter(NAME, DESCRIPTION, "client", "other");
+  public KeylessRequests(MeterFactory meterFactory) {
+    this.meterFactory = meterFactory;
+    this.others = meterFactory.counter(NAME, DESCRIPTION, "client", "other");
   }
 
   void count(String address) {
@@ -37,6 +37,6 @@ public final class KeylessRequests {
     Event.of("request-without-key")
         .with("client", address)
         .info("a client sent no API key; AUTH=required would reject its requests");
-    return maker.counter(NAME, DESCRIPTION, "client", address);
+    return meterFactory.counter(NAME, DESCRIPTION, "client", address);
   }
 }

@@ -67,7 +67,7 @@ public final class MemoryPool {
     /// reserve the largest amount first.
     ///
     /// @throws ProblemException if the memory doesn't become available in time
-    public void have(long bytes) {
+    public void reserve(long bytes) {
       if (!tryResize(units(bytes), timeout)) {
         throw new ProblemException(
             Problem.Kind.UNAVAILABLE, "this node's request memory is in use by other large requests");
@@ -75,7 +75,7 @@ public final class MemoryPool {
     }
 
     /// Resizes the reservation without waiting, and returns whether it succeeded.
-    public boolean isGiven(long bytes) {
+    public boolean tryReserve(long bytes) {
       return tryResize(units(bytes), Duration.ZERO);
     }
 
@@ -109,7 +109,7 @@ public final class MemoryPool {
 
     /// Shrinks the reservation to at most `bytes`.
     public void keep(long bytes) {
-      have(Math.min(bytes, (long) taken * UNIT));
+      reserve(Math.min(bytes, (long) taken * UNIT));
     }
 
     private boolean tryAcquire(int more, Duration timeout) {
@@ -123,7 +123,7 @@ public final class MemoryPool {
 
     @Override
     public void close() {
-      have(0);
+      reserve(0);
     }
   }
 }

@@ -107,7 +107,7 @@ public record RequestContent(
                 ? new RequestBodyReader(request, limits.batch()).spoolText(folder, share::take)
                 : SpooledBody.EMPTY) {
       int length = body.bytes().limit();
-      memory.have(Math.min((long) MEMORY_PER_BODY_BYTE * length, BATCH_MEMORY_BYTES));
+      memory.reserve(Math.min((long) MEMORY_PER_BODY_BYTE * length, BATCH_MEMORY_BYTES));
       return action.apply(BatchBody.of(body.bytes(), lines, limits.maxBytes()));
     }
   }
@@ -119,7 +119,7 @@ public record RequestContent(
   private byte[] read(int maxBytes) {
     try (BodyLimits.Share share = BodyLimits.share(limits.ordinary());
         SpooledBody body = new RequestBodyReader(request, maxBytes).spool(folder, share::take)) {
-      memory.have((long) MEMORY_PER_BODY_BYTE * body.bytes().limit());
+      memory.reserve((long) MEMORY_PER_BODY_BYTE * body.bytes().limit());
       return body.toBytes();
     }
   }

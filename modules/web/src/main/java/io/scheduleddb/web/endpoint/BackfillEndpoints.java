@@ -18,7 +18,7 @@ public final class BackfillEndpoints {
   private BackfillEndpoints() {}
 
   public static ApiResponse backfill(ApiRequest exchange) {
-    boolean dryRun = exchange.query().truth("dry_run");
+    boolean dryRun = exchange.query().bool("dry_run");
     RedeliveryService.Backfill backfill = read(exchange);
     JobId id = exchange.id();
     RedeliveryService redeliveries = exchange.parts().redeliveries();

@@ -54,8 +54,8 @@ public final class BatchEndpoints {
   }
 
   public static ApiResponse create(ApiRequest exchange) {
-    boolean dryRun = exchange.query().truth("dry_run");
-    boolean atomic = exchange.query().truth("atomic");
+    boolean dryRun = exchange.query().bool("dry_run");
+    boolean atomic = exchange.query().bool("atomic");
     String value = exchange.qualifiedKey();
     return exchange
         .content()

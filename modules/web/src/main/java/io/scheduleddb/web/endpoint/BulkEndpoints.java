@@ -56,7 +56,7 @@ public final class BulkEndpoints {
   private record Selection(List<JobId> ids, Map<JobId, SelectedJob> matched, @Nullable Long next) {}
 
   public static ApiResponse run(ApiRequest request) {
-    boolean dryRun = request.query().truth("dry_run");
+    boolean dryRun = request.query().bool("dry_run");
     BulkForm form = BulkForm.read(request.content().requiredText());
     if (form.action() == BulkForm.Action.TRIGGER || form.action() == BulkForm.Action.RETRY) {
       request.rights().require(Permission.TRIGGER);
@@ -88,7 +88,7 @@ public final class BulkEndpoints {
     JobFilter filter = JobListEndpoints.filter(request);
     int limit = query.count("limit", ListResponse.MAX_LIMIT, ListResponse.MAX_LIMIT);
     ResultPage<Job, Long> page =
-        request.parts().scheduling().jobs(filter, Cursor.number(query), limit, request.caughtUp());
+        request.parts().scheduling().jobs(filter, Cursor.number(query), limit, request.awaitConsistency());
     Map<JobId, SelectedJob> matched = new LinkedHashMap<>();
     page.items().forEachRemaining(job -> matched.put(job.id(), SelectedJob.of(job, filter)));
     return new Selection(List.copyOf(matched.keySet()), matched, page.next());
@@ -100,7 +100,7 @@ public final class BulkEndpoints {
         throw QueryParameters.bad(parameter, "can't be combined with ids in the body");
       }
     }
-    var _ = request.caughtUp();
+    var _ = request.awaitConsistency();
     return new Selection(
         ids.stream().distinct().map(id -> new JobId(request.namespace().qualify(id))).toList(),
         Map.of(),
@@ -149,7 +149,7 @@ public final class BulkEndpoints {
     }
     out.close(']');
     if (dryRun) {
-      out.name("dry_run").truth(true).name("job_ids").open('[');
+      out.name("dry_run").bool(true).name("job_ids").open('[');
       first(selection, id -> !refusals.containsKey(id)).forEach(id -> out.text(id.name()));
       out.close(']');
     }

@@ -45,7 +45,7 @@ public final class CalendarEndpoints {
     CalendarService calendars = exchange.parts().services().calendars();
     Instant now = exchange.parts().clock().instant();
     CalendarSink sink =
-        exchange.query().truth("dry_run")
+        exchange.query().bool("dry_run")
             ? (exclusions, description) ->
                 new Reply.CalendarStored(
                     calendars.preview(name, exclusions, description, now), false)
@@ -94,7 +94,7 @@ public final class CalendarEndpoints {
   public static ApiResponse get(ApiRequest exchange) {
     JsonBuffer out = new JsonBuffer();
     CalendarService calendars = exchange.parts().services().calendars();
-    write(calendars.calendar(exchange.name("calendar"), exchange.caughtUp()), out);
+    write(calendars.calendar(exchange.name("calendar"), exchange.awaitConsistency()), out);
     return ApiResponse.ok(out);
   }
 
@@ -106,7 +106,7 @@ public final class CalendarEndpoints {
     OverviewService overview = exchange.parts().services().overview();
     JsonBuffer out = new JsonBuffer().open('{').name("year").number(year).name("days").open('[');
     overview
-        .excludedDays(exchange.name("calendar"), year, exchange.caughtUp())
+        .excludedDays(exchange.name("calendar"), year, exchange.awaitConsistency())
         .forEach(day -> out.text(day.toString()));
     return ApiResponse.ok(out.close(']').close('}'));
   }
@@ -120,7 +120,7 @@ public final class CalendarEndpoints {
     QueryParameters query = exchange.query();
     int limit = query.count("limit", DEFAULT_LIMIT, MAX_LIMIT);
     CalendarService calendars = exchange.parts().services().calendars();
-    var consistency = exchange.caughtUp();
+    var consistency = exchange.awaitConsistency();
     return new ListResponse<Calendar, String>(
             out -> out.name("calendars"), CalendarEndpoints::write, Cursor::of)
         .answer(
@@ -147,7 +147,7 @@ public final class CalendarEndpoints {
   /// The parsed fields of a `PUT /calendars/{name}` body.
   private static final class CalendarForm {
     private static final ObjectReader<CalendarForm> READER =
-        new ObjectReader<>(table(), Set.of("namespace", "created_at", "updated_at")).takingBack();
+        new ObjectReader<>(table(), Set.of("namespace", "created_at", "updated_at")).ignoringReadOnly();
 
     private final ExclusionFields fields = new ExclusionFields();
     private @Nullable String name;

@@ -20,7 +20,7 @@ public final class DeliveryEndpoints {
   }
 
   public static ApiResponse state(ApiRequest request) {
-    return response(service(request).state(request.caughtUp()));
+    return response(service(request).state(request.awaitConsistency()));
   }
 
   public static ApiResponse pause(ApiRequest request) {
@@ -39,7 +39,7 @@ public final class DeliveryEndpoints {
 
   private static ApiResponse response(DeliveryState state) {
     JsonBuffer out = new JsonBuffer().open('{');
-    out.name("paused").truth(state instanceof DeliveryState.Paused);
+    out.name("paused").bool(state instanceof DeliveryState.Paused);
     if (state instanceof DeliveryState.Paused pause) {
       out.name("paused_at").instant(pause.since());
       if (pause.reason() != null) {

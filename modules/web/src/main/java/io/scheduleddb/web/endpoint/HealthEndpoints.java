@@ -44,7 +44,7 @@ public record HealthEndpoints(String nodeId, String version, NodeChecks checks) 
     boolean good = !results.containsValue(false);
     JsonBuffer out = new JsonBuffer().open('{');
     out.name("status").text(good ? "ok" : "unhealthy").name("checks").open('{');
-    results.forEach((name, passes) -> out.name(name).truth(passes));
+    results.forEach((name, passes) -> out.name(name).bool(passes));
     return ApiResponse.json(status(good), out.close('}').close('}'));
   }
 
@@ -57,7 +57,7 @@ public record HealthEndpoints(String nodeId, String version, NodeChecks checks) 
     JsonBuffer out = new JsonBuffer().open('{');
     out.name("status").text(ready ? "ok" : works ? "degraded" : "unhealthy");
     out.name("node_id").text(nodeId).name("version").text(version);
-    String waitingFor = exchange.standing().waitingFor();
+    String waitingFor = exchange.lifecycle().waitingFor();
     if (waitingFor != null) {
       out.name("waiting_for").text(waitingFor);
     }
@@ -98,7 +98,7 @@ public record HealthEndpoints(String nodeId, String version, NodeChecks checks) 
     ClusterView view = exchange.parts().replicator().view();
     JsonBuffer out = new JsonBuffer().open('{');
     out.name("node_id").text(view.node()).name("peer_id").text(view.peer());
-    out.name("is_leader").truth(view.leads());
+    out.name("is_leader").bool(view.leads());
     if (view.leader() != null) {
       out.name("leader").text(Peer.nodeOf(view.leader()));
     }

@@ -29,7 +29,7 @@ public final class InsightEndpoints {
     QueryParameters query = exchange.query();
     Instant at = query.instant("at");
     InsightService insight = exchange.parts().services().insight();
-    Explanation explanation = insight.explain(exchange.id(), at, exchange.caughtUp());
+    Explanation explanation = insight.explain(exchange.id(), at, exchange.awaitConsistency());
     Instant exact = executionInSameSecond(explanation, exchange.parts().scheduling());
     if (exact != null) {
       explanation = insight.explain(exchange.id(), exact, Consistency.LOCAL);
@@ -42,7 +42,7 @@ public final class InsightEndpoints {
     out.name("verdict").text(explanation.verdict().text());
     out.name("summary").text(explanation.summary());
     if (explanation.due() != null) {
-      out.name("due").truth(explanation.due());
+      out.name("due").bool(explanation.due());
     }
     out.name("reasons").open('[');
     explanation.reasons().forEach(reason -> write(reason, out));

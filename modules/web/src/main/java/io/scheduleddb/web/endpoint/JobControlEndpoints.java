@@ -63,7 +63,7 @@ public final class JobControlEndpoints {
     out.name("webhook_id").text(scheduling.webhookId(placed.job().id(), placed.due()));
     out.name("origin").text(placed.origin().text());
     if (retryPending) {
-      out.name("retry_pending").truth(true);
+      out.name("retry_pending").bool(true);
     }
     return ApiResponse.json(Status.ACCEPTED_202, out.close('}'))
         .with(JobWriteEndpoints.etag(placed.job()));

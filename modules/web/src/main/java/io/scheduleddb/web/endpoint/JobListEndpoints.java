@@ -57,7 +57,7 @@ public final class JobListEndpoints {
     int limit = query.count("limit", ListResponse.DEFAULT_LIMIT, ListResponse.MAX_LIMIT);
     JobService scheduling = exchange.parts().scheduling();
     OverviewService overview = exchange.parts().services().overview();
-    boolean matches = query.truth("count");
+    boolean matches = query.bool("count");
     if (isByDue(query)) {
       return new ListResponse<Job, DuePlace>(
               out -> out.name("jobs"),
@@ -96,7 +96,7 @@ public final class JobListEndpoints {
                 out.name("matches").number(overview.count(filter, MAX_COUNTED, Consistency.LOCAL));
               }
             })
-        .answer(exchange, scheduling.jobs(filter, after, limit, exchange.caughtUp()));
+        .answer(exchange, scheduling.jobs(filter, after, limit, exchange.awaitConsistency()));
   }
 
   /// Returns whether the request sorts jobs by their next scheduled time.
@@ -125,7 +125,7 @@ public final class JobListEndpoints {
             to == null ? Instant.ofEpochMilli(Long.MAX_VALUE) : to,
             cursor == null ? null : new DuePlace(cursor.recordedAt(), cursor.job(), cursor.due()),
             limit,
-            exchange.caughtUp());
+            exchange.awaitConsistency());
   }
 
   private static long total(Map<JobStatus, Long> counts, Set<JobStatus> statuses) {
@@ -157,7 +157,7 @@ public final class JobListEndpoints {
         query.some("last_outcome", Outcome.class, Outcome::text),
         NEWEST_FIRST.equals(sort),
         exchange.in(),
-        query.one("retrying") == null ? null : query.truth("retrying"));
+        query.one("retrying") == null ? null : query.bool("retrying"));
   }
 
   static Map<String, String> labels(QueryParameters query) {

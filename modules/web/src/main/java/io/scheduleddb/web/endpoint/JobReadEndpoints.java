@@ -36,9 +36,9 @@ public final class JobReadEndpoints {
 
   public static ApiResponse job(ApiRequest exchange) {
     JobService scheduling = exchange.parts().scheduling();
-    Job job = scheduling.job(exchange.id(), exchange.caughtUp());
+    Job job = scheduling.job(exchange.id(), exchange.awaitConsistency());
     return !UNCACHEABLE.contains(job.status())
-            && exchange.knows(job)
+            && exchange.isCachedByClient(job)
             && scheduling.pendingRetry(job) == null
         ? ApiResponse.notModified().with(JobWriteEndpoints.etag(job))
         : JobWriteEndpoints.job(scheduling, job);
@@ -46,7 +46,7 @@ public final class JobReadEndpoints {
 
   /// Returns a job's state and the result of its latest execution.
   public static ApiResponse status(ApiRequest exchange) {
-    Consistency consistency = exchange.caughtUp();
+    Consistency consistency = exchange.awaitConsistency();
     JobService scheduling = exchange.parts().scheduling();
     JobId id = exchange.id();
     Job job = scheduling.job(id, consistency);
@@ -93,7 +93,7 @@ public final class JobReadEndpoints {
             out -> LocalNames.write("job_id", id.value(), out).name("executions"),
             (it, out) -> ExecutionWriter.write(it, scheduling.webhookId(id, it.due()), out),
             Cursor::of)
-        .answer(exchange, scheduling.executions(id, before, limit, exchange.caughtUp()));
+        .answer(exchange, scheduling.executions(id, before, limit, exchange.awaitConsistency()));
   }
 
   public static ApiResponse next(ApiRequest exchange) {
@@ -101,7 +101,7 @@ public final class JobReadEndpoints {
     int count = query.count("count", 10, ListResponse.MAX_LIMIT);
     JobService scheduling = exchange.parts().scheduling();
     JobId id = exchange.id();
-    Job job = scheduling.job(id, exchange.caughtUp());
+    Job job = scheduling.job(id, exchange.awaitConsistency());
     JsonBuffer out = LocalNames.write("job_id", id.value(), new JsonBuffer().open('{'));
     LocalTimeWriter local = LocalTimeWriter.of(job.spec().schedule());
     String zone = job.spec().schedule().zone();
@@ -118,7 +118,7 @@ public final class JobReadEndpoints {
       throw QueryParameters.bad("to", "must be after from, by at most " + MAX_SPAN.toDays() + " days");
     }
     JsonBuffer out = new JsonBuffer().open('{').name("slots").open('[');
-    Consistency consistency = exchange.caughtUp();
+    Consistency consistency = exchange.awaitConsistency();
     for (JobService.Load load : exchange.parts().scheduling().slots(from, to, consistency)) {
       out.open('{').name("start").instant(load.start()).name("end").instant(load.end());
       out.name("entries").number(load.entries()).close('}');

@@ -28,10 +28,10 @@ public final class JobReplaceEndpoints {
 
   public static ApiResponse put(ApiRequest exchange) {
     JobDraft draft =
-        draft(exchange.content().requiredText(), exchange.id(), JobFields.READER_OF_ANSWERS);
+        draft(exchange.content().requiredText(), exchange.id(), JobFields.READER_IGNORING_READ_ONLY);
     Precondition expected = exchange.ifMatchOrAbsent();
     JobService scheduling = exchange.parts().scheduling();
-    if (exchange.query().truth("dry_run")) {
+    if (exchange.query().bool("dry_run")) {
       return JobWriteEndpoints.preview(
           scheduling.previewReplacement(draft, expected, JobWriteEndpoints.PREVIEWED));
     }
@@ -46,7 +46,7 @@ public final class JobReplaceEndpoints {
     JobId id = exchange.id();
     String patch = exchange.content().mergePatch();
     // The current job is held as text, as a map and as a form.
-    exchange.memory().have(2 * RequestMemory.READING);
+    exchange.memory().reserve(2 * RequestMemory.READING);
     Precondition expected = exchange.ifMatch();
     JobService scheduling = exchange.parts().scheduling();
     return JobWriteEndpoints.job(scheduling, patched(scheduling, id, expected, _ -> patch));

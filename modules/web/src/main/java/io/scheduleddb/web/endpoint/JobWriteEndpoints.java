@@ -32,7 +32,7 @@ public final class JobWriteEndpoints {
   private JobWriteEndpoints() {}
 
   public static ApiResponse create(ApiRequest exchange) {
-    boolean dryRun = exchange.query().truth("dry_run");
+    boolean dryRun = exchange.query().bool("dry_run");
     JobDraft draft =
         exchange.qualified(
             JobForm.read(exchange.content().requiredText(), exchange.qualifiedKey()));

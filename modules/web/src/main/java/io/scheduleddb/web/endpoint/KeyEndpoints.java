@@ -46,14 +46,14 @@ public final class KeyEndpoints {
 
   public static ApiResponse get(ApiRequest exchange) {
     JsonBuffer out = new JsonBuffer().open('{');
-    write(key(exchange, exchange.caughtUp()), out);
+    write(key(exchange, exchange.awaitConsistency()), out);
     return ApiResponse.ok(out.close('}'));
   }
 
   public static ApiResponse list(ApiRequest exchange) {
     QueryParameters query = exchange.query();
     int limit = query.count("limit", ListResponse.DEFAULT_LIMIT, ListResponse.MAX_LIMIT);
-    Consistency consistency = exchange.caughtUp();
+    Consistency consistency = exchange.awaitConsistency();
     Page<ApiKey> page =
         exchange.namespace().isDefault()
             ? keys(exchange).keys(Cursor.text(query), limit, consistency)

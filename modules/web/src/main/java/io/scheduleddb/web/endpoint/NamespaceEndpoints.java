@@ -35,7 +35,7 @@ public final class NamespaceEndpoints {
 
   /// Responds immediately. The contents of a large namespace are deleted in the background.
   public static ApiResponse delete(ApiRequest exchange) {
-    boolean gone = namespaces(exchange).delete(name(exchange), exchange.query().truth("force"));
+    boolean gone = namespaces(exchange).delete(name(exchange), exchange.query().bool("force"));
     return gone
         ? ApiResponse.noContent()
         : ApiResponse.json(
@@ -45,7 +45,7 @@ public final class NamespaceEndpoints {
                 .name("name")
                 .text(exchange.rawId())
                 .name("deleting")
-                .truth(true)
+                .bool(true)
                 .close('}'));
   }
 
@@ -55,7 +55,7 @@ public final class NamespaceEndpoints {
       throw new ProblemException(Problem.Kind.NOT_FOUND, "there is no namespace \"" + name + "\"");
     }
     JsonBuffer out = new JsonBuffer();
-    write(namespaces(exchange).namespace(name, exchange.caughtUp()), out);
+    write(namespaces(exchange).namespace(name, exchange.awaitConsistency()), out);
     return ApiResponse.ok(out);
   }
 
@@ -63,7 +63,7 @@ public final class NamespaceEndpoints {
   public static ApiResponse list(ApiRequest exchange) {
     QueryParameters query = exchange.query();
     int limit = query.count("limit", ListResponse.DEFAULT_LIMIT, ListResponse.MAX_LIMIT);
-    var consistency = exchange.caughtUp();
+    var consistency = exchange.awaitConsistency();
     String after = Cursor.text(query);
     Page<Shown> page =
         exchange.rights().mayEnter(null)
@@ -116,7 +116,7 @@ public final class NamespaceEndpoints {
       out.name("concurrency").number(quota.concurrency());
     }
     if (namespace.deleting()) {
-      out.name("deleting").truth(true);
+      out.name("deleting").bool(true);
     }
     if (!namespace.createdAt().equals(Instant.EPOCH)) {
       out.name("created_at").instant(namespace.createdAt());

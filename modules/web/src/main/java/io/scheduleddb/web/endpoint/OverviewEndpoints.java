@@ -62,12 +62,12 @@ public final class OverviewEndpoints {
     }
     Duration step = Duration.ofMillis(Math.ceilDiv(span.toMillis(), parts));
     Timeline timeline =
-        exchange.parts().services().overview().timeline(from, to, step, exchange.caughtUp());
+        exchange.parts().services().overview().timeline(from, to, step, exchange.awaitConsistency());
     JsonBuffer out = new JsonBuffer().open('{').name("from").instant(timeline.from());
     out.name("step_ms").number(timeline.step().toMillis()).name("runs").open('[');
     timeline.runs().forEach(out::number);
     out.close(']').name("frequent").open('[');
     timeline.frequent().forEach(out::number);
-    return ApiResponse.ok(out.close(']').name("complete").truth(timeline.complete()).close('}'));
+    return ApiResponse.ok(out.close(']').name("complete").bool(timeline.complete()).close('}'));
   }
 }

@@ -26,7 +26,7 @@ public final class QueueEndpoints {
     String name = exchange.name("queue");
     QueueFields fields = QueueFields.read(exchange.content().requiredText(), exchange.rawId());
     QueueService queues = exchange.parts().services().queues();
-    if (exchange.query().truth("dry_run")) {
+    if (exchange.query().bool("dry_run")) {
       Queue wanted = fields.queue(name);
       return ApiResponse.ok(settings(wanted, new JsonBuffer().open('{')).close('}'));
     }
@@ -54,7 +54,7 @@ public final class QueueEndpoints {
   }
 
   public static ApiResponse queue(ApiRequest exchange) {
-    Consistency consistency = exchange.caughtUp();
+    Consistency consistency = exchange.awaitConsistency();
     JsonBuffer out = new JsonBuffer();
     write(exchange.parts().services().queues().queue(exchange.name("queue"), consistency), out);
     return ApiResponse.ok(out);
@@ -64,7 +64,7 @@ public final class QueueEndpoints {
     QueryParameters query = exchange.query();
     int limit = query.count("limit", ListResponse.DEFAULT_LIMIT, ListResponse.MAX_LIMIT);
     QueueService queues = exchange.parts().services().queues();
-    Consistency consistency = exchange.caughtUp();
+    Consistency consistency = exchange.awaitConsistency();
     Page<QueueService.Shown> page =
         NamespacePages.of(
             exchange.in(),
@@ -110,7 +110,7 @@ public final class QueueEndpoints {
       out.name("signing_secret").text(queue.signingSecret());
     }
     NoticeFields.write(queue.notices(), out);
-    out.name("paused").truth(queue.paused());
+    out.name("paused").bool(queue.paused());
     if (queue.reason() != null) {
       out.name("reason").text(queue.reason());
     }

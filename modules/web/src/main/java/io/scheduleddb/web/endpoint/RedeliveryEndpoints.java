@@ -91,16 +91,16 @@ public final class RedeliveryEndpoints {
             exchange
                 .parts()
                 .redeliveries()
-                .settled(filter(exchange), Cursor.place(query), limit, exchange.caughtUp()));
+                .settled(filter(exchange), Cursor.place(query), limit, exchange.awaitConsistency()));
   }
 
   public static ApiResponse redeliverAll(ApiRequest exchange) {
     QueryParameters query = exchange.query();
     String reason = ControlForm.read(exchange.content().text(), "reason").reason;
     int limit = query.count("limit", ListResponse.MAX_LIMIT, ListResponse.MAX_LIMIT);
-    if (query.truth("dry_run")) {
+    if (query.bool("dry_run")) {
       return ApiResponse.ok(
-          counts(preview(exchange, limit)).name("dry_run").truth(true).close('}'));
+          counts(preview(exchange, limit)).name("dry_run").bool(true).close('}'));
     }
     RedeliveryService.Redelivered redelivered =
         exchange
@@ -128,7 +128,7 @@ public final class RedeliveryEndpoints {
         exchange
             .parts()
             .redeliveries()
-            .settled(filter(exchange), Cursor.place(exchange.query()), limit, exchange.caughtUp());
+            .settled(filter(exchange), Cursor.place(exchange.query()), limit, exchange.awaitConsistency());
     JobService jobs = exchange.parts().scheduling();
     Instant now = exchange.parts().clock().instant();
     Map<JobId, Boolean> accepting = new HashMap<>();

@@ -35,14 +35,14 @@ public final class SecretEndpoints {
 
   public static ApiResponse get(ApiRequest exchange) {
     JsonBuffer out = new JsonBuffer();
-    write(secrets(exchange).secret(exchange.name("secret"), exchange.caughtUp()), out);
+    write(secrets(exchange).secret(exchange.name("secret"), exchange.awaitConsistency()), out);
     return ApiResponse.ok(out);
   }
 
   public static ApiResponse list(ApiRequest exchange) {
     QueryParameters query = exchange.query();
     int limit = query.count("limit", ListResponse.DEFAULT_LIMIT, ListResponse.MAX_LIMIT);
-    var consistency = exchange.caughtUp();
+    var consistency = exchange.awaitConsistency();
     Page<Secret> page =
         NamespacePages.of(
             exchange.in(),

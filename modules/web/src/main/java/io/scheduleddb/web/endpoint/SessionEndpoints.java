@@ -27,10 +27,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Signs users in to the dashboard, with an API key or through an identity provider.
 ///
-/// @param people null if no identity provider is configured
+/// @param identityProvider null if no identity provider is configured
 /// @param version the program version
 public record SessionEndpoints(
-    AccessControl control, @Nullable IdentityProvider people, String node, String version) {
+    AccessControl control, @Nullable IdentityProvider identityProvider, String node, String version) {
   private static final int MAX_KEY_LENGTH = 512;
   private static final int MAX_FIELD_LENGTH = 4_096;
 
@@ -66,11 +66,11 @@ public record SessionEndpoints(
   private ApiResponse answer(@Nullable AccessRights rights) {
     JsonBuffer out = new JsonBuffer().open('{').name("node_id").text(node);
     out.name("version").text(version).name("auth").text(Scalars.word(control.mode()));
-    if (people != null) {
-      out.name("identity_provider").open('{').name("issuer").text(people.issuer());
-      out.name("client_id").text(people.clientId()).close('}');
+    if (identityProvider != null) {
+      out.name("identity_provider").open('{').name("issuer").text(identityProvider.issuer());
+      out.name("client_id").text(identityProvider.clientId()).close('}');
     }
-    out.name("signed_in").truth(rights != null && !rights.isAnyone());
+    out.name("signed_in").bool(rights != null && !rights.isAnyone());
     if (rights != null) {
       out.name("name").text(rights.name()).name("scopes").open('[');
       for (Scope scope : Scope.values()) {
@@ -78,12 +78,12 @@ public record SessionEndpoints(
           out.text(scope.text());
         }
       }
-      out.close(']').name("bound").truth(rights.binding().isBound());
+      out.close(']').name("bound").bool(rights.binding().isBound());
       out.name("namespaces").open('[');
       rights.namespaces().forEach(out::text);
       out.close(']');
-      out.name("sees_cluster").truth(control.allows(rights, Permission.OVERVIEW));
-      out.name("manages_cluster").truth(control.allows(rights, Permission.CLUSTER));
+      out.name("sees_cluster").bool(control.allows(rights, Permission.OVERVIEW));
+      out.name("manages_cluster").bool(control.allows(rights, Permission.CLUSTER));
     }
     return ApiResponse.ok(out.close('}'));
   }
@@ -107,11 +107,11 @@ public record SessionEndpoints(
   }
 
   private IdentityProvider provider() {
-    if (people == null) {
+    if (identityProvider == null) {
       throw new ProblemException(
           Problem.Kind.NOT_FOUND, "no identity provider is configured: sign in with an API key");
     }
-    return people;
+    return identityProvider;
   }
 
   private static URI returnUrl(Form form) {

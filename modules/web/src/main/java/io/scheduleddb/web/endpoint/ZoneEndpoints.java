@@ -24,7 +24,7 @@ public final class ZoneEndpoints {
   public static ApiResponse look(ApiRequest exchange) {
     QueryParameters query = exchange.query();
     InsightService insight = exchange.parts().services().insight();
-    return answer(insight.zoneImpact(Cursor.number(query), limit(query), exchange.caughtUp()));
+    return answer(insight.zoneImpact(Cursor.number(query), limit(query), exchange.awaitConsistency()));
   }
 
   public static ApiResponse apply(ApiRequest exchange) {
@@ -54,7 +54,7 @@ public final class ZoneEndpoints {
         .name("status")
         .text(job.status().text());
     out.name("time_zone").text(String.valueOf(job.spec().schedule().zone()));
-    out.name("zone_known").truth(affected.known());
+    out.name("zone_known").bool(affected.known());
     if (affected.data() != null) {
       out.name("reckoned_by").text(affected.data());
     }
@@ -62,7 +62,7 @@ public final class ZoneEndpoints {
     due("next_due", job.nextDue(), local, out);
     due("due_here", affected.due(), local, out);
     if (affected.moved() != null) {
-      out.name("rescheduled").truth(affected.moved());
+      out.name("rescheduled").bool(affected.moved());
     }
     out.close('}');
   }

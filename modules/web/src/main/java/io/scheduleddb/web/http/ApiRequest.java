@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 /// A request, as passed to an [Endpoint.Action].
 ///
 /// @param names the values of the path variables
-/// @param standing the node's lifecycle state
+/// @param lifecycle the node's lifecycle state
 /// @param handler provides the limits for reading the body
 /// @param memory the request's heap reservation, held until the response is sent
 /// @param rights the caller's permissions
@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
 public record ApiRequest(
     ServerRequest request,
     List<String> names,
-    NodeLifecycle standing,
+    NodeLifecycle lifecycle,
     QueryParameters query,
     RequestHandler handler,
     MemoryPool.Part memory,
@@ -62,9 +62,9 @@ public record ApiRequest(
   /// Returns the node's services, restricted to the caller's rights. Throws until the node is
   /// serving.
   public NodeServices parts() {
-    NodeServices node = standing.parts();
+    NodeServices node = lifecycle.parts();
     if (node == null) {
-      String waiting = standing.waitingFor();
+      String waiting = lifecycle.waitingFor();
       throw new ProblemException(
           Problem.Kind.UNAVAILABLE,
           waiting == null ? "this node is starting" : "this node is still forming a cluster: " + waiting);
@@ -76,12 +76,12 @@ public record ApiRequest(
 
   /// Returns the node's unrestricted services, or null until it is serving.
   public @Nullable NodeServices node() {
-    return standing.parts();
+    return lifecycle.parts();
   }
 
   /// Returns the cluster service. Throws until the node's store is open.
   public ClusterService cluster() {
-    ClusterService cluster = standing.cluster();
+    ClusterService cluster = lifecycle.cluster();
     if (cluster == null) {
       throw new ProblemException(Problem.Kind.UNAVAILABLE, "this node is starting");
     }
@@ -151,7 +151,7 @@ public record ApiRequest(
 
   /// Returns whether the client's copy of the job is current: `If-None-Match` is `*` or lists the
   /// job's tag.
-  public boolean knows(Job job) {
+  public boolean isCachedByClient(Job job) {
     if (!request.headers().contains(HeaderNames.IF_NONE_MATCH)) {
       return false;
     }
@@ -257,14 +257,14 @@ public record ApiRequest(
 
   /// Waits until this node has caught up to the requested consistency, then reserves memory for the
   /// read and its response. Returns [Consistency#LOCAL], which now suffices.
-  public Consistency caughtUp() {
+  public Consistency awaitConsistency() {
     Consistency wanted = query.consistency();
     try {
       parts().replicator().readable(wanted).join();
     } catch (CompletionException e) {
       throw e.getCause() instanceof ProblemException refusal ? refusal : e;
     }
-    memory.have(RequestMemory.READING);
+    memory.reserve(RequestMemory.READING);
     return Consistency.LOCAL;
   }
 

@@ -21,22 +21,22 @@ import org.jspecify.annotations.Nullable;
 public final class HttpMeters {
   private static final double[] BUCKETS = {1, 5, 25, 100, 500, 2500, 10_000};
 
-  private final MeterFactory maker;
+  private final MeterFactory meterFactory;
   private final Map<Problem.Kind, Counter> refusals;
   private final Counter created;
   private final ConcurrentHashMap<String, AtomicReferenceArray<@Nullable Timer>> timers =
       new ConcurrentHashMap<>();
 
-  public HttpMeters(MeterFactory maker) {
-    this.maker = maker;
+  public HttpMeters(MeterFactory meterFactory) {
+    this.meterFactory = meterFactory;
     refusals =
-        maker.counters(
+        meterFactory.counters(
             "scheduled_db_refusals",
             "Requests rejected by this node, by problem type",
             "reason",
             Problem.Kind.class,
             Problem.Kind::slug);
-    created = maker.counter("scheduled_db_jobs_created", "Jobs created through this node");
+    created = meterFactory.counter("scheduled_db_jobs_created", "Jobs created through this node");
   }
 
   /// Counts a request's result.
@@ -67,7 +67,7 @@ public final class HttpMeters {
   }
 
   private Timer make(@Nullable Endpoint endpoint, int statusClass) {
-    return maker.timer(
+    return meterFactory.timer(
         "scheduled_db_http_request_duration_seconds",
         "Request duration, by route and status class",
         List.of(

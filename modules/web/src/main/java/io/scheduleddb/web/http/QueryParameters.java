@@ -141,7 +141,7 @@ public final class QueryParameters {
     return value;
   }
 
-  public boolean truth(String name) {
+  public boolean bool(String name) {
     String text = one(name);
     return switch (text == null ? "false" : text.toLowerCase(Locale.ROOT)) {
       case "true", "1" -> true;

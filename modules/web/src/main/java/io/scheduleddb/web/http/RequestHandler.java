@@ -36,14 +36,14 @@ import org.jspecify.annotations.Nullable;
 
 /// Handles every request: finds its endpoint, runs it and sends the response.
 ///
-/// @param standing the node's lifecycle state
+/// @param lifecycle the node's lifecycle state
 /// @param control authenticates and authorizes requests
 /// @param clients limits the number of client requests in flight
 /// @param tenants each tenant's share of those requests
 /// @param folder the directory in which large bodies are spooled
 public record RequestHandler(
     Routes routes,
-    NodeLifecycle standing,
+    NodeLifecycle lifecycle,
     AccessControl control,
     HttpMeters meters,
     RequestTraces traces,
@@ -198,7 +198,7 @@ public record RequestHandler(
     query.require(endpoint.query(), endpoint.method().equals("GET"));
     ApiRequest exchange =
         new ApiRequest(
-            request, match.names(), standing, query, this, part, rights, match.namespace());
+            request, match.names(), lifecycle, query, this, part, rights, match.namespace());
     if (endpoint.access() != Endpoint.Access.FREE) {
       ReadYourWrites.await(request, exchange.parts().replicator());
     }
@@ -261,7 +261,7 @@ public record RequestHandler(
 
   /// Returns the headers that every response has. The index is -1 until the node is serving.
   public List<Header> common() {
-    NodeServices parts = standing.parts();
+    NodeServices parts = lifecycle.parts();
     long applied = parts == null ? -1 : parts.replicator().readable(Consistency.LOCAL).join();
     return List.of(
         HeaderValues.create(ReadYourWrites.INDEX, Long.toString(applied)), NO_SNIFF, NO_STORE);

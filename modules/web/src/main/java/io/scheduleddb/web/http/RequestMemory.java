@@ -28,12 +28,12 @@ public record RequestMemory(MemoryPool working, MemoryPool sending) {
     if (answer.stream() == null) {
       // Helidon copies the body.
       long bytes = 2L * answer.body().length();
-      working.keep(sending.isGiven(bytes) ? 0 : bytes);
+      working.keep(sending.tryReserve(bytes) ? 0 : bytes);
       return answer;
     }
     working.close();
     try {
-      sending.have(ITEM);
+      sending.reserve(ITEM);
       return answer;
     } catch (ProblemException refusal) {
       return ProblemWriter.answer(refusal.problem(), path);

@@ -45,7 +45,7 @@ public final class ControlForm {
               in -> JobValueReader.read(JobSchema.MISFIRE_POLICY.type(), in),
               (form, v) -> form.misfire = v),
           "include_completed",
-          field(Scalars::truth, (form, v) -> form.completed = v));
+          field(Scalars::bool, (form, v) -> form.completed = v));
 
   public @Nullable String reason;
   public @Nullable Overlap overlap;

@@ -45,7 +45,7 @@ public final class JobFields {
   public static final ObjectReader<JobForm> READER = new ObjectReader<>(TABLE, JobSchema.SHOWN);
 
   /// Also accepts the read-only fields of a `GET` response, and ignores them.
-  public static final ObjectReader<JobForm> READER_OF_ANSWERS = READER.takingBack();
+  public static final ObjectReader<JobForm> READER_IGNORING_READ_ONLY = READER.ignoringReadOnly();
 
   private JobFields() {}
 

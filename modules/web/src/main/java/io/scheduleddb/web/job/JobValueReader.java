@@ -60,7 +60,7 @@ final class JobValueReader {
   /// Accepts the flag's two keywords, or a boolean with or without quotes.
   private static boolean flag(FieldType.Flag flag, JsonInput in) {
     if (in.event() == Event.VALUE_TRUE || in.event() == Event.VALUE_FALSE) {
-      return Scalars.truth(in);
+      return Scalars.bool(in);
     }
     if (in.event() != Event.VALUE_STRING) {
       throw Scalars.wrongType("true, false, \"%s\" or \"%s\"".formatted(flag.yes(), flag.no()));

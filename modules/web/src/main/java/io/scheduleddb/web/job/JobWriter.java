@@ -51,7 +51,7 @@ public final class JobWriter {
   /// a 1.0 node accepts them back in a `PUT` during a rolling upgrade.
   public static void writeRetry(@Nullable PendingRetry retry, JsonBuffer out) {
     if (retry != null) {
-      out.name("retrying").truth(true);
+      out.name("retrying").bool(true);
       out.name("next_attempt_at").instant(retry.nextAttemptAt());
       out.name("attempts_made").number(retry.attemptsMade());
       out.name("attempts_limit").number(retry.attemptsLimit());
@@ -63,7 +63,7 @@ public final class JobWriter {
     out.name("created_at").instant(job.createdAt());
     out.name("updated_at").instant(job.updatedAt());
     out.name("revision").number(job.revision());
-    out.name("paused").truth(job.status() == JobStatus.PAUSED);
+    out.name("paused").bool(job.status() == JobStatus.PAUSED);
     Pause pause = job.status() == JobStatus.PAUSED ? job.pause() : null;
     if (pause != null && pause.ends()) {
       out.name("paused_until").instant(pause.until());

@@ -93,7 +93,7 @@ public final class JsonBuffer {
     return this;
   }
 
-  public JsonBuffer truth(boolean value) {
+  public JsonBuffer bool(boolean value) {
     separate();
     ascii(value ? "true" : "false");
     return this;

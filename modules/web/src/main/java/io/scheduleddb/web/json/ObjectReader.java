@@ -39,7 +39,7 @@ public record ObjectReader<T>(Map<String, FieldReader<T>> fields, Set<String> re
 
   /// Returns a reader that ignores read-only fields, so that a response can be sent back as a
   /// request.
-  public ObjectReader<T> takingBack() {
+  public ObjectReader<T> ignoringReadOnly() {
     Map<String, FieldReader<T>> all = new HashMap<>(fields);
     readOnly.forEach(name -> all.put(name, (_, _) -> {}));
     return new ObjectReader<>(Map.copyOf(all), Set.of());

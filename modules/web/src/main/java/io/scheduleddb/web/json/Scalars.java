@@ -128,7 +128,7 @@ public final class Scalars {
     return value;
   }
 
-  public static boolean truth(JsonInput in) {
+  public static boolean bool(JsonInput in) {
     String text = in.event() == Event.VALUE_STRING ? in.text() : "";
     if (in.event() == Event.VALUE_TRUE || text.equalsIgnoreCase("true")) {
       return true;

@@ -24,19 +24,19 @@ final class DeliveryMeters implements Telemetry.Deliveries {
   private final Counter purged;
   private final Counter purgedEarly;
 
-  DeliveryMeters(MeterFactory maker) {
-    delivered = maker.counter(ATTEMPTS, ATTEMPTS_HELP, "error_type", "none");
+  DeliveryMeters(MeterFactory meterFactory) {
+    delivered = meterFactory.counter(ATTEMPTS, ATTEMPTS_HELP, "error_type", "none");
     failed =
-        maker.counters(ATTEMPTS, ATTEMPTS_HELP, "error_type", ErrorType.class, ErrorType::text);
+        meterFactory.counters(ATTEMPTS, ATTEMPTS_HELP, "error_type", ErrorType.class, ErrorType::text);
     outcomes =
-        maker.counters(
+        meterFactory.counters(
             "scheduled_db_occurrences",
             "Finished executions, by outcome",
             "outcome",
             Outcome.class,
             Outcome::text);
     lateness =
-        maker.timer(
+        meterFactory.timer(
             "scheduled_db_lateness_seconds",
             "Time from when a call was due until it started",
             1,
@@ -55,7 +55,7 @@ final class DeliveryMeters implements Telemetry.Deliveries {
             30_000,
             60_000);
     calls =
-        maker.timer(
+        meterFactory.timer(
             "scheduled_db_call_duration_seconds",
             "Call duration",
             5,
@@ -69,10 +69,10 @@ final class DeliveryMeters implements Telemetry.Deliveries {
             10_000,
             30_000,
             60_000);
-    grants = maker.counter("scheduled_db_grants", "Time slots that this node was granted to dispatch");
-    purged = maker.counter("scheduled_db_ledger_purged", "Jobs removed by retention");
+    grants = meterFactory.counter("scheduled_db_grants", "Time slots that this node was granted to dispatch");
+    purged = meterFactory.counter("scheduled_db_ledger_purged", "Jobs removed by retention");
     purgedEarly =
-        maker.counter(
+        meterFactory.counter(
             "scheduled_db_history_purged_early",
             "Successful executions purged before their retention ended");
   }

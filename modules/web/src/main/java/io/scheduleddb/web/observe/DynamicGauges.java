@@ -7,15 +7,15 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /// A family of gauges with one label, whose values are added and removed at runtime.
 final class DynamicGauges {
-  private final MeterFactory maker;
+  private final MeterFactory meterFactory;
   private final String name;
   private final String description;
   private final String label;
   private final Map<String, Gauge<Double>> gauges = new HashMap<>();
   private final Map<String, Double> values = new ConcurrentHashMap<>();
 
-  DynamicGauges(MeterFactory maker, String name, String description, String label) {
-    this.maker = maker;
+  DynamicGauges(MeterFactory meterFactory, String name, String description, String label) {
+    this.meterFactory = meterFactory;
     this.name = name;
     this.description = description;
     this.label = label;
@@ -29,13 +29,13 @@ final class DynamicGauges {
   }
 
   private Gauge<Double> make(String text) {
-    return maker.gauge(name, description, label, text, () -> values.getOrDefault(text, 0.0));
+    return meterFactory.gauge(name, description, label, text, () -> values.getOrDefault(text, 0.0));
   }
 
   private boolean remove(String text) {
     Gauge<Double> gone = gauges.get(text);
     if (gone != null) {
-      maker.registry().remove(gone);
+      meterFactory.registry().remove(gone);
     }
     values.remove(text);
     return true;

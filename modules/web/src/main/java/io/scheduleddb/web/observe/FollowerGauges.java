@@ -9,10 +9,10 @@ import java.util.Map;
 final class FollowerGauges {
   private final DynamicGauges silences;
 
-  FollowerGauges(MeterFactory maker) {
+  FollowerGauges(MeterFactory meterFactory) {
     silences =
         new DynamicGauges(
-            maker,
+            meterFactory,
             "scheduled_db_raft_member_silence_seconds",
             "Time since the leader last heard from a member",
             "member");

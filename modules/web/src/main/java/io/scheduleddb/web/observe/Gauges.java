@@ -10,22 +10,22 @@ import org.jspecify.annotations.Nullable;
 
 /// The node's gauges, which [#read] samples once per scrape. They are 0 until the node is serving.
 public final class Gauges {
-  private final NodeLifecycle standing;
-  private final MeterFactory maker;
+  private final NodeLifecycle lifecycle;
+  private final MeterFactory meterFactory;
   private final FollowerGauges followers;
   private final QueueGauges queues;
   private final NamespaceGauges namespaces;
   private volatile @Nullable NodeReading latest;
 
-  public Gauges(MeterFactory maker, NodeLifecycle standing, NodeChecks checks, String version) {
-    this.maker = maker;
-    this.standing = standing;
-    this.followers = new FollowerGauges(maker);
-    this.queues = new QueueGauges(maker);
-    this.namespaces = new NamespaceGauges(maker);
-    maker.gauge("scheduled_db_build_info", "Always 1; the label holds the version", "version", version, () -> 1);
-    maker.gauge("scheduled_db_ready", "1 if the node is ready for requests", () -> checks.isReady() ? 1 : 0);
-    maker.gauge("scheduled_db_healthy", "1 if the node is healthy", () -> checks.isHealthy() ? 1 : 0);
+  public Gauges(MeterFactory meterFactory, NodeLifecycle lifecycle, NodeChecks checks, String version) {
+    this.meterFactory = meterFactory;
+    this.lifecycle = lifecycle;
+    this.followers = new FollowerGauges(meterFactory);
+    this.queues = new QueueGauges(meterFactory);
+    this.namespaces = new NamespaceGauges(meterFactory);
+    meterFactory.gauge("scheduled_db_build_info", "Always 1; the label holds the version", "version", version, () -> 1);
+    meterFactory.gauge("scheduled_db_ready", "1 if the node is ready for requests", () -> checks.isReady() ? 1 : 0);
+    meterFactory.gauge("scheduled_db_healthy", "1 if the node is healthy", () -> checks.isHealthy() ? 1 : 0);
     work();
     log();
     disk();
@@ -33,7 +33,7 @@ public final class Gauges {
 
   /// Samples the node's state without waiting for any writer. Call it before each scrape.
   public void read() {
-    NodeServices parts = standing.parts();
+    NodeServices parts = lifecycle.parts();
     if (parts != null) {
       NodeReading reading = NodeReading.of(parts);
       latest = reading;
@@ -45,7 +45,7 @@ public final class Gauges {
 
   private void work() {
     for (JobStatus status : JobStatus.values()) {
-      maker.gauge(
+      meterFactory.gauge(
           "scheduled_db_jobs",
           "Jobs, by status",
           "status",
@@ -93,7 +93,7 @@ public final class Gauges {
   }
 
   private void entries(String slot, ToDoubleFunction<Backlog> number) {
-    maker.gauge(
+    meterFactory.gauge(
         "scheduled_db_slot_entries",
         "Pending executions in the current time slot, the next one and earlier ones",
         "slot",
@@ -144,7 +144,7 @@ public final class Gauges {
   }
 
   private void add(String name, String description, ToDoubleFunction<NodeReading> of) {
-    maker.gauge(name, description, () -> value(of));
+    meterFactory.gauge(name, description, () -> value(of));
   }
 
   private double value(ToDoubleFunction<NodeReading> of) {

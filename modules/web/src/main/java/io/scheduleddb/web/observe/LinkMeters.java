@@ -11,9 +11,9 @@ import java.util.Objects;
 final class LinkMeters implements Telemetry.Link {
   private final Map<Answered, Counter> requests;
 
-  LinkMeters(MeterFactory maker) {
+  LinkMeters(MeterFactory meterFactory) {
     requests =
-        maker.counters(
+        meterFactory.counters(
             "scheduled_db_link_requests",
             "HTTP requests from this node to other nodes, by result",
             "result",

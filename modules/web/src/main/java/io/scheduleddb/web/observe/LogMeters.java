@@ -15,9 +15,9 @@ final class LogMeters implements Telemetry.Log {
   private final Timer checks;
   private volatile boolean replicasDiffer;
 
-  LogMeters(MeterFactory maker) {
+  LogMeters(MeterFactory meterFactory) {
     applies =
-        maker.timer(
+        meterFactory.timer(
             "scheduled_db_apply_duration_seconds",
             "Time to apply a batch",
             1,
@@ -30,19 +30,19 @@ final class LogMeters implements Telemetry.Log {
             250,
             1000,
             5000);
-    entries = maker.counter("scheduled_db_applied_entries", "Log entries applied");
-    commands = maker.counter("scheduled_db_applied_commands", "Commands applied");
+    entries = meterFactory.counter("scheduled_db_applied_entries", "Log entries applied");
+    commands = meterFactory.counter("scheduled_db_applied_commands", "Commands applied");
     syncs =
-        maker.timer(
+        meterFactory.timer(
             "scheduled_db_raft_log_sync_duration_seconds",
             "Time to sync the log to disk",
             StoreMeters.DISK);
     leaderChanges =
-        maker.counter(
+        meterFactory.counter(
             "scheduled_db_raft_leader_changes",
             "Leader changes observed by this node");
     checks =
-        maker.timer(
+        meterFactory.timer(
             "scheduled_db_content_check_duration_seconds",
             "Time to verify and hash this replica",
             100,
@@ -50,7 +50,7 @@ final class LogMeters implements Telemetry.Log {
             10_000,
             60_000,
             600_000);
-    maker.gauge(
+    meterFactory.gauge(
         "scheduled_db_replicas_differ",
         "1 if the leader's last content check found replicas that differ",
         () -> replicasDiffer ? 1 : 0);

@@ -6,11 +6,11 @@ import io.scheduleddb.api.telemetry.Telemetry;
 public final class Meters {
   private Meters() {}
 
-  public static Telemetry in(MeterFactory maker) {
+  public static Telemetry in(MeterFactory meterFactory) {
     return new Telemetry(
-        new DeliveryMeters(maker),
-        new LogMeters(maker),
-        new StoreMeters(maker),
-        new LinkMeters(maker));
+        new DeliveryMeters(meterFactory),
+        new LogMeters(meterFactory),
+        new StoreMeters(meterFactory),
+        new LinkMeters(meterFactory));
   }
 }

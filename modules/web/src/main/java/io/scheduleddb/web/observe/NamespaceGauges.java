@@ -23,16 +23,16 @@ final class NamespaceGauges {
   private final DynamicGauges bytes;
   private final DynamicGauges byteLimits;
 
-  NamespaceGauges(MeterFactory maker) {
-    jobs = of(maker, "scheduled_db_namespace_jobs", "Jobs in a namespace");
-    limits = of(maker, "scheduled_db_namespace_jobs_limit", "The max_jobs of a namespace");
-    bytes = of(maker, "scheduled_db_namespace_bytes", "Bytes that a namespace stores");
-    byteLimits = of(maker, "scheduled_db_namespace_bytes_limit", "The max_bytes of a namespace");
+  NamespaceGauges(MeterFactory meterFactory) {
+    jobs = of(meterFactory, "scheduled_db_namespace_jobs", "Jobs in a namespace");
+    limits = of(meterFactory, "scheduled_db_namespace_jobs_limit", "The max_jobs of a namespace");
+    bytes = of(meterFactory, "scheduled_db_namespace_bytes", "Bytes that a namespace stores");
+    byteLimits = of(meterFactory, "scheduled_db_namespace_bytes_limit", "The max_bytes of a namespace");
   }
 
   /// The label isn't `namespace`, because Prometheus uses that for the Kubernetes namespace.
-  private static DynamicGauges of(MeterFactory maker, String name, String description) {
-    return new DynamicGauges(maker, name, description, "job_namespace");
+  private static DynamicGauges of(MeterFactory meterFactory, String name, String description) {
+    return new DynamicGauges(meterFactory, name, description, "job_namespace");
   }
 
   void show(NamespaceService namespaces) {

@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 /// `HealthEndpoints` evaluates them instead of Helidon's observe feature, which has different paths
 /// and response bodies than the API specifies, and adds a filter to every request.
 ///
-/// @param standing the node's lifecycle state; the cluster checks fail until the node is serving
+/// @param lifecycle the node's lifecycle state; the cluster checks fail until the node is serving
 /// @param readyLag the maximum number of committed but unapplied log entries
-public record NodeChecks(NodeLifecycle standing, long readyLag) {
+public record NodeChecks(NodeLifecycle lifecycle, long readyLag) {
   /// A dispatcher step normally takes milliseconds. After this long, executions begin to misfire.
   private static final Duration STALLED = Duration.ofSeconds(10);
 
@@ -32,12 +32,12 @@ public record NodeChecks(NodeLifecycle standing, long readyLag) {
 
   /// The store is open. The node may still be looking for its cluster.
   HealthCheck store() {
-    return new Check("store", HealthCheckType.STARTUP, () -> standing.cluster() != null);
+    return new Check("store", HealthCheckType.STARTUP, () -> lifecycle.cluster() != null);
   }
 
   /// The node isn't shutting down.
   HealthCheck staying() {
-    return new Check("staying", HealthCheckType.READINESS, () -> !standing.isStopping());
+    return new Check("staying", HealthCheckType.READINESS, () -> !lifecycle.isStopping());
   }
 
   /// This node belongs to a cluster.
@@ -71,7 +71,7 @@ public record NodeChecks(NodeLifecycle standing, long readyLag) {
   }
 
   private boolean stepIsShorterThan(Duration limit) {
-    NodeServices parts = standing.parts();
+    NodeServices parts = lifecycle.parts();
     return parts == null
         || parts.scheduling().vitals().stepDuration(parts.clock().instant()).compareTo(limit) < 0;
   }
@@ -88,7 +88,7 @@ public record NodeChecks(NodeLifecycle standing, long readyLag) {
   }
 
   private boolean viewMatches(Predicate<ClusterView> passes) {
-    NodeServices parts = standing.parts();
+    NodeServices parts = lifecycle.parts();
     return parts != null && passes.test(parts.replicator().view());
   }
 

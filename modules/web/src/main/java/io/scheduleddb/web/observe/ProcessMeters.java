@@ -14,30 +14,30 @@ public final class ProcessMeters {
 
   private ProcessMeters() {}
 
-  public static void register(MeterFactory maker) {
-    register(maker, CpuWait.ofThis());
+  public static void register(MeterFactory meterFactory) {
+    register(meterFactory, CpuWait.ofThis());
   }
 
-  static void register(MeterFactory maker, CpuWait wait) {
+  static void register(MeterFactory meterFactory, CpuWait wait) {
     ProcessHandle process = ProcessHandle.current();
     double start = process.info().startInstant().map(Instant::toEpochMilli).orElse(0L) / 1000.0;
-    maker.gauge("process_start_time_seconds", "Process start time, in seconds since 1970", () -> start);
-    maker.counter(
+    meterFactory.gauge("process_start_time_seconds", "Process start time, in seconds since 1970", () -> start);
+    meterFactory.counter(
         "process_cpu_seconds",
         "CPU time of the process, in whole seconds",
         () -> process.info().totalCpuDuration().map(Duration::toSeconds).orElse(0L));
     if (wait.isKnown()) {
-      maker.counter(
+      meterFactory.counter(
           "process_cpu_wait_seconds",
           "Time that threads have waited for a CPU, in whole seconds",
           wait::seconds);
     }
-    maker.gauge(
+    meterFactory.gauge(
         "process_resident_memory_bytes",
         "Resident memory of the process",
         () -> 1024 * number("status", "VmRSS:"));
-    maker.gauge("process_open_fds", "Open file descriptors", ProcessMeters::openFiles);
-    maker.gauge(
+    meterFactory.gauge("process_open_fds", "Open file descriptors", ProcessMeters::openFiles);
+    meterFactory.gauge(
         "process_max_fds",
         "Maximum number of open file descriptors",
         () -> number("limits", "Max open files"));

@@ -14,27 +14,27 @@ final class QueueGauges {
   private final DynamicGauges inFlight;
   private final DynamicGauges paused;
 
-  QueueGauges(MeterFactory maker) {
+  QueueGauges(MeterFactory meterFactory) {
     waiting =
         of(
-            maker,
+            meterFactory,
             "scheduled_db_queue_waiting",
             "Due executions that are waiting for their queue or concurrency key");
     oldest =
         of(
-            maker,
+            meterFactory,
             "scheduled_db_queue_oldest_wait_seconds",
             "How long the oldest execution in a queue has been waiting");
     inFlight =
         of(
-            maker,
+            meterFactory,
             "scheduled_db_queue_in_flight",
             "Attempts in flight in a queue with limits");
-    paused = of(maker, "scheduled_db_queue_paused", "1 if the queue is paused");
+    paused = of(meterFactory, "scheduled_db_queue_paused", "1 if the queue is paused");
   }
 
-  private static DynamicGauges of(MeterFactory maker, String name, String description) {
-    return new DynamicGauges(maker, name, description, "queue");
+  private static DynamicGauges of(MeterFactory meterFactory, String name, String description) {
+    return new DynamicGauges(meterFactory, name, description, "queue");
   }
 
   /// Updates the gauges from `reading`.

@@ -16,18 +16,18 @@ final class StoreMeters implements Telemetry.Store {
   private final Timer checkpoints;
   private volatile LongSupplier quarantineBytes = () -> 0;
 
-  StoreMeters(MeterFactory maker) {
+  StoreMeters(MeterFactory meterFactory) {
     commits =
-        maker.timer(
+        meterFactory.timer(
             "scheduled_db_storage_commit_duration_seconds",
             "Time to commit a transaction",
             DISK);
     checkpoints =
-        maker.timer(
+        meterFactory.timer(
             "scheduled_db_storage_checkpoint_duration_seconds",
             "Time to sync the store's write-ahead log and checkpoint it into the database",
             DISK);
-    maker.gauge(
+    meterFactory.gauge(
         "scheduled_db_quarantine_bytes",
         "Size of the damaged data that this node has moved aside",
         () -> quarantineBytes.getAsLong());

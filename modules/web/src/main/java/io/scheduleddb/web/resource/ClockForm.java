@@ -32,7 +32,7 @@ public final class ClockForm {
           "now",
           field(Scalars::instant, (form, v) -> form.now = v),
           "outage",
-          field(Scalars::truth, (form, v) -> form.outage = v),
+          field(Scalars::bool, (form, v) -> form.outage = v),
           "max_calls",
           field(in -> Scalars.whole(in, 1, MAX_CALLS), (form, v) -> form.maxCalls = v),
           "url",

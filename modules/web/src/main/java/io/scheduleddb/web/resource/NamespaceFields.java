@@ -36,7 +36,7 @@ public final class NamespaceFields {
       Set.of("jobs", "bytes", "bytes_by_kind", "deleting", "created_at", "updated_at");
 
   private static final ObjectReader<NamespaceFields> READER =
-      new ObjectReader<>(TABLE, SHOWN).takingBack();
+      new ObjectReader<>(TABLE, SHOWN).ignoringReadOnly();
 
   private @Nullable String name;
   private long maxJobs;

@@ -35,7 +35,7 @@ public final class QueueFields {
           "key_concurrency",
           field(QueueFields::concurrency, (f, v) -> f.keyConcurrency = v),
           "paused",
-          field(Scalars::truth, (f, v) -> f.paused = v),
+          field(Scalars::bool, (f, v) -> f.paused = v),
           "signing_secret",
           field(Scalars::name, (f, v) -> f.signingSecret = v),
           "name",
@@ -46,7 +46,7 @@ public final class QueueFields {
       Set.of("namespace", "waiting", "waiting_since", "held_until", "in_flight", "reason");
 
   private static final ObjectReader<QueueFields> READER =
-      new ObjectReader<>(TABLE, SHOWN).takingBack();
+      new ObjectReader<>(TABLE, SHOWN).ignoringReadOnly();
 
   private static final Map<String, FieldReader<RateFields>> RATE_TABLE =
       Map.of(

@@ -19,17 +19,17 @@ final class MemoryPoolTest {
     try (MemoryPool.Part first = pool.part();
         MemoryPool.Part second = pool.part();
         MemoryPool.Part small = pool.part()) {
-      first.have(2 * MEGA);
-      small.have(1_000);
-      var refusal = assertThrows(ProblemException.class, () -> second.have(2 * MEGA));
+      first.reserve(2 * MEGA);
+      small.reserve(1_000);
+      var refusal = assertThrows(ProblemException.class, () -> second.reserve(2 * MEGA));
       assertEquals(Problem.Kind.UNAVAILABLE, refusal.problem().kind());
-      assertFalse(second.isGiven(2 * MEGA));
+      assertFalse(second.tryReserve(2 * MEGA));
       first.keep(MEGA);
       first.keep(3 * MEGA);
-      second.have(2 * MEGA);
+      second.reserve(2 * MEGA);
     }
     try (MemoryPool.Part all = pool.part()) {
-      all.have(3 * MEGA);
+      all.reserve(3 * MEGA);
     }
   }
 
@@ -42,15 +42,15 @@ final class MemoryPoolTest {
       first.chargeTo("billing");
       second.chargeTo("billing");
       other.chargeTo("shop");
-      first.have(2 * MEGA);
-      assertThrows(ProblemException.class, () -> second.have(MEGA));
-      other.have(2 * MEGA);
+      first.reserve(2 * MEGA);
+      assertThrows(ProblemException.class, () -> second.reserve(MEGA));
+      other.reserve(2 * MEGA);
       first.keep(MEGA);
-      second.have(MEGA);
+      second.reserve(MEGA);
     }
     try (MemoryPool.Part large = pool.part()) {
       large.chargeTo("billing");
-      large.have(4 * MEGA);
+      large.reserve(4 * MEGA);
     }
   }
 
@@ -59,8 +59,8 @@ final class MemoryPoolTest {
     MemoryPool pool = new MemoryPool(MEGA, Duration.ofMillis(10));
     try (MemoryPool.Part one = pool.part();
         MemoryPool.Part other = pool.part()) {
-      one.have(100L * MEGA);
-      assertThrows(ProblemException.class, () -> other.have(MEGA / 2));
+      one.reserve(100L * MEGA);
+      assertThrows(ProblemException.class, () -> other.reserve(MEGA / 2));
     }
   }
 
@@ -68,11 +68,11 @@ final class MemoryPoolTest {
   void hasOthersWaitForTheirTurn() {
     MemoryPool pool = new MemoryPool(MEGA, Duration.ofMinutes(1));
     MemoryPool.Part first = pool.part();
-    first.have(MEGA);
+    first.reserve(MEGA);
     var second =
         CompletableFuture.runAsync(() -> {
           try (MemoryPool.Part part = pool.part()) {
-            part.have(MEGA);
+            part.reserve(MEGA);
           }
         });
     first.close();

@@ -40,13 +40,13 @@ final class QueryParametersTest {
         "&dry_run&"
       })
   void takesASwitchAsOn(String raw) {
-    assertTrue(read(raw).truth("dry_run"));
+    assertTrue(read(raw).bool("dry_run"));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "dry_run=false", "dry_run=False", "dry_run=0", "limit=1"})
   void takesASwitchAsOff(String raw) {
-    assertFalse(read(raw).truth("dry_run"));
+    assertFalse(read(raw).bool("dry_run"));
   }
 
   @ParameterizedTest
@@ -73,7 +73,7 @@ final class QueryParametersTest {
           job=%E4                  | ?job: is not well encoded
           """)
   void passesNothingOver(String raw, String why) {
-    String told = refusal(() -> read(raw).truth("dry_run"));
+    String told = refusal(() -> read(raw).bool("dry_run"));
     assertTrue(told.startsWith(why), told);
   }
 

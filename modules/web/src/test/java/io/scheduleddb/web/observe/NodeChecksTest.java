@@ -33,12 +33,12 @@ final class NodeChecksTest {
   private final StubReplicator replicator = new StubReplicator();
   private final StubCluster cluster = new StubCluster();
   private final InMemoryScheduling scheduling = new InMemoryScheduling();
-  private final NodeLifecycle standing = new NodeLifecycle();
-  private final NodeChecks checks = new NodeChecks(standing, 10);
+  private final NodeLifecycle lifecycle = new NodeLifecycle();
+  private final NodeChecks checks = new NodeChecks(lifecycle, 10);
 
   private void serve() {
-    standing.introduced(cluster);
-    standing.serves(
+    lifecycle.introduced(cluster);
+    lifecycle.serves(
         new NodeServices(
             new Services(
                 scheduling,
@@ -89,7 +89,7 @@ final class NodeChecksTest {
   @Test
   void onlyTheProcessIsWellBeforeTheNodeServes() {
     assertEquals(List.of("store", "member", "leader", "applied", "working"), failing());
-    standing.introduced(cluster);
+    lifecycle.introduced(cluster);
     assertEquals(List.of("member", "leader", "applied", "working"), failing());
   }
 
@@ -124,7 +124,7 @@ final class NodeChecksTest {
     see(Role.LEADER, "n1", 100, "the disk is full");
     assertEquals(List.of("working"), failing());
     see(Role.LEADER, "n1", 100, null);
-    standing.stops();
+    lifecycle.stops();
     assertEquals(List.of("staying"), failing());
   }
 }
