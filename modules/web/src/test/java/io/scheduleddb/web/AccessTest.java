@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Who gets what, by the key that they send. What each scope allows: [SecurityPageTest].
+/// Tests authentication and authorization. [SecurityPageTest] covers the permissions of each scope.
 final class AccessTest {
   private static final String ADMIN = "the-key-of-the-administrator";
   private static final Pattern KEY = Pattern.compile("\"key\":\"(sdb_\\w+)\"");
@@ -75,7 +75,7 @@ final class AccessTest {
   }
 
   @Test
-  void withoutAKeyThereIsNothingButHealth() {
+  void onlyHealthIsAvailableWithoutAKey() {
     HttpResponse<String> refusal = ask(null, "GET", "/jobs", null);
     assertEquals(401, refusal.statusCode());
     assertEquals("Bearer", refusal.headers().firstValue("WWW-Authenticate").orElse(""));
@@ -102,7 +102,7 @@ final class AccessTest {
   }
 
   @Test
-  void aWrongKeyInAQuestionAboutTheSessionIsInTheAuditLog() throws Exception {
+  void anInvalidKeyInASessionRequestIsAudited() throws Exception {
     assertTrue(ask("a-guess", "GET", "/session", null).body().contains("\"signed_in\":false"));
     Await.until(
         Duration.ofSeconds(20),
@@ -144,7 +144,7 @@ final class AccessTest {
         "{\"name\":\"a\",\"scopes\":[\"admin\"],\"queues\":[\"mail\"]}        | /scopes",
         "{\"name\":\"a\",\"scopes\":[\"read\"],\"expires_at\":\"2020-01-01T00:00:00Z\"} | /expires_at",
       })
-  void refusesAKeyThatMakesNoSense(String body, String pointer) {
+  void rejectsAnInvalidKeyDefinition(String body, String pointer) {
     HttpResponse<String> refusal = ask(ADMIN, "POST", "/keys", body);
     assertEquals(400, refusal.statusCode());
     assertTrue(refusal.body().contains("\"pointer\":\"" + pointer + "\""), refusal.body());
@@ -179,7 +179,7 @@ final class AccessTest {
   }
 
   @Test
-  void whoMayOnlyReadSeesNoPasswordsInHeaders() {
+  void masksHeaderCredentialsForReadOnlyKeys() {
     String headers =
         ",\"webhook_headers\":{\"Authorization\":\"Basic eA==\",\"X-Api-Key\":\"{secret:k}\",\"Accept\":\"*/*\"}";
     assertEquals(201, ask(ADMIN, "POST", "/jobs", job("j", headers)).statusCode());
@@ -221,9 +221,9 @@ final class AccessTest {
     assertEquals(403, ask(mail, "POST", "/jobs", job("n", ",\"queue\":\"sms\"")).statusCode());
   }
 
-  /// Its jobs would take them along, to a receiver of whoever has the key.
+  /// The queue's jobs would send the secrets to a receiver of the key holder's choice.
   @Test
-  void aKeyForAQueueCantHaveItUseSecrets() {
+  void aKeyForAQueueCannotMakeItUseSecrets() {
     String mail = key("{\"name\":\"mail\",\"scopes\":[\"read\",\"write\"],\"queues\":[\"mail\"]}");
     String signed = "{\"signing_secret\":\"billing\"}";
     for (String settings :
@@ -256,7 +256,7 @@ final class AccessTest {
   }
 
   @Test
-  void whereKeysAreOffOnlyTheAdministratorMakesSome() {
+  void onlyTheAdministratorCreatesKeysWhileAuthIsOff() {
     restart(AccessMode.OFF);
     assertEquals(200, get("sdb_mistyped", "/jobs"));
     assertEquals(401, get(null, "/keys"));
@@ -264,7 +264,7 @@ final class AccessTest {
   }
 
   @Test
-  void whatConcernsTheClusterTakesItsTokenOrTheAdministratorsKey() {
+  void clusterEndpointsRequireTheTokenOrTheAdministratorKey() {
     assertEquals(200, get(RunningServer.TOKEN, "/backup"));
     assertEquals(200, get(ADMIN, "/backup"));
     assertEquals(401, get(null, "/backup"));
@@ -273,7 +273,7 @@ final class AccessTest {
   }
 
   @Test
-  void aKeyCountsInItsNamespacesOnly() {
+  void aKeyWorksOnlyInItsNamespaces() {
     assertEquals(201, ask(ADMIN, "PUT", "/namespaces/billing", null).statusCode());
     assertEquals(201, ask(ADMIN, "PUT", "/namespaces/shop", "{\"max_jobs\":5}").statusCode());
     String billing =
@@ -310,7 +310,7 @@ final class AccessTest {
   }
 
   @Test
-  void aRoleStandsForScopes() {
+  void aRoleGrantsItsScopes() {
     String viewer = key("{\"name\":\"screen\",\"role\":\"viewer\"}");
     assertEquals(200, get(viewer, "/jobs"));
     assertEquals(403, ask(viewer, "DELETE", "/jobs/a", null).statusCode());
@@ -321,7 +321,7 @@ final class AccessTest {
     assertEquals(400, ask(ADMIN, "POST", "/keys", "{\"name\":\"x\"}").statusCode());
   }
 
-  /// The calls of all teams are counted together, and named to those alone who may see them.
+  /// Calls are counted across teams, but hosts are named only to callers who can see all teams.
   @Test
   void receiversOfOtherTeamsAreNotNamed() {
     String reader = key("{\"name\":\"ci\",\"scopes\":[\"read\"]}");
@@ -331,7 +331,7 @@ final class AccessTest {
     assertTrue(ask(ADMIN, "GET", "/activity", null).body().contains("\"host\":"));
   }
 
-  /// An administrator of one namespace gives out keys for that, and for no other.
+  /// A namespace's administrator can issue keys for that namespace only.
   @Test
   void aNamespaceHasAdministratorsOfItsOwn() {
     ask(ADMIN, "PUT", "/namespaces/billing", null);

@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// `POST /jobs/batch`, seen from a client.
+/// Tests `POST /jobs/batch` over HTTP.
 final class BatchEndpointsTest {
   private static final String NEXT_DUE = "\"next_due\":\"[^\"]*\",";
 
@@ -58,7 +58,7 @@ final class BatchEndpointsTest {
   }
 
   @Test
-  void answersEachJobInOrder() {
+  void returnsOneResultPerJobInOrder() {
     var answer =
         server.post(
             "/jobs/batch",
@@ -75,8 +75,8 @@ final class BatchEndpointsTest {
             + stored(0, 201, "a")
             + ",{\"index\":1,\"status\":400,\"problem\":{\"type\":\"/problems/invalid-request\","
             + "\"title\":\"The request is not valid\",\"status\":400,\"detail\":\"/1/webhook_url is"
-            + " required of a job in a queue\",\"errors\":[{\"pointer\":\"/1/webhook_url\","
-            + "\"detail\":\"is required of a job in a queue\"}]}},"
+            + " required for a job in a queue\",\"errors\":[{\"pointer\":\"/1/webhook_url\","
+            + "\"detail\":\"is required for a job in a queue\"}]}},"
             + stored(2, 200, "a")
             + ","
             + stored(3, 201, "c")
@@ -85,7 +85,7 @@ final class BatchEndpointsTest {
   }
 
   @Test
-  void theExampleOfTheManualIsAnsweredAsItSays() throws IOException {
+  void matchesTheExampleInTheManual() throws IOException {
     String page = Files.readString(Path.of("../../docs/batches.md"));
     var answer = lines(between(page, "<<'EOF'\n", "EOF"));
     assertEquals(
@@ -99,7 +99,7 @@ final class BatchEndpointsTest {
   }
 
   @Test
-  void takesJobsThatCallNobody() {
+  void acceptsJobsWithoutAUrl() {
     var answer =
         server.post("/jobs/batch", "[{\"id\":\"a\",\"timestamp\":\"2030-01-01T00:00:00Z\"}]");
     assertEquals(200, answer.statusCode(), answer.body());
@@ -107,7 +107,7 @@ final class BatchEndpointsTest {
   }
 
   @Test
-  void readsOneJobALine() {
+  void readsOneJobPerLine() {
     var answer = lines(job("a") + "\r\n\n  \n" + job("b") + "\n{\"id\":\n");
     assertEquals(200, answer.statusCode(), answer.body());
     assertTrue(
@@ -119,9 +119,9 @@ final class BatchEndpointsTest {
         answer.body().endsWith("\"created\":2,\"existing\":0,\"refused\":1}"), answer.body());
   }
 
-  /// PowerShell writes the first in UTF-16, and each file that is put into the second has its mark.
+  /// PowerShell writes UTF-16, and concatenated files each keep their own byte-order mark.
   @Test
-  void passesOverByteOrderMarks() {
+  void ignoresByteOrderMarks() {
     for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
       for (String body :
           List.of("[" + job("a") + "," + job("b") + "]", job("a") + "\n\uFEFF" + job("b"))) {
@@ -140,11 +140,11 @@ final class BatchEndpointsTest {
   }
 
   @Test
-  void knowsAnArrayAmongLines() {
+  void detectsAnArraySentAsNdjson() {
     var answer = lines("\n[" + job("a") + ",\n" + job("b") + "]\n");
     assertTrue(answer.body().contains("\"created\":2"), answer.body());
     var array = server.post("/jobs/batch", job("a") + "\n" + job("b"));
-    assertTrue(array.body().contains("application/x-ndjson with one job a line"), array.body());
+    assertTrue(array.body().contains("application/x-ndjson with one job per line"), array.body());
   }
 
   @Test
@@ -184,7 +184,7 @@ final class BatchEndpointsTest {
   }
 
   @Test
-  void leavesNothingOfABodyThatIsNoArray() {
+  void storesNothingFromAMalformedArray() {
     for (String body :
         new String[] {
           "[" + job("a"),
@@ -212,7 +212,7 @@ final class BatchEndpointsTest {
   }
 
   @Test
-  void takesNoMoreThanTenThousandJobs() {
+  void acceptsAtMostTenThousandJobs() {
     String many = IntStream.range(0, 10_001).mapToObj(_ -> "7").collect(Collectors.joining(","));
     var answer = server.post("/jobs/batch", "[" + many + "]");
     assertEquals(413, answer.statusCode());
@@ -221,7 +221,7 @@ final class BatchEndpointsTest {
   }
 
   @Test
-  void takesLargerBodiesThanASingleJob() {
+  void acceptsLargerBodiesThanASingleJob() {
     String payload = "\"payload\":\"" + "x".repeat(200_000) + "\",";
     String jobs =
         IntStream.range(0, 20)
@@ -237,7 +237,7 @@ final class BatchEndpointsTest {
   }
 
   @Test
-  void givesBackTheRoomThatABatchTook() {
+  void releasesTheDiskBudgetAfterABatch() {
     for (int i = 0; i < 5; i++) {
       assertEquals(400, lines(" ".repeat(20 << 20)).statusCode());
     }
@@ -254,7 +254,7 @@ final class BatchEndpointsTest {
   }
 
   @Test
-  void aKeyStandsForTheWholeBatch() {
+  void anIdempotencyKeyCoversTheWholeBatch() {
     String body = "[" + job("a") + "," + job("b") + "]";
     assertEquals(200, keyed("/jobs/batch", "k", body).statusCode());
     assertEquals("k\\1", server.scheduling.drafts.getLast().idempotencyKey());
@@ -274,7 +274,7 @@ final class BatchEndpointsTest {
   }
 
   @Test
-  void wantsATypeThatItKnows() {
+  void rejectsUnsupportedContentTypes() {
     var answer =
         server.send(
             server

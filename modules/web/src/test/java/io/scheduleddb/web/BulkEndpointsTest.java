@@ -22,7 +22,7 @@ final class BulkEndpointsTest {
   }
 
   @Test
-  void whatIsDoneIsDoneToAllThatMatch() {
+  void appliesTheActionToAllMatchingJobs() {
     create("a", "mail");
     create("b", "mail");
     create("c", "print");

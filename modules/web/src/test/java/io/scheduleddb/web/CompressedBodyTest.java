@@ -14,7 +14,7 @@ import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// What a `Content-Encoding` does, and what bodies that are on their way take from others.
+/// Tests `Content-Encoding`, and the resources that incomplete bodies hold.
 final class CompressedBodyTest {
   private static final String JOB = "{\"id\":\"a\",\"timestamp\":1,\"webhook_url\":\"http://h\"}";
 
@@ -53,7 +53,7 @@ final class CompressedBodyTest {
   }
 
   @Test
-  void limitsWhatComesOutOfIt() throws IOException {
+  void limitsTheDecompressedSize() throws IOException {
     byte[] blanks = new byte[50 << 20];
     Arrays.fill(blanks, (byte) ' ');
     HttpResponse<String> answer = post("/jobs", "gzip", gzip(blanks));
@@ -72,12 +72,12 @@ final class CompressedBodyTest {
         new byte[][] {job, new byte[] {31}, Arrays.copyOf(compressed, compressed.length - 9)}) {
       HttpResponse<String> answer = post("/jobs", "gzip", bad);
       assertEquals(400, answer.statusCode());
-      assertTrue(answer.body().contains("the body is not gzip"), answer.body());
+      assertTrue(answer.body().contains("the body is not valid gzip"), answer.body());
     }
   }
 
   @Test
-  void keepsNobodyOutForBatchesThatAreOnlyAnnounced() throws IOException {
+  void declaredButUnsentBatchesDoNotBlockOthers() throws IOException {
     String announced =
         String.join(
             "\r\n",
@@ -92,7 +92,7 @@ final class CompressedBodyTest {
         Socket third = Wire.connect(server.rest.port())) {
       for (Socket stalled : new Socket[] {first, second, third}) {
         Wire.send(stalled, announced);
-        // Its body is waited for.
+        // The server is now waiting for the body.
         assertTrue(Wire.head(stalled).startsWith("HTTP/1.1 100"));
       }
       assertEquals(200, server.post("/jobs/batch", "[" + JOB + "]").statusCode());

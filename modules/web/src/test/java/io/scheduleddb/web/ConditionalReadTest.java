@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// `If-None-Match` where a job is read.
+/// Tests `If-None-Match` on `GET /jobs/{id}`.
 final class ConditionalReadTest {
   private final RunningServer server = RunningServer.serving();
 
@@ -46,7 +46,7 @@ final class ConditionalReadTest {
           "11", "x1"      | 200
           1               | 200
           """)
-  void answersOnlyWhatTheClientDoesNotHave(String tags, int status) {
+  void returns304OnlyForACurrentTag(String tags, int status) {
     HttpResponse<String> answer = read("/jobs/a", tags);
     assertEquals(status, answer.statusCode());
     assertEquals("\"1\"", answer.headers().firstValue("ETag").orElse(""));
@@ -54,7 +54,7 @@ final class ConditionalReadTest {
   }
 
   @Test
-  void answersInFullWhileSomethingMovesWithinTheRevision() {
+  void returnsTheJobWhileItCanChangeWithinARevision() {
     server.post("/jobs/a/pause", "{}");
     String tag = server.get("/jobs/a").headers().firstValue("ETag").orElse("");
     HttpResponse<String> paused = read("/jobs/a", tag);
@@ -62,7 +62,7 @@ final class ConditionalReadTest {
     assertTrue(paused.body().contains("paused"), paused.body());
   }
 
-  /// A run that fails is no revision: who changes the job needn't have seen it.
+  /// A failure isn't a new revision, so a client can change the job without having seen it.
   @Test
   void aFurtherFailureIsAnotherTagOfTheSameRevision() {
     Job job = server.scheduling.jobs.get("a");
@@ -75,7 +75,7 @@ final class ConditionalReadTest {
   }
 
   @Test
-  void says404OfWhatIsNotThere() {
+  void returns404ForAMissingJob() {
     assertEquals(404, read("/jobs/none", "*").statusCode());
     assertEquals(200, read("/jobs", "*").statusCode());
   }

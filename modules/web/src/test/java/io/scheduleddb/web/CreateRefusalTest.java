@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// What `POST /jobs` refuses: each row is a field, a value that it can't have, the pointer that the
-/// problem must name, and a piece of the detail.
+/// Tests the validation of `POST /jobs`. Each row has a field, an invalid value, the expected
+/// pointer and part of the expected detail.
 final class CreateRefusalTest {
   private static final String GOOD =
       "\"timestamp\":\"2030-01-01T00:00:00Z\",\"webhook_url\":\"http://h/x\"";
@@ -46,15 +46,15 @@ final class CreateRefusalTest {
         row("id", text(129), "at most 128"),
         row("type", "true", "a string"),
         row("type", "\"sometimes\"", "one_time, recurring"),
-        row("type", "\"recurring\"", "timestamp or delay"),
+        row("type", "\"recurring\"", "timestamp and delay"),
         row("timestamp", "\"tomorrow\"", "RFC 3339"),
-        row("timestamp", "\"2030-01-01T00:00:00\"", "or name its time_zone"),
+        row("timestamp", "\"2030-01-01T00:00:00\"", "or set time_zone"),
         row(
             "timestamp",
             "1893456000000",
-            "looks like milliseconds since 1970: give seconds, 1893456000"),
-        row("timestamp", "20301231", "could be a day or seconds"),
-        row("timestamp", "\"2030-12-31\"", "add the time"),
+            "looks like milliseconds since 1970; in seconds, it is 1893456000"),
+        row("timestamp", "20301231", "could be a date or seconds"),
+        row("timestamp", "\"2030-12-31\"", "without a time"),
         row("timestamp", "\"2030-02-30T00:00:00Z\"", "exists"),
         row("timestamp", "-1", "1970 to 9999"),
         row("timestamp", "253402300800", "1970 to 9999"),
@@ -66,7 +66,7 @@ final class CreateRefusalTest {
         row("delay", "\"-PT1S\"", "duration"),
         row("delay", "\"\"", "duration"),
         row("delay", "\"1m1h\"", "duration"),
-        row("delay", "\"90\"", "this has no unit"),
+        row("delay", "\"90\"", "the unit is missing"),
         row("delay", "\"5M\"", "duration"),
         row("delay", "\"10:30\"", "duration"),
         row("delay", "\"P1M\"", "duration"),
@@ -77,9 +77,9 @@ final class CreateRefusalTest {
         row("cron_expression", text(257), "at most 256"),
         row("cron_dialect", "\"perl\"", "must be one of unix, quartz, spring"),
         row("time_zone", text(65), "at most 64"),
-        row("interval", "\"P1DT1H\"", "do not mix"),
+        row("interval", "\"P1DT1H\"", "can't be combined"),
         row("interval", "\"100ms\"", "one second"),
-        row("interval", "\"P0D\"", "longer than nothing"),
+        row("interval", "\"P0D\"", "must be positive"),
         row("interval", "60", "a string"),
         row("rrule", "[]", "a string"),
         row("rrule", "\" \"", "empty"),
@@ -111,16 +111,16 @@ final class CreateRefusalTest {
         row("webhook_method", "\"TRACE\"", "GET, POST"),
         row("webhook_headers", "[]", "an object"),
         row("webhook_headers", "{\"X-A\":1}", "/X-A", "a string"),
-        row("webhook_headers", "{\"X-A\":\"a\\r\\nX-B: c\"}", "/X-A", "can't carry"),
-        row("webhook_headers", "{\"X-A\":\"a\\u0000\"}", "/X-A", "not text"),
-        row("webhook_headers", "{\"X-A\":\"\u20ac\"}", "/X-A", "can't carry"),
+        row("webhook_headers", "{\"X-A\":\"a\\r\\nX-B: c\"}", "/X-A", "not allowed in a header"),
+        row("webhook_headers", "{\"X-A\":\"a\\u0000\"}", "/X-A", "NUL character or an unpaired surrogate"),
+        row("webhook_headers", "{\"X-A\":\"\u20ac\"}", "/X-A", "not allowed in a header"),
         row("webhook_headers", "{\"X A\":\"b\"}", "/X A", "header name"),
         row("webhook_headers", "{\"X/A\":\"b\"}", "/X~1A", "header name"),
-        row("webhook_headers", "{\"Host\":\"b\"}", "/Host", "sets itself"),
-        row("webhook_headers", "{\"TraceParent\":\"b\"}", "/TraceParent", "sets itself"),
-        row("webhook_headers", "{\"tracestate\":\"b\"}", "/tracestate", "sets itself"),
-        row("webhook_headers", "{\"Proxy-Foo\":\"b\"}", "/Proxy-Foo", "sets itself"),
-        row("webhook_headers", "{\"webhook-id\":\"b\"}", "/webhook-id", "sets itself"),
+        row("webhook_headers", "{\"Host\":\"b\"}", "/Host", "reserved header"),
+        row("webhook_headers", "{\"TraceParent\":\"b\"}", "/TraceParent", "reserved header"),
+        row("webhook_headers", "{\"tracestate\":\"b\"}", "/tracestate", "reserved header"),
+        row("webhook_headers", "{\"Proxy-Foo\":\"b\"}", "/Proxy-Foo", "reserved header"),
+        row("webhook_headers", "{\"webhook-id\":\"b\"}", "/webhook-id", "reserved header"),
         row("webhook_headers", "{\"A\":\"b\",\"a\":\"c\"}", "/a", "twice"),
         row("webhook_headers", "{\"A\":" + text(4097) + "}", "/A", "at most 4096"),
         row("webhook_headers", members(65), "at most 64"),
@@ -138,14 +138,14 @@ final class CreateRefusalTest {
         row("retry", "{\"max_backoff\":\"soon\"}", "/max_backoff", "duration"),
         row("retry", "{\"jitter\":\"half\"}", "/jitter", "full"),
         row("retry", "{\"max_age\":[]}", "/max_age", "duration"),
-        row("retry", "{\"tries\":1}", "/tries", "not a known field; known here: initial"),
+        row("retry", "{\"tries\":1}", "/tries", "not a known field; allowed fields: initial"),
         row("retry", "{\"maxAttempts\":1}", "/maxAttempts", "did you mean max_attempts?"),
         row("labels", "{\"a b\":\"c\"}", "/a b", "label key"),
         row("labels", "{\"a\":" + text(257) + "}", "/a", "at most 256"),
         row("labels", members(33), "at most 32"),
         row("name", text(201), "at most 200"),
         row("description", text(1025), "at most 1024"),
-        row("description", "\"\\ud800\"", "not text"),
+        row("description", "\"\\ud800\"", "NUL character or an unpaired surrogate"),
         row("queue", "\"a b\"", "must match"),
         row("queue", "7", "a string"),
         row("priority", "10", "from 0 to 9"),
@@ -168,7 +168,7 @@ final class CreateRefusalTest {
         row("dst_gap", "\"shift\"", "must be one of run_after, skip"),
         row("dst_overlap", "\"unsaid\"", "must be one of once, twice"),
         row("misfire_max_age", "\"9s\"", "PT10S"),
-        row("status", "\"pending\"", "not a known field of a request: the server sets it"),
+        row("status", "\"pending\"", "not a known field in a request: it is read-only"),
         row("Webhook_url", "\"http://h\"", "not a known field"));
   }
 
@@ -230,11 +230,11 @@ final class CreateRefusalTest {
     return List.of(
         List.of("", "no body"),
         List.of("[]", "\"detail\":\"the body must be a JSON object\",\"instance\""),
-        List.of("{", "not valid JSON (it ends too early)"),
-        List.of("{" + GOOD, "not valid JSON (it ends too early)"),
+        List.of("{", "not valid JSON (it ends unexpectedly)"),
+        List.of("{" + GOOD, "not valid JSON (it ends unexpectedly)"),
         List.of("{\n" + GOOD + ",}", "not valid JSON (line 2"),
-        List.of("{" + GOOD + "} {}", "goes on after its end"),
-        List.of("{" + GOOD + "}x", "goes on after its end"),
+        List.of("{" + GOOD + "} {}", "unexpected content after the JSON value"),
+        List.of("{" + GOOD + "}x", "unexpected content after the JSON value"),
         List.of("{" + GOOD + ",\"timestamp\":1}", "appears twice"),
         List.of("{" + GOOD + ",\"max_occurrences\":01}", "not valid JSON"),
         List.of("{" + GOOD + ",\"payload\":NaN}", "not valid JSON"),
@@ -244,7 +244,7 @@ final class CreateRefusalTest {
             "32 levels"),
         List.of(
             "{\"timestamp\":1,\"queue\":\"q\"}",
-            "\"pointer\":\"/webhook_url\",\"detail\":\"is required of a job in a queue\""),
+            "\"pointer\":\"/webhook_url\",\"detail\":\"is required for a job in a queue\""),
         List.of(
             "{\"timestamp\":1,\"webhook_method\":\"PUT\"}",
             "\"pointer\":\"/webhook_url\",\"detail\":\"is required with webhook_method"),
@@ -266,7 +266,7 @@ final class CreateRefusalTest {
   }
 
   @Test
-  void tellsEveryBadFieldAtOnce() {
+  void reportsAllInvalidFieldsTogether() {
     var answer =
         server.create(
             "{\"id\":1,\"retry\":{\"jitter\":2,\"max_attempts\":0},\"timeout\":\"x\","
@@ -278,7 +278,7 @@ final class CreateRefusalTest {
   }
 
   @Test
-  void saysOfABadAddressThatItIsBadAndNotThatItIsMissing() {
+  void reportsAnInvalidUrlAsInvalidAndNotAsMissing() {
     var answer = server.create("{\"timestamp\":1,\"webhook_url\":\"ftp://h\"}");
     assertTrue(answer.body().contains("must begin with http://"), answer.body());
     assertFalse(answer.body().contains("is required"), answer.body());

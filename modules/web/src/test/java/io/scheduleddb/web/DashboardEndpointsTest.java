@@ -19,14 +19,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// How the dashboard gets to a browser, and how people sign in. What they do there is tried in a
-/// real browser, with the image.
+/// Tests how the dashboard's files are served and how users sign in. The image's integration tests
+/// exercise the dashboard in a real browser.
 final class DashboardEndpointsTest {
   private static final String ADMIN = "the-key, of the administrator;".replace(" ", "-");
   private static final Path FILES = Path.of("target/classes/META-INF/ui");
 
-  /// Everything together, as it is sent.
-  private static final int MOST_BYTES = 150_000;
+  /// The limit on the total transfer size of all files.
+  private static final int MAX_BYTES = 150_000;
 
   private final RunningServer server =
       RunningServer.guarded(
@@ -47,7 +47,7 @@ final class DashboardEndpointsTest {
     return answer.headers().firstValue(name).orElse("");
   }
 
-  /// The files aren't part of what the OpenAPI file describes.
+  /// Bypasses the OpenAPI validation, because the file doesn't describe the dashboard.
   private HttpResponse<String> ask(String path, String accept)
       throws IOException, InterruptedException {
     HttpClient client = server.client;
@@ -56,7 +56,7 @@ final class DashboardEndpointsTest {
   }
 
   @Test
-  void aBrowserIsLedThereAndAProgramIsNot() throws IOException, InterruptedException {
+  void redirectsOnlyBrowsersToTheDashboard() throws IOException, InterruptedException {
     HttpResponse<String> person = ask("/", "text/html,*/*");
     assertEquals(302, person.statusCode());
     assertEquals("/ui/", header(person, "Location"));
@@ -91,7 +91,7 @@ final class DashboardEndpointsTest {
       request.header("If-None-Match", header(answer, "ETag"));
       assertEquals(304, client.send(request.build(), BodyHandlers.discarding()).statusCode());
     }
-    assertTrue(sum <= MOST_BYTES, sum + " bytes");
+    assertTrue(sum <= MAX_BYTES, sum + " bytes");
   }
 
   private HttpResponse<String> signIn(String key) {

@@ -15,11 +15,11 @@ import io.scheduleddb.web.observe.NodeLifecycle;
 import java.util.List;
 import java.util.Set;
 
-/// What the server answers, for tests that compare it with what is written about it.
+/// The server's endpoints, for tests that compare them with the documentation.
 final class EndpointTable {
   private EndpointTable() {}
 
-  /// Those of the API, without the files of the dashboard.
+  /// Returns the API's endpoints, without the dashboard's files.
   static List<Endpoint> api() {
     return all().stream()
         .filter(each -> !each.template().equals("/") && !each.template().startsWith("/ui"))

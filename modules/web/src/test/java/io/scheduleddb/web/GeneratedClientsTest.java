@@ -17,18 +17,18 @@ import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 
-/// Keeps out of the OpenAPI file what generators of clients stumble over.
-/// `scripts/generated-clients` makes such clients and tries them; this takes milliseconds.
+/// Checks that the OpenAPI file avoids constructs that break client generators.
+/// `scripts/generated-clients` generates and runs real clients; this test takes only milliseconds.
 class GeneratedClientsTest {
   private static final Map<?, ?> FILE =
       new Yaml(new SafeConstructor(new LoaderOptions())).load(OpenApiEndpoint.text());
 
   private static final String COMPONENTS = "/components/schemas/";
 
-  /// Any number of levels may be below a schema; these are where others stand in it.
+  /// The keywords whose value is a nested schema.
   private static final Set<String> NESTED = Set.of("items", "additionalProperties");
 
-  /// What both OpenAPI 3.0 and 3.1 know, and all generators.
+  /// The keywords that OpenAPI 3.0, OpenAPI 3.1 and all generators support.
   private static final Set<String> PLAIN =
       Set.of(
           "type",
@@ -57,7 +57,7 @@ class GeneratedClientsTest {
   private static final Set<String> LIMITS =
       Set.of("pattern", "minLength", "maxLength", "minimum", "maximum", "maxItems", "enum");
 
-  /// Every schema by its place.
+  /// All schemas, by their location in the file.
   private static final Map<String, Map<?, ?>> SCHEMAS = new LinkedHashMap<>();
 
   static {
@@ -102,8 +102,8 @@ class GeneratedClientsTest {
     assertEquals(List.of(), wrong);
   }
 
-  /// Of `oneOf`, `anyOf` and several types at once, Java's generator makes classes that don't
-  /// compile. A reference stands alone, since OpenAPI 3.0 passes over what is beside it.
+  /// The Java generator produces classes that don't compile for `oneOf`, `anyOf` and multiple
+  /// types. A reference must have no siblings, because OpenAPI 3.0 ignores them.
   @Test
   void typesArePlain() {
     refuse((_, schema) ->
@@ -112,7 +112,7 @@ class GeneratedClientsTest {
             : !PLAIN.containsAll(schema.keySet()) || schema.get("type") instanceof List<?>);
   }
 
-  /// Else generators find names such as `InlineObject1`.
+  /// Otherwise, generators invent names such as `InlineObject1`.
   @Test
   void everyObjectHasAName() {
     refuse((at, schema) ->
@@ -120,35 +120,35 @@ class GeneratedClientsTest {
             && !at.replaceFirst("/allOf$", "").matches(COMPONENTS + "\\w+"));
   }
 
-  /// Generated clients send them always, also where another field forbids it: no job would be
-  /// taken.
+  /// Generated clients always send defaults, even if another field forbids them, so the server
+  /// would reject every job.
   @Test
   void requestsHaveNoDefaults() {
     refuse((at, schema) -> at.startsWith(COMPONENTS) && schema.containsKey("default"));
   }
 
-  /// Java takes whole numbers without a format for 32 bits, and refuses longer ones.
+  /// The Java generator maps an integer without a format to 32 bits and rejects larger values.
   @Test
-  void wholeNumbersSayHowLongTheyAre() {
+  void integersHaveAFormat() {
     refuse((_, schema) -> "integer".equals(schema.get("type")) && !schema.containsKey("format"));
   }
 
-  /// Clients that were made today refuse an answer with a value beyond an `enum` or a limit; and
-  /// Java's, by default, one with a further field, unless the file says that there may be some.
+  /// Generated clients reject a response with a value outside an `enum` or a limit. By default, the
+  /// Java client also rejects unknown fields unless the schema allows them.
   @Test
-  void answersMayGrow() {
-    Set<String> answers = answers();
+  void responsesAreExtensible() {
+    Set<String> responses = responses();
     refuse((at, schema) -> {
       boolean closed =
           schema.containsKey("properties")
               && !Boolean.TRUE.equals(schema.get("additionalProperties"));
       boolean limited = schema.keySet().stream().anyMatch(LIMITS::contains);
-      return answers.contains(at.replaceFirst("(" + COMPONENTS + "\\w+).*", "$1"))
+      return responses.contains(at.replaceFirst("(" + COMPONENTS + "\\w+).*", "$1"))
           && (closed || limited);
     });
   }
 
-  /// What is behind `x-extensible-enum` is nowhere in a client, its descriptions are.
+  /// Generated clients omit `x-extensible-enum` but keep descriptions.
   @Test
   void descriptionsHaveTheKnownValues() {
     refuse((_, schema) ->
@@ -158,15 +158,15 @@ class GeneratedClientsTest {
                     each -> String.valueOf(schema.get("description")).contains("`" + each + "`")));
   }
 
-  /// Clients for Spring set a key for the first one only.
+  /// Spring clients set the key only for the first security scheme.
   @Test
   void thereIsOneWayToSignIn() {
     Map<?, ?> components = (Map<?, ?>) FILE.get("components");
     assertEquals(Set.of("apiKey"), ((Map<?, ?>) components.get("securitySchemes")).keySet());
   }
 
-  /// The places of all schemas that answers are made of.
-  private static Set<String> answers() {
+  /// Returns the locations of all schemas that responses use.
+  private static Set<String> responses() {
     Deque<Object> left = new ArrayDeque<>();
     ((Map<?, ?>) FILE.get("paths"))
         .values()

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// What proxies and load balancers that speak HTTP/1.0 get, and clients that send blank lines.
+/// Tests HTTP/1.0, which some proxies and load balancers use, and blank lines before a request.
 final class Http10Test {
   private static final String JOB = "{\"id\":\"a\",\"timestamp\":1,\"webhook_url\":\"http://h\"}";
 
@@ -40,7 +40,7 @@ final class Http10Test {
   }
 
   @Test
-  void answersAndClosesWithOrWithoutAHost() throws IOException {
+  void respondsAndClosesWithOrWithoutAHost() throws IOException {
     for (String headers : List.of("", "Host: h\r\n", "Host:\r\nConnection: close\r\n")) {
       for (String path : List.of("/health/ready", "/metrics", "/jobs")) {
         String answer = exchange("GET " + path + " HTTP/1.0\r\n" + headers + "\r\n");
@@ -52,7 +52,7 @@ final class Http10Test {
   }
 
   @Test
-  void takesABodyAndExpectsNothing() throws IOException {
+  void acceptsABodyAndIgnoresExpect() throws IOException {
     String answer = exchange(post("1.0", "Expect: 100-continue\r\n"));
     assertEquals(List.of("201"), statuses(answer), answer);
   }
@@ -79,7 +79,7 @@ final class Http10Test {
   }
 
   @Test
-  void saysThatHeadersAreTooLarge() throws IOException {
+  void reportsOversizedHeaders() throws IOException {
     String answer = exchange("GET /jobs HTTP/1.0\r\nX: " + "a".repeat(20_000) + "\r\n\r\n");
     assertTrue(answer.startsWith("HTTP/1.1 400") && answer.contains("16384 bytes"), answer);
   }

@@ -15,13 +15,13 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps API keys, at an instant that stands still.
+/// Stores API keys in memory, with a fixed clock.
 public final class InMemoryApiKeys implements ApiKeyService {
   private final TreeMap<String, ApiKey> keys = new TreeMap<>();
   private final Random random = new Random(1);
   private boolean leaderless;
 
-  /// From now on, whoever asks for what the leader knows is refused.
+  /// Makes all later reads that need the leader fail.
   synchronized void loseLeader() {
     leaderless = true;
   }

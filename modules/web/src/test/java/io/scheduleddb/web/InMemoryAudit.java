@@ -10,7 +10,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 
-/// Keeps what it is told.
+/// Stores audit records in memory.
 public final class InMemoryAudit implements AuditService {
   private final Deque<AuditRecord> lines = new ArrayDeque<>();
 

@@ -15,13 +15,13 @@ import java.util.List;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
-/// Calendars of a server without a scheduler.
+/// Stores calendars in memory.
 public final class InMemoryCalendars implements CalendarService {
   private static final Instant NOW = InMemoryScheduling.NOW;
 
   private final ConcurrentSkipListMap<String, Calendar> all = new ConcurrentSkipListMap<>();
 
-  /// What is wrong with the next one.
+  /// If set, storing a calendar fails with this exception.
   public volatile @Nullable ProblemException refusal;
 
   @Override

@@ -21,7 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Knows of each job that it isn't due, and simulates one that is due at once.
+/// Explains every job as not due, and simulates a job that is due immediately.
 public record InMemoryInsight(InMemoryScheduling scheduling, List<JobSimulation.Script> scripts)
     implements InsightService {
   public InMemoryInsight(InMemoryScheduling scheduling) {

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Keeps what is set for namespaces; their jobs are those of `scheduling`.
+/// Stores namespace settings in memory, and counts the jobs in `scheduling`.
 public record InMemoryNamespaces(
     InMemoryScheduling scheduling, TreeMap<String, Namespace> namespaces)
     implements NamespaceService {

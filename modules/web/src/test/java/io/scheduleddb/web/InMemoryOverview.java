@@ -13,7 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Looks at all jobs each time, and tells of one call a minute.
+/// Scans all jobs for each query, and reports one call per minute.
 public record InMemoryOverview(InMemoryScheduling scheduling) implements OverviewService {
 
   private List<Job> all(JobFilter filter, Consistency consistency) {

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps what is set for queues; three wait in each, and two are under way.
+/// Stores queue settings in memory. Each queue reports three waiting executions and two in flight.
 public final class InMemoryQueues implements QueueService {
   private static final QueueStore.Load LOAD =
       new QueueStore.Load(3, 2, InMemoryScheduling.NOW.minusSeconds(90));

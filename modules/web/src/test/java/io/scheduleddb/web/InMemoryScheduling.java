@@ -48,16 +48,16 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// A scheduler that keeps jobs and does nothing else, at a clock that stands still.
+/// A scheduler that only stores jobs, with a fixed clock.
 public final class InMemoryScheduling implements JobService, PauseService {
-  /// How often the backlog was asked for.
+  /// The number of times that the backlog was read.
   final AtomicInteger backlogs = new AtomicInteger();
 
   public static final Instant NOW = Instant.parse("2026-01-02T03:04:05.006Z");
 
   final Map<String, Job> jobs = new LinkedHashMap<>();
 
-  /// The spans of the requests that created something.
+  /// The spans of the requests that created jobs.
   public final List<TraceContext> traces = new ArrayList<>();
 
   public final Map<String, PendingRetry> retries = new ConcurrentHashMap<>();
@@ -65,7 +65,7 @@ public final class InMemoryScheduling implements JobService, PauseService {
   final Map<String, String> keys = new LinkedHashMap<>();
   public final List<JobDraft> drafts = new ArrayList<>();
 
-  /// What was asked for of jobs, beside their schedules.
+  /// The control operations that were requested, such as triggers and pauses.
   public final List<String> wishes = new ArrayList<>();
 
   public final List<@Nullable IdempotencyKey> wishKeys = new ArrayList<>();
@@ -76,10 +76,10 @@ public final class InMemoryScheduling implements JobService, PauseService {
   volatile boolean inFlight;
   volatile @Nullable RuntimeException failure;
 
-  /// Whether pages are too large to be in memory.
+  /// Whether pages are streamed.
   volatile boolean large;
 
-  /// So many items of such a page can be read.
+  /// The number of items of a streamed page that can be read before reading fails.
   volatile int readable = Integer.MAX_VALUE;
 
   @Override
@@ -289,7 +289,7 @@ public final class InMemoryScheduling implements JobService, PauseService {
     return seen(id, consistency);
   }
 
-  /// Waits for as long as a test wants.
+  /// Blocks until the test releases the latch, if one is set.
   private void hold() {
     CountDownLatch until = holding;
     if (until != null) {
@@ -325,7 +325,7 @@ public final class InMemoryScheduling implements JobService, PauseService {
     return listing(all, limit, Job::number);
   }
 
-  /// A page that is in memory, or, when a test wants that, isn't.
+  /// Returns a page that is streamed if `large` is set, and in memory otherwise.
   private <T, K> ResultPage<T, K> listing(List<T> all, int limit, Function<T, K> key) {
     List<T> page = all.subList(0, Math.min(limit, all.size()));
     K next = all.size() > limit ? key.apply(page.getLast()) : null;
@@ -374,7 +374,7 @@ public final class InMemoryScheduling implements JobService, PauseService {
     return new Backlog(3, 4, 5);
   }
 
-  /// When the dispatcher began its current step; null: it is idle.
+  /// When the dispatcher began its current step; null if it is idle.
   public volatile @Nullable Instant stepStartedAt;
 
   @Override

@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
 
-/// Keeps the names of secrets.
+/// Stores secrets in memory, without their values.
 public final class InMemorySecrets implements SecretService {
   private final TreeMap<String, Secret> secrets = new TreeMap<>();
 

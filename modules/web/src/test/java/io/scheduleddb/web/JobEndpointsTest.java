@@ -24,7 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// Every endpoint of jobs, compared byte by byte.
+/// Tests the job endpoints by comparing their responses byte for byte.
 final class JobEndpointsTest {
   private static final String ONCE =
       "{\"id\":\"a\",\"timestamp\":\"2030-01-01T02:00:00+02:00\",\"webhook_url\":\"http://h/x\"}";
@@ -64,7 +64,7 @@ final class JobEndpointsTest {
   }
 
   @Test
-  void answersTheStoredJobToTheSameRequest() {
+  void returnsTheStoredJobForARepeatedRequest() {
     var again =
         server.create(
             "{ \"webhook_url\" : \"http://h/x\",\n\"timestamp\":\"2030-01-01T02:00:00+02:00\","
@@ -195,7 +195,7 @@ final class JobEndpointsTest {
   }
 
   @Test
-  void digestsARequestOnlyWhenItMayComeAgain() {
+  void fingerprintsOnlyRepeatableRequests() {
     String keyless = "{\"timestamp\":1,\"webhook_url\":\"http://h\"}";
     server.create(keyless);
     assertEquals(null, server.scheduling.drafts.getLast().fingerprint());
@@ -295,7 +295,7 @@ final class JobEndpointsTest {
   }
 
   @Test
-  void readsWithTheConsistencyThatIsAskedFor() {
+  void readsWithTheRequestedConsistency() {
     server.get("/jobs/a");
     assertEquals(Consistency.LINEARIZABLE, server.replicator.asked);
     server.get("/jobs/a?consistency=leader");
@@ -306,7 +306,7 @@ final class JobEndpointsTest {
   }
 
   @Test
-  void showsTheLedger() {
+  void showsTheHistory() {
     Instant due = InMemoryScheduling.NOW;
     var failed =
         new Attempt.Result(
@@ -371,7 +371,7 @@ final class JobEndpointsTest {
   }
 
   @Test
-  void showsWhatComes() {
+  void showsUpcomingTimes() {
     server.create(
         "{\"id\":\"b\",\"cron_expression\":\"@daily\",\"time_zone\":\"America/New_York\","
             + "\"webhook_url\":\"http://h/x\"}");

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// Pages that are too large to be in memory: they are sent as they are read.
+/// Tests pages that are streamed because they are too large to hold in memory.
 final class LargePageTest {
   private static final String PATH = "/jobs?limit=4&status=pending";
 
@@ -41,7 +41,7 @@ final class LargePageTest {
   }
 
   @Test
-  void areAsIfTheyWereInMemory() {
+  void matchPagesThatAreInMemory() {
     var whole = server.get(PATH);
     server.scheduling.large = true;
     var read = server.get(PATH);
@@ -57,7 +57,7 @@ final class LargePageTest {
   }
 
   @Test
-  void breakOffWhenTheyCannotBeReadToTheirEnd() throws IOException {
+  void areAbortedIfALaterItemCannotBeRead() throws IOException {
     server.scheduling.large = true;
     server.scheduling.readable = 3;
     assertThrows(
@@ -74,7 +74,7 @@ final class LargePageTest {
   }
 
   @Test
-  void areRefusedWhenNothingOfThemCanBeRead() {
+  void returnAnErrorIfTheFirstItemCannotBeRead() {
     server.scheduling.large = true;
     server.scheduling.readable = 0;
     assertEquals(500, server.get(PATH).statusCode());

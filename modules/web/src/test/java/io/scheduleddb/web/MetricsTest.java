@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// What `GET /metrics` shows.
+/// Tests `GET /metrics`.
 final class MetricsTest {
   private static final String JOB = "{\"id\":\"a\",\"timestamp\":1,\"webhook_url\":\"http://h\"}";
   private static final String JSON = "application/json";
@@ -47,7 +47,7 @@ final class MetricsTest {
   }
 
   @Test
-  void countsWhatTheModulesTell() {
+  void countsTheEventsThatModulesReport() {
     Telemetry telemetry = server.rest.telemetry();
     telemetry.deliveries().attempted(timeout());
     telemetry.deliveries().recorded(Outcome.SKIPPED, 3);
@@ -136,13 +136,13 @@ final class MetricsTest {
   }
 
   @Test
-  void nothingIsOldThatIsNotDueYet() {
+  void reportsNoAgeForFutureEntries() {
     server.clock = InMemoryScheduling.NOW.minusMillis(1);
     expect(Map.of("scheduled_db_oldest_due_age_seconds", 0.0));
   }
 
   @Test
-  void everySeriesButThoseOfRequestsAndMembersIsThereBeforeTheNodeServes() {
+  void allSeriesExceptRequestsAndMembersExistBeforeTheNodeServes() {
     Map<String, Double> served = Scrape.of(server).values();
     server.close();
     server = RunningServer.starting();
@@ -157,7 +157,7 @@ final class MetricsTest {
   }
 
   @Test
-  void readyAndHealthyAreWhatTheProbesSay() {
+  void readyAndHealthyMatchTheProbes() {
     see(Role.CANDIDATE, null, StubReplicator.MEMBERS, null);
     assertEquals(503, server.get("/health/ready").statusCode());
     assertEquals(200, server.get("/health").statusCode());
@@ -174,7 +174,7 @@ final class MetricsTest {
   }
 
   @Test
-  void aMemberThatGoesTakesItsSeriesAlong() {
+  void removesTheSeriesOfARemovedMember() {
     expect(Map.of(SILENCE + "{member=\"n2\"}", 0.03));
     ClusterView.Member own = StubReplicator.MEMBERS.getFirst();
     ClusterView.Member late =
@@ -198,7 +198,7 @@ final class MetricsTest {
   }
 
   @Test
-  void tellsOfEachQueueThatIsWatched() {
+  void reportsEachMonitoredQueue() {
     server.put("/queues/mail", JSON, "{\"concurrency\":2,\"paused\":true}");
     server.put("/queues/sms", JSON, "{}");
     expect(
@@ -213,7 +213,7 @@ final class MetricsTest {
   }
 
   @Test
-  void saysThatItLeavesQueuesOutAndForgetsThoseThatAreGone() {
+  void reportsOmittedQueuesAndRemovesDeletedOnes() {
     for (String name : List.of("a", "b", "c")) {
       server.put("/queues/" + name, JSON, "{}");
     }
@@ -304,7 +304,7 @@ final class MetricsTest {
   }
 
   @Test
-  void speaksOpenMetricsToWhoAsksForIt() {
+  void servesOpenMetricsOnRequest() {
     var open =
         server.send(server.request("/metrics").header("Accept", "application/openmetrics-text"));
     assertTrue(open.body().endsWith("# EOF\n"), open.body());

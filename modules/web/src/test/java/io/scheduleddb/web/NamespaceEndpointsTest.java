@@ -17,7 +17,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// What stands behind `/namespaces/{name}` is as it is without, for one team.
+/// Tests that the endpoints under `/namespaces/{name}` behave like the unprefixed ones, for one
+/// team.
 final class NamespaceEndpointsTest {
   private static final String JOB =
       """
@@ -53,7 +54,7 @@ final class NamespaceEndpointsTest {
   }
 
   @Test
-  void namesAreThoseOfTheTeam() {
+  void namesAreLocalToTheNamespace() {
     HttpResponse<String> created = ask("POST", "/namespaces/billing/jobs", JOB);
     assertEquals(201, created.statusCode(), created.body());
     assertEquals(
@@ -69,7 +70,7 @@ final class NamespaceEndpointsTest {
   }
 
   @Test
-  void filtersNameWhatIsCalledSoInAnyNamespace() {
+  void filtersMatchALocalNameInEveryNamespace() {
     ask("POST", "/namespaces/billing/jobs", JOB);
     ask("POST", "/jobs", JOB);
     ask("POST", "/jobs", JOB.replace("report", "other").replace("mail", "post"));
@@ -93,7 +94,7 @@ final class NamespaceEndpointsTest {
   }
 
   @Test
-  void whatIsReadCanBeSentBack() {
+  void responsesCanBeSentBack() {
     ask("POST", "/namespaces/billing/jobs", JOB);
     String job = body("/namespaces/billing/jobs/report");
     HttpResponse<String> same = ask("PUT", "/namespaces/billing/jobs/report", job);
@@ -111,7 +112,7 @@ final class NamespaceEndpointsTest {
   }
 
   @Test
-  void listsHaveWhatBelongsThere() {
+  void listsContainOnlyTheirNamespace() {
     ask("PUT", "/queues/mail", "{\"concurrency\":1}");
     ask("PUT", "/queues/zoo", "{\"concurrency\":1}");
     ask("PUT", "/namespaces/billing/queues/post", "{\"concurrency\":2}");
@@ -129,7 +130,7 @@ final class NamespaceEndpointsTest {
   }
 
   @Test
-  void whatIsNoNamespaceIsRefused() {
+  void rejectsInvalidAndUnknownNamespaces() {
     HttpResponse<String> refusal = ask("POST", "/namespaces/biling/jobs", JOB);
     assertEquals(404, refusal.statusCode());
     assertTrue(refusal.body().contains("there is no namespace"), refusal.body());
@@ -139,9 +140,9 @@ final class NamespaceEndpointsTest {
     assertEquals(400, ask("PUT", "/namespaces/billing", "{\"max_jobs\":0}").statusCode());
   }
 
-  /// A proxy that lets clients reach `/namespaces` opens nothing else by that.
+  /// A proxy that exposes `/namespaces` therefore exposes no cluster endpoints.
   @Test
-  void whatConcernsTheClusterIsInNoNamespace() {
+  void clusterEndpointsAreNotAvailableInANamespace() {
     for (String path : List.of("/backup", "/metrics", "/debug/cluster", "/namespaces/billing")) {
       assertEquals(200, ask("GET", path, "").statusCode(), path);
       assertEquals(404, ask("GET", "/namespaces/default" + path, "").statusCode(), path);
@@ -151,7 +152,7 @@ final class NamespaceEndpointsTest {
   }
 
   @Test
-  void itTellsItsLimitsAndHowManyJobsItHas() {
+  void showsQuotasAndTheJobCount() {
     ask(
         "PUT",
         "/namespaces/billing",

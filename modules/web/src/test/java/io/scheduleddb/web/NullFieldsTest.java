@@ -11,8 +11,7 @@ import java.util.Collection;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Clients that are made from the description of the API write every field that they know, and null
-/// where they have nothing to say.
+/// Generated clients send every field that they know, with null for those that aren't set.
 final class NullFieldsTest {
   private static String nulls(Collection<String> names, String... but) {
     return names.stream()
@@ -22,7 +21,7 @@ final class NullFieldsTest {
   }
 
   @Test
-  void areAsGoodAsLeftOut() {
+  void areTreatedAsAbsent() {
     try (RunningServer server = RunningServer.serving()) {
       String plain = "\"id\":\"a\",\"delay\":\"1h\",\"webhook_url\":\"http://h/\"";
       String all =

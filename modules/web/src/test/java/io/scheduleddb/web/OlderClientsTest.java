@@ -11,8 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Bodies as clients of the older system send them, whose words for the type are `unico` and
-/// `recurrente`.
+/// Tests requests of the legacy API, whose job types are `unico` and `recurrente`.
 class OlderClientsTest {
   private static final Instant NINE = Instant.parse("2030-01-01T09:00:00Z");
 
@@ -25,7 +24,7 @@ class OlderClientsTest {
   }
 
   @Test
-  void takesAJobWithoutAnAddress() {
+  void acceptsAJobWithoutAUrl() {
     JobDraft draft =
         read("{\"type\":\"unico\",\"timestamp\":\"1893488400\",\"payload\":{\"a\":1}}");
     assertEquals(null, draft.get(JobSchema.WEBHOOK_URL));
@@ -34,7 +33,7 @@ class OlderClientsTest {
   }
 
   @Test
-  void takesTheFirstRunOfARecurringJob() {
+  void acceptsTheFirstTimeOfARecurringJob() {
     for (String type : List.of("recurrente", "recurring")) {
       JobDraft draft =
           read(
@@ -46,7 +45,7 @@ class OlderClientsTest {
   }
 
   @Test
-  void takesLocalTimesAsUtcAndEmptyFieldsAsUnsaid() {
+  void treatsLocalTimesAsUtcAndEmptyFieldsAsAbsent() {
     JobDraft draft =
         read(
             "{\"id\":\"\",\"timestamp\":\"2030-01-01 09:00:00\",\"cron_expression\":\"\","
@@ -58,7 +57,7 @@ class OlderClientsTest {
   }
 
   @Test
-  void passesOverWhatAOneTimeJobHasNoUseFor() {
+  void ignoresRecurringFieldsOfAOneTimeJob() {
     JobDraft draft =
         read(
             "{\"type\":\"unico\",\"timestamp\":1893488400,\"cron_expression\":\"0 0 * * *\","
@@ -68,12 +67,12 @@ class OlderClientsTest {
   }
 
   @Test
-  void isNotSoForgivingWithOthers() {
+  void isStrictWithOtherClients() {
     assertEquals(
         "/webhook_url must not be empty",
         problem("{\"type\":\"one_time\",\"timestamp\":1,\"webhook_url\":\"\"}"));
     assertEquals(
-        "/timestamp is a local time: add Z, or an offset such as +01:00, or name its time_zone",
+        "/timestamp is a local time: add Z or an offset such as +01:00, or set time_zone",
         problem("{\"timestamp\":\"2030-01-01 09:00:00\"}"));
     assertEquals(
         "/webhook_url must begin with http:// or https://",

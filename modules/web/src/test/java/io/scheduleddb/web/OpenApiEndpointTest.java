@@ -26,7 +26,7 @@ import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 
-/// Holds the OpenAPI file against the tables that the server works from, and against its replies.
+/// Compares the OpenAPI file with the server's endpoint and field tables, and with its responses.
 final class OpenApiEndpointTest {
   private static final Map<String, Object> FILE =
       new Yaml(new SafeConstructor(new LoaderOptions())).load(OpenApiEndpoint.text());
@@ -58,7 +58,7 @@ final class OpenApiEndpointTest {
   }
 
   @Test
-  void tellsWhatABodyAndANameInThePathMayBeAnsweredWith() {
+  void listsTheErrorsThatBodiesAndPathVariablesCanCause() {
     for (String path : at("paths").keySet()) {
       for (String method : at("paths", path).keySet()) {
         if (!method.equals("parameters")) {
@@ -132,11 +132,11 @@ final class OpenApiEndpointTest {
   }
 
   @Test
-  void itsExamplesAreAsItSays() {
+  void examplesMatchTheirSchemas() {
     assertEquals(List.of(), new OpenApiValidator(OpenApiEndpoint.text()).wrongExamples());
   }
 
-  /// A comma in a text without quotes begins another field, which then has no value.
+  /// In a YAML flow mapping, a comma in unquoted text starts another field without a value.
   @Test
   void noTextIsCutInTwo() {
     at("paths").forEach((path, item) -> checkValues(path, item));
@@ -154,16 +154,16 @@ final class OpenApiEndpointTest {
     }
   }
 
-  /// What `GET` answers of a job is either read by `PUT` or passed over.
+  /// `PUT` either reads or ignores every field that `GET` returns.
   @Test
-  void everyFieldOfAJobIsTakenBack() {
+  void everyFieldOfAJobCanBeSentBack() {
     var shown = new TreeSet<>(at("components", "schemas", "Job", "properties").keySet());
     shown.removeAll(JobFields.TABLE.keySet());
     assertEquals(new TreeSet<>(JobSchema.SHOWN), shown);
   }
 
   @Test
-  void describesTheReplies() {
+  void describesTheResponses() {
     try (RunningServer server = RunningServer.serving()) {
       String once =
           server.create("{\"id\":\"a\",\"timestamp\":1,\"webhook_url\":\"http://h\"}").body();
@@ -213,7 +213,7 @@ final class OpenApiEndpointTest {
     }
   }
 
-  /// Every member is described, and every required one is there. JSON is YAML.
+  /// Asserts that every member is described and every required one is present. JSON is valid YAML.
   @SuppressWarnings("unchecked")
   private static void fits(String schema, String json) {
     Map<String, Object> reply = new Yaml(new SafeConstructor(new LoaderOptions())).load(json);

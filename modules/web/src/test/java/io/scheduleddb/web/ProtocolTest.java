@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What HTTP asks of every endpoint.
+/// Tests the HTTP behavior that all endpoints share.
 final class ProtocolTest {
   private static final String JOB = "{\"id\":\"a\",\"timestamp\":1,\"webhook_url\":\"http://h\"}";
 
@@ -76,7 +76,7 @@ final class ProtocolTest {
   }
 
   @Test
-  void knowsNoOtherPath() {
+  void returns404ForUnknownPaths() {
     for (String path :
         List.of("/", "/job", "/jobs//", "/jobs/a/nothing", "/jobs/a%2Fb", "/observe")) {
       assertEquals(404, server.get(path).statusCode(), path);
@@ -132,15 +132,15 @@ final class ProtocolTest {
   }
 
   @Test
-  void refusesAtOnceWhatIsNoHttp() throws IOException {
+  void rejectsOtherProtocolsImmediately() throws IOException {
     for (String other : List.of("\u0016\u0003\u0001\u0002", "GET(x /jobs HTTP/1.1\r\n\r\n", "{}")) {
       String answer = exchange(other);
-      assertTrue(answer.startsWith("HTTP/1.1 400") && answer.contains("first line must"), answer);
+      assertTrue(answer.startsWith("HTTP/1.1 400") && answer.contains("request line must"), answer);
     }
   }
 
   @Test
-  void takesASlashAtTheEndAsNone() throws IOException {
+  void ignoresATrailingSlash() throws IOException {
     String end = "/ HTTP/1.1\r\nHost: h\r\nConnection: close\r\n\r\n";
     String created = exchange(post("Connection: close\r\n").replace("/jobs ", "/jobs/ "));
     assertTrue(created.startsWith("HTTP/1.1 201"), created);
@@ -157,13 +157,13 @@ final class ProtocolTest {
         "Application/JSON;charset=\"utf-8\"",
         "application/json; charset=utf8; odata=verbose"
       })
-  void takesJsonHoweverItIsCalled(String type) {
+  void acceptsVariantsOfTheJsonContentType(String type) {
     HttpRequest.Builder post = server.request("/jobs").header("Content-Type", type);
     assertEquals(201, server.send(post.POST(BodyPublishers.ofString(JOB))).statusCode());
   }
 
   @Test
-  void namesTheContentTypeThatItDoesNotTake() {
+  void namesAnUnsupportedContentType() {
     for (String type :
         List.of("application/x-www-form-urlencoded", "application/json;charset=latin1")) {
       HttpRequest.Builder post = server.request("/jobs").header("Content-Type", type);
@@ -174,7 +174,7 @@ final class ProtocolTest {
   }
 
   @Test
-  void takesAWholeAddressAsTheTarget() throws IOException {
+  void acceptsAnAbsoluteRequestTarget() throws IOException {
     server.create(JOB);
     String rest = " HTTP/1.1\r\nHost: h\r\nConnection: close\r\n\r\n";
     String found = exchange("GET http://h/jobs/a?consistency=local" + rest);
@@ -184,7 +184,7 @@ final class ProtocolTest {
   }
 
   @Test
-  void namesTheLimitOrWhatIsWrongBelowTheRouting() throws IOException {
+  void explainsErrorsThatOccurBeforeRouting() throws IOException {
     String end = "\r\nHost: h\r\nConnection: close\r\n\r\n";
     String label = "a".repeat(7900);
     String fits = exchange("GET /jobs?label=k:" + label + " HTTP/1.1" + end);
@@ -209,19 +209,19 @@ final class ProtocolTest {
           GET /jobs HTTP/1.1~Host: h~Content-Length: x                     | 400 | Content length
           POST /jobs HTTP/1.1~Host: h~Content-Length: 1~Transfer-Encoding: chunked | 400 | combined
           POST /jobs HTTP/1.1~Host: h~Transfer-Encoding: gzip, chunked     | 501 | must be chunked
-          GET /jobs/a b HTTP/1.1~Host: h                                     | 400 | first line must be
-          GET /jobs/%zz HTTP/1.1~Host: h                                     | 400 | first line must be
-          GET /jobs HTTP/2.0~Host: h                                         | 400 | first line must be
-          GET /jobs?label=ë:b HTTP/1.1~Host: h~Connection: close           | 400 | ?label: is not well
+          GET /jobs/a b HTTP/1.1~Host: h                                     | 400 | request line must consist of
+          GET /jobs/%zz HTTP/1.1~Host: h                                     | 400 | request line must consist of
+          GET /jobs HTTP/2.0~Host: h                                         | 400 | request line must consist of
+          GET /jobs?label=ë:b HTTP/1.1~Host: h~Connection: close           | 400 | ?label: is not correctly
           """)
-  void tellsWhatIsWrongWithARequest(String request, int status, String why) throws IOException {
+  void explainsAMalformedRequest(String request, int status, String why) throws IOException {
     String answer = exchange(request.replace("~", "\r\n") + "\r\n\r\n");
     assertTrue(answer.startsWith("HTTP/1.1 " + status) && answer.contains(why), answer);
     assertTrue(answer.contains("/invalid-request"), answer);
   }
 
   @Test
-  void saysNothingOfItsInsidesWhenItFails() {
+  void hidesTheDetailsOfInternalErrors() {
     server.scheduling.failure = new IllegalStateException("secret of the house");
     var failed = server.create(JOB);
     assertEquals(500, failed.statusCode());

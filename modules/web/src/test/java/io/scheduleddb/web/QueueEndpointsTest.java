@@ -51,7 +51,7 @@ final class QueueEndpointsTest {
   }
 
   @Test
-  void whatNobodyCountsIsntShown() {
+  void omitsCountsThatAreNotTracked() {
     assertEquals(
         "{\"name\":\"new\",\"key_concurrency\":1,\"paused\":false,\"waiting\":3,"
             + "\"waiting_since\":\"2026-01-02T03:02:35.006Z\"}",
@@ -59,7 +59,7 @@ final class QueueEndpointsTest {
   }
 
   @Test
-  void takesBackAllThatItShows() {
+  void acceptsItsResponseAsARequest() {
     String shown =
         "{\"name\":\"mail\",\"concurrency\":10,\"key_concurrency\":1,\"paused\":false,\"reason\":\"x\","
             + "\"waiting\":3,\"waiting_since\":\"2026-01-02T03:02:35.006Z\","
@@ -112,7 +112,7 @@ final class QueueEndpointsTest {
   }
 
   @Test
-  void whatCantBeANameIsTheNameOfNoQueue() {
+  void returns404ForAnInvalidName() {
     assertEquals(404, server.get("/queues/a%20b").statusCode());
     assertEquals(404, put("a%2Fb", "{}").statusCode());
   }

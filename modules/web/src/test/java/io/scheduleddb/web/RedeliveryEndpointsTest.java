@@ -17,7 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// How users make up for the past, as it is asked for and answered.
+/// Tests the requests and responses of redelivery and backfill.
 final class RedeliveryEndpointsTest {
   private final RunningServer server = RunningServer.serving();
 
@@ -57,8 +57,8 @@ final class RedeliveryEndpointsTest {
   }
 
   @Test
-  void refusesWhatNamesNoExecution() {
-    String why = "named by its scheduled_at or its webhook_id";
+  void rejectsAnInvalidExecutionName() {
+    String why = "identified by its scheduled_at or its webhook_id";
     for (String name : new String[] {"b@1767323045006", "yesterday", "a@x", "@", "a@"}) {
       refuses(server.post("/jobs/a/executions/" + name + "/redeliver", ""), 404, why);
     }
@@ -67,7 +67,7 @@ final class RedeliveryEndpointsTest {
   }
 
   @Test
-  void listsWhatFailedOfAllJobs() {
+  void listsFailedExecutionsAcrossJobs() {
     var list = server.get("/executions");
     assertEquals(
         "{\"executions\":[{\"job_id\":\"a\",\"scheduled_at\":\"2026-01-02T03:04:05.006Z\","
@@ -93,7 +93,7 @@ final class RedeliveryEndpointsTest {
   }
 
   @Test
-  void filtersBothTheListAndWhatIsRedelivered() {
+  void filtersBothTheListAndTheRedelivery() {
     String filter = "?status=missed,skipped&job=a&label=team:x&from=1&to=1970-01-01T00:01:00Z";
     LedgerEntry.Filter read =
         new LedgerEntry.Filter(
@@ -118,7 +118,7 @@ final class RedeliveryEndpointsTest {
   }
 
   @Test
-  void refusesAFilterThatCannotBeMeant() {
+  void rejectsAnInvalidFilter() {
     refuses(server.get("/executions?status=dead"), 400, "\"?status\"");
     refuses(server.get("/executions?job=a%20b"), 400, "\"?job\"");
     refuses(server.get("/executions?label=x"), 400, "\"?label\"");
@@ -154,7 +154,7 @@ final class RedeliveryEndpointsTest {
   }
 
   @Test
-  void refusesASpanThatCannotBeMeant() {
+  void rejectsAnInvalidPeriod() {
     refuses(server.post("/jobs/a/backfill", ""), 400, "no body");
     refuses(server.post("/jobs/a/backfill", "{}"), 400, "/from is required");
     refuses(server.post("/jobs/a/backfill", "{\"from\":2,\"to\":2}"), 400, "/from must be before");

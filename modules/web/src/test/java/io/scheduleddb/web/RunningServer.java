@@ -25,11 +25,11 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A server on a port of its own, with a client to ask it.
+/// A server on an ephemeral port, with a client for it.
 public final class RunningServer implements AutoCloseable {
   private static final OpenApiValidator CONTRACT = new OpenApiValidator(OpenApiEndpoint.text());
 
-  /// Clients that were made from the file of the first release go on working.
+  /// Checks that clients generated from the first release's OpenAPI file keep working.
   private static final OpenApiValidator RELEASED = OpenApiValidator.released(released());
 
   private static String released() {
@@ -49,7 +49,7 @@ public final class RunningServer implements AutoCloseable {
   public final RestServer rest;
   public final HttpClient client = HttpClient.newHttpClient();
 
-  /// What the nodes of the cluster prove to each other.
+  /// The cluster token.
   public static final String TOKEN = "a token for tests";
 
   public static final NodeServices.Storage STORAGE =
@@ -57,7 +57,7 @@ public final class RunningServer implements AutoCloseable {
 
   public final StubCluster cluster = new StubCluster();
 
-  /// What time it is on the node.
+  /// The node's current time.
   volatile Instant clock = InMemoryScheduling.NOW;
 
   private boolean streamsPages;
@@ -86,33 +86,33 @@ public final class RunningServer implements AutoCloseable {
     return server.serve();
   }
 
-  /// One that serves whoever may.
+  /// Returns a serving server with the given authentication settings.
   static RunningServer guarded(WebOptions.Access access) {
     return new RunningServer(access, WebOptions.Limits.DEFAULT, Tracing.NONE).serve();
   }
 
-  /// One that serves, and tells of its requests.
+  /// Returns a serving server that traces its requests.
   public static RunningServer telling(Tracing tracing) {
     WebOptions.Access open = WebOptions.Access.open(TOKEN);
     return new RunningServer(open, WebOptions.Limits.DEFAULT, tracing).serve();
   }
 
-  /// One that serves.
+  /// Returns a server that is serving requests.
   public static RunningServer serving() {
     return starting().serve();
   }
 
-  /// One that has only begun.
+  /// Returns a server that is still starting.
   public static RunningServer starting() {
     return new RunningServer(WebOptions.Limits.DEFAULT);
   }
 
-  /// One that serves, and gives clients one second for a request.
+  /// Returns a serving server with a read timeout of one second.
   static RunningServer impatient() {
     return limited(WebOptions.Limits.DEFAULT.requests(), Duration.ofSeconds(1));
   }
 
-  /// One that serves, and takes so many requests of clients at once.
+  /// Returns a serving server that allows this many client requests in flight.
   public static RunningServer withRequests(int requests) {
     return limited(requests, WebOptions.Limits.DEFAULT.readTimeout());
   }
@@ -132,7 +132,7 @@ public final class RunningServer implements AutoCloseable {
         .serve();
   }
 
-  /// One whose node looks for its cluster.
+  /// Advances the node to the stage in which it is looking for its cluster.
   public RunningServer introduce() {
     rest.introduce(cluster);
     return this;
@@ -192,14 +192,14 @@ public final class RunningServer implements AutoCloseable {
     return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + rest.port() + path));
   }
 
-  /// JSON without the line break behind it, which terminals need.
+  /// Reads a body without the trailing newline that the server adds for terminals.
   private static BodySubscriber<String> withoutLastLineBreak(ResponseInfo info) {
     return BodySubscribers.mapping(
         BodySubscribers.ofString(StandardCharsets.UTF_8),
         text -> text.startsWith("{") ? text.stripTrailing() : text);
   }
 
-  /// Whatever is sent is held against the contract, too.
+  /// Sends a request, and validates it and its response against the OpenAPI file.
   public HttpResponse<String> send(HttpRequest.Builder builder) {
     try {
       HttpRequest request = builder.build();
@@ -214,7 +214,7 @@ public final class RunningServer implements AutoCloseable {
     }
   }
 
-  /// Jobs that call nobody came later, and only to those who ask for one.
+  /// Jobs without a URL were added later, and only clients that create one see them.
   private static List<String> surprises(HttpRequest request, HttpResponse<String> answer) {
     return RELEASED.surprises(request, answer).stream()
         .filter(each -> !each.contains("required property 'webhook_"))

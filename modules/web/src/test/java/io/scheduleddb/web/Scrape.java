@@ -3,7 +3,7 @@ package io.scheduleddb.web;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// What `GET /metrics` showed: values by series, as `name` or `name{label="value"}`.
+/// The result of `GET /metrics`: values by series, written as `name` or `name{label="value"}`.
 record Scrape(String text, Map<String, Double> values) {
 
   static Scrape of(RunningServer server) {
@@ -19,7 +19,7 @@ record Scrape(String text, Map<String, Double> values) {
     return new Scrape(text, values);
   }
 
-  /// NaN when there is no such series.
+  /// Returns the value of a series, or NaN if it doesn't exist.
   double value(String series) {
     return values.getOrDefault(series, Double.NaN);
   }

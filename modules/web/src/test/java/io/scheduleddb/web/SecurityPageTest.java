@@ -23,8 +23,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/// Asks for everything with each scope, and holds the table of `docs/security.md` to what came.
-/// After a change `scripts/test -Dgolden.update` writes it anew.
+/// Calls every endpoint with each scope and compares the results with the table in
+/// `docs/security.md`. After a change, `scripts/test -Dgolden.update` regenerates the table.
 final class SecurityPageTest {
   private static final Path PAGE = Path.of("../../docs/security.md");
   private static final String ADMIN = "the-key-of-the-administrator";
@@ -35,11 +35,11 @@ final class SecurityPageTest {
       """;
   private static final Pattern TABLE = Pattern.compile(Pattern.quote(HEAD) + "(?:\\|.*\n)*");
 
-  /// Nothing that either answers has anything to do with whoever asks.
+  /// Any other status means that access was granted.
   private static final Set<Integer> REFUSALS = Set.of(401, 403);
 
   @Test
-  void thePageSaysWhatEachScopeOpens() throws Exception {
+  void thePageListsTheEndpointsOfEachScope() throws Exception {
     String page = Files.readString(PAGE);
     String expected = TABLE.matcher(page).replaceFirst(Matcher.quoteReplacement(table()));
     if (System.getProperty("golden.update") != null) {
@@ -59,7 +59,7 @@ final class SecurityPageTest {
       for (Scope scope : Scope.values()) {
         keys.add(key(server, scope));
       }
-      // All at once, since those without a key are made to wait.
+      // Run concurrently, because requests without a key are delayed.
       try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
         List<Future<String>> rows = new ArrayList<>();
         for (Endpoint endpoint : EndpointTable.all()) {
@@ -96,7 +96,7 @@ final class SecurityPageTest {
     return issued.replaceFirst("(?s).*\"key\":\"(\\w+)\".*", "$1");
   }
 
-  /// Whatever else is wrong with the request.
+  /// Returns whether access is granted, even if the request fails for another reason.
   private static boolean isOpen(RunningServer server, Endpoint endpoint, @Nullable String key)
       throws IOException, InterruptedException {
     HttpRequest.Builder request =

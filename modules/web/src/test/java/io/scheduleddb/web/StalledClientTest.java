@@ -9,13 +9,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// Clients that stand still in the middle of something long.
+/// Tests clients that stall during a long transfer.
 @Timeout(60)
 final class StalledClientTest {
   private static final String HEADERS =
       " HTTP/1.1\r\nHost: h\r\nAuthorization: Bearer " + RunningServer.TOKEN + "\r\n";
 
-  /// Far more than the buffers of a connection hold.
+  /// Far more than a connection's buffers can hold.
   private static final int LARGE = 64 << 20;
 
   private final RunningServer server = RunningServer.impatient();
@@ -26,7 +26,7 @@ final class StalledClientTest {
   }
 
   @Test
-  void losesItsBackupOrSnapshotWhenItTakesNothing() throws Exception {
+  void losesItsBackupOrSnapshotWhenItStopsReading() throws Exception {
     server.cluster.snapshot = new byte[LARGE];
     for (String path : List.of("/backup", "/cluster/snapshot")) {
       try (Socket socket = Wire.connect(server.rest.port())) {

@@ -26,7 +26,7 @@ final class StreamedResponseTest {
       List.of("/jobs", "/jobs?sort=next_due", "/jobs/j0/executions", "/executions", "/calendars");
   private static final List<String> FILES = List.of("/backup", "/cluster/snapshot");
 
-  /// The ways to ask for the connection to be closed, as the rest of the request line.
+  /// The ways to request that the connection be closed, starting with the end of the request line.
   private static final List<String> CLOSING =
       List.of(
           "HTTP/1.1\r\nConnection: close",

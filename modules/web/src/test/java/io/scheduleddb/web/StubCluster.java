@@ -20,7 +20,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/// A cluster that notes what it is asked for.
+/// A cluster that records the requests that it receives.
 public final class StubCluster implements ClusterService, Snapshots {
   public static final UUID ID = UUID.fromString("0198c0de-0000-7000-8000-000000000001");
 
@@ -30,7 +30,7 @@ public final class StubCluster implements ClusterService, Snapshots {
   public volatile byte[] snapshot = new byte[0];
   public final AtomicInteger open = new AtomicInteger();
 
-  /// Has a permit for each copy that was given back.
+  /// Gains a permit for each copy that is closed.
   final Semaphore closed = new Semaphore(0);
 
   @Override

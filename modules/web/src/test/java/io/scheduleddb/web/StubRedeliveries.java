@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Notes what is asked for, and has one execution that is always followed by another.
+/// Records requests, and returns a page with one execution and always a next page.
 public record StubRedeliveries(InMemoryScheduling scheduling, List<Object> asked)
     implements RedeliveryService {
   private static final Instant NOW = InMemoryScheduling.NOW;
@@ -30,7 +30,7 @@ public record StubRedeliveries(InMemoryScheduling scheduling, List<Object> asked
     this(scheduling, new ArrayList<>());
   }
 
-  /// What was asked last.
+  /// Returns the last request.
   Object last() {
     return asked.getLast();
   }

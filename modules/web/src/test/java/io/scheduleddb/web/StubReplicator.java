@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// A replicator of which only the view is asked.
+/// A replicator that provides only its view and read barriers.
 public final class StubReplicator implements Replicator {
   public static final List<ClusterView.Member> MEMBERS =
       List.of(
@@ -47,10 +47,10 @@ public final class StubReplicator implements Replicator {
     throw new UnsupportedOperationException("the web submits nothing by itself");
   }
 
-  /// What was last asked of others than this node.
+  /// The consistency of the last read that wasn't local.
   volatile @Nullable Consistency asked;
 
-  /// Whether reads that ask the leader get an answer.
+  /// Whether reads that need the leader succeed.
   public volatile boolean readable = true;
 
   @Override

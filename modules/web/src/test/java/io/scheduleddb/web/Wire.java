@@ -5,11 +5,11 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
-/// Speaks to a server of this machine byte by byte.
+/// Exchanges raw bytes with a local server.
 final class Wire {
   private Wire() {}
 
-  /// A connection that is given up after 20 s of silence.
+  /// Opens a connection with a read timeout of 20 s.
   static Socket connect(int port) throws IOException {
     Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
     socket.setSoTimeout(20_000);
@@ -20,7 +20,8 @@ final class Wire {
     socket.getOutputStream().write(text.getBytes(StandardCharsets.UTF_8));
   }
 
-  /// Sends text as it stands and returns all that comes until the server closes.
+  /// Sends `text` verbatim and returns everything that arrives until the server closes the
+  /// connection.
   static String exchange(int port, String text) throws IOException {
     try (Socket socket = connect(port)) {
       send(socket, text);
@@ -28,7 +29,7 @@ final class Wire {
     }
   }
 
-  /// Reads the head of a reply.
+  /// Reads the head of a response.
   static String head(Socket socket) throws IOException {
     StringBuilder head = new StringBuilder();
     while (head.indexOf("\r\n\r\n") < 0) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class AccessRightsTest {
-  /// Whoever makes keys for all could make one for everything.
+  /// A caller who manages the keys of all namespaces could create an unrestricted one.
   @ParameterizedTest
   @CsvSource({
     "'',      '',           default, may",
@@ -25,7 +25,7 @@ class AccessRightsTest {
     "'',      team:billing, default, may not",
     "billing, team:billing, billing, may not",
   })
-  void onlyWhoMayDoEverythingSomewhereMakesKeysThere(
+  void onlyAnUnrestrictedAdminOfANamespaceManagesItsKeys(
       String namespaces, String labels, String where, String verdict) {
     TreeMap<String, String> bound = new TreeMap<>();
     if (!labels.isEmpty()) {

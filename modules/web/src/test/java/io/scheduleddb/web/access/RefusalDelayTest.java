@@ -10,7 +10,7 @@ class RefusalDelayTest {
   private final RefusalDelay delay = new RefusalDelay(now::get);
 
   @Test
-  void onlyWhoeverTriesManyKeysHasToWait() {
+  void delaysOnlyAddressesWithManyFailures() {
     for (int i = 0; i < RefusalDelay.FREE; i++) {
       assertEquals(false, delay.isTooMany("10.0.0.1"), "try " + i);
     }

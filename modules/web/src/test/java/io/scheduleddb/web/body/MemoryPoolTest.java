@@ -14,7 +14,7 @@ final class MemoryPoolTest {
   private static final int MEGA = 1 << 20;
 
   @Test
-  void refusesWhatHasNoRoomInTime() {
+  void rejectsAReservationThatTimesOut() {
     MemoryPool pool = new MemoryPool(3 * MEGA, Duration.ofMillis(10));
     try (MemoryPool.Part first = pool.part();
         MemoryPool.Part second = pool.part();
@@ -55,7 +55,7 @@ final class MemoryPoolTest {
   }
 
   @Test
-  void givesAllThereIsToWhoeverWantsMore() {
+  void capsAReservationAtThePoolSize() {
     MemoryPool pool = new MemoryPool(MEGA, Duration.ofMillis(10));
     try (MemoryPool.Part one = pool.part();
         MemoryPool.Part other = pool.part()) {
@@ -65,7 +65,7 @@ final class MemoryPoolTest {
   }
 
   @Test
-  void hasOthersWaitForTheirTurn() {
+  void blocksUntilMemoryIsReleased() {
     MemoryPool pool = new MemoryPool(MEGA, Duration.ofMinutes(1));
     MemoryPool.Part first = pool.part();
     first.reserve(MEGA);

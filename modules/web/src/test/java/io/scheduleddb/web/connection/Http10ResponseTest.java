@@ -21,7 +21,7 @@ final class Http10ResponseTest {
   }
 
   @Test
-  void takesTheChunksOffWhereverTheyAreCut() {
+  void removesChunkingWhereverTheInputIsSplit() {
     String plain = "HTTP/1.1 200 OK\r\nX: y\r\nConnection: close\r\n\r\nabc0123456789\r\nabcd";
     assertEquals(plain, sent(HEAD + CHUNKS));
     for (int cut = 1; cut < CHUNKS.length(); cut++) {
@@ -36,7 +36,7 @@ final class Http10ResponseTest {
   }
 
   @Test
-  void leavesAReplyOfKnownLengthAsItIs() {
+  void leavesAResponseOfKnownLengthUnchanged() {
     String known = "HTTP/1.1 200 OK\r\nContent-Length: 3\r\nConnection: keep-alive\r\n\r\n";
     assertEquals(known, sent(known));
     assertEquals("3\r\n", sent("3\r\n"));

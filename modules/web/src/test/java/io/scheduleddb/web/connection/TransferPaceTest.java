@@ -19,7 +19,7 @@ final class TransferPaceTest {
   }
 
   @Test
-  void isNotHelpedByAByteNowAndThen() {
+  void isStalledDespiteATrickleOfBytes() {
     for (int second = 0; second < 30; second += 10) {
       pace.waits(second * SECOND);
       assertFalse(pace.isStalled((second + 9) * SECOND));
@@ -30,7 +30,7 @@ final class TransferPaceTest {
   }
 
   @Test
-  void goesOnForAnyTimeWhilePiecesMove() {
+  void neverStallsWhilePiecesAreTransferred() {
     for (int second = 0; second < 10_000; second += 25) {
       pace.waits(second * SECOND);
       assertFalse(pace.isStalled((second + 24) * SECOND));

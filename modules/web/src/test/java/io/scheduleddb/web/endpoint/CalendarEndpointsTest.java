@@ -39,7 +39,7 @@ class CalendarEndpointsTest {
   }
 
   @Test
-  void showsWhatWasPutInAFormThatCanBePutAgain() {
+  void returnsACalendarThatCanBeSentBack() {
     String all =
         "{\"description\":\"d\",\"time_zone\":\"Europe/Berlin\",\"dates\":[\"2026-12-24\"],"
             + "\"yearly\":[\"02-29\",\"12-25\"],\"weekdays\":[\"saturday\",\"sunday\"],"
@@ -145,7 +145,7 @@ class CalendarEndpointsTest {
   }
 
   @Test
-  void takesAFileWithWhateverItsTypeSaysBesides() {
+  void acceptsAnyContentTypeParameters() {
     byte[] latin = file(event("DTSTART:20261225")).replace("Hof", "Höfe").getBytes(ISO_8859_1);
     for (String type :
         List.of(
@@ -170,7 +170,7 @@ class CalendarEndpointsTest {
   }
 
   @Test
-  void refusesWhatItDoesNotUnderstandWithTheLine() {
+  void rejectsAnInvalidFileWithTheLineNumber() {
     assertRefused("{}", "line 1: ");
     assertRefused(file(event("DTSTART:2026")), "line 4: DTSTART ");
     HttpResponse<String> refused =

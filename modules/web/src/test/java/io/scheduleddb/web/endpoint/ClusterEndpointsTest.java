@@ -23,7 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// What nodes and operators ask of the cluster.
+/// Tests the endpoints for other nodes and cluster operators.
 @Timeout(60)
 final class ClusterEndpointsTest {
   private static final String JOIN =
@@ -49,7 +49,7 @@ final class ClusterEndpointsTest {
   }
 
   @Test
-  void saysWhoItIsToEverybody() {
+  void reportsItsIdentityWithoutAToken() {
     assertEquals(
         "{\"peer_id\":\"n1~a\",\"node_id\":\"n1\",\"raft_address\":\"n1:7000\","
             + "\"http_address\":\"n1:8080\",\"cluster_name\":\"test\",\"cluster_id\":\""
@@ -60,7 +60,7 @@ final class ClusterEndpointsTest {
   }
 
   @Test
-  void asksForTheTokenWhereTheClusterIsAtStake() {
+  void requiresTheTokenForClusterOperations() {
     List<HttpRequest.Builder> all =
         List.of(
             server.request("/join").POST(BodyPublishers.ofString(JOIN)),
@@ -86,15 +86,15 @@ final class ClusterEndpointsTest {
   }
 
   @Test
-  void saysWhetherTheTokenIsMissingOrWrong() {
+  void reportsWhetherTheTokenIsMissingOrWrong() {
     HttpRequest.Builder request = server.request("/backup").GET();
-    assertTrue(server.send(request).body().contains("this needs the cluster's token"));
+    assertTrue(server.send(request).body().contains("this request requires the cluster token"));
     request.setHeader("Authorization", "Bearer guessed");
-    assertTrue(server.send(request).body().contains("isn't this cluster's: CLUSTER_TOKEN"));
+    assertTrue(server.send(request).body().contains("doesn't match this node's CLUSTER_TOKEN"));
   }
 
   @Test
-  void takesANodeIn() {
+  void admitsAJoiningNode() {
     HttpResponse<String> answer = post("/join", JOIN);
     assertEquals(200, answer.statusCode(), answer.body());
     assertEquals("{\"status\":\"member\"}", answer.body());
@@ -102,7 +102,7 @@ final class ClusterEndpointsTest {
   }
 
   @Test
-  void namesWhatIsWrongWithAnApplicant() {
+  void reportsTheErrorsOfAJoinRequest() {
     for (String field :
         List.of(
             "peer_id", "raft_address", "http_address", "cluster_name", "cluster_id", "slot_gap")) {
@@ -122,7 +122,7 @@ final class ClusterEndpointsTest {
   }
 
   @Test
-  void removesChecksAndHandsOver() {
+  void removesANodeChecksReplicasAndTransfersLeadership() {
     assertEquals(204, server.send(known("/cluster/nodes/n2~b").DELETE()).statusCode());
     assertEquals("{\"leader\":\"n1\"}", post("/cluster/leader", "{\"node_id\":\"n1\"}").body());
     assertEquals(
@@ -134,7 +134,7 @@ final class ClusterEndpointsTest {
   }
 
   @Test
-  void tellsWhyTheClusterRefuses() {
+  void reportsWhyTheClusterRejectsARequest() {
     server.cluster.refusal = new ProblemException(Problem.Kind.UNAVAILABLE, "no leader");
     HttpResponse<String> answer = post("/join", JOIN);
     assertEquals(503, answer.statusCode());
@@ -170,7 +170,7 @@ final class ClusterEndpointsTest {
   }
 
   @Test
-  void nodesGetThroughWhileClientsTakeAllThereIs() throws Exception {
+  void nodesAreExemptFromTheClientLimit() throws Exception {
     try (RunningServer busy = RunningServer.withRequests(2)) {
       CountDownLatch release = new CountDownLatch(1);
       busy.scheduling.holding = release;
@@ -195,7 +195,7 @@ final class ClusterEndpointsTest {
   }
 
   @Test
-  void streamsACopyAndGivesItBack() throws Exception {
+  void streamsACopyAndClosesIt() throws Exception {
     byte[] content = new byte[3_000_000];
     new Random(1).nextBytes(content);
     server.cluster.snapshot = content;
@@ -212,7 +212,7 @@ final class ClusterEndpointsTest {
   }
 
   @Test
-  void aBackupTellsWhatItIsAndIsGivenBack() throws Exception {
+  void aBackupHasMetadataAndIsClosed() throws Exception {
     server.cluster.snapshot = new byte[300_000];
     HttpResponse<byte[]> answer =
         server.client.send(known("/backup").build(), BodyHandlers.ofByteArray());
@@ -237,14 +237,14 @@ final class ClusterEndpointsTest {
   }
 
   @Test
-  void makesNoBackupToTellOfItsHead() {
+  void aHeadRequestMakesNoBackup() {
     HttpRequest.Builder head = known("/backup").method("HEAD", BodyPublishers.noBody());
     assertEquals(200, server.send(head).statusCode());
     assertEquals(List.of(), server.cluster.asked);
   }
 
   @Test
-  void aBackupMissesNothingUnlessLessIsAskedFor() {
+  void aBackupIsLinearizableByDefault() {
     server.replicator.readable = false;
     assertEquals(503, server.send(known("/backup")).statusCode());
     assertEquals(503, server.send(known("/backup?consistency=leader")).statusCode());
@@ -264,7 +264,7 @@ final class ClusterEndpointsTest {
   }
 
   @Test
-  void answersAboutItselfWhileItLooksForItsCluster() {
+  void reportsItsStateWhileLookingForItsCluster() {
     try (RunningServer forming = RunningServer.starting().introduce()) {
       forming.cluster.waitingFor = "2 more nodes";
       assertEquals(200, forming.get("/health/started").statusCode());
@@ -280,7 +280,7 @@ final class ClusterEndpointsTest {
   }
 
   @Test
-  void isNotReadyOnceAStopWasAskedForButAnswers() {
+  void isNotReadyButStillRespondsDuringShutdown() {
     server.stopping();
     assertEquals(503, server.get("/health/ready").statusCode());
     assertEquals(200, server.get("/health/live").statusCode());

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// What an operator and an orchestrator see of a node.
+/// Tests the health endpoint and the probes.
 final class HealthEndpointsTest {
   private final RunningServer server = RunningServer.serving();
 
@@ -36,7 +36,7 @@ final class HealthEndpointsTest {
   }
 
   @Test
-  void tellsHealthAndTheCluster() {
+  void reportsHealthAndClusterState() {
     server.create("{\"id\":\"a\",\"timestamp\":1,\"webhook_url\":\"http://h\"}");
     assertEquals(
         "{\"status\":\"ok\",\"node_id\":\"n1\",\"version\":\"1.2.3\",\"role\":\"leader\","

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// What is told of jobs, as it is asked for and answered.
+/// Tests the requests and responses of explain and simulate.
 final class InsightEndpointsTest {
   private final RunningServer server = RunningServer.serving();
 
@@ -46,7 +46,7 @@ final class InsightEndpointsTest {
   }
 
   @Test
-  void asksForAnInstantAndAJobThatExists() {
+  void requiresAnInstantAndAnExistingJob() {
     var none = server.get("/jobs/a/explain");
     assertEquals(400, none.statusCode());
     assertTrue(none.body().contains("?at: is required"), none.body());
@@ -87,7 +87,7 @@ final class InsightEndpointsTest {
   }
 
   @Test
-  void saysWhatOtherJobsWouldTakePlacesIn() {
+  void listsTheLimitsThatOtherJobsShare() {
     String to = "\"to\":\"2026-06-02T00:00:00Z\"";
     String both =
         server.post("/simulate", job(to + ",\"queue\":\"q\",\"concurrency_key\":\"k\"")).body();
@@ -97,7 +97,7 @@ final class InsightEndpointsTest {
   }
 
   @Test
-  void triesOtherLimitsOfTheQueue() {
+  void simulatesOtherQueueLimits() {
     String more =
         "\"to\":\"2026-06-02T00:00:00Z\",\"queue_limits\":{\"concurrency\":2,\"paused\":true}";
     server.post("/simulate", job(more + ",\"queue\":\"q\""));
@@ -108,7 +108,7 @@ final class InsightEndpointsTest {
   }
 
   @Test
-  void beginsASimulationNowUnlessTheClientSaysWhen() {
+  void startsASimulationNowByDefault() {
     server.post("/simulate", job("\"to\":\"2026-06-02T00:00:00Z\""));
     assertEquals(InMemoryScheduling.NOW, server.insight.scripts().getLast().from());
   }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// What has a job delivered beside its schedule, as it is asked for and answered.
+/// Tests the requests and responses of trigger, pause and resume.
 final class JobControlEndpointsTest {
   private final RunningServer server = RunningServer.serving();
 
@@ -96,7 +96,7 @@ final class JobControlEndpointsTest {
   }
 
   @Test
-  void aKeyStandsForARequestWithItsPathAndBody() {
+  void anIdempotencyKeyCoversThePathAndBody() {
     keyed("/jobs/a/trigger", "k", "{\"reason\":\"x\"}");
     IdempotencyKey first = Objects.requireNonNull(server.scheduling.wishKeys.getLast());
     keyed("/jobs/a/trigger", "k", "{ \"reason\" : \"x\" }");

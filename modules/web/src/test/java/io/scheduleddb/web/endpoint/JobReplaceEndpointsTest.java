@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// `PUT`, `PATCH`, and what a client expects of the job that it changes.
+/// Tests `PUT`, `PATCH` and their preconditions.
 final class JobReplaceEndpointsTest {
   private static final String JOB =
       "{\"id\":\"a\",\"cron_expression\":\"0 9 * * *\",\"time_zone\":\"Europe/Berlin\","
@@ -127,14 +127,14 @@ final class JobReplaceEndpointsTest {
   }
 
   @Test
-  void putTakesBackWhatGetAnswered() {
+  void putAcceptsTheResponseOfGet() {
     String shown = server.get("/jobs/a").body();
     var put = send("PUT", "/jobs/a", shown);
     assertEquals(200, put.statusCode(), put.body());
     assertEquals(400, send("POST", "/jobs", shown.replace("\"a\"", "\"b\"")).statusCode());
   }
 
-  /// A job has one schedule, so the one that a patch names takes the place of the old one.
+  /// A job has exactly one schedule.
   @Test
   void aPatchWithAnotherScheduleReplacesTheOldOne() {
     assertEquals(200, send("PATCH", "/jobs/a", "{\"interval\":\"2h\"}").statusCode());
@@ -147,7 +147,7 @@ final class JobReplaceEndpointsTest {
   }
 
   @Test
-  void takesTheAddressAwayAndGivesItBack() {
+  void removesAndRestoresTheUrl() {
     var without = send("PATCH", "/jobs/a", "{\"webhook_url\":null}");
     assertEquals(200, without.statusCode(), without.body());
     assertFalse(without.body().contains("webhook_"), without.body());
@@ -211,7 +211,7 @@ final class JobReplaceEndpointsTest {
   }
 
   @Test
-  void createsOnlyWhatIsNotThereIfAskedTo() {
+  void ifNoneMatchAllowsOnlyCreation() {
     var there = send("PUT", "/jobs/a", JOB, "If-None-Match", "*");
     assertEquals(412, there.statusCode());
     assertTrue(there.body().contains("exists, with revision 1"), there.body());

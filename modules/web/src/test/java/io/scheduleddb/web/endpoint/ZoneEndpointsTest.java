@@ -11,7 +11,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// What other time-zone data does to jobs, as operators ask for it.
+/// Tests the endpoints for time zone data updates.
 final class ZoneEndpointsTest {
   private static final String PATH = "/admin/tz-impact";
 
@@ -36,7 +36,7 @@ final class ZoneEndpointsTest {
   }
 
   @Test
-  void tellsBothInstantsAndTheVersionOfTheData() {
+  void reportsBothTimesAndTheDataVersion() {
     String body = server.send(request(PATH + "?limit=1")).body();
     assertTrue(
         body.startsWith(
@@ -54,7 +54,7 @@ final class ZoneEndpointsTest {
   }
 
   @Test
-  void reschedulesForThoseWhoKnowTheToken() {
+  void reschedulesOnlyWithTheClusterToken() {
     assertEquals(401, server.post(PATH + "/apply", "").statusCode());
     assertEquals(401, server.get(PATH).statusCode());
     String applied = server.send(request(PATH + "/apply").POST(BodyPublishers.noBody())).body();

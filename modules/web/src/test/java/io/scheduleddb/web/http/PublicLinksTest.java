@@ -49,12 +49,12 @@ final class PublicLinksTest {
           X-Forwarded-Prefix: //evil.example                                      | /jobs/a
           X-Forwarded-Prefix: https://evil.example                                | /jobs/a
           """)
-  void followsWhatProxiesTell(String headers, String seen) {
+  void usesForwardingHeaders(String headers, String seen) {
     assertEquals(seen, new PublicLinks(null).seenBy(headers(headers), LOCATION).get());
   }
 
   @Test
-  void followsTheOperatorFirst() {
+  void prefersTheConfiguredUrl() {
     PublicLinks links = new PublicLinks("https://a.example/api");
     ServerRequestHeaders told = headers("X-Forwarded-Host: other / X-Forwarded-Prefix: /x");
     assertEquals("https://a.example/api/jobs/a", links.seenBy(told, LOCATION).get());

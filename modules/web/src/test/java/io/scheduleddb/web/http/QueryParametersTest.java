@@ -39,13 +39,13 @@ final class QueryParametersTest {
         "dry_run=1",
         "&dry_run&"
       })
-  void takesASwitchAsOn(String raw) {
+  void readsASwitchAsOn(String raw) {
     assertTrue(read(raw).bool("dry_run"));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "dry_run=false", "dry_run=False", "dry_run=0", "limit=1"})
-  void takesASwitchAsOff(String raw) {
+  void readsASwitchAsOff(String raw) {
     assertFalse(read(raw).bool("dry_run"));
   }
 
@@ -59,7 +59,7 @@ final class QueryParametersTest {
           dry_run=yes              | ?dry_run: must be true or false
           dry_run&dry_run=false    | ?dry_run: appears twice
           dry_run=true&dry_run=true| ?dry_run: appears twice
-          Dry_run=true             | ?Dry_run is not a known parameter; known here: at, cursor,
+          Dry_run=true             | ?Dry_run is not a known parameter; allowed parameters: at, cursor,
           dry-run                  | ?dry-run is not a known parameter
           =true                    | ? is not a known parameter
           job                      | ?job has no value
@@ -69,16 +69,16 @@ final class QueryParametersTest {
           label                    | ?label has no value
           cursor=                  | ?cursor has no value
           at                       | ?at has no value
-          job=%zz                  | ?job: is not well encoded
-          job=%E4                  | ?job: is not well encoded
+          job=%zz                  | ?job: is not correctly encoded
+          job=%E4                  | ?job: is not correctly encoded
           """)
-  void passesNothingOver(String raw, String why) {
+  void rejectsUnknownAndMalformedParameters(String raw, String why) {
     String told = refusal(() -> read(raw).bool("dry_run"));
     assertTrue(told.startsWith(why), told);
   }
 
   @Test
-  void beginsAtTheFirstPageWithAnEmptyCursorWhereNothingChanges() {
+  void anEmptyCursorSelectsTheFirstPageOfARead() {
     QueryParameters query = new QueryParameters("cursor=&limit=5");
     query.require(KNOWN, true);
     assertNull(query.one("cursor"));
@@ -100,7 +100,7 @@ final class QueryParametersTest {
   }
 
   @Test
-  void readsWhatIsEncodedAndWhatNeedNotBe() {
+  void readsEncodedAndUnencodedValues() {
     assertEquals(List.of("team:a b", "x:1|{2}"), read("label=team:a+b&label=x:1|{2}").all("label"));
     assertEquals("Etc/GMT+5", read("time_zone=Etc/GMT+5").zone("time_zone"));
     assertEquals("Zoë", read("job=Zo%C3%AB").one("job"));

@@ -17,7 +17,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/// Which requests are told, and with what.
+/// Tests which requests are traced, and with which attributes.
 class RequestTracesTest {
   private static final String JOB = "{\"delay\":\"1h\",\"webhook_url\":\"http://localhost/\"}";
   private static final TraceContext CALLER =
@@ -25,10 +25,10 @@ class RequestTracesTest {
   private static final TraceContext OWN =
       new TraceContext("3".repeat(32), "4".repeat(16), (byte) 1);
 
-  private final Told told = new Told();
+  private final RecordingTracing recorded = new RecordingTracing();
 
-  /// Writes down what is told of requests.
-  private static final class Told implements Tracing, Tracing.Request {
+  /// Records the traced requests.
+  private static final class RecordingTracing implements Tracing, Tracing.Request {
     private final List<String> all = new CopyOnWriteArrayList<>();
 
     @Override
@@ -88,16 +88,16 @@ class RequestTracesTest {
   }
 
   @Test
-  void aClientsRequestIsToldWithItsRouteAndItsCaller() throws Exception {
-    try (RunningServer server = RunningServer.telling(told)) {
+  void tracesAClientRequestWithItsRouteAndParent() throws Exception {
+    try (RunningServer server = RunningServer.telling(recorded)) {
       assertEquals(404, get(server, "/jobs/nobody", CALLER.traceparent()));
     }
-    assertEquals(List.of("GET /jobs/{id} /jobs/nobody " + CALLER.span(), "answered 404"), told.all);
+    assertEquals(List.of("GET /jobs/{id} /jobs/nobody " + CALLER.span(), "answered 404"), recorded.all);
   }
 
   @Test
-  void itsThreadKnowsTheSpan() throws Exception {
-    try (RunningServer server = RunningServer.telling(told)) {
+  void bindsTheSpanToTheRequestThread() throws Exception {
+    try (RunningServer server = RunningServer.telling(recorded)) {
       server.create(JOB);
       assertEquals(List.of(OWN), server.scheduling.traces);
     }
@@ -108,22 +108,22 @@ class RequestTracesTest {
   }
 
   @Test
-  void aCallerThatCantBeUnderstoodIsPassedOver() throws Exception {
-    try (RunningServer server = RunningServer.telling(told)) {
+  void ignoresAnInvalidTraceparent() throws Exception {
+    try (RunningServer server = RunningServer.telling(recorded)) {
       get(server, "/jobs", "nonsense");
       get(server, "/jobs", CALLER.traceparent(), CALLER.traceparent());
     }
-    assertEquals(2, told.all.stream().filter("GET /jobs /jobs "::equals).count());
+    assertEquals(2, recorded.all.stream().filter("GET /jobs /jobs "::equals).count());
   }
 
   @Test
-  void neitherProbesNorNodesNorWrongPathsAreTold() throws Exception {
-    try (RunningServer server = RunningServer.telling(told)) {
+  void doesNotTraceProbesNodesOrUnknownPaths() throws Exception {
+    try (RunningServer server = RunningServer.telling(recorded)) {
       for (String path : List.of("/health", "/health/live", "/metrics", "/cluster/self", "/x")) {
         get(server, path, CALLER.traceparent());
       }
       get(server, "/cluster/snapshot", CALLER.traceparent());
     }
-    assertTrue(told.all.isEmpty(), told.all.toString());
+    assertTrue(recorded.all.isEmpty(), recorded.all.toString());
   }
 }

@@ -39,7 +39,7 @@ class CalendarFileTest {
   }
 
   @Test
-  void takesTheEncodingThatCameWithTheFile() {
+  void usesTheDeclaredEncoding() {
     Charset said = Charset.forName("ISO-8859-2");
     byte[] file = file("X-WR-CALNAME:Święta", DAY).getBytes(said);
     assertEquals(
@@ -65,7 +65,7 @@ class CalendarFileTest {
   }
 
   @Test
-  void passesOverWhatIsNoEvent() {
+  void ignoresComponentsOtherThanEvents() {
     String others =
         String.join(
             "\r\n",
@@ -82,12 +82,12 @@ class CalendarFileTest {
       assertEquals(EPIPHANY, inJanuary(file(others, event)));
     }
     assertEquals(
-        "line 3: BEGIN \"VTODO\" excludes nothing, and the file has no VEVENT, which does",
+        "line 3: BEGIN \"VTODO\" is not an event, and the file has no VEVENT; only events exclude times",
         refusal(file(others)));
     assertEquals(List.of(), inJanuary(file("X-WR-CALNAME:none yet")));
   }
 
-  /// Days before 7 January 2027, each an event.
+  /// Builds one event for each of `count` days before January 7, 2027.
   private static Exclusions days(int count, String rule) {
     String[] events = new String[count];
     for (int i = 0; i < count; i++) {
@@ -97,7 +97,7 @@ class CalendarFileTest {
   }
 
   @Test
-  void leavesOutWhatIsOverOfMoreThanACalendarTakes() {
+  void dropsPastEventsBeyondTheCalendarLimits() {
     assertEquals(10_000, days(10_000, "").dates().size());
     assertEquals(LocalDate.of(2026, 12, 17), days(10_001, "").dates().first());
     String twice = "RRULE:FREQ=DAILY;COUNT=2";
@@ -108,34 +108,34 @@ class CalendarFileTest {
   }
 
   @Test
-  void refusesWhatItCannotReadWithLineNameAndValue() {
+  void rejectsInvalidInputWithLineNameAndValue() {
     assertEquals("line 1: is not BEGIN:VCALENDAR", refusal(" "));
-    assertEquals("line 1: is no content line such as DTSTART:20261225T080000Z", refusal("<html>"));
+    assertEquals("line 1: is not a content line such as DTSTART:20261225T080000Z", refusal("<html>"));
     assertEquals(
-        "line 4: DTSTART \"20270230\" has no date or time such as 20261225 or 20261225T080000Z",
+        "line 4: DTSTART \"20270230\" must be a date or time such as 20261225 or 20261225T080000Z",
         refusal(file(event("DTSTART:20270230"))));
     assertEquals(
-        "line 4: DTSTART \"20270106T100000\" has VALUE=DATE, but a time; a date is written as"
+        "line 4: DTSTART \"20270106T100000\" has VALUE=DATE but includes a time; expected a date such as"
             + " 20261225",
         refusal(file(event("DTSTART;VALUE=DATE:20270106T100000"))));
     assertEquals(
-        "line 4: \"TZID\" is no parameter such as TZID=Europe/Berlin",
+        "line 4: \"TZID\" is not a parameter such as TZID=Europe/Berlin",
         refusal(file(event("DTSTART;TZID:20270106"))));
     assertEquals(
-        "line 5: is no content line such as DTSTART:20261225T080000Z",
+        "line 5: is not a content line such as DTSTART:20261225T080000Z",
         refusal(file(event("DTSTART:20270106", "DTEND 20270109"))));
     assertEquals(
         "line 3: BEGIN \"VEVENT\" begins an event without DTSTART",
         refusal(file(event("SUMMARY:x"))));
     assertEquals(
-        "line 5: RRULE \"FREQ=NEVER\" isn't understood: FREQ=NEVER is not one of [SECONDLY, MINUTELY,"
+        "line 5: RRULE \"FREQ=NEVER\" is invalid: FREQ=NEVER is not one of [SECONDLY, MINUTELY,"
             + " HOURLY, DAILY, WEEKLY, MONTHLY, YEARLY]",
         refusal(file(event("DTSTART:20270106", "RRULE:FREQ=NEVER"))));
     assertEquals(
         "line 4: DTSTART \"20270106\" is the last line, but VEVENT has no END",
         refusal(file("BEGIN:VEVENT", "DTSTART:20270106").replace("END:VCALENDAR", "")));
     assertEquals(
-        "line 3: CALSCALE \"JULIAN\" isn't known; days are read as GREGORIAN only",
+        "line 3: CALSCALE \"JULIAN\" is not supported; the calendar scale must be GREGORIAN",
         refusal(file("CALSCALE:JULIAN", DAY)));
   }
 }

@@ -16,7 +16,7 @@ class CalendarZonesTest {
   private static final String DAY = event("DTSTART;VALUE=DATE:20270106");
   private static final List<String> EPIPHANY = List.of("2027-01-06");
 
-  /// Winter time ends in `month`, summer time in October.
+  /// Defines a zone whose DST starts in `month` and ends in October.
   private static String zone(String name, String month) {
     return String.join(
         "\r\n",
@@ -53,7 +53,7 @@ class CalendarZonesTest {
   }
 
   @Test
-  void aDayWithAPlaceIsTheDayThere() {
+  void aDateWithAZoneIsThatDayInTheZone() {
     String here = event("DTSTART;VALUE=DATE;TZID=Europe/Paris:20270106");
     byte[] plain = file(DAY).getBytes(StandardCharsets.UTF_8);
     for (CalendarFile file :
@@ -68,7 +68,7 @@ class CalendarZonesTest {
   }
 
   @Test
-  void aLocalTimeIsThatOfTheFileElseOfTheJob() {
+  void aLocalTimeUsesTheFileZoneOrElseTheJobZone() {
     String local = event("DTSTART:20270106T180000", "DTEND:20270106T190000");
     assertEquals(
         List.of("2027-01-06T18:00/2027-01-06T19:00"), inJanuary(read(file(local)), "Asia/Tokyo"));
@@ -78,7 +78,7 @@ class CalendarZonesTest {
   }
 
   @Test
-  void knowsTheNamesThatProgramsWrite() {
+  void resolvesCommonZoneNames() {
     for (String zone :
         List.of(
             "Europe/Berlin",
@@ -92,12 +92,12 @@ class CalendarZonesTest {
     }
     assertEquals(
         "line 4: DTSTART \"20270106T180000\" names the time zone \"Mars\", which the file doesn't"
-            + " define; known are those of the IANA data, such as Europe/Berlin, and of Windows",
+            + " define; expected an IANA name such as Europe/Berlin, or a Windows name",
         refusal(file(evening("Mars"))));
   }
 
   @Test
-  void aZoneThatTheFileDefinesIsTakenForOneThatIsLikeIt() {
+  void mapsACustomZoneToAnEquivalentIanaZone() {
     String summer =
         event("DTSTART;TZID=My Zone:20270106T180000", "DURATION:PT1H", "RRULE:FREQ=DAILY");
     CalendarFile file = read(file(zone("My Zone", "3"), summer));
@@ -109,9 +109,9 @@ class CalendarZonesTest {
     assertEquals("Europe/Paris", read(windows).exclusions().zone());
   }
 
-  /// The clock is changed on 29 March and 25 October 2026, and the file ends there.
+  /// The file defines only the transitions on March 29 and October 25, 2026.
   @Test
-  void theChangesOfOneYearStandForThoseOfTheNext() {
+  void extendsOneYearOfTransitionsToLaterYears() {
     String year =
         zone("(UTC+01:00) Berlin", "3")
             .replaceAll("\r\nRRULE:.*", "")
@@ -122,13 +122,12 @@ class CalendarZonesTest {
   }
 
   @Test
-  void aZoneLikeNoOtherIsGoodForWhatEnds() {
+  void aZoneWithoutAnEquivalentSupportsOnlyFiniteSeries() {
     assertEquals(
         List.of("2027-01-06T18:00/2027-01-06T19:00", "2027-01-13T18:00/2027-01-13T19:00"),
         inJanuary(file(zone("Odd", "5"), evening("Odd", "RRULE:FREQ=WEEKLY;COUNT=2"))));
     assertEquals(
-        "line 21: RRULE \"FREQ=WEEKLY\" has no end, and its time zone is like none of the IANA"
-            + " data: give it an UNTIL, or DTSTART a TZID such as Europe/Berlin",
+        "line 21: RRULE \"FREQ=WEEKLY\" has no end, and its time zone matches no IANA zone:" + " add UNTIL, or give DTSTART a TZID such as Europe/Berlin",
         refusal(file(zone("Odd", "5"), evening("Odd", "RRULE:FREQ=WEEKLY"))));
   }
 }

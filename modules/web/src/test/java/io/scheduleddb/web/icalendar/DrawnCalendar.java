@@ -13,8 +13,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 
-/// A calendar of some series, instances of which are moved, cancelled or excepted, and the spans
-/// that this leaves.
+/// A random calendar of series with moved, cancelled and removed instances, and the periods that it
+/// should exclude.
 final class DrawnCalendar {
   private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss");
   private static final List<String> ZONES =
@@ -36,7 +36,7 @@ final class DrawnCalendar {
     Collections.shuffle(events, random);
   }
 
-  /// By day, so that clocks are changed at none of them.
+  /// Returns a daytime value, so that it never falls in a DST transition.
   private LocalDateTime time() {
     return FIRST.plusDays(random.nextInt(DAYS)).plusHours(5 + random.nextInt(17)).plusMinutes(30);
   }
@@ -94,7 +94,7 @@ final class DrawnCalendar {
     return ";VALUE=DATE:" + TIME.format(begin).substring(0, 8);
   }
 
-  /// A time as programs write it: with its zone, or in UTC but for that of a start.
+  /// Formats a time with its zone, in one of the ways that programs write it.
   private String in(ZoneId zone, LocalDateTime time) {
     return ";TZID="
         + (random.nextBoolean() ? zone.getId() : "/example.com/" + zone.getId())
@@ -116,7 +116,7 @@ final class DrawnCalendar {
     return Excluded.file(events.toArray(String[]::new));
   }
 
-  /// The text, folded somewhere and in some encoding.
+  /// Returns the text with random folding and a random encoding.
   byte[] file() {
     Charset charset = random.nextBoolean() ? StandardCharsets.UTF_8 : StandardCharsets.UTF_16LE;
     StringBuilder folded = new StringBuilder();
@@ -126,7 +126,7 @@ final class DrawnCalendar {
     return folded.toString().getBytes(charset);
   }
 
-  /// An instant at which something may be excluded: often one at which a span begins or ends.
+  /// Returns an instant to test, often at the boundary of a period.
   Instant instant() {
     if (spans.isEmpty() || random.nextInt(3) == 0) {
       return time().toInstant(ZoneOffset.UTC);

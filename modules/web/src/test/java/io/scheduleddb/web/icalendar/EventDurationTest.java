@@ -27,7 +27,7 @@ class EventDurationTest {
   }
 
   @Test
-  void aDayOfMidnightsIsOne() {
+  void midnightToMidnightIsOneDay() {
     assertEquals(EPIPHANY, by("DTSTART:20270106T000000", "DTEND:20270107T000000"));
     assertEquals(EPIPHANY, by("DTSTART:20270106T000000", "DTEND:20270106T240000"));
     assertEquals(EPIPHANY, by("DTSTART:20270106T000000", "DTEND:20270106T235959"));
@@ -37,7 +37,7 @@ class EventDurationTest {
   }
 
   @Test
-  void timeHasTheLengthThatItsEndOrDurationSays() {
+  void theEndOrDurationDeterminesTheLength() {
     List<String> evening = List.of("2027-01-06T18:00/2027-01-06T20:00");
     assertEquals(evening, by("DTSTART:20270106T180000", "DTEND:20270106T200000"));
     assertEquals(evening, by("DTSTART:20270106T180000", "DURATION:PT2H"));
@@ -49,9 +49,9 @@ class EventDurationTest {
     assertEquals(List.of(), by("DTSTART:20270106T180000"), "a moment");
   }
 
-  /// The clock is put forward on 28 March 2027.
+  /// DST starts on March 28, 2027.
   @Test
-  void anEndIsWhatTheClockShowsAndADurationWhatPasses() {
+  void anEndIsWallClockTimeAndADurationIsElapsedTime() {
     LocalDate from = LocalDate.of(2027, 3, 1);
     LocalDate to = LocalDate.of(2027, 5, 1);
     String start = "DTSTART;TZID=Europe/Berlin:20270327T180000";
@@ -67,24 +67,24 @@ class EventDurationTest {
   }
 
   @Test
-  void refusesEndsThatDoNotFit() {
+  void rejectsInvalidEnds() {
     assertEquals(
         "line 5: DTEND \"20270105\" is before DTSTART \"20270106\"",
         refusal(file(event("DTSTART:20270106", "DTEND:20270105"))));
     assertEquals(
-        "line 5: DTEND \"20270106T100000\" and DTSTART \"20270106\" are a date and a time",
+        "line 5: DTEND \"20270106T100000\" and DTSTART \"20270106\" must both be dates or both be times",
         refusal(file(event("DTSTART:20270106", "DTEND:20270106T100000"))));
     assertEquals(
-        "line 6: DURATION \"PT3H\" says another end than DTEND \"20270106T200000\"",
+        "line 6: DURATION \"PT3H\" contradicts DTEND \"20270106T200000\"",
         refusal(file(event("DTSTART:20270106T180000", "DTEND:20270106T200000", "DURATION:PT3H"))));
     for (String duration : List.of("-PT1H", "P", "PT", "1h", "P1Y", "")) {
       assertEquals(
-          "line 5: DURATION \"%s\" has no duration such as P1D or PT1H30M, which isn't negative"
+          "line 5: DURATION \"%s\" must be a non-negative duration such as P1D or PT1H30M"
               .formatted(duration),
           refusal(file(event("DTSTART:20270106T180000", "DURATION:" + duration))));
     }
     assertEquals(
-        "line 4: DTSTART \"20270106\" has the event end after the year 9999",
+        "line 4: DTSTART \"20270106\" makes the event end after the year 9999",
         refusal(file(event("DTSTART:20270106", "DURATION:P9999999D"))));
   }
 }

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class EventSeriesTest {
-  /// Mondays: 4, 11 and 18 January.
+  /// Three Mondays: January 4, 11 and 18.
   private static final String MONDAYS =
       event(
           "UID:a",
@@ -26,7 +26,7 @@ class EventSeriesTest {
   private static final String EIGHTEENTH = "2027-01-18T20:00/2027-01-18T21:00";
 
   @Test
-  void anInstanceTakesPlaceWhereItWasMovedTo() {
+  void aMovedInstanceExcludesItsNewTime() {
     String moved =
         event(
             "UID:a",
@@ -41,7 +41,7 @@ class EventSeriesTest {
   }
 
   @Test
-  void cancelledIsAnInstanceOrAll() {
+  void cancelsOneInstanceOrTheWholeSeries() {
     String one = event("UID:a", "RECURRENCE-ID;VALUE=DATE:20270111", "STATUS:CANCELLED");
     assertEquals(List.of(FOURTH, EIGHTEENTH), inJanuary(file(MONDAYS, one)));
     String all = event("UID:a", "SEQUENCE:1", "DTSTART:20270104T190000Z", "STATUS:Cancelled");
@@ -84,7 +84,7 @@ class EventSeriesTest {
   }
 
   @Test
-  void moreInstancesAreNamedOneByOne() {
+  void rdateAddsInstances() {
     assertEquals(
         List.of(FOURTH, "2027-01-06T20:00/2027-01-06T21:00", "2027-01-09T11:00/2027-01-09T14:00"),
         by(
@@ -118,7 +118,7 @@ class EventSeriesTest {
     }
   }
 
-  /// The first of January 2027 is a Friday.
+  /// January 1, 2027 is a Friday.
   @Test
   void theStartIsTheFirstInstanceWhateverTheRuleNames() {
     assertEquals(
@@ -136,8 +136,7 @@ class EventSeriesTest {
     assertEquals(
         List.of(FOURTH), inJanuary(file(MONDAYS, event("UID:a", later, "STATUS:CANCELLED"))));
     assertEquals(
-        "line 12: DTSTART \"20270112T200000Z\" moves a series whose RRULE names its days or times:"
-            + " give it an RRULE of its own",
+        "line 12: DTSTART \"20270112T200000Z\" moves a series whose RRULE specifies days or times:" + " add an RRULE to this event",
         refusal(
             file(
                 MONDAYS.replace("COUNT=3", "BYDAY=MO"),

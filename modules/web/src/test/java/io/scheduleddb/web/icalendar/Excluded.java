@@ -16,14 +16,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What files exclude, told by asking about every quarter of an hour.
+/// Determines what a file excludes by sampling every 15 minutes.
 final class Excluded {
   private static final Instant NOW = Instant.parse("2026-12-18T12:00:00Z");
   private static final Duration STEP = Duration.ofMinutes(15);
 
   private Excluded() {}
 
-  /// A file of these lines, without a zone of its own.
+  /// Builds a file from these lines, without a default zone.
   static String file(String... lines) {
     return "BEGIN:VCALENDAR\r\nVERSION:2.0\r\n"
         + String.join("\r\n", lines)
@@ -42,7 +42,7 @@ final class Excluded {
     return CalendarFile.read(file, null, zone, NOW, ScheduleCalculator::beginnings);
   }
 
-  /// Why a file is refused.
+  /// Returns the error message for an invalid file.
   static String refusal(String file) {
     return assertThrows(ProblemException.class, () -> read(file))
         .problem()
@@ -51,23 +51,23 @@ final class Excluded {
         .detail();
   }
 
-  /// What an event alone excludes in January 2027, as a job in Berlin has it.
+  /// Returns what one event excludes in January 2027, for a job in Berlin.
   static List<String> by(String... event) {
     return inJanuary(file(event(event)));
   }
 
-  /// What a file excludes in January 2027, as a job in Berlin has it.
+  /// Returns what a file excludes in January 2027, for a job in Berlin.
   static List<String> inJanuary(String file) {
     return inJanuary(read(file), "Europe/Berlin");
   }
 
-  /// What a file excludes in January 2027, as a job in `zone` has it.
+  /// Returns what a file excludes in January 2027, for a job in `zone`.
   static List<String> inJanuary(CalendarFile file, String zone) {
     return between(file, zone, LocalDate.of(2027, 1, 1), LocalDate.of(2027, 2, 1));
   }
 
-  /// Spans between the beginnings of two days, as a job in `zone` has them: `from/to` in its local
-  /// time, a whole day as its date.
+  /// Returns the excluded periods between the starts of two days, for a job in `zone`. Each is
+  /// `from/to` in local time, or a date for a whole day.
   static List<String> between(CalendarFile file, String zone, LocalDate from, LocalDate to) {
     ZoneId id = ZoneId.of(zone);
     ExcludedTimes times = times(file, zone);
@@ -92,7 +92,7 @@ final class Excluded {
         : from + "/" + to;
   }
 
-  /// As the scheduler reads them for a job in `zone`.
+  /// Returns the exclusions as the scheduler interprets them for a job in `zone`.
   static ExcludedTimes times(CalendarFile file, String zone) {
     Exclusions all = file.exclusions().forJobIn(zone);
     return ExcludedTimes.of(

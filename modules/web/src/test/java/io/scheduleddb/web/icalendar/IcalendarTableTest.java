@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// The examples of `docs/schedules.md` that tell of iCalendar files.
+/// Runs the iCalendar examples in `docs/schedules.md`.
 class IcalendarTableTest {
   private static final Path DOCUMENT = Path.of("../../docs/schedules.md");
 
@@ -24,7 +24,7 @@ class IcalendarTableTest {
   }
 
   @Test
-  void eventsExcludeWhatTheTableSays() throws IOException {
+  void exclusionsMatchTheTable() throws IOException {
     List<String[]> rows = rows();
     assertEquals(11, rows.size());
     for (String[] row : rows) {

@@ -9,13 +9,13 @@ import java.time.Instant;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/// Calendars that are drawn, against a plain list of their instances.
+/// Compares random calendars with a plain list of their instances.
 class RandomCalendarTest {
   private static final int FILES = 200;
-  private static final int SPOILT = 1_000;
+  private static final int CORRUPTED = 1_000;
 
   @Test
-  void excludesWhatItsInstancesTakeAndNothingElse() {
+  void excludesExactlyItsInstances() {
     long seed = System.nanoTime();
     Random random = new Random(seed);
     for (int n = 0; n < FILES; n++) {
@@ -31,12 +31,12 @@ class RandomCalendarTest {
     }
   }
 
-  /// A file that was spoilt is read or refused: nothing else comes of it.
+  /// A corrupted file is either parsed or rejected; it never causes another exception.
   @Test
-  void refusesWithTheLineOrReads() {
+  void parsesACorruptedFileOrRejectsItWithALineNumber() {
     long seed = System.nanoTime();
     Random random = new Random(seed);
-    for (int n = 0; n < SPOILT; n++) {
+    for (int n = 0; n < CORRUPTED; n++) {
       StringBuilder text = new StringBuilder(new DrawnCalendar(random).text());
       for (int i = random.nextInt(4); i >= 0; i--) {
         int from = random.nextInt(text.length());

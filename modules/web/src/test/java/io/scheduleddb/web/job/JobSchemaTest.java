@@ -12,8 +12,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/// Holds what is written of a job's fields to [JobSchema], where they are defined. After a change
-/// there `scripts/test -Dgolden.update` writes the lines anew.
+/// Compares the documentation of job fields with their definition in [JobSchema]. After a change,
+/// `scripts/test -Dgolden.update` regenerates the documentation.
 class JobSchemaTest {
   private static final Path OPENAPI = Path.of("src/main/resources/META-INF/openapi.yaml");
   private static final Path PAGE = Path.of("../../docs/job-fields.md");
@@ -40,7 +40,7 @@ class JobSchemaTest {
     hold(OPENAPI, file);
   }
 
-  /// The file with other properties of a schema, up to `end`.
+  /// Returns the file with a schema's properties replaced, up to `end`.
   private static String with(String file, String schema, String end, String properties) {
     String head = "\n      properties:\n";
     int schemas = file.indexOf("\n  schemas:\n");

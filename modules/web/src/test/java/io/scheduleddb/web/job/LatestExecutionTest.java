@@ -26,7 +26,7 @@ class LatestExecutionTest {
     return job("\"timestamp\":1893488400", status);
   }
 
-  /// @param due in so many seconds, as `recorded` is
+  /// @param due seconds from now, like `recorded`
   private static Execution execution(int due, @Nullable Outcome outcome, int recorded, int tries) {
     Attempt.Result result = new Attempt.Result(NOW, NOW, 500, null, null, null, null);
     return new Execution(
@@ -38,7 +38,7 @@ class LatestExecutionTest {
   }
 
   @Test
-  void aJobThatWasCancelledAndIsDueEarlierNowIsWhatItCameTo() {
+  void aCancelledJobThatIsRescheduledEarlierShowsItsNewExecution() {
     Execution cancelled = execution(3_600, Outcome.CANCELLED, 1, 0);
     Execution delivered = execution(5, Outcome.COMPLETED, 6, 1);
     List<Execution> both = List.of(cancelled, delivered);
@@ -48,7 +48,7 @@ class LatestExecutionTest {
   }
 
   @Test
-  void anAttemptBeforeTheCancelDoesNotSpeakForTheNextLife() {
+  void ignoresAttemptsFromBeforeTheJobWasRescheduled() {
     Execution broken = execution(3, Outcome.CANCELLED, 4, 1);
     Execution open = execution(2, null, 0, 1);
     assertEquals(null, LatestExecution.of(once(JobStatus.PENDING), List.of(broken)));
@@ -58,7 +58,7 @@ class LatestExecutionTest {
   }
 
   @Test
-  void aRecurringJobIsPastTheOccurrenceThatACancelLeftAhead() {
+  void aRecurringJobIgnoresACancelledFutureExecution() {
     Job job = job("\"interval\":\"1h\"", JobStatus.PENDING);
     Execution ahead = execution(3_600, Outcome.CANCELLED, 1, 0);
     Execution newest = execution(9, Outcome.FAILED, 10, 1);

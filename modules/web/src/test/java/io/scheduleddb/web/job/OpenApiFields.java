@@ -12,16 +12,16 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// The fields of [JobSchema] as the OpenAPI file has them: lines of YAML.
+/// Generates the OpenAPI YAML for the fields of [JobSchema].
 final class OpenApiFields {
   private static final String SCHEMAS = "#/components/schemas/";
 
-  /// Names what else the server takes, and generated clients have no use for.
+  /// Lists additional forms that the server accepts but generated clients don't need.
   private static final String ALSO = "x-also-accepts";
 
   private OpenApiFields() {}
 
-  /// What a request may say, of the fields in a group.
+  /// Returns the request properties for a group of fields.
   static String request(String group) {
     StringBuilder lines = new StringBuilder();
     for (JobField<?> field : JobSchema.fields()) {
@@ -41,8 +41,8 @@ final class OpenApiFields {
       return members;
     }
     String text = field.text() + rules(field.type());
-    // As `default`, generated clients would send it with every job, also with those that can't have
-    // the field.
+    // The default goes in the description. As `default`, generated clients would send it even for
+    // jobs that don't allow the field.
     String standard = field.standard().isEmpty() ? "" : ". Default: `" + field.standard() + "`";
     members.put("description", described(text + standard));
     return members;
@@ -123,14 +123,14 @@ final class OpenApiFields {
     return max > Integer.MAX_VALUE ? "int64" : "int32";
   }
 
-  /// What an answer shows, of the fields in a group.
+  /// Returns the response properties for a group of fields.
   static String reply(String group) {
     StringBuilder lines = new StringBuilder();
     for (JobField<?> field : JobSchema.fields()) {
       if (field == JobSchema.MAX_ATTEMPTS && group.isEmpty()) {
         append("retry", reference("RetryPolicy"), lines);
       }
-      // The delay of a job is in its timestamp.
+      // Responses show a job's delay as its timestamp.
       if (field.group().equals(group) && field != JobSchema.DELAY) {
         Map<String, String> members = reply(field);
         if (!field.reply().isEmpty()) {
@@ -142,7 +142,7 @@ final class OpenApiFields {
     return lines.toString();
   }
 
-  /// The fields of a group that each answer has.
+  /// Returns the fields of a group that every response has.
   static String required(String group) {
     return JobSchema.fields().stream()
         .filter(each -> each.group().equals(group) && each.isRequired())
@@ -182,7 +182,7 @@ final class OpenApiFields {
     return choice.words().stream().map(Scalars::word).collect(joining(", "));
   }
 
-  /// What else there is to say of a field, for which schemas have no plain word.
+  /// Describes the constraints that JSON Schema has no simple keyword for.
   private static String rules(FieldType<?> type) {
     return switch (type) {
       case FieldType.Span(Duration min, Duration max) ->
@@ -193,7 +193,7 @@ final class OpenApiFields {
     };
   }
 
-  /// A duration in its largest whole unit.
+  /// Formats a duration in its largest whole unit.
   static String plain(Duration span) {
     if (span.toDays() % 365 == 0 && span.toDays() > 0) {
       return span.toDays() / 365 + " years";
@@ -206,7 +206,7 @@ final class OpenApiFields {
         : span.toSeconds() > 0 ? span.toSeconds() + " s" : span.toMillis() + " ms";
   }
 
-  /// Text as YAML has it: several lines as a block, one in quotes.
+  /// Formats text for YAML: a block for several lines, quoted for one.
   private static String described(String text) {
     return text.contains("\n")
         ? "|\n" + text.indent(12).stripTrailing()
@@ -214,7 +214,7 @@ final class OpenApiFields {
   }
 
   private static void append(String name, Map<String, String> members, StringBuilder lines) {
-    // For YAML 1.1 it is a truth value.
+    // YAML 1.1 reads an unquoted `on` as a boolean.
     String key = name.equals("on") ? "'on'" : name;
     if (members.values().stream().anyMatch(each -> each.startsWith("|"))) {
       lines.append("        ").append(key).append(":\n");

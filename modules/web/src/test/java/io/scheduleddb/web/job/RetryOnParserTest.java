@@ -8,7 +8,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// `retry.on` as users write it, and as jobs show it.
+/// Tests how `retry.on` is parsed and normalized.
 final class RetryOnParserTest {
   private static RunningServer server;
 
@@ -39,7 +39,7 @@ final class RetryOnParserTest {
         "[\"Connection\",\"dns-error\",\"timeout\"] | [\"connection_error\",\"dns_error\",\"timeout\"]",
         "[]                          | []"
       })
-  void isReadGenerouslyAndShownInOneWay(String written, String shown) {
+  void acceptsVariantsAndNormalizesThem(String written, String shown) {
     String job = created(written);
     assertTrue(job.contains("\"on\":" + shown + "}"), job);
   }
@@ -55,7 +55,7 @@ final class RetryOnParserTest {
         "[404.5]            | /retry/on/0 | not \\\"404.5\\\"",
         "true               | /retry/on   | must be a status such as 404"
       })
-  void whatCanNotBeMeantIsRefused(String written, String pointer, String detail) {
+  void rejectsInvalidValues(String written, String pointer, String detail) {
     String problem = created(written);
     assertTrue(problem.contains("\"pointer\":\"" + pointer + '"'), problem);
     assertTrue(problem.contains(detail), problem);

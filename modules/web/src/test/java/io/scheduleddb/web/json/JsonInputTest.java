@@ -6,7 +6,7 @@ import jakarta.json.stream.JsonParser.Event;
 import org.junit.jupiter.api.Test;
 
 class JsonInputTest {
-  /// Parsson refuses more by itself.
+  /// Parsson's default limit on the input length.
   private static final int PARSSON_LIMIT = 15_000_000;
 
   @Test

@@ -15,7 +15,7 @@ class Rfc3339ParserTest {
   private static final String CHARACTERS = "0123456789-+:.TZtz ,/";
 
   @Test
-  void readsWhatProgramsWrite() {
+  void parsesTheCommonFormat() {
     Instant ten = Instant.parse("2026-12-31T10:00:00Z");
     assertEquals(ten, Rfc3339Parser.parse("2026-12-31T10:00:00Z"));
     assertEquals(ten, Rfc3339Parser.parse("2026-12-31T11:30:00.000+01:30"));
@@ -37,13 +37,13 @@ class Rfc3339ParserTest {
         "2026-12-31T24:00:00Z",
         "1969-12-31T23:59:59Z"
       })
-  void leavesTheRestToTheOther(String text) {
+  void leavesOtherFormatsToTheGeneralParser(String text) {
     assertNull(Rfc3339Parser.parse(text));
   }
 
-  /// Well-formed texts, most of which were changed in a few places.
+  /// Uses valid date-times, most of them with a few random mutations.
   @Test
-  void saysTheSameAsTheOther() {
+  void agreesWithTheGeneralParser() {
     SplittableRandom random = new SplittableRandom(SEED);
     int read = 0;
     for (int i = 0; i < 100_000; i++) {

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Times as the libraries of other languages write them.
+/// Tests the time formats that libraries in other languages produce.
 class TimeParserTest {
   private static final Instant TEN = Instant.parse("2027-01-01T10:00:00Z");
 
@@ -52,9 +52,10 @@ class TimeParserTest {
     assertThrows(InvalidFieldException.class, () -> TimeParser.instant(text));
   }
 
-  /// Beside an offset they are left aside; alone they would be read as a time of another zone.
+  /// An abbreviation after an offset is ignored. On its own it is rejected, because the time would
+  /// be read in the wrong zone.
   @Test
-  void abbreviationsOfZonesAreNoOffsets() {
+  void zoneAbbreviationsAreNotOffsets() {
     assertThrows(InvalidFieldException.class, () -> TimeParser.time("2027-01-01 10:00 PST"));
   }
 
@@ -68,9 +69,9 @@ class TimeParserTest {
         "2027-01-01T11:00[CST] | abbreviations are ambiguous",
         "01/02/2027 10:00 | RFC 3339",
         "2027-1-1T10:00Z | RFC 3339",
-        "1798797600000 | milliseconds since 1970: give seconds, 1798797600",
-        "1798797600123456 | microseconds since 1970: give seconds, 1798797600.123456",
-        "20270101 | could be a day",
+        "1798797600000 | milliseconds since 1970; in seconds, it is 1798797600",
+        "1798797600123456 | microseconds since 1970; in seconds, it is 1798797600.123456",
+        "20270101 | could be a date",
         "0001-01-01T00:00:00Z | 1970 to 9999"
       })
   void areRefusedWithTheReason(String text, String reason) {

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The time that threads have waited adds up and never goes back.
+/// The total wait time of all threads never decreases.
 class CpuWaitTest {
   @TempDir private Path folder;
 
@@ -31,7 +31,7 @@ class CpuWaitTest {
   }
 
   @Test
-  void keepsWhatEndedThreadsWaited() throws IOException {
+  void keepsTheWaitTimeOfExitedThreads() throws IOException {
     CpuWait wait = new CpuWait(folder);
     waited("1", 3);
     waited("2", 4);

@@ -28,7 +28,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/// What each check of a node asks.
+/// Tests the condition of each health check.
 final class NodeChecksTest {
   private final StubReplicator replicator = new StubReplicator();
   private final StubCluster cluster = new StubCluster();
@@ -62,7 +62,7 @@ final class NodeChecksTest {
 
   private List<String> failing() {
     return checks.all().stream()
-        .filter(check -> !NodeChecks.holds(check))
+        .filter(check -> !NodeChecks.passes(check))
         .map(HealthCheck::name)
         .toList();
   }
@@ -87,7 +87,7 @@ final class NodeChecksTest {
   }
 
   @Test
-  void onlyTheProcessIsWellBeforeTheNodeServes() {
+  void onlyTheProcessIsHealthyBeforeTheNodeServes() {
     assertEquals(List.of("store", "member", "leader", "applied", "working"), failing());
     lifecycle.introduced(cluster);
     assertEquals(List.of("member", "leader", "applied", "working"), failing());

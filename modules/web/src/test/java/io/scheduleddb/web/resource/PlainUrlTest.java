@@ -8,7 +8,7 @@ import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/// Plain addresses are read without `java.net.URI`, and come to the same.
+/// The fast path for plain URLs gives the same results as `java.net.URI`.
 class PlainUrlTest {
   private static final long SEED = 20_261_224;
 
@@ -62,7 +62,7 @@ class PlainUrlTest {
           "\"");
 
   @Test
-  void areReadAsByTheGeneralParser() {
+  void agreesWithTheGeneralParser() {
     SplittableRandom random = new SplittableRandom(SEED);
     for (int i = 0; i < 50_000; i++) {
       StringBuilder text = new StringBuilder(random.nextInt(10) == 0 ? "" : "http://");

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Addresses that jobs may call, and how they are shown.
+/// Tests which URLs jobs may call, and how they are normalized.
 class UrlFieldTest {
   private static RunningServer server;
 
@@ -50,7 +50,7 @@ class UrlFieldTest {
     "http://bücher.example, http://xn--bcher-kva.example/",
     "http://h/ü?q=€, http://h/%C3%BC?q=%E2%82%AC",
   })
-  void isBroughtIntoAForm(String given, String shown) {
+  void isNormalized(String given, String shown) {
     assertShown(shown, given);
   }
 
@@ -58,11 +58,11 @@ class UrlFieldTest {
   @CsvSource({
     "127.0.0.1:8080/hook, must begin with http://",
     "my_service:8080/hook, must begin with http://",
-    "http://http://h/hook, names http:// or https:// twice",
-    "HTTPS://https://h, names http:// or https:// twice",
+    "http://http://h/hook, contains http:// or https:// twice",
+    "HTTPS://https://h, contains http:// or https:// twice",
     "http://h/a b, is not a URL: Illegal character in path",
   })
-  void saysWhatIsWrong(String url, String why) {
+  void explainsAnInvalidUrl(String url, String why) {
     var refused = server.create("{\"timestamp\":1,\"webhook_url\":\"" + url + "\"}");
     assertEquals(400, refused.statusCode(), refused.body());
     assertTrue(refused.body().contains("/webhook_url " + why), refused.body());
