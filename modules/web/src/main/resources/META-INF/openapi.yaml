@@ -3462,10 +3462,10 @@ components:
         type: /problems/invalid-request
         title: The request is not valid
         status: 400
-        detail: /webhook_url is required of a job in a queue
+        detail: /webhook_url is required for a job in a queue
         instance: /jobs
         errors:
-          - {pointer: /webhook_url, detail: is required of a job in a queue}
+          - {pointer: /webhook_url, detail: is required for a job in a queue}
     ProblemError:
       type: object
       additionalProperties: true

@@ -161,7 +161,7 @@ class BackupIT {
       assertTrue(Files.readString(report).contains("jobs: 1, 1 pending"), Files.readString(report));
       assertSays(node, 0, "It leads the cluster.", "health");
       node.set("CLUSTER_TOKEN", "another-token");
-      assertSays(node, UNAVAILABLE, "isn't this cluster's", "backup", "--output", "-");
+      assertSays(node, UNAVAILABLE, "invalid cluster token", "backup", "--output", "-");
     }
     try (ServerCluster cluster = Clusters.loopback(folder.resolve("new"), 1)) {
       ServerProcess node = cluster.node(1);

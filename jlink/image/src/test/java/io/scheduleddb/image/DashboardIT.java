@@ -227,7 +227,11 @@ class DashboardIT {
         Browser other = new Browser(guarded.awaitHealthy(PATIENCE).url())) {
       String wanted = "{\"name\":\"office\",\"scopes\":[\"read\"]}";
       String key = String.valueOf(guarded.api().post("/keys", wanted).json().get("key"));
-      other.open("jobs").type("API key", "sdb_wrong").click("Sign in").sees("isn't valid here");
+      other
+          .open("jobs")
+          .type("API key", "sdb_wrong")
+          .click("Sign in")
+          .sees("it is mistyped, expired or deleted");
       other.type("API key", key).click("Sign in").sees("There are no jobs yet.");
       other.sees("office (read only)");
       assertFalse(other.has("New job"));

@@ -67,7 +67,7 @@ class ClusterIT {
         // That leads browsers on, and nobody else.
         if (!path.equals("/")) {
           String answer = node.api().get(path).body();
-          assertFalse(answer.contains("there is nothing at this path"), path);
+          assertFalse(answer.contains("no resource exists at this path"), path);
         }
       }
     }

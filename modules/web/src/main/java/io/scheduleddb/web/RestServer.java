@@ -118,7 +118,8 @@ public final class RestServer implements AutoCloseable {
     return start(options, Tracing.NONE, new TestClockEndpoints(clock).all());
   }
 
-  private static RestServer start(WebOptions options, Tracing tracing, List<Endpoint> extraEndpoints) {
+  private static RestServer start(
+      WebOptions options, Tracing tracing, List<Endpoint> extraEndpoints) {
     RestServer rest = new RestServer(options, tracing, extraEndpoints);
     rest.server.start();
     if (!rest.server.isRunning()) {

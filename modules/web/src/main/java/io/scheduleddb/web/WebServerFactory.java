@@ -107,7 +107,8 @@ final class WebServerFactory {
     return switch (status.code()) {
       case 400 -> "the request is not valid HTTP/1.1: " + fault(String.valueOf(message), limits);
       case 413 -> "the request body exceeds the maximum size";
-      case 414 -> "the request line is longer than the limit of " + MAX_REQUEST_LINE_BYTES + " bytes";
+      case 414 ->
+          "the request line is longer than the limit of " + MAX_REQUEST_LINE_BYTES + " bytes";
       case 501 -> "Transfer-Encoding must be chunked; no other encoding is supported";
       case 505 ->
           "only HTTP/1.1 and HTTP/1.0 are supported; with HTTP/1.0, send Content-Length instead of Transfer-Encoding";

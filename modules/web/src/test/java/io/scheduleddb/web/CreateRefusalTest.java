@@ -112,7 +112,11 @@ final class CreateRefusalTest {
         row("webhook_headers", "[]", "an object"),
         row("webhook_headers", "{\"X-A\":1}", "/X-A", "a string"),
         row("webhook_headers", "{\"X-A\":\"a\\r\\nX-B: c\"}", "/X-A", "not allowed in a header"),
-        row("webhook_headers", "{\"X-A\":\"a\\u0000\"}", "/X-A", "NUL character or an unpaired surrogate"),
+        row(
+            "webhook_headers",
+            "{\"X-A\":\"a\\u0000\"}",
+            "/X-A",
+            "NUL character or an unpaired surrogate"),
         row("webhook_headers", "{\"X-A\":\"\u20ac\"}", "/X-A", "not allowed in a header"),
         row("webhook_headers", "{\"X A\":\"b\"}", "/X A", "header name"),
         row("webhook_headers", "{\"X/A\":\"b\"}", "/X~1A", "header name"),

@@ -22,7 +22,9 @@ import org.jspecify.annotations.Nullable;
 /// @param adminKeys supplies the current administrator keys
 /// @param identityProvider null if no identity provider is configured
 public record Authenticator(
-    Supplier<List<String>> adminKeys, @Nullable IdentityProvider identityProvider, NodeLifecycle node) {
+    Supplier<List<String>> adminKeys,
+    @Nullable IdentityProvider identityProvider,
+    NodeLifecycle node) {
 
   /// Returns the rights of the credential `sent`, or null if it is invalid.
   @Nullable AccessRights rights(String sent) {

@@ -39,7 +39,8 @@ public final class SessionCookie {
     if (cookie.length() > MAX_LENGTH) {
       throw new ProblemException(
           Problem.Kind.FORBIDDEN,
-          ("the identity provider's token has %d characters, too many for a cookie: configure the" + " provider to omit unneeded claims, such as unrelated groups")
+          ("the identity provider's token has %d characters, too many for a cookie: configure the"
+                  + " provider to omit unneeded claims, such as unrelated groups")
               .formatted(key.length()));
     }
     return cookie;

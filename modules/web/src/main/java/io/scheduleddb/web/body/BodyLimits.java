@@ -25,7 +25,10 @@ public record BodyLimits(int maxBytes, int batch, Semaphore ordinary, Semaphore 
     int batch = (int) Math.min((long) BATCH_FACTOR * maxBytes, MAX_BATCH_BYTES);
     long fitting = Runtime.getRuntime().maxMemory() / HEAP_DIVISOR;
     return new BodyLimits(
-        (int) Math.min(maxBytes, fitting), batch, new Semaphore(4 * batch), new Semaphore(2 * batch));
+        (int) Math.min(maxBytes, fitting),
+        batch,
+        new Semaphore(4 * batch),
+        new Semaphore(2 * batch));
   }
 
   /// Returns an empty reservation of `room` for one body.

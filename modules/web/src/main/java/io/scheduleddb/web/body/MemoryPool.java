@@ -70,7 +70,8 @@ public final class MemoryPool {
     public void reserve(long bytes) {
       if (!tryResize(units(bytes), timeout)) {
         throw new ProblemException(
-            Problem.Kind.UNAVAILABLE, "this node's request memory is in use by other large requests");
+            Problem.Kind.UNAVAILABLE,
+            "this node's request memory is in use by other large requests");
       }
     }
 

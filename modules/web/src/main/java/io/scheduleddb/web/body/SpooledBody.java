@@ -39,7 +39,8 @@ final class SpooledBody implements AutoCloseable {
   @SuppressWarnings("MustBeClosedChecker") // closed with the body
   static SpooledBody read(InputStream in, long length, Path folder) throws IOException {
     // One extra byte detects the end of the stream.
-    byte[] piece = new byte[length < 0 ? MAX_HEAP_BYTES : (int) Math.min(length + 1, MAX_HEAP_BYTES)];
+    byte[] piece =
+        new byte[length < 0 ? MAX_HEAP_BYTES : (int) Math.min(length + 1, MAX_HEAP_BYTES)];
     int begun = in.readNBytes(piece, 0, piece.length);
     if (begun == piece.length && begun < MAX_HEAP_BYTES) {
       piece = Arrays.copyOf(piece, MAX_HEAP_BYTES);
@@ -78,7 +79,8 @@ final class SpooledBody implements AutoCloseable {
       }
     } catch (IOException e) {
       throw new ProblemException(
-          Problem.Kind.CAPACITY, "not enough disk space for a body of this size: " + e.getMessage());
+          Problem.Kind.CAPACITY,
+          "not enough disk space for a body of this size: " + e.getMessage());
     }
   }
 

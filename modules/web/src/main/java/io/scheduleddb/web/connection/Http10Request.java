@@ -57,7 +57,10 @@ final class Http10Request {
     if (!host) {
       head.append(NO_HOST).append(LINE);
     }
-    head.append("Connection: ").append(keepAlive ? "keep-alive" : "close").append(LINE).append(LINE);
+    head.append("Connection: ")
+        .append(keepAlive ? "keep-alive" : "close")
+        .append(LINE)
+        .append(LINE);
     return head.toString().getBytes(StandardCharsets.ISO_8859_1);
   }
 }

@@ -50,7 +50,8 @@ public final class AuditEndpoints {
             .parts()
             .services()
             .audit()
-            .records(filter, cursor == 0 ? Long.MAX_VALUE : cursor, limit, exchange.awaitConsistency());
+            .records(
+                filter, cursor == 0 ? Long.MAX_VALUE : cursor, limit, exchange.awaitConsistency());
     JsonBuffer out = new JsonBuffer().open('{').name("records").open('[');
     found.records().forEach(line -> write(line, out));
     out.close(']');

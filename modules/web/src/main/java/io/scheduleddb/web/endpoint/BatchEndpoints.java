@@ -105,7 +105,9 @@ public final class BatchEndpoints {
       if (bytes > Command.MAX_BYTES) {
         throw new ProblemException(
             Problem.Kind.TOO_LARGE,
-            "the atomic batch exceeds the limit of " + Command.MAX_BYTES + " bytes once encoded; split it, or omit atomic");
+            "the atomic batch exceeds the limit of "
+                + Command.MAX_BYTES
+                + " bytes once encoded; split it, or omit atomic");
       }
     }
     List<Reply.Stored> stored = scheduling.createAll(drafts, key);

@@ -88,7 +88,10 @@ public final class BulkEndpoints {
     JobFilter filter = JobListEndpoints.filter(request);
     int limit = query.count("limit", ListResponse.MAX_LIMIT, ListResponse.MAX_LIMIT);
     ResultPage<Job, Long> page =
-        request.parts().scheduling().jobs(filter, Cursor.number(query), limit, request.awaitConsistency());
+        request
+            .parts()
+            .scheduling()
+            .jobs(filter, Cursor.number(query), limit, request.awaitConsistency());
     Map<JobId, SelectedJob> matched = new LinkedHashMap<>();
     page.items().forEachRemaining(job -> matched.put(job.id(), SelectedJob.of(job, filter)));
     return new Selection(List.copyOf(matched.keySet()), matched, page.next());

@@ -147,7 +147,8 @@ public final class CalendarEndpoints {
   /// The parsed fields of a `PUT /calendars/{name}` body.
   private static final class CalendarForm {
     private static final ObjectReader<CalendarForm> READER =
-        new ObjectReader<>(table(), Set.of("namespace", "created_at", "updated_at")).ignoringReadOnly();
+        new ObjectReader<>(table(), Set.of("namespace", "created_at", "updated_at"))
+            .ignoringReadOnly();
 
     private final ExclusionFields fields = new ExclusionFields();
     private @Nullable String name;

@@ -51,7 +51,8 @@ public final class InsightEndpoints {
     writeNeighbor("after", explanation.after(), local, out);
     if (explanation.execution() != null) {
       out.name("execution");
-      String webhookId = exchange.parts().scheduling().webhookId(explanation.job().id(), explanation.at());
+      String webhookId =
+          exchange.parts().scheduling().webhookId(explanation.job().id(), explanation.at());
       ExecutionWriter.write(explanation.execution(), webhookId, out);
     }
     return ApiResponse.ok(out.close('}'));
@@ -68,7 +69,8 @@ public final class InsightEndpoints {
       return explanation.after();
     }
     // Triggered executions, and those of an earlier schedule, are only in the history.
-    Iterator<Execution> latest = jobs.executions(explanation.job().id(), end, 1, Consistency.LOCAL).items();
+    Iterator<Execution> latest =
+        jobs.executions(explanation.job().id(), end, 1, Consistency.LOCAL).items();
     Instant due = latest.hasNext() ? latest.next().due() : null;
     return due != null && due.isAfter(explanation.at()) && due.isBefore(end) ? due : null;
   }

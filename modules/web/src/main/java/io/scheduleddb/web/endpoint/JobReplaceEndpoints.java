@@ -28,7 +28,8 @@ public final class JobReplaceEndpoints {
 
   public static ApiResponse put(ApiRequest exchange) {
     JobDraft draft =
-        draft(exchange.content().requiredText(), exchange.id(), JobFields.READER_IGNORING_READ_ONLY);
+        draft(
+            exchange.content().requiredText(), exchange.id(), JobFields.READER_IGNORING_READ_ONLY);
     Precondition expected = exchange.ifMatchOrAbsent();
     JobService scheduling = exchange.parts().scheduling();
     if (exchange.query().bool("dry_run")) {

@@ -85,8 +85,7 @@ public final class NamespaceEndpoints {
   private static NamespaceName name(ApiRequest exchange) {
     if (!NamespaceName.isValid(exchange.rawId())) {
       throw new ProblemException(
-          Problem.Kind.NOT_FOUND,
-          "invalid namespace name: it must match " + NamespaceName.PATTERN);
+          Problem.Kind.NOT_FOUND, "invalid namespace name: it must match " + NamespaceName.PATTERN);
     }
     return new NamespaceName(exchange.rawId());
   }

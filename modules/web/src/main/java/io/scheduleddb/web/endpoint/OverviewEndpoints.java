@@ -62,7 +62,11 @@ public final class OverviewEndpoints {
     }
     Duration step = Duration.ofMillis(Math.ceilDiv(span.toMillis(), parts));
     Timeline timeline =
-        exchange.parts().services().overview().timeline(from, to, step, exchange.awaitConsistency());
+        exchange
+            .parts()
+            .services()
+            .overview()
+            .timeline(from, to, step, exchange.awaitConsistency());
     JsonBuffer out = new JsonBuffer().open('{').name("from").instant(timeline.from());
     out.name("step_ms").number(timeline.step().toMillis()).name("runs").open('[');
     timeline.runs().forEach(out::number);

@@ -74,7 +74,9 @@ public final class RedeliveryEndpoints {
     }
     throw new ProblemException(
         Problem.Kind.NOT_FOUND,
-        "an execution of job \"" + id + "\" must be identified by its scheduled_at or its webhook_id");
+        "an execution of job \""
+            + id
+            + "\" must be identified by its scheduled_at or its webhook_id");
   }
 
   public static ApiResponse list(ApiRequest exchange) {
@@ -91,7 +93,8 @@ public final class RedeliveryEndpoints {
             exchange
                 .parts()
                 .redeliveries()
-                .settled(filter(exchange), Cursor.place(query), limit, exchange.awaitConsistency()));
+                .settled(
+                    filter(exchange), Cursor.place(query), limit, exchange.awaitConsistency()));
   }
 
   public static ApiResponse redeliverAll(ApiRequest exchange) {
@@ -99,8 +102,7 @@ public final class RedeliveryEndpoints {
     String reason = ControlForm.read(exchange.content().text(), "reason").reason;
     int limit = query.count("limit", ListResponse.MAX_LIMIT, ListResponse.MAX_LIMIT);
     if (query.bool("dry_run")) {
-      return ApiResponse.ok(
-          counts(preview(exchange, limit)).name("dry_run").bool(true).close('}'));
+      return ApiResponse.ok(counts(preview(exchange, limit)).name("dry_run").bool(true).close('}'));
     }
     RedeliveryService.Redelivered redelivered =
         exchange
@@ -128,7 +130,11 @@ public final class RedeliveryEndpoints {
         exchange
             .parts()
             .redeliveries()
-            .settled(filter(exchange), Cursor.place(exchange.query()), limit, exchange.awaitConsistency());
+            .settled(
+                filter(exchange),
+                Cursor.place(exchange.query()),
+                limit,
+                exchange.awaitConsistency());
     JobService jobs = exchange.parts().scheduling();
     Instant now = exchange.parts().clock().instant();
     Map<JobId, Boolean> accepting = new HashMap<>();

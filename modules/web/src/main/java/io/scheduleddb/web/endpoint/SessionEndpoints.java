@@ -30,7 +30,10 @@ import org.jspecify.annotations.Nullable;
 /// @param identityProvider null if no identity provider is configured
 /// @param version the program version
 public record SessionEndpoints(
-    AccessControl control, @Nullable IdentityProvider identityProvider, String node, String version) {
+    AccessControl control,
+    @Nullable IdentityProvider identityProvider,
+    String node,
+    String version) {
   private static final int MAX_KEY_LENGTH = 512;
   private static final int MAX_FIELD_LENGTH = 4_096;
 
@@ -54,7 +57,8 @@ public record SessionEndpoints(
               "return_url", word(MAX_FIELD_LENGTH, (form, value) -> form.returnUrl = value)),
           Set.of());
 
-  private static ObjectReader.FieldReader<Form> word(int maxLength, BiConsumer<Form, String> setter) {
+  private static ObjectReader.FieldReader<Form> word(
+      int maxLength, BiConsumer<Form, String> setter) {
     return field(in -> Scalars.word(in, maxLength), setter);
   }
 

@@ -24,7 +24,8 @@ public final class ZoneEndpoints {
   public static ApiResponse look(ApiRequest exchange) {
     QueryParameters query = exchange.query();
     InsightService insight = exchange.parts().services().insight();
-    return answer(insight.zoneImpact(Cursor.number(query), limit(query), exchange.awaitConsistency()));
+    return answer(
+        insight.zoneImpact(Cursor.number(query), limit(query), exchange.awaitConsistency()));
   }
 
   public static ApiResponse apply(ApiRequest exchange) {

@@ -67,7 +67,9 @@ public record ApiRequest(
       String waiting = lifecycle.waitingFor();
       throw new ProblemException(
           Problem.Kind.UNAVAILABLE,
-          waiting == null ? "this node is starting" : "this node is still forming a cluster: " + waiting);
+          waiting == null
+              ? "this node is starting"
+              : "this node is still forming a cluster: " + waiting);
     }
     Services all = node.services();
     Services seen = BoundServices.of(all, rights.qualified(queue -> qualified(queue, all)));
@@ -168,7 +170,8 @@ public record ApiRequest(
     }
     if (!none.equals("*") || header(HeaderNames.IF_MATCH) != null) {
       throw new ProblemException(
-          Problem.Kind.INVALID_REQUEST, "If-None-Match must be * and can't be combined with If-Match");
+          Problem.Kind.INVALID_REQUEST,
+          "If-None-Match must be * and can't be combined with If-Match");
     }
     return new Precondition.Absent();
   }
@@ -207,7 +210,9 @@ public record ApiRequest(
   /// @param kind the resource type, for the error message
   public String name(String kind) {
     if (!ResourceName.isValid(rawId())) {
-      throw new ProblemException(Problem.Kind.NOT_FOUND, "invalid " + kind + " name: it must match " + ResourceName.PATTERN);
+      throw new ProblemException(
+          Problem.Kind.NOT_FOUND,
+          "invalid " + kind + " name: it must match " + ResourceName.PATTERN);
     }
     return namespace().qualify(rawId());
   }
@@ -236,7 +241,8 @@ public record ApiRequest(
     }
     if (request.headers().get(name).valueCount() > 1) {
       throw new ProblemException(
-          Problem.Kind.INVALID_REQUEST, "the request has more than one " + name.defaultCase() + " header");
+          Problem.Kind.INVALID_REQUEST,
+          "the request has more than one " + name.defaultCase() + " header");
     }
     return request.headers().get(name).get().strip();
   }
@@ -250,7 +256,8 @@ public record ApiRequest(
   public JobId id() {
     String rawId = rawId();
     if (!ResourceName.isValid(rawId)) {
-      throw new ProblemException(Problem.Kind.NOT_FOUND, "invalid job ID: it must match " + ResourceName.PATTERN);
+      throw new ProblemException(
+          Problem.Kind.NOT_FOUND, "invalid job ID: it must match " + ResourceName.PATTERN);
     }
     return new JobId(namespace().qualify(rawId));
   }

@@ -43,7 +43,8 @@ public final class Cursor {
           ? ""
           : new String(Base64.getUrlDecoder().decode(text), StandardCharsets.UTF_8);
     } catch (IllegalArgumentException e) {
-      throw QueryParameters.bad("cursor", "is not a valid cursor; use next_cursor from the previous page");
+      throw QueryParameters.bad(
+          "cursor", "is not a valid cursor; use next_cursor from the previous page");
     }
   }
 
@@ -87,6 +88,7 @@ public final class Cursor {
   }
 
   private static ProblemException invalidCursor() {
-    return QueryParameters.bad("cursor", "is not a valid cursor; use next_cursor from the previous page");
+    return QueryParameters.bad(
+        "cursor", "is not a valid cursor; use next_cursor from the previous page");
   }
 }

@@ -66,7 +66,9 @@ public final class QueryParameters {
     } catch (IllegalArgumentException e) {
       // Reported below.
     }
-    throw bad(name, "is not correctly encoded: % and non-ASCII characters must be percent-encoded as UTF-8");
+    throw bad(
+        name,
+        "is not correctly encoded: % and non-ASCII characters must be percent-encoded as UTF-8");
   }
 
   /// Rejects parameters that aren't in `known` or have no value.

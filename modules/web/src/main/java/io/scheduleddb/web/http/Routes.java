@@ -55,7 +55,9 @@ public final class Routes {
     RequestPath requestPath = RequestPath.of(path);
     Match known = fixed.get(requestPath.path());
     Match found = known != null ? known : search(requestPath.path());
-    return found == null || requestPath.path().equals(path) ? found : found.in(requestPath.namespace());
+    return found == null || requestPath.path().equals(path)
+        ? found
+        : found.in(requestPath.namespace());
   }
 
   private @Nullable Match search(String path) {

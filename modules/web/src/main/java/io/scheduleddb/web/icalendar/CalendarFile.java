@@ -86,7 +86,8 @@ public final class CalendarFile {
     for (CalendarComponent calendar : calendars) {
       for (CalendarComponent part : calendar.parts()) {
         if (!part.name().equals("VTIMEZONE")) {
-          throw part.begin().refused("is not an event, and the file has no VEVENT; only events exclude times");
+          throw part.begin()
+              .refused("is not an event, and the file has no VEVENT; only events exclude times");
         }
       }
     }

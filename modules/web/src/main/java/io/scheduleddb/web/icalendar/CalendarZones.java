@@ -19,7 +19,10 @@ final class CalendarZones {
 
   /// @param requested the zone for times without one, overriding the file's default; may be null
   CalendarZones(
-      CalendarComponent calendar, @Nullable EventZone requested, Instant now, RuleInstances instances) {
+      CalendarComponent calendar,
+      @Nullable EventZone requested,
+      Instant now,
+      RuleInstances instances) {
     this.calendar = calendar;
     this.line = line(calendar);
     this.requested = requested;

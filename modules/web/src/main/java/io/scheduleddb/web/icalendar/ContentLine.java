@@ -55,7 +55,9 @@ record ContentLine(int number, String name, Map<String, String> parameters, Stri
       ContentLine line = read(text.number(), text.text());
       if (line != null) {
         lines.add(line);
-      } else if (lines.isEmpty() || isSignificant(text.text()) || isSignificant(lines.getLast().name)) {
+      } else if (lines.isEmpty()
+          || isSignificant(text.text())
+          || isSignificant(lines.getLast().name)) {
         throw refused(text.number(), "is not a content line such as DTSTART:20261225T080000Z");
       }
       // Otherwise, ignore it: it continues a text value that was wrapped without folding.
@@ -128,7 +130,8 @@ record ContentLine(int number, String name, Map<String, String> parameters, Stri
 
   /// Returns an exception that rejects the file because of this line.
   ProblemException refused(String why) {
-    String shown = value.length() > MAX_QUOTED_LENGTH ? value.substring(0, MAX_QUOTED_LENGTH) + "…" : value;
+    String shown =
+        value.length() > MAX_QUOTED_LENGTH ? value.substring(0, MAX_QUOTED_LENGTH) + "…" : value;
     return refused(number, name + " \"" + shown + "\" " + why);
   }
 

@@ -92,7 +92,9 @@ final class CustomTimeZone {
       throw line.refused("must be a date or time such as 20261025T030000");
     }
     ZoneOffset explicitOffset = read.offset();
-    return explicitOffset == null ? read.time() : LocalDateTime.ofInstant(read.time().toInstant(explicitOffset), local);
+    return explicitOffset == null
+        ? read.time()
+        : LocalDateTime.ofInstant(read.time().toInstant(explicitOffset), local);
   }
 
   private static ZoneOffset offset(ContentLine line) {
@@ -130,7 +132,8 @@ final class CustomTimeZone {
     }
     ZoneId equivalent = equivalent(rules, to);
     // Some programs write only one year's transitions, intending them to repeat.
-    equivalent = equivalent == null && looksTruncated(rules) ? equivalent(rules, known) : equivalent;
+    equivalent =
+        equivalent == null && looksTruncated(rules) ? equivalent(rules, known) : equivalent;
     return equivalent == null ? new EventZone(null, rules) : EventZone.of(equivalent);
   }
 

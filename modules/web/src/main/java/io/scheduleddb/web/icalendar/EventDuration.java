@@ -46,7 +46,8 @@ record EventDuration(long days, Duration time, boolean exact) {
     LocalDateTime time = end.date() ? last : exclusiveEnd(last);
     if (end.date() != start.date() && !isMidnight(start.date() ? time : start.time())) {
       throw end.line()
-          .refused("and DTSTART \"" + start.line().value() + "\" must both be dates or both be times");
+          .refused(
+              "and DTSTART \"" + start.line().value() + "\" must both be dates or both be times");
     }
     Duration length = Duration.between(start.time(), time);
     if (length.isNegative()) {

@@ -26,8 +26,10 @@ final class EventSeries {
   /// Adds the exclusions for the events of one `UID`.
   void exclude(Collection<CalendarEvent> events) {
     List<CalendarEvent> newest = newest(events);
-    List<CalendarEvent> whole = newest.stream().filter(event -> event.recurrenceId() == null).toList();
-    List<CalendarEvent> overrides = newest.stream().filter(event -> event.recurrenceId() != null).toList();
+    List<CalendarEvent> whole =
+        newest.stream().filter(event -> event.recurrenceId() == null).toList();
+    List<CalendarEvent> overrides =
+        newest.stream().filter(event -> event.recurrenceId() != null).toList();
     if (!whole.isEmpty() && whole.stream().allMatch(CalendarEvent::cancelled)) {
       return;
     }
@@ -55,7 +57,9 @@ final class EventSeries {
     if (recurrenceId == null) {
       return "";
     }
-    return recurrenceId.place().isJob() ? recurrenceId.time() : recurrenceId.place().instant(recurrenceId.time());
+    return recurrenceId.place().isJob()
+        ? recurrenceId.time()
+        : recurrenceId.place().instant(recurrenceId.time());
   }
 
   private void add(CalendarEvent event, List<CalendarEvent> overrides) {
@@ -82,13 +86,16 @@ final class EventSeries {
     }
     for (RecurrenceRuleParts rule : event.rules()) {
       RecurrenceRuleParts ending = rule.endingBy(start);
-      event.exceptRules().forEach(except -> applyExceptionRule(except.endingBy(start), ending, whole));
+      event
+          .exceptRules()
+          .forEach(except -> applyExceptionRule(except.endingBy(start), ending, whole));
       add(whole, ending, later);
     }
   }
 
   /// Removes the instances that an `EXRULE` matches from a series.
-  private void applyExceptionRule(RecurrenceRuleParts except, RecurrenceRuleParts rule, SeriesPart part) {
+  private void applyExceptionRule(
+      RecurrenceRuleParts except, RecurrenceRuleParts rule, SeriesPart part) {
     LocalDateTime start = part.start().time();
     if (!except.hasEnd() && !rule.hasEnd()) {
       throw except.line().refused("has no end, and neither has RRULE: add UNTIL to one of them");

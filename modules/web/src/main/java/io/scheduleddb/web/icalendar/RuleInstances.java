@@ -55,7 +55,8 @@ final class RuleInstances {
     List<LocalDateTime> all = expand(rule, start, from, to, MAX_INSTANCES_PER_RULE + 1);
     if (all.size() > MAX_INSTANCES_PER_RULE) {
       throw rule.line()
-          .refused("has more than %,d instances: set an earlier end".formatted(MAX_INSTANCES_PER_RULE));
+          .refused(
+              "has more than %,d instances: set an earlier end".formatted(MAX_INSTANCES_PER_RULE));
     }
     return all;
   }

@@ -76,7 +76,8 @@ record SeriesSpans(ExclusionCollector out, RuleInstances instances) {
     if (!rule.hasEnd()) {
       throw rule.line()
           .refused(
-              "has no end, and its time zone matches no IANA zone: add UNTIL, or give" + " DTSTART a TZID such as Europe/Berlin");
+              "has no end, and its time zone matches no IANA zone: add UNTIL, or give"
+                  + " DTSTART a TZID such as Europe/Berlin");
     }
     for (LocalDateTime begin : instances.from(part.start().time(), rule, part.start().time())) {
       if (!part.exceptions().has(begin)) {

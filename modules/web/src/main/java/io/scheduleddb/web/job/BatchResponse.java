@@ -67,7 +67,8 @@ public final class BatchResponse {
   private Problem abbreviated(Problem problem) {
     if (out.length() > ABBREVIATE_AFTER_BYTES) {
       String detail = problem.detail();
-      return Problem.of(problem.kind(), detail.substring(0, Math.min(detail.length(), ABBREVIATED_LENGTH)));
+      return Problem.of(
+          problem.kind(), detail.substring(0, Math.min(detail.length(), ABBREVIATED_LENGTH)));
     }
     int errorCount = Math.min(problem.errors().size(), MAX_ERRORS_PER_JOB);
     return new Problem(problem.kind(), problem.detail(), problem.errors().subList(0, errorCount));

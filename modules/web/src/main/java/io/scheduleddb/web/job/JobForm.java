@@ -109,7 +109,8 @@ public final class JobForm {
     if (zone != null && IntervalParser.isAmbiguous(interval, zone)) {
       errors.add(
           "/interval",
-          "is ambiguous with time_zone: use hours, such as PT24H, for elapsed time, or" + " ISO 8601 days, such as P1D, to keep the time of day");
+          "is ambiguous with time_zone: use hours, such as PT24H, for elapsed time, or"
+              + " ISO 8601 days, such as P1D, to keep the time of day");
     }
     checkType(errors);
   }
@@ -136,7 +137,8 @@ public final class JobForm {
   private static void requireSchedule(FieldErrors errors) {
     List<String> names = JobSchema.SCHEDULES.stream().map(JobField::name).toList();
     if (names.stream().noneMatch(errors::hasError)) {
-      errors.add("/timestamp", "is missing; a job needs exactly one of " + String.join(", ", names));
+      errors.add(
+          "/timestamp", "is missing; a job needs exactly one of " + String.join(", ", names));
     }
   }
 

@@ -47,7 +47,8 @@ public final class IntervalParser {
       }
       return new JobInterval.Civil(period);
     } catch (DateTimeException | ArithmeticException e) {
-      throw new InvalidFieldException(TimeParser.SHAPE_OF_DURATION + "; days and hours can't be combined");
+      throw new InvalidFieldException(
+          TimeParser.SHAPE_OF_DURATION + "; days and hours can't be combined");
     }
   }
 

@@ -27,7 +27,8 @@ final class DeliveryMeters implements Telemetry.Deliveries {
   DeliveryMeters(MeterFactory meterFactory) {
     delivered = meterFactory.counter(ATTEMPTS, ATTEMPTS_HELP, "error_type", "none");
     failed =
-        meterFactory.counters(ATTEMPTS, ATTEMPTS_HELP, "error_type", ErrorType.class, ErrorType::text);
+        meterFactory.counters(
+            ATTEMPTS, ATTEMPTS_HELP, "error_type", ErrorType.class, ErrorType::text);
     outcomes =
         meterFactory.counters(
             "scheduled_db_occurrences",
@@ -69,7 +70,9 @@ final class DeliveryMeters implements Telemetry.Deliveries {
             10_000,
             30_000,
             60_000);
-    grants = meterFactory.counter("scheduled_db_grants", "Time slots that this node was granted to dispatch");
+    grants =
+        meterFactory.counter(
+            "scheduled_db_grants", "Time slots that this node was granted to dispatch");
     purged = meterFactory.counter("scheduled_db_ledger_purged", "Jobs removed by retention");
     purgedEarly =
         meterFactory.counter(

@@ -17,15 +17,25 @@ public final class Gauges {
   private final NamespaceGauges namespaces;
   private volatile @Nullable NodeReading latest;
 
-  public Gauges(MeterFactory meterFactory, NodeLifecycle lifecycle, NodeChecks checks, String version) {
+  public Gauges(
+      MeterFactory meterFactory, NodeLifecycle lifecycle, NodeChecks checks, String version) {
     this.meterFactory = meterFactory;
     this.lifecycle = lifecycle;
     this.followers = new FollowerGauges(meterFactory);
     this.queues = new QueueGauges(meterFactory);
     this.namespaces = new NamespaceGauges(meterFactory);
-    meterFactory.gauge("scheduled_db_build_info", "Always 1; the label holds the version", "version", version, () -> 1);
-    meterFactory.gauge("scheduled_db_ready", "1 if the node is ready for requests", () -> checks.isReady() ? 1 : 0);
-    meterFactory.gauge("scheduled_db_healthy", "1 if the node is healthy", () -> checks.isHealthy() ? 1 : 0);
+    meterFactory.gauge(
+        "scheduled_db_build_info",
+        "Always 1; the label holds the version",
+        "version",
+        version,
+        () -> 1);
+    meterFactory.gauge(
+        "scheduled_db_ready",
+        "1 if the node is ready for requests",
+        () -> checks.isReady() ? 1 : 0);
+    meterFactory.gauge(
+        "scheduled_db_healthy", "1 if the node is healthy", () -> checks.isHealthy() ? 1 : 0);
     work();
     log();
     disk();
@@ -69,7 +79,10 @@ public final class Gauges {
         "scheduled_db_calls_for_leader",
         "Calls that this node makes for the leader",
         n -> n.vitals().forLeader());
-    add("scheduled_db_buffered_entries", "Due executions held in memory", n -> n.vitals().buffered());
+    add(
+        "scheduled_db_buffered_entries",
+        "Due executions held in memory",
+        n -> n.vitals().buffered());
     add(
         "scheduled_db_oldest_due_age_seconds",
         "How long the oldest waiting execution in memory has been due",

@@ -39,8 +39,7 @@ final class LogMeters implements Telemetry.Log {
             StoreMeters.DISK);
     leaderChanges =
         meterFactory.counter(
-            "scheduled_db_raft_leader_changes",
-            "Leader changes observed by this node");
+            "scheduled_db_raft_leader_changes", "Leader changes observed by this node");
     checks =
         meterFactory.timer(
             "scheduled_db_content_check_duration_seconds",

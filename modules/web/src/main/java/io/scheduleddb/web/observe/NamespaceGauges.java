@@ -27,7 +27,8 @@ final class NamespaceGauges {
     jobs = of(meterFactory, "scheduled_db_namespace_jobs", "Jobs in a namespace");
     limits = of(meterFactory, "scheduled_db_namespace_jobs_limit", "The max_jobs of a namespace");
     bytes = of(meterFactory, "scheduled_db_namespace_bytes", "Bytes that a namespace stores");
-    byteLimits = of(meterFactory, "scheduled_db_namespace_bytes_limit", "The max_bytes of a namespace");
+    byteLimits =
+        of(meterFactory, "scheduled_db_namespace_bytes_limit", "The max_bytes of a namespace");
   }
 
   /// The label isn't `namespace`, because Prometheus uses that for the Kubernetes namespace.
@@ -48,7 +49,10 @@ final class NamespaceGauges {
   }
 
   private static List<Shown> largest(List<Shown> all, ToLongFunction<Shown> size) {
-    return all.stream().sorted(Comparator.comparingLong(size).reversed()).limit(MAX_REPORTED).toList();
+    return all.stream()
+        .sorted(Comparator.comparingLong(size).reversed())
+        .limit(MAX_REPORTED)
+        .toList();
   }
 
   private static void showLimits(

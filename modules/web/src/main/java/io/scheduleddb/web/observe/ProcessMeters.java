@@ -21,7 +21,8 @@ public final class ProcessMeters {
   static void register(MeterFactory meterFactory, CpuWait wait) {
     ProcessHandle process = ProcessHandle.current();
     double start = process.info().startInstant().map(Instant::toEpochMilli).orElse(0L) / 1000.0;
-    meterFactory.gauge("process_start_time_seconds", "Process start time, in seconds since 1970", () -> start);
+    meterFactory.gauge(
+        "process_start_time_seconds", "Process start time, in seconds since 1970", () -> start);
     meterFactory.counter(
         "process_cpu_seconds",
         "CPU time of the process, in whole seconds",

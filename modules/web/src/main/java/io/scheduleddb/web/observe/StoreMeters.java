@@ -19,9 +19,7 @@ final class StoreMeters implements Telemetry.Store {
   StoreMeters(MeterFactory meterFactory) {
     commits =
         meterFactory.timer(
-            "scheduled_db_storage_commit_duration_seconds",
-            "Time to commit a transaction",
-            DISK);
+            "scheduled_db_storage_commit_duration_seconds", "Time to commit a transaction", DISK);
     checkpoints =
         meterFactory.timer(
             "scheduled_db_storage_checkpoint_duration_seconds",

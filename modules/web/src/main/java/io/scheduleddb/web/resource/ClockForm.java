@@ -28,7 +28,9 @@ public final class ClockForm {
   private static final Map<String, FieldReader<ClockForm>> TABLE =
       Map.of(
           "advance",
-          field(in -> Scalars.duration(in, Duration.ZERO, MAX_DURATION), (form, v) -> form.advance = v),
+          field(
+              in -> Scalars.duration(in, Duration.ZERO, MAX_DURATION),
+              (form, v) -> form.advance = v),
           "now",
           field(Scalars::instant, (form, v) -> form.now = v),
           "outage",
@@ -39,7 +41,8 @@ public final class ClockForm {
           field(in -> Scalars.text(in, URL_LENGTH), (form, v) -> form.url = v),
           "duration",
           field(
-              in -> Scalars.duration(in, Duration.ZERO, MAX_DURATION), (form, v) -> form.duration = v));
+              in -> Scalars.duration(in, Duration.ZERO, MAX_DURATION),
+              (form, v) -> form.duration = v));
 
   private @Nullable Duration advance;
   private boolean outage;
@@ -67,7 +70,8 @@ public final class ClockForm {
   public Move move() {
     if ((advance == null) == (now == null)) {
       throw new ProblemException(
-          Problem.field("", "set exactly one of advance (a duration such as PT24H) and now (a date-time)"));
+          Problem.field(
+              "", "set exactly one of advance (a duration such as PT24H) and now (a date-time)"));
     }
     return new Move(now, advance, outage, maxCalls);
   }

@@ -63,7 +63,9 @@ public final class ExclusionFields {
           "hours",
           field(in -> Scalars.list(in, MAX_ENTRIES, ExclusionFields::hours), (f, v) -> f.hours = v),
           "periods",
-          field(in -> Scalars.list(in, MAX_ENTRIES, ExclusionFields::period), (f, v) -> f.periods = v),
+          field(
+              in -> Scalars.list(in, MAX_ENTRIES, ExclusionFields::period),
+              (f, v) -> f.periods = v),
           "rules",
           field(in -> Scalars.list(in, MAX_ENTRIES, RuleFields::read), (f, v) -> f.rules = v));
 

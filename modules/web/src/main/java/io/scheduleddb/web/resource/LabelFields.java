@@ -23,7 +23,8 @@ public final class LabelFields {
         MAX_VALUE,
         (name, value) -> {
           if (!isKey(name)) {
-            throw new InvalidFieldException("is not a valid label key: it must match [A-Za-z0-9._/-]{1,63}");
+            throw new InvalidFieldException(
+                "is not a valid label key: it must match [A-Za-z0-9._/-]{1,63}");
           }
           labels.put(name, value);
         });

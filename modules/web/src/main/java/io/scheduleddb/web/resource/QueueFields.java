@@ -53,7 +53,9 @@ public final class QueueFields {
           "starts",
           field(in -> (int) Scalars.whole(in, 1, 1_000_000), (f, v) -> f.starts = v),
           "per",
-          field(in -> Scalars.duration(in, Duration.ofSeconds(1), MAX_RATE_PERIOD), (f, v) -> f.per = v));
+          field(
+              in -> Scalars.duration(in, Duration.ofSeconds(1), MAX_RATE_PERIOD),
+              (f, v) -> f.per = v));
 
   private @Nullable String name;
   private @Nullable Rate rate;

@@ -25,7 +25,9 @@ public record SecretForm(String value, @Nullable Duration overlap) {
           "value",
           field(SecretForm::value, (form, v) -> form.value = v),
           "overlap",
-          field(in -> Scalars.duration(in, Duration.ZERO, MAX_OVERLAP), (form, v) -> form.overlap = v));
+          field(
+              in -> Scalars.duration(in, Duration.ZERO, MAX_OVERLAP),
+              (form, v) -> form.overlap = v));
 
   private static final class Draft {
     private String value = "";

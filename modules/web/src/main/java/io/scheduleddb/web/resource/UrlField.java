@@ -80,7 +80,8 @@ public final class UrlField {
       }
       HttpUrl url = HttpUrl.of(text);
       if (SecretText.hasSecret(url.authority())) {
-        throw new InvalidFieldException("must have a literal host; secrets are allowed only after the host");
+        throw new InvalidFieldException(
+            "must have a literal host; secrets are allowed only after the host");
       }
       return text.chars().allMatch(c -> c < 0x80) ? text : encoded(url);
     } catch (URISyntaxException e) {

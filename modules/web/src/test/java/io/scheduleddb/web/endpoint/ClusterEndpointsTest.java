@@ -275,7 +275,7 @@ final class ClusterEndpointsTest {
       assertEquals(200, forming.get("/cluster/self").statusCode());
       HttpResponse<String> refused = forming.get("/jobs");
       assertEquals(503, refused.statusCode());
-      assertTrue(refused.body().contains("forming: 2 more nodes"), refused.body());
+      assertTrue(refused.body().contains("forming a cluster: 2 more nodes"), refused.body());
     }
   }
 

@@ -92,7 +92,8 @@ class RequestTracesTest {
     try (RunningServer server = RunningServer.telling(recorded)) {
       assertEquals(404, get(server, "/jobs/nobody", CALLER.traceparent()));
     }
-    assertEquals(List.of("GET /jobs/{id} /jobs/nobody " + CALLER.span(), "answered 404"), recorded.all);
+    assertEquals(
+        List.of("GET /jobs/{id} /jobs/nobody " + CALLER.span(), "answered 404"), recorded.all);
   }
 
   @Test

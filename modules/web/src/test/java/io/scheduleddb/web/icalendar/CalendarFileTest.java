@@ -110,7 +110,8 @@ class CalendarFileTest {
   @Test
   void rejectsInvalidInputWithLineNameAndValue() {
     assertEquals("line 1: is not BEGIN:VCALENDAR", refusal(" "));
-    assertEquals("line 1: is not a content line such as DTSTART:20261225T080000Z", refusal("<html>"));
+    assertEquals(
+        "line 1: is not a content line such as DTSTART:20261225T080000Z", refusal("<html>"));
     assertEquals(
         "line 4: DTSTART \"20270230\" must be a date or time such as 20261225 or 20261225T080000Z",
         refusal(file(event("DTSTART:20270230"))));

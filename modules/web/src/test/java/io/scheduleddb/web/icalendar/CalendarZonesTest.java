@@ -127,7 +127,8 @@ class CalendarZonesTest {
         List.of("2027-01-06T18:00/2027-01-06T19:00", "2027-01-13T18:00/2027-01-13T19:00"),
         inJanuary(file(zone("Odd", "5"), evening("Odd", "RRULE:FREQ=WEEKLY;COUNT=2"))));
     assertEquals(
-        "line 21: RRULE \"FREQ=WEEKLY\" has no end, and its time zone matches no IANA zone:" + " add UNTIL, or give DTSTART a TZID such as Europe/Berlin",
+        "line 21: RRULE \"FREQ=WEEKLY\" has no end, and its time zone matches no IANA zone:"
+            + " add UNTIL, or give DTSTART a TZID such as Europe/Berlin",
         refusal(file(zone("Odd", "5"), evening("Odd", "RRULE:FREQ=WEEKLY"))));
   }
 }

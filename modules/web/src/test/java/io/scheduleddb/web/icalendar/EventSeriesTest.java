@@ -136,7 +136,8 @@ class EventSeriesTest {
     assertEquals(
         List.of(FOURTH), inJanuary(file(MONDAYS, event("UID:a", later, "STATUS:CANCELLED"))));
     assertEquals(
-        "line 12: DTSTART \"20270112T200000Z\" moves a series whose RRULE specifies days or times:" + " add an RRULE to this event",
+        "line 12: DTSTART \"20270112T200000Z\" moves a series whose RRULE specifies days or times:"
+            + " add an RRULE to this event",
         refusal(
             file(
                 MONDAYS.replace("COUNT=3", "BYDAY=MO"),
@@ -152,7 +153,7 @@ class EventSeriesTest {
             "RRULE:FREQ=HOURLY;COUNT=9000",
             "EXRULE:FREQ=HOURLY;COUNT=8999");
     String said = refusal(file(series, series, series, series));
-    assertTrue(said.contains("more than 100,000 instances and exceptions"), said);
+    assertTrue(said.contains("limit of 100,000 instances and exceptions"), said);
   }
 
   @Test
@@ -168,6 +169,6 @@ class EventSeriesTest {
                 .mapToObj(days -> "RRULE:FREQ=DAILY;INTERVAL=" + days)
                 .collect(Collectors.joining("\r\n")));
     String said = refusal(file(series));
-    assertTrue(said.contains("more than 100,000 instances and exceptions"), said);
+    assertTrue(said.contains("limit of 100,000 instances and exceptions"), said);
   }
 }

@@ -63,8 +63,8 @@ class TimeParserTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "2027-02-30T10:00Z | exists: Invalid date 'FEBRUARY 30'",
-        "2027-01-01T24:00Z | exists: Invalid value for HourOfDay (valid values 0 - 23): 24",
+        "2027-02-30T10:00Z | valid date and time: Invalid date 'FEBRUARY 30'",
+        "2027-01-01T24:00Z | valid date and time: Invalid value for HourOfDay (valid values 0 - 23): 24",
         "2027-01-01T11:00+02:00[Europe/Berlin] | offset +02:00",
         "2027-01-01T11:00[CST] | abbreviations are ambiguous",
         "01/02/2027 10:00 | RFC 3339",
