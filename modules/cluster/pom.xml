@@ -10,7 +10,7 @@
   </parent>
   <artifactId>scheduled-db-cluster</artifactId>
   <name>Scheduled-DB :: cluster</name>
-  <description>Forms the cluster and looks after it</description>
+  <description>Cluster formation and membership</description>
 
   <properties>
     <module.name>io.scheduleddb.cluster</module.name>
@@ -28,7 +28,7 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- Most of the time these tests wait for nodes that are silent. -->
+          <!-- These tests spend most of their time waiting for unresponsive nodes. -->
           <forkCount>3</forkCount>
         </configuration>
       </plugin>

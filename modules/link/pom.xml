@@ -10,7 +10,7 @@
   </parent>
   <artifactId>scheduled-db-link</artifactId>
   <name>Scheduled-DB :: link</name>
-  <description>Asks other nodes, over HTTP</description>
+  <description>The HTTP client for requests to other nodes</description>
 
   <properties>
     <module.name>io.scheduleddb.link</module.name>

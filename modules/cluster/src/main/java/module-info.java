@@ -1,4 +1,4 @@
-/// Forms the cluster, joins it, and looks after who belongs to it. No socket, no file.
+/// Forms and joins the cluster, and manages its membership. It opens no sockets or files.
 @org.jspecify.annotations.NullMarked
 module io.scheduleddb.cluster {
   requires transitive io.scheduleddb.api;

@@ -1,4 +1,4 @@
-/// Asks other nodes, over HTTP.
+/// The HTTP client for requests to other nodes.
 @org.jspecify.annotations.NullMarked
 module io.scheduleddb.link {
   requires transitive io.scheduleddb.api;

@@ -92,7 +92,7 @@ class CommandLineIT {
   @Test
   void onlyMembersAreRemoved() throws Exception {
     String refused = run("scheduled-db cluster remove n9", 1);
-    assertTrue(refused.contains("no member is called \"n9\""), refused);
+    assertTrue(refused.contains("unknown member \"n9\""), refused);
   }
 
   @Test

@@ -15,31 +15,31 @@ import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/// Finds the cluster of a node that belongs to none, or founds it together with other such nodes.
+/// Finds the cluster for a node that has none, or founds one together with other such nodes.
 ///
-/// [#run] blocks its thread until that is decided; [#waitingFor] may be asked on any.
+/// [#run] blocks until that is decided. [#waitingFor] may be called from any thread.
 public final class ClusterFormation {
   private final MembershipStateStore store;
   private final Discovery discovery;
   private final PeerScanner scanner;
   private final FoundingRules founding;
   private final ClusterOptions options;
-  private volatile String waitingFor = "the first look for other nodes";
+  private volatile String waitingFor = "the first scan for other nodes";
 
-  /// How it ends. The decision is stored before it is told.
+  /// The outcome of the formation. It is stored before it is returned.
   public sealed interface Decision {
     UUID cluster();
 
-    /// This node is the founder: its log begins with itself as the only member.
+    /// This node is the founder. Its log starts with itself as the only member.
     record Found(UUID cluster) implements Decision {}
 
-    /// This node joins a cluster, which the node at `address` told of: its log begins without
+    /// This node joins the cluster that the node at `address` reported. Its log starts without
     /// members, and it waits to be added.
     record Join(UUID cluster, String address) implements Decision {}
   }
 
   /// @param expect `BOOTSTRAP_EXPECT`, at least 1
-  /// @param discovery asked by the thread of [#run] only
+  /// @param discovery used only by the thread that calls [#run]
   public ClusterFormation(
       NodeIdentity self,
       int expect,
@@ -63,15 +63,17 @@ public final class ClusterFormation {
     this.options = options;
   }
 
-  /// Looks around until there is a cluster. A node whose store names one mustn't call it.
+  /// Scans the peers until this node joins or founds a cluster. Must not be called if the store
+  /// already has a cluster.
   ///
-  /// @throws SettingConflictException when a setting of this node contradicts the cluster that it
+  /// @throws SettingConflictException if a setting of this node conflicts with the cluster that it
   ///   found
-  /// @throws InterruptedException when it is to end; it can be begun anew
+  /// @throws InterruptedException if the thread is interrupted; the method can be called again
   public Decision run() throws InterruptedException {
-    Invariant.check(store.standing().cluster() == null, "formed already", store.standing());
+    Invariant.check(
+        store.standing().cluster() == null, "the node already has a cluster", store.standing());
     while (true) {
-      Decision decision = decide(scanner.look(discovery.peers()));
+      Decision decision = decide(scanner.scan(discovery.peers()));
       if (decision != null) {
         return decision;
       }
@@ -82,13 +84,13 @@ public final class ClusterFormation {
     }
   }
 
-  /// Takes as many steps as can be taken by one look: it is no older for the second one than many a
-  /// report is, and the rules hold for old reports.
+  /// Takes as many steps as one scan allows. Reusing a scan is safe, because the rules tolerate
+  /// stale reports.
   @Nullable Decision decide(List<PeerObservation> observations) {
     while (true) {
       switch (founding.next(store.standing(), observations)) {
         case FormationStep.Wait wait -> {
-          waitingFor = wait.why() + trouble();
+          waitingFor = wait.reason() + trouble();
           return null;
         }
         case FormationStep.Endorse endorse -> store.update(now -> now.endorsing(endorse.id()));
@@ -110,7 +112,7 @@ public final class ClusterFormation {
     return trouble == null ? "" : "; discovery: " + trouble;
   }
 
-  /// What is missing, in sentences for the user.
+  /// Returns a message for the user that explains what the formation is waiting for.
   public String waitingFor() {
     return waitingFor;
   }

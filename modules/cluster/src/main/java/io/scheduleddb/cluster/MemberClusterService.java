@@ -36,11 +36,12 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Answers for the cluster: says who this node is from the first second on, and does, or passes on
-/// to the leader, what users and other nodes ask of the members once its log runs. Any thread.
+/// Implements [ClusterService]. It reports this node's status from startup on. Once the log is
+/// running, it executes membership requests from users and other nodes, or forwards them to the
+/// leader. Thread-safe.
 public final class MemberClusterService implements ClusterService, AutoCloseable {
-  private static final Duration PAUSE = Duration.ofMillis(200);
-  private static final String STOPS = "this node stops";
+  private static final Duration RETRY_DELAY = Duration.ofMillis(200);
+  private static final String SHUTTING_DOWN = "this node is shutting down";
 
   private final NodeIdentity self;
   private final MembershipStateStore store;
@@ -53,8 +54,9 @@ public final class MemberClusterService implements ClusterService, AutoCloseable
   private volatile @Nullable RunningMembership membership;
   private volatile boolean closed;
 
-  /// @param discovery asked for peers by the thread `membership` only, once [#run] was called
-  /// @param failStop told when that thread can't go on
+  /// @param discovery queried for peers only by the `membership` thread, once [#run] has been
+  ///   called
+  /// @param failStop notified if that thread fails
   public MemberClusterService(
       NodeIdentity self,
       MembershipStateStore store,
@@ -72,33 +74,37 @@ public final class MemberClusterService implements ClusterService, AutoCloseable
     this.failStop = failStop;
   }
 
-  /// From now on [#waitingFor] tells what this formation waits for, until the log runs.
+  /// Makes [#waitingFor] report on this formation until the log is running.
   public void forming(ClusterFormation running) {
     formation = running;
   }
 
-  /// The log runs: starts the thread `membership`, which makes this node a member and, while it
-  /// leads, looks after the others. Once, and only when the store names a cluster.
+  /// Starts the `membership` thread, which makes this node a member and, on the leader, manages the
+  /// other members. Call it once, when the log is running and the store has a cluster.
   ///
-  /// @param hint the address of a node that knows the cluster, by which it was found; null: none
-  /// @param onRemoved called once, on that thread, when this node learns that it was removed; quick
+  /// @param hint the address of the node through which the cluster was found, or null
+  /// @param onRemoved called once on that thread when this node learns that it was removed; must
+  ///   not block
   public void run(
       Replicator replicator, Membership members, @Nullable String hint, Runnable onRemoved) {
     UUID cluster = store.standing().cluster();
-    Invariant.check(cluster != null && membership == null, "run once, in a cluster", self);
+    Invariant.check(
+        cluster != null && membership == null,
+        "run requires a cluster and must be called once",
+        self);
     JoinRequest request = self.joining(Objects.requireNonNull(cluster));
     MembershipController controller =
         new MembershipController(replicator, members, discovery, link, options);
     ClusterSearch search = new ClusterSearch(request, discovery, link, options, hint);
-    ClusterJoiner joining =
+    ClusterJoiner joiner =
         new ClusterJoiner(request, store, replicator, controller, link, search, options, onRemoved);
     RunningMembership running =
         new RunningMembership(
             replicator,
-            joining,
+            joiner,
             controller,
             new MembershipForwarder(self.peer().httpAddress(), link, options),
-            new MembershipLoop(joining, controller, options.step(), clock, failStop),
+            new MembershipLoop(joiner, controller, options.step(), clock, failStop),
             options);
     membership = running;
     running.start();
@@ -152,20 +158,22 @@ public final class MemberClusterService implements ClusterService, AutoCloseable
         : before.waitingFor();
   }
 
-  /// Why the cluster takes no commands of clients yet, in a sentence; null when it may. A cluster
-  /// that was founded for several nodes takes none while its founder is the only voter: what that
-  /// one acknowledged would be lost with its disk, and nobody would know that there was a cluster.
+  /// Returns why the cluster doesn't accept client commands yet, or null if it does.
+  ///
+  /// A cluster that was founded for several nodes accepts none while its founder is the only voter.
+  /// If the founder lost its disk, acknowledged writes would be lost, and no node would know that
+  /// the cluster had existed.
   public @Nullable String holdsBack() {
     int awaited = store.standing().awaited();
     return awaited > 1
-        ? "the cluster was founded for %d nodes and has one voter so far".formatted(awaited)
+        ? "the cluster was founded for %d nodes and has only one voter so far".formatted(awaited)
         : null;
   }
 
   @Override
   public void join(PeerLink.JoinRequest request) {
     requireSame(request);
-    ask(new MembershipRequest.Add(request));
+    execute(new MembershipRequest.Add(request));
   }
 
   private void requireSame(PeerLink.JoinRequest request) {
@@ -174,20 +182,21 @@ public final class MemberClusterService implements ClusterService, AutoCloseable
     requireEqual(id, "CLUSTER_NAME", request.clusterName(), self.clusterName());
     requireEqual(id, "SLOT_GAP", request.slotGap(), self.slotGap());
     if (state.cluster() != null) {
-      requireEqual(id, "cluster id", request.cluster(), state.cluster());
+      requireEqual(id, "cluster ID", request.cluster(), state.cluster());
     }
   }
 
-  private static void requireEqual(String id, String what, Object its, Object ours) {
-    if (!its.equals(ours)) {
+  private static void requireEqual(String id, String setting, Object theirs, Object ours) {
+    if (!theirs.equals(ours)) {
       throw new ProblemException(
-          Kind.CONFLICT, "%s has the %s \"%s\", here it is \"%s\"".formatted(id, what, its, ours));
+          Kind.CONFLICT,
+          "%s has %s \"%s\", but this node has \"%s\"".formatted(id, setting, theirs, ours));
     }
   }
 
   @Override
   public void remove(String id) {
-    ask(new MembershipRequest.Remove(id));
+    execute(new MembershipRequest.Remove(id));
   }
 
   @Override
@@ -201,29 +210,29 @@ public final class MemberClusterService implements ClusterService, AutoCloseable
 
   @Override
   public void lead(@Nullable String id) {
-    ask(new MembershipRequest.Lead(id));
+    execute(new MembershipRequest.Lead(id));
   }
 
   private ProblemException notMember() {
     return new ProblemException(
-        Kind.UNAVAILABLE, "this node isn't a member of a cluster: " + waitingFor());
+        Kind.UNAVAILABLE, "this node is not a member of a cluster: " + waitingFor());
   }
 
-  /// Tries again for a while when it can't be done now: most likely a leader is being elected, or a
-  /// leader that is to be removed has given its office up.
-  private void ask(MembershipRequest request) {
+  /// Executes a request, and retries for a while if that is temporarily impossible. The usual cause
+  /// is an election, or a leader that stepped down in order to be removed.
+  private void execute(MembershipRequest request) {
     RunningMembership now = membership;
     if (now == null || store.standing().removed()) {
       throw notMember();
     }
     long deadline = System.nanoTime() + options.retry().toNanos();
-    boolean again = false;
+    boolean isRetry = false;
     while (true) {
       try {
         now.perform(request);
         return;
       } catch (ProblemException e) {
-        boolean done = again && e.problem().kind() == Kind.NOT_FOUND;
+        boolean done = isRetry && e.problem().kind() == Kind.NOT_FOUND;
         if (done && request instanceof MembershipRequest.Remove) {
           return;
         }
@@ -231,15 +240,15 @@ public final class MemberClusterService implements ClusterService, AutoCloseable
           throw e;
         }
       }
-      again = true;
+      isRetry = true;
       pause();
     }
   }
 
-  /// To be called at the beginning of a stop, while everything still works: a node of which the
-  /// platform says that it won't be back stays until it was removed, for `patience` at most. True
-  /// when it was: what it has kept is of no use any more.
-  public boolean takeLeave(Duration patience) {
+  /// Waits up to `timeout` for this node to be removed, if the platform reports that it won't
+  /// return. Call it at the start of a shutdown, while everything is still running. Returns true if
+  /// the node was removed, in which case its data is obsolete.
+  public boolean takeLeave(Duration timeout) {
     RunningMembership now = membership;
     MembershipState state = store.standing();
     if (now == null || state.cluster() == null || state.removed()) {
@@ -249,7 +258,7 @@ public final class MemberClusterService implements ClusterService, AutoCloseable
       boolean left =
           new GracefulLeave(
                   self.joining(state.cluster()), now::view, discovery, link, options, clock)
-              .await(patience);
+              .await(timeout);
       if (left) {
         store.update(MembershipState::asRemoved);
       }
@@ -261,19 +270,19 @@ public final class MemberClusterService implements ClusterService, AutoCloseable
   }
 
   private void pause() {
-    LockSupport.parkNanos(this, PAUSE.toNanos());
+    LockSupport.parkNanos(this, RETRY_DELAY.toNanos());
     if (closed || Thread.currentThread().isInterrupted()) {
-      throw new ProblemException(Kind.UNAVAILABLE, STOPS);
+      throw new ProblemException(Kind.UNAVAILABLE, SHUTTING_DOWN);
     }
   }
 
-  /// Stops what [#run] started.
+  /// Stops the `membership` thread and rejects pending requests.
   @Override
   public void close() {
     closed = true;
     RunningMembership now = membership;
     if (now != null) {
-      now.close(STOPS);
+      now.close(SHUTTING_DOWN);
     }
   }
 }

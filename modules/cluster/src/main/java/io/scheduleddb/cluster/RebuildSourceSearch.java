@@ -67,22 +67,22 @@ public final class RebuildSourceSearch {
     this.round = options.round();
   }
 
-  /// Searches until a source is found or `timeout` has passed; looks at least once.
+  /// Searches until a source is found or `timeout` has passed. Scans at least once.
   public Result search(Duration timeout) throws InterruptedException {
     long deadline = System.nanoTime() + timeout.toNanos();
-    Result result = look();
+    Result result = scan();
     while (result instanceof Result.None && System.nanoTime() - deadline < 0) {
       TimeUnit.NANOSECONDS.sleep(round.toNanos());
-      result = look();
+      result = scan();
     }
     return result;
   }
 
-  private Result look() throws InterruptedException {
+  private Result scan() throws InterruptedException {
     Set<String> addresses = new TreeSet<>(discovery.peers());
     addresses.addAll(known);
     addresses.remove(self.peer().httpAddress());
-    List<Answer> members = candidates(PeerObservation.answers(scanner.look(addresses)));
+    List<Answer> members = candidates(PeerObservation.answers(scanner.scan(addresses)));
     members.stream()
         .map(each -> each.status().leader())
         .filter(Objects::nonNull)

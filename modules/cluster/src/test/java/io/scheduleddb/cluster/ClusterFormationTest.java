@@ -42,7 +42,7 @@ class ClusterFormationTest {
         FoundingNodes.identity(id), expect, store, network, network, ClusterOptions.DEFAULT);
   }
 
-  /// A node that answers, and forms.
+  /// Starts a node that reports its status and takes part in the formation.
   private ClusterFormation start(String id, int expect, MembershipStateStore store) {
     ClusterFormation formation = formation(id, expect, store);
     MemberClusterService service =
@@ -59,16 +59,16 @@ class ClusterFormationTest {
     return formation;
   }
 
-  /// One look; what it waits for afterwards.
+  /// Runs one scan and returns what the node is waiting for.
   private String waitingFor(String id, int expect) throws InterruptedException {
     ClusterFormation formation = formation(id, expect, new MemoryStore(MembershipState.NEW));
     assertNull(
-        formation.decide(new PeerScanner(network, ClusterOptions.DEFAULT).look(network.peers())));
+        formation.decide(new PeerScanner(network, ClusterOptions.DEFAULT).scan(network.peers())));
     return formation.waitingFor();
   }
 
   @Test
-  void aNodeAloneFoundsInItsFirstLook() throws InterruptedException {
+  void aSingleNodeFoundsAClusterInItsFirstScan() throws InterruptedException {
     MemoryStore store = new MemoryStore(MembershipState.NEW);
     ClusterFormation formation = formation("n1~a", 1, store);
     assertInstanceOf(ClusterFormation.Decision.Found.class, formation.decide(List.of()));
@@ -76,7 +76,7 @@ class ClusterFormationTest {
   }
 
   @Test
-  void threeNodesComeToOneCluster() throws Exception {
+  void threeNodesFormOneCluster() throws Exception {
     List<Callable<ClusterFormation.Decision>> runs = new ArrayList<>();
     for (String id : List.of("n3~c", "n1~a", "n2~b")) {
       runs.add(start(id, 3, new MemoryStore(MembershipState.NEW))::run);
@@ -92,7 +92,7 @@ class ClusterFormationTest {
         ClusterFormation.Decision.Found.class, decisions.get(1), "the first by name founds");
   }
 
-  /// What a node says with other settings.
+  /// Returns the status of a node with different settings.
   private static PeerStatus other(String id, String cluster, Duration gap, MembershipState state) {
     NodeIdentity identity = new NodeIdentity(FoundingNodes.identity(id).peer(), cluster, gap);
     return FoundingNodes.status(identity, state, null, Set.of());
@@ -108,13 +108,13 @@ class ClusterFormationTest {
   }
 
   @Test
-  void aClusterWithSlotsOfAnotherLengthEndsTheStart() {
+  void aClusterWithADifferentSlotGapFailsTheStartup() {
     network.add(other("n2~b", FoundingNodes.CLUSTER, Duration.ofSeconds(30), member(ID)));
     ClusterFormation formation = formation("n1~a", 1, new MemoryStore(MembershipState.NEW));
     SettingConflictException conflict =
         assertThrows(SettingConflictException.class, formation::run);
     assertEquals(
-        "SLOT_GAP: \"PT10S\", but the cluster \"test\" that n2:8080 belongs to has \"PT30S\"",
+        "SLOT_GAP: \"PT10S\" conflicts with cluster \"test\", whose member n2:8080 has \"PT30S\"",
         conflict.getMessage());
   }
 
@@ -123,7 +123,7 @@ class ClusterFormationTest {
     network.add(FoundingNodes.status("n2~b", member(ID)));
     network.add(FoundingNodes.status("n3~c", member(new UUID(2, 2))));
     assertEquals(
-        "two clusters are named \"test\", and this node can't tell which to join: n2:8080 is in "
+        "two clusters are named \"test\", and this node cannot determine which to join: n2:8080 is in "
             + ID
             + ", n3:8080 is in "
             + new UUID(2, 2),
@@ -134,28 +134,28 @@ class ClusterFormationTest {
   void foundsNothingWhereOnlyRemovedNodesKnowOfACluster() throws InterruptedException {
     network.add(FoundingNodes.status("n2~b", member(ID).asRemoved()));
     assertEquals(
-        "there is a cluster of this name already, but only nodes that were removed from it answer:"
-            + " n2 at n2:8080; no other is founded while they do",
+        "a cluster with this name already exists, but only removed nodes respond:"
+            + " n2 at n2:8080; no new cluster is founded while they are running",
         waitingFor("n1~a", 1));
   }
 
   @Test
-  void saysWhomItSeesAndWhoIsMissing() throws InterruptedException {
+  void reportsFoundAndUnresponsiveNodes() throws InterruptedException {
     network.add(FoundingNodes.status("n2~b", MembershipState.NEW));
     network.add(FoundingNodes.status("n3~c", MembershipState.NEW));
     network.cut("n3:8080");
     assertEquals(
-        "3 nodes must be seen before a cluster is founded; seen: n1, n2;"
-            + " not answering: n3:8080 (connection refused)",
+        "3 nodes are required to found a cluster; found: n1, n2;"
+            + " not responding: n3:8080 (connection refused)",
         waitingFor("n1~a", 3));
   }
 
   @Test
-  void saysWhichSettingsDiffer() throws InterruptedException {
+  void reportsWhichSettingsDiffer() throws InterruptedException {
     network.add(other("n2~b", "prod", FoundingNodes.GAP, MembershipState.NEW));
     network.add(other("n3~c", FoundingNodes.CLUSTER, Duration.ofMinutes(1), MembershipState.NEW));
     assertEquals(
-        "3 nodes must be seen before a cluster is founded; seen: n1;"
+        "3 nodes are required to found a cluster; found: n1;"
             + " SLOT_GAP is PT10S here, but PT1M at n3:8080;"
             + " CLUSTER_NAME is \"test\" here, but \"prod\" at n2:8080",
         waitingFor("n1~a", 3));
@@ -166,25 +166,25 @@ class ClusterFormationTest {
     network.add(FoundingNodes.status("n2~b", MembershipState.NEW));
     network.add("10.0.0.2:8080", new Recorder(FoundingNodes.status("n2~x", MembershipState.NEW)));
     assertEquals(
-        "3 nodes must be seen before a cluster is founded; seen: n1, n2;"
-            + " two nodes have the NODE_ID n2: n2~b, n2~x",
+        "3 nodes are required to found a cluster; found: n1, n2;"
+            + " two nodes have NODE_ID n2: n2~b, n2~x",
         waitingFor("n1~a", 3));
   }
 
   @Test
-  void tellsWhatToDoAboutAFounderThatIsGone() throws InterruptedException {
+  void explainsHowToRecoverFromALostFounder() throws InterruptedException {
     ClusterFormation formation =
         formation("n2~b", 3, new MemoryStore(MembershipState.NEW.endorsing("n1~a")));
     formation.decide(List.of(FoundingNodes.answer("n1~new", MembershipState.NEW)));
     assertEquals(
-        "this node has endorsed n1 and waits for it to found the cluster; the peer n1~a doesn't"
-            + " answer: should its data be lost for good, stop the nodes that wait for it and delete"
-            + " their data directories, which hold no job yet",
+        "this node has endorsed n1 and is waiting for it to found the cluster; peer n1~a is not"
+            + " responding. If its data is permanently lost, stop the waiting nodes and delete"
+            + " their data directories, which contain no jobs yet",
         formation.waitingFor());
   }
 
   @Test
-  void canBeInterruptedAndBegunAnew() {
+  void canBeInterruptedAndRestarted() {
     ClusterFormation formation = formation("n1~a", 3, new MemoryStore(MembershipState.NEW));
     assertTimeoutPreemptively(
         Duration.ofSeconds(5),

@@ -14,27 +14,27 @@ import java.time.Instant;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Nodes to test with, and what they say of themselves.
+/// Identities and statuses of test nodes.
 public final class FoundingNodes {
   public static final String CLUSTER = "test";
   public static final Duration GAP = Duration.ofSeconds(10);
   public static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
 
-  /// Those of the server, but nothing is tried again for long.
-  public static final ClusterOptions OPTIONS = hasty(ClusterOptions.DEFAULT);
+  /// The server's options, but with a short retry period.
+  public static final ClusterOptions OPTIONS = withShortRetry(ClusterOptions.DEFAULT);
 
-  private static ClusterOptions hasty(ClusterOptions usual) {
+  private static ClusterOptions withShortRetry(ClusterOptions defaults) {
     return new ClusterOptions(
-        usual.round(),
-        usual.look(),
-        usual.maxPeers(),
-        usual.step(),
-        usual.change(),
-        usual.request(),
+        defaults.round(),
+        defaults.look(),
+        defaults.maxPeers(),
+        defaults.step(),
+        defaults.change(),
+        defaults.request(),
         Duration.ofMillis(500),
-        usual.maxRequests(),
-        usual.contact(),
-        usual.steady());
+        defaults.maxRequests(),
+        defaults.contact(),
+        defaults.steady());
   }
 
   public static final FailStop NO_FAILURE =
@@ -44,7 +44,7 @@ public final class FoundingNodes {
 
   private FoundingNodes() {}
 
-  /// A node under its peer id, reached by the name of its node.
+  /// Returns the identity for a peer ID. The node name is also the host name.
   public static NodeIdentity identity(String id) {
     String node = Peer.nodeOf(id);
     return new NodeIdentity(new Peer(id, node + ":7000", node + ":8080"), CLUSTER, GAP);

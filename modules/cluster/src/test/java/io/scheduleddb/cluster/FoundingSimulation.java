@@ -17,16 +17,16 @@ import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// A founding drawn at random: nodes that start late, see some of the others, hear what was true a
-/// while ago, crash at a write, before it or after, start anew, or lose their disk.
+/// Simulates a random cluster formation. Nodes start late, see only some peers, receive stale
+/// reports, crash before or after a write, restart, and lose their disks.
 final class FoundingSimulation {
-  /// What is drawn from a seed before anything happens.
+  /// The parameters that are generated from the seed before the simulation starts.
   ///
-  /// @param nodes all that there are
+  /// @param nodes the total number of nodes
   /// @param expect `BOOTSTRAP_EXPECT`
-  /// @param whole whether the discovery always names all of them; if not, `expect` alone must see
-  ///   to it that no two groups are without a common node
-  /// @param wipes how many disks may get lost; a node without its disk is one more to count with
+  /// @param whole whether discovery always returns all nodes; if not, `expect` alone must ensure
+  ///   that any two groups overlap
+  /// @param wipes the maximum number of lost disks; each adds a peer to the total
   record Plan(int nodes, int expect, boolean whole, int wipes) {
     static Plan draw(SplittableRandom random) {
       int nodes = random.nextInt(2, 8);
@@ -40,7 +40,7 @@ final class FoundingSimulation {
     }
   }
 
-  /// The process ends in the middle of a step.
+  /// Simulates a crash in the middle of a step.
   private static final class Crash extends RuntimeException {
     private static final long serialVersionUID = 1L;
   }
@@ -75,7 +75,7 @@ final class FoundingSimulation {
     return plan;
   }
 
-  /// Lets things happen; fails when two clusters are founded.
+  /// Runs random steps, and fails if two clusters are founded.
   void run(int steps) {
     for (int i = 0; i < steps; i++) {
       Node node = nodes.get(random.nextInt(nodes.size()));
@@ -89,7 +89,7 @@ final class FoundingSimulation {
     }
   }
 
-  /// Lets all nodes run and see each other as they are, for as many looks as it can take.
+  /// Runs all nodes with complete, current information for as many scans as convergence can take.
   void settle() {
     calm = true;
     deaf = new boolean[plan.nodes()][plan.nodes()];
@@ -101,20 +101,21 @@ final class FoundingSimulation {
     }
   }
 
-  /// Whether every node has come to the one cluster.
+  /// Returns whether all nodes belong to the same, single cluster.
   boolean settled() {
     return founded.size() == 1
         && nodes.stream().allMatch(node -> founded.contains(node.standing().cluster()));
   }
 
-  /// Whether a node waits for a founder that lost its disk: then it is meant to wait for ever.
+  /// Returns whether a node is waiting for a founder that lost its disk. By design, it waits
+  /// forever.
   boolean stuck() {
     return nodes.stream()
         .map(node -> node.standing().endorses())
         .anyMatch(id -> id != null && nodes.stream().noneMatch(node -> node.id.equals(id)));
   }
 
-  /// Who doesn't hear whom: mostly both ways, sometimes one.
+  /// Generates a network partition, which is usually symmetric.
   private void drawPartition() {
     double share = random.nextInt(4) * 0.25;
     boolean bothWays = random.nextInt(3) > 0;
@@ -132,7 +133,7 @@ final class FoundingSimulation {
     return text.toString();
   }
 
-  /// One node; its history is what it ever told, under whichever peer id.
+  /// One node. Its history contains every status that it has reported, under any peer ID.
   private final class Node implements MembershipStateStore {
     private final int number;
     private final List<PeerStatus> history = new ArrayList<>();
@@ -198,8 +199,8 @@ final class FoundingSimulation {
       return new PeerObservation.Answer(address, other.history.get(hear(other)));
     }
 
-    /// Which moment of the other node is heard of: mostly one not before what was heard last, and
-    /// over a slow link often that one again.
+    /// Chooses which status in the other node's history this node receives. It is usually no older
+    /// than the previous one, and over a slow link often the same.
     private int hear(Node other) {
       int last = other.history.size() - 1;
       if (calm || random.nextDouble() < freshness) {
@@ -234,6 +235,6 @@ final class FoundingSimulation {
     }
   }
 
-  /// Isn't asked anything: the simulation looks itself.
+  /// Never queried, because the simulation supplies the observations itself.
   private static final SimulatedPeers NOBODY = new SimulatedPeers();
 }

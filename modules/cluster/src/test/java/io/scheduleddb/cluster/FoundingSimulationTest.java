@@ -12,9 +12,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Thousands of foundings, each from a seed.
+/// Simulates thousands of cluster formations, each from a seed.
 ///
-/// More of them: `-Dfoundings=1000000`; one of them: `-Dfoundings=1 -Dseed=1234`.
+/// To run more, use `-Dfoundings=1000000`. To run one, use `-Dfoundings=1 -Dseed=1234`.
 class FoundingSimulationTest {
   private static final int STEPS = 120;
 
@@ -37,11 +37,11 @@ class FoundingSimulationTest {
   }
 
   @Test
-  void makesOneClusterWhateverHappensAndAllJoinItOnceAllSeeEachOther() {
+  void alwaysFormsOneClusterThatAllNodesEventuallyJoin() {
     seeds().forEach(seed -> found(seed, FoundingRules::new));
   }
 
-  /// The rule that is left out makes a stalemate, but needs luck: `FoundingModelTest` finds it.
+  /// The excluded rule causes a deadlock too rarely for this test; `FoundingModelTest` finds it.
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "ENDORSES_WHO_DOES_NOT_STAND")
   void findsABrokenRule(BrokenRules broken) {

@@ -83,7 +83,7 @@ class MemberClusterServiceTest {
   }
 
   @Test
-  void saysWhoItIsBeforeThereIsACluster() {
+  void reportsItsIdentityBeforeThereIsACluster() {
     MemberClusterService service = service("n1~a", MembershipState.NEW.endorsing("n2~b"));
     PeerStatus self = service.self();
     assertEquals(Stage.FORMING, self.stage());
@@ -95,7 +95,7 @@ class MemberClusterServiceTest {
   }
 
   @Test
-  void saysWhoBelongsToTheCluster() {
+  void reportsTheMembers() {
     log.with(Role.FOLLOWER, "n1~a", "n2~b");
     PeerStatus leader = running("n1~a").self();
     PeerStatus follower = running("n2~b").self();
@@ -106,7 +106,7 @@ class MemberClusterServiceTest {
   }
 
   @Test
-  void aLeaderWhoseAddressChangedTellsTheNewOne() {
+  void aLeaderReportsItsNewAddress() {
     log.with(Role.FOLLOWER, "n1~a");
     NodeIdentity moved =
         new NodeIdentity(
@@ -126,19 +126,19 @@ class MemberClusterServiceTest {
   }
 
   @Test
-  void doesNotTryAgainWhenItStopsOrIsInterrupted() {
+  void doesNotRetryWhenClosedOrInterrupted() {
     log.with(Role.FOLLOWER, "n1~a", "n2~b");
     MemberClusterService follower = running("n2~b");
     Thread.currentThread().interrupt();
-    refused(Kind.UNAVAILABLE, () -> follower.remove("n1"), "stops");
+    refused(Kind.UNAVAILABLE, () -> follower.remove("n1"), "shutting down");
     assertTrue(Thread.interrupted());
     refused(Kind.UNAVAILABLE, () -> follower.remove("n1"), "n1");
     follower.close();
-    refused(Kind.UNAVAILABLE, () -> follower.remove("n1"), "stops");
+    refused(Kind.UNAVAILABLE, () -> follower.remove("n1"), "shutting down");
   }
 
   @Test
-  void saysThatItWasRemoved() {
+  void reportsItsRemoval() {
     MemberClusterService service = service("n1~a", JOINING.asMember().asRemoved());
     assertEquals(Stage.REMOVED, service.self().stage());
     assertEquals(ClusterJoiner.REMOVED, service.waitingFor(), "also when its log isn't started");
@@ -147,7 +147,7 @@ class MemberClusterServiceTest {
   }
 
   @Test
-  void theLeaderDoesWhatItIsAsked() {
+  void theLeaderExecutesRequests() {
     log.with(Role.FOLLOWER, "n1~a", "n2~b");
     MemberClusterService leader = running("n1~a");
     leader.join(request("n3~c"));
@@ -158,7 +158,7 @@ class MemberClusterServiceTest {
   }
 
   @Test
-  void othersPassItOnToTheLeader() {
+  void followersForwardRequestsToTheLeader() {
     log.with(Role.FOLLOWER, "n1~a", "n2~b");
     running("n1~a");
     MemberClusterService follower = running("n2~b");
@@ -172,7 +172,7 @@ class MemberClusterServiceTest {
   }
 
   @Test
-  void whatTheLeaderRefusesIsRefusedByAll() {
+  void followersPropagateTheLeadersRejection() {
     log.with(Role.FOLLOWER, "n1~a", "n2~b");
     running("n1~a");
     MemberClusterService follower = running("n2~b");
@@ -182,7 +182,7 @@ class MemberClusterServiceTest {
   }
 
   @Test
-  void twoNodesThatTakeEachOtherForTheLeaderDoNotPassARequestRound() {
+  void aRequestIsNotForwardedInALoop() {
     log.with(Role.FOLLOWER, "n1~a", "n2~b");
     SimulatedMembers other = new SimulatedMembers().with(Role.FOLLOWER, "n2~b", "n1~a");
     MemberClusterService one = service("n1~a", JOINING.asMember());
@@ -194,7 +194,7 @@ class MemberClusterServiceTest {
   }
 
   @Test
-  void refusesWhoMeansAnotherCluster() {
+  void rejectsAJoinRequestForAnotherCluster() {
     log.with(Role.FOLLOWER, "n1~a");
     MemberClusterService leader = running("n1~a");
     JoinRequest fine = request("n2~b");
@@ -214,14 +214,14 @@ class MemberClusterServiceTest {
                 leader.join(
                     new JoinRequest(
                         fine.peer(), FoundingNodes.CLUSTER, ID, Duration.ofSeconds(1))));
-    assertEquals("n2~b has the SLOT_GAP \"PT1S\", here it is \"PT10S\"", gap.problem().detail());
+    assertEquals("n2~b has SLOT_GAP \"PT1S\", but this node has \"PT10S\"", gap.problem().detail());
   }
 
   @Test
-  void aFounderAloneHoldsWritesBackUnlessItWasToBeAlone() {
+  void aLoneFounderRejectsWritesUnlessOneNodeIsExpected() {
     assertNull(service("n1~a", MembershipState.NEW.founding(ID, 1)).holdsBack());
     assertEquals(
-        "the cluster was founded for 3 nodes and has one voter so far",
+        "the cluster was founded for 3 nodes and has only one voter so far",
         service("n1~a", MembershipState.NEW.founding(ID, 3)).holdsBack());
     assertNull(service("n1~a", MembershipState.NEW.founding(ID, 3).accompanied()).holdsBack());
   }

@@ -4,7 +4,7 @@ import io.scheduleddb.cluster.node.MembershipState;
 import io.scheduleddb.cluster.node.MembershipStateStore;
 import java.util.function.UnaryOperator;
 
-/// A standing that a test looks at, and sets.
+/// An in-memory membership state that tests can read and set.
 public final class MemoryStore implements MembershipStateStore {
   private volatile MembershipState state;
 

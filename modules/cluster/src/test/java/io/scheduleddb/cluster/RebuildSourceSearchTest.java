@@ -29,7 +29,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/// When the damaged node `n1` may give up its data.
+/// Checks when the damaged node `n1` may discard its data.
 class RebuildSourceSearchTest {
   private static final UUID OWN = new UUID(0, 1);
   private static final UUID OTHER = new UUID(0, 2);

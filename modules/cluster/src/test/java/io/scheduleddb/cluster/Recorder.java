@@ -7,9 +7,9 @@ import io.scheduleddb.api.cluster.PeerLink.JoinRequest;
 import io.scheduleddb.api.cluster.PeerStatus;
 import org.jspecify.annotations.Nullable;
 
-/// A node that says this of itself and agrees to everything, without doing it.
+/// A node that reports a fixed status and accepts every request without executing it.
 ///
-/// @param full why it lets nobody in; null when it does
+/// @param full the reason for rejecting join requests, or null to accept them
 public record Recorder(PeerStatus self, @Nullable String full) implements ClusterService {
   Recorder(PeerStatus self) {
     this(self, null);

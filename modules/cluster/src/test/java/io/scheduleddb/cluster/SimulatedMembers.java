@@ -20,8 +20,8 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// The members of one cluster, as a log without entries would keep them: all see the same at once,
-/// but those that are out of touch, who see no leader and what they saw last.
+/// Simulates a cluster's membership without a log. All members see a change immediately, except
+/// disconnected ones, which see no leader and keep their last view.
 public final class SimulatedMembers {
   /// The changes that were made, in order.
   public final List<String> changes = new ArrayList<>();
@@ -32,7 +32,7 @@ public final class SimulatedMembers {
   private @Nullable String leader;
   private volatile boolean deaf;
 
-  /// Adds members as they are, the first of them leads.
+  /// Adds members directly. The first member becomes the leader.
   public SimulatedMembers with(Role role, String... ids) {
     for (String id : ids) {
       leader = leader == null ? id : leader;
@@ -47,13 +47,13 @@ public final class SimulatedMembers {
         new Member(peer.id(), peer.raftAddress(), peer.httpAddress(), role, 0, Duration.ZERO));
   }
 
-  /// From now on refuses every change.
+  /// Makes every later change fail.
   SimulatedMembers deaf() {
     deaf = true;
     return this;
   }
 
-  /// A member isn't heard of any more, and doesn't hear of others.
+  /// Disconnects a member from all others.
   public synchronized void silence(String id) {
     silent.add(id);
     remembered.put(id, seen());
@@ -89,7 +89,7 @@ public final class SimulatedMembers {
     return new ClusterView(Peer.nodeOf(id), id, role, leads, 1, 0, 0, all, null, null);
   }
 
-  /// The place of one node.
+  /// Returns one node's access to the cluster.
   public Seat seat(String id) {
     return new Seat(id);
   }

@@ -22,17 +22,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.function.Executable;
 
-/// Nodes in one process that reach each other by their addresses, as long as they aren't cut off.
+/// An in-process network in which nodes reach each other by address unless they are disconnected.
 public final class SimulatedPeers implements PeerLink, Discovery {
   private final Map<String, ClusterService> nodes = new ConcurrentHashMap<>();
   private final Map<String, Executable> before = new ConcurrentHashMap<>();
   private final Set<String> cut = ConcurrentHashMap.newKeySet();
   private final Set<String> distrustful = ConcurrentHashMap.newKeySet();
 
-  /// What was asked, besides who nodes are.
+  /// The requests received, other than status requests.
   public final List<String> asked = Collections.synchronizedList(new ArrayList<>());
 
-  /// What the platform says is gone.
+  /// The nodes that the platform reports as gone.
   public volatile Set<String> gone = Set.of();
 
   public void add(String address, ClusterService node) {
@@ -43,7 +43,7 @@ public final class SimulatedPeers implements PeerLink, Discovery {
     nodes.remove(address);
   }
 
-  /// A node that says this of itself.
+  /// Adds a node that reports this status.
   public void add(PeerStatus status) {
     add(status.peer().httpAddress(), new Recorder(status));
   }
@@ -56,7 +56,7 @@ public final class SimulatedPeers implements PeerLink, Discovery {
     cut.remove(address);
   }
 
-  /// Whether the node at `address` has another token than all others.
+  /// Sets whether the node at `address` has a different token from all others.
   public void distrusts(String address, boolean so) {
     if (so) {
       distrustful.add(address);
@@ -65,7 +65,7 @@ public final class SimulatedPeers implements PeerLink, Discovery {
     }
   }
 
-  /// What happens at `address` before it says who it is.
+  /// Sets an action that runs before the node at `address` reports its status.
   public void before(String address, Executable what) {
     before.put(address, what);
   }

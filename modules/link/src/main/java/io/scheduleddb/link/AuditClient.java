@@ -8,10 +8,10 @@ import java.net.http.HttpResponse;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the audit log of a cluster from one of its nodes, as operators do.
+/// Reads a cluster's audit log from one of its nodes, for operator commands.
 public final class AuditClient implements AutoCloseable {
-  /// As many lines as have room in a document, however long their names are.
-  private static final int LINES = 200;
+  /// The page size. This many records fit in the response size limit, even with the longest names.
+  private static final int PAGE_SIZE = 200;
 
   private final LinkOptions options;
   private final HttpClient client;
@@ -21,29 +21,30 @@ public final class AuditClient implements AutoCloseable {
     client = options.client().build();
   }
 
-  /// Some lines, the newest first.
+  /// A page of records, newest first.
   ///
-  /// @param next where the log goes on; null at its end
+  /// @param next the cursor of the next page, or null at the end of the log
   public record Page(List<AuditRecord> records, @Nullable String next) {
     public Page {
       records = List.copyOf(records);
     }
   }
 
-  /// A page of the log from the node at `address`, such as `http://localhost:8080`. Throws a
-  /// [io.scheduleddb.api.ProblemException] when the node refuses, and a [PeerLinkException] when
-  /// nothing answers there, or something else.
+  /// Reads a page from the node at `address`, such as `http://localhost:8080`. Throws a
+  /// [io.scheduleddb.api.ProblemException] if the node rejects the request, and a
+  /// [PeerLinkException] if there is no valid response.
   ///
-  /// @param cursor where the page begins; null: with the newest line
+  /// @param cursor the start of the page, or null for the newest record
   public Page read(URI address, @Nullable String cursor) {
-    String query = "/audit?limit=" + LINES + (cursor == null ? "" : "&cursor=" + cursor);
+    String query = "/audit?limit=" + PAGE_SIZE + (cursor == null ? "" : "&cursor=" + cursor);
     HttpRequest request =
         NodeRequests.get(address, query, options.token()).timeout(options.limits().copy()).build();
     HttpResponse<byte[]> response = NodeRequests.send(client, request, address, options.limits());
     try {
       return PeerJsonCodec.audit(PeerResponses.body(address.toString(), response));
     } catch (IllegalArgumentException e) {
-      throw PeerResponses.strange(address.toString(), "answered what is " + e.getMessage());
+      throw PeerResponses.badResponse(
+          address.toString(), "returned a response that is " + e.getMessage());
     }
   }
 

@@ -21,8 +21,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Downloads backups from nodes, as operators do. No redirect is followed and no proxy asked: the
-/// token goes to the node that was named, and nowhere else.
+/// Downloads backups from nodes, for operator commands. It uses no proxy and follows no redirects,
+/// so the token is sent only to the specified node.
 public final class BackupClient implements AutoCloseable {
   private static final Pattern POSITION = Pattern.compile("(\\d{1,18})/(-1|\\d{1,18})");
   private static final Pattern DIGEST = Pattern.compile("sha-256=:([A-Za-z0-9+/]{43}=):");
@@ -36,25 +36,25 @@ public final class BackupClient implements AutoCloseable {
     client = options.client().build();
   }
 
-  /// A backup that came whole.
+  /// A complete, verified backup.
   ///
-  /// @param name what the node proposes to call it: a plain file name
-  /// @param position of the log; what was logged later isn't in it
-  /// @param sha256 of its bytes, in hexadecimal
+  /// @param name the file name that the node suggests, without a directory
+  /// @param position the log position; later entries are not included
+  /// @param sha256 the hash of its bytes, in hexadecimal
   public record Received(String name, LogPosition position, long bytes, String sha256) {}
 
-  /// Asks the node at `address`, such as `http://localhost:8080`, for a backup, and writes it to
-  /// `out` as it comes. Throws a [io.scheduleddb.api.ProblemException] when the node refuses, a
-  /// `PeerLinkException` when what came isn't whole, and an [UncheckedIOException] when it can't be
-  /// written; whatever was written by then is worth nothing.
+  /// Streams a backup from the node at `address`, such as `http://localhost:8080`, to `out`. Throws
+  /// a [io.scheduleddb.api.ProblemException] if the node rejects the request, a `PeerLinkException`
+  /// if the backup is incomplete or corrupt, and an [UncheckedIOException] if it cannot be written.
+  /// After a failure, the output must be discarded.
   public Received download(URI address, WritableByteChannel out) {
     HttpRequest request = NodeRequests.get(address, "/backup", options.token()).build();
     Deadline deadline = new Deadline(options.limits().copy());
-    Duration silence = options.limits().silence();
-    BytesSubscriber body = new BytesSubscriber(out, () -> deadline.extend(silence));
+    Duration idleTimeout = options.limits().silence();
+    BytesSubscriber body = new BytesSubscriber(out, () -> deadline.extend(idleTimeout));
     BodyHandler<byte[]> handler =
         response -> {
-          deadline.extend(silence);
+          deadline.extend(idleTimeout);
           return response.statusCode() == 200
               ? body
               : BodySubscribers.limiting(
@@ -92,16 +92,16 @@ public final class BackupClient implements AutoCloseable {
     Matcher digest = DIGEST.matcher(headers.firstValue("Repr-Digest").orElse(""));
     Matcher name = NAME.matcher(headers.firstValue("Content-Disposition").orElse(""));
     if (!position.matches() || !digest.matches() || !name.find()) {
-      throw PeerResponses.strange(address, "answered, but not with a backup");
+      throw PeerResponses.badResponse(address, "returned a response that is not a backup");
     }
     byte[] found = body.sha256();
     HexFormat hex = HexFormat.of();
-    byte[] told = Base64.getDecoder().decode(digest.group(1));
-    if (!Arrays.equals(found, told)) {
-      throw PeerResponses.strange(
+    byte[] expected = Base64.getDecoder().decode(digest.group(1));
+    if (!Arrays.equals(found, expected)) {
+      throw PeerResponses.badResponse(
           address,
-          "sent a backup with the hash %s, not %s"
-              .formatted(hex.formatHex(found), hex.formatHex(told)));
+          "sent a backup with hash %s, expected %s"
+              .formatted(hex.formatHex(found), hex.formatHex(expected)));
     }
     return new Received(
         name.group(1),

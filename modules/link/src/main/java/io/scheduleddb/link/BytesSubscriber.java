@@ -13,8 +13,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow.Subscription;
 import org.jspecify.annotations.Nullable;
 
-/// Writes a response body to a file or a pipe as it comes, and takes its length and SHA-256. Called
-/// by one thread at a time; what it holds may be read once its stage has completed.
+/// Streams a response body to a file or pipe, and computes its length and SHA-256. It is called by
+/// one thread at a time, and its results may be read once its stage has completed.
 final class BytesSubscriber implements BodySubscriber<byte[]> {
   private final WritableByteChannel out;
   private final Runnable progress;
@@ -24,14 +24,14 @@ final class BytesSubscriber implements BodySubscriber<byte[]> {
   private volatile @Nullable IOException failure;
   private long bytes;
 
-  /// @param progress told whenever something has come
+  /// @param progress called whenever data arrives
   BytesSubscriber(WritableByteChannel out, Runnable progress) {
     this.out = out;
     this.progress = progress;
     try {
       digest = MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
+      throw new IllegalStateException("SHA-256 is not available", e);
     }
   }
 
@@ -77,7 +77,7 @@ final class BytesSubscriber implements BodySubscriber<byte[]> {
     end.complete(new byte[0]);
   }
 
-  /// Throws what went wrong with writing, which isn't the other node's fault.
+  /// Throws the write failure, if any. Such a failure is local, not the other node's fault.
   void rethrow() throws IOException {
     if (failure != null) {
       throw failure;

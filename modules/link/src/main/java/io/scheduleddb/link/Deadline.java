@@ -7,30 +7,30 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/// A point in time that moves as bytes come: what is long on its way isn't given up, what has
-/// stopped is.
+/// A deadline that is extended whenever data arrives, so that a slow transfer continues but a
+/// stalled one times out.
 final class Deadline {
   private volatile long nanos;
 
-  Deadline(Duration patience) {
-    nanos = System.nanoTime() + patience.toNanos();
+  Deadline(Duration timeout) {
+    nanos = System.nanoTime() + timeout.toNanos();
   }
 
-  void extend(Duration patience) {
-    nanos = System.nanoTime() + patience.toNanos();
+  void extend(Duration timeout) {
+    nanos = System.nanoTime() + timeout.toNanos();
   }
 
-  /// Waits for what comes from `address`; a [PeerLinkException] when the point has come before.
+  /// Waits for the response from `address`, or throws a [PeerLinkException] at the deadline.
   <T> T await(CompletableFuture<T> exchange, String address) throws ExecutionException {
     while (true) {
       long left = nanos - System.nanoTime();
       if (left <= 0) {
-        throw PeerResponses.strange(address, "stopped sending its copy");
+        throw PeerResponses.badResponse(address, "stopped sending data");
       }
       try {
         return exchange.get(left, TimeUnit.NANOSECONDS);
       } catch (TimeoutException e) {
-        // Something may have come in the meantime.
+        // The deadline may have been extended in the meantime.
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         throw new PeerLinkException("interrupted while downloading from " + address, true);

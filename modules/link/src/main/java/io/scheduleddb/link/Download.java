@@ -21,12 +21,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// A copy of a store on its way into a file. The file is there, whole and on disk, when [#finish]
-/// has returned, and is gone in every other case.
+/// Downloads a copy of a store to a file. If [#finish] returns, the file is complete and durable;
+/// otherwise, it is deleted.
 final class Download implements BodyHandler<byte[]>, AutoCloseable {
   private static final Pattern POSITION = Pattern.compile("(\\d{1,18})/(-1|\\d{1,18})");
 
-  /// What must stay free for the log next to the copy; less on a small disk.
+  /// The space that must remain free for the log in addition to the copy; less on a small disk.
   private static final long SPARE_BYTES = 32 << 20;
 
   private static final int SPARE_PART = 32;
@@ -38,7 +38,7 @@ final class Download implements BodyHandler<byte[]>, AutoCloseable {
   private final Deadline deadline;
   private final BytesSubscriber body;
   private volatile @Nullable NoRoomForCopyException noRoom;
-  private boolean whole;
+  private boolean complete;
 
   private Download(Path path, String address, LinkOptions.Limits limits) throws IOException {
     this.path = path;
@@ -58,11 +58,11 @@ final class Download implements BodyHandler<byte[]>, AutoCloseable {
     try {
       return new Download(into, address, limits);
     } catch (IOException e) {
-      throw new UncheckedIOException("can't write " + into, e);
+      throw new UncheckedIOException("cannot write " + into, e);
     }
   }
 
-  /// A refusal is kept in memory; a copy goes to the file, and leaves an empty body.
+  /// Writes a copy to the file and yields an empty body. Reads an error response into memory.
   @Override
   public BodySubscriber<byte[]> apply(ResponseInfo response) {
     deadline.extend(limits.silence());
@@ -72,7 +72,7 @@ final class Download implements BodyHandler<byte[]>, AutoCloseable {
             BodyHandlers.ofByteArray().apply(response), limits.documentBytes());
   }
 
-  /// A download that filled the disk would end the node, whose log is on the same disk.
+  /// Checks the free space. Filling the disk would stop the node, whose log is on the same disk.
   private boolean hasRoom(ResponseInfo response) {
     long spare = Math.min(SPARE_BYTES, path.toFile().getTotalSpace() / SPARE_PART);
     long needed = response.headers().firstValueAsLong("Content-Length").orElse(0) + spare;
@@ -90,7 +90,7 @@ final class Download implements BodyHandler<byte[]>, AutoCloseable {
     }
   }
 
-  /// Waits for the end of the copy and verifies it; returns what it holds.
+  /// Waits for the download to finish, verifies it, and returns its log position.
   LogPosition finish(CompletableFuture<HttpResponse<byte[]>> exchange) {
     try {
       HttpResponse<byte[]> response = await(exchange);
@@ -98,10 +98,10 @@ final class Download implements BodyHandler<byte[]>, AutoCloseable {
       PeerResponses.body(address, response);
       LogPosition position = verified(response);
       file.force(true);
-      whole = true;
+      complete = true;
       return position;
     } catch (IOException e) {
-      throw new UncheckedIOException("can't write " + path, e);
+      throw new UncheckedIOException("cannot write " + path, e);
     } finally {
       exchange.cancel(true);
     }
@@ -124,15 +124,16 @@ final class Download implements BodyHandler<byte[]>, AutoCloseable {
     long length = response.headers().firstValueAsLong("Content-Length").orElse(-1);
     Matcher shape = POSITION.matcher(position);
     if (!shape.matches()) {
-      throw PeerResponses.strange(address, "sent a copy without its position");
+      throw PeerResponses.badResponse(address, "sent a copy without its log position");
     }
     if (length != body.bytes()) {
-      throw PeerResponses.strange(
-          address, "sent " + body.bytes() + " bytes of a copy of " + length);
+      throw PeerResponses.badResponse(
+          address, "sent " + body.bytes() + " bytes of a copy, expected " + length);
     }
     String found = HexFormat.of().formatHex(body.sha256());
     if (!found.equalsIgnoreCase(hash)) {
-      throw PeerResponses.strange(address, "sent a copy with the hash " + found + ", not " + hash);
+      throw PeerResponses.badResponse(
+          address, "sent a copy with hash " + found + ", expected " + hash);
     }
     return new LogPosition(Long.parseLong(shape.group(1)), Long.parseLong(shape.group(2)));
   }
@@ -141,11 +142,11 @@ final class Download implements BodyHandler<byte[]>, AutoCloseable {
   public void close() {
     try {
       file.close();
-      if (!whole) {
+      if (!complete) {
         Files.deleteIfExists(path);
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("can't close or delete " + path, e);
+      throw new UncheckedIOException("cannot close or delete " + path, e);
     }
   }
 }

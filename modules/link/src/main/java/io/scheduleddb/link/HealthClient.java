@@ -5,7 +5,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 
-/// Asks nodes how they are, as operators do. Needs no token.
+/// Reads the health of nodes, for operator commands. No token is required.
 public final class HealthClient implements AutoCloseable {
   private static final int OK = 200;
   private static final int UNAVAILABLE = 503;
@@ -18,19 +18,20 @@ public final class HealthClient implements AutoCloseable {
     client = options.client().build();
   }
 
-  /// The health of the node at `address`, such as `http://localhost:8080`. Throws a
-  /// [PeerLinkException] when nothing answers there, or something else.
+  /// Returns the health of the node at `address`, such as `http://localhost:8080`. Throws a
+  /// [PeerLinkException] if there is no valid response.
   public NodeHealth ask(URI address) {
     byte[] health = get(address, "/health");
     byte[] checks = get(address, "/health/ready");
     try {
       return PeerJsonCodec.health(health, checks);
     } catch (IllegalArgumentException e) {
-      throw PeerResponses.strange(address.toString(), "answered what is " + e.getMessage());
+      throw PeerResponses.badResponse(
+          address.toString(), "returned a response that is " + e.getMessage());
     }
   }
 
-  /// A node in trouble answers 503, and says in the body why.
+  /// Returns the body of a 200 or a 503. An unhealthy node responds with 503 and the reason.
   private byte[] get(URI address, String path) {
     HttpRequest request = NodeRequests.get(address, path, null).timeout(limits.self()).build();
     HttpResponse<byte[]> response = NodeRequests.send(client, request, address, limits);

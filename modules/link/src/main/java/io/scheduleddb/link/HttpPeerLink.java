@@ -21,17 +21,17 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Asks other nodes over HTTP/1.1, on connections that are kept. No redirect is followed and no
-/// proxy asked: the token goes to the node that was named, and nowhere else.
+/// Sends requests to other nodes over persistent HTTP/1.1 connections. It uses no proxy and follows
+/// no redirects, so the token is sent only to the specified node.
 ///
-/// Futures complete on a virtual thread, or on the JDK's timer thread when patience ends.
+/// Futures complete on a virtual thread, or on the JDK's timer thread after a timeout.
 public final class HttpPeerLink implements PeerLink {
   private final LinkOptions options;
   private final Telemetry.Link telemetry;
   private final HttpClient client;
-  private final TokenRefusalReporter distrust = new TokenRefusalReporter();
+  private final TokenRefusalReporter tokenRefusals = new TokenRefusalReporter();
 
-  /// @param telemetry told what came of each question
+  /// @param telemetry notified of the result of each request
   public HttpPeerLink(LinkOptions options, Telemetry.Link telemetry) {
     this.options = options;
     this.telemetry = telemetry;
@@ -45,36 +45,36 @@ public final class HttpPeerLink implements PeerLink {
     try {
       return PeerJsonCodec.status(json);
     } catch (IllegalArgumentException e) {
-      throw PeerResponses.strange(address, "answered what is " + e.getMessage());
+      throw PeerResponses.badResponse(address, "returned a response that is " + e.getMessage());
     }
   }
 
   @Override
-  public void join(String address, JoinRequest request, Duration patience) {
-    await(ask(address, "/join", json(PeerJsonCodec.of(request)), patience));
+  public void join(String address, JoinRequest request, Duration timeout) {
+    await(ask(address, "/join", json(PeerJsonCodec.of(request)), timeout));
   }
 
   @Override
-  public void remove(String address, String id, Duration patience) {
+  public void remove(String address, String id, Duration timeout) {
     String path = "/cluster/nodes/" + PeerAddress.segment(id);
-    await(ask(address, path, HttpRequest.Builder::DELETE, patience));
+    await(ask(address, path, HttpRequest.Builder::DELETE, timeout));
   }
 
   @Override
-  public void lead(String address, @Nullable String id, Duration patience) {
-    await(ask(address, "/cluster/leader", json(PeerJsonCodec.leader(id)), patience));
+  public void lead(String address, @Nullable String id, Duration timeout) {
+    await(ask(address, "/cluster/leader", json(PeerJsonCodec.leader(id)), timeout));
   }
 
   @Override
   public CompletableFuture<byte[]> send(
-      String address, Topic topic, byte[] message, Duration patience) {
+      String address, Topic topic, byte[] message, Duration timeout) {
     String path = "/cluster/link/" + topic.name().toLowerCase(Locale.ROOT);
     Method post =
         request ->
             request
                 .header("Content-Type", "application/octet-stream")
                 .POST(BodyPublishers.ofByteArray(message));
-    return exchange(address, path, post, options.limits().messageBytes(), patience);
+    return exchange(address, path, post, options.limits().messageBytes(), timeout);
   }
 
   @Override
@@ -96,13 +96,14 @@ public final class HttpPeerLink implements PeerLink {
   }
 
   private CompletableFuture<byte[]> ask(
-      String address, String path, Method method, Duration patience) {
-    return exchange(address, path, method, options.limits().documentBytes(), patience);
+      String address, String path, Method method, Duration timeout) {
+    return exchange(address, path, method, options.limits().documentBytes(), timeout);
   }
 
-  /// The body of a 2xx, within `patience` from now on; whatever it fails with isn't wrapped.
+  /// Sends a request, and completes with the body of a 2xx response within `timeout`. Failures are
+  /// not wrapped.
   private CompletableFuture<byte[]> exchange(
-      String address, String path, Method method, int limit, Duration patience) {
+      String address, String path, Method method, int limit, Duration timeout) {
     HttpRequest request;
     try {
       request = request(address, path, method);
@@ -111,20 +112,20 @@ public final class HttpPeerLink implements PeerLink {
     }
     CompletableFuture<HttpResponse<byte[]>> exchange =
         client.sendAsync(request, BodyHandlers.limiting(BodyHandlers.ofByteArray(), limit));
-    CompletableFuture<byte[]> answer = new CompletableFuture<>();
+    CompletableFuture<byte[]> result = new CompletableFuture<>();
     var _ =
         exchange
             .copy()
-            .orTimeout(patience.toNanos(), TimeUnit.NANOSECONDS)
-            .whenComplete((response, thrown) -> settle(answer, address, response, thrown));
-    // When patience or the caller has ended it: the connection is closed, and nothing is awaited.
-    var _ = answer.whenComplete((body, thrown) -> exchange.cancel(true));
-    return answer;
+            .orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS)
+            .whenComplete((response, thrown) -> settle(result, address, response, thrown));
+    // After a timeout or a cancellation, abort the exchange and close its connection.
+    var _ = result.whenComplete((body, thrown) -> exchange.cancel(true));
+    return result;
   }
 
-  /// The one end of each question, whoever or whatever ended it.
+  /// Completes a request. It is called exactly once, however the request ended.
   private void settle(
-      CompletableFuture<byte[]> answer,
+      CompletableFuture<byte[]> result,
       String address,
       @Nullable HttpResponse<byte[]> response,
       @Nullable Throwable thrown) {
@@ -135,14 +136,14 @@ public final class HttpPeerLink implements PeerLink {
       }
       byte[] body = PeerResponses.body(address, response);
       telemetry.asked(Answered.OK);
-      answer.complete(body);
+      result.complete(body);
     } catch (PeerLinkException | ProblemException failure) {
       telemetry.asked(PeerResponses.kind(failure));
       if (failure instanceof ProblemException refusal
           && refusal.problem().kind() == Problem.Kind.UNAUTHORIZED) {
-        distrust.tell(address);
+        tokenRefusals.report(address);
       }
-      answer.completeExceptionally(failure);
+      result.completeExceptionally(failure);
     }
   }
 
@@ -155,29 +156,29 @@ public final class HttpPeerLink implements PeerLink {
     return method.of(request).build();
   }
 
-  private static byte[] await(CompletableFuture<byte[]> answer) {
+  private static byte[] await(CompletableFuture<byte[]> result) {
     try {
-      return answer.get();
+      return result.get();
     } catch (InterruptedException e) {
-      answer.cancel(true);
+      result.cancel(true);
       Thread.currentThread().interrupt();
-      throw new PeerLinkException("interrupted while waiting for an answer", true);
+      throw new PeerLinkException("interrupted while waiting for a response", true);
     } catch (ExecutionException e) {
       throw switch (e.getCause()) {
         case PeerLinkException failure -> failure;
         case ProblemException refusal -> refusal;
-        case null, default -> new IllegalStateException("no other failure was expected", e);
+        case null, default -> new IllegalStateException("unexpected failure", e);
       };
     }
   }
 
-  /// Ends what is under way; those who wait for it get a [PeerLinkException].
+  /// Aborts all requests in flight. Their callers get a [PeerLinkException].
   @Override
   public void close() {
     client.shutdownNow();
   }
 
-  /// What is asked for, and how.
+  /// Sets a request's method and body.
   @FunctionalInterface
   private interface Method {
     HttpRequest.Builder of(HttpRequest.Builder request);

@@ -6,23 +6,23 @@ import java.time.Duration;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/// How other nodes are asked.
+/// The options for requests to other nodes.
 ///
-/// @param token `CLUSTER_TOKEN`, sent with every request; null when the cluster has none
-/// @param limits what may be spent on an answer
-/// @param tls by what nodes are known that speak HTTPS, and this one to them; null: they speak HTTP
+/// @param token `CLUSTER_TOKEN`, which is sent with every request; null if the cluster has none
+/// @param limits the time and size limits for responses
+/// @param tls the context for HTTPS, with the trusted CAs and this node's certificate; null for
+///   HTTP
 public record LinkOptions(@Nullable String token, Limits limits, @Nullable SSLContext tls) {
 
-  /// What may be spent on an answer, so that a node that is ill, or none of ours, takes neither
-  /// memory nor a thread for good.
+  /// Limits that keep a faulty or foreign node from tying up memory or a thread indefinitely.
   ///
-  /// @param connect longest time to open a connection; short, because nodes are near each other and
-  ///   a node that can't be reached holds up whoever asks
-  /// @param self longest time for a node to tell of itself
-  /// @param copy longest time for a node to make a copy of its store, before its first byte comes
-  /// @param silence longest time between two bytes of a copy
-  /// @param documentBytes largest JSON document
-  /// @param messageBytes largest answer to a message
+  /// @param connect the connect timeout; it is short, because nodes are close together and an
+  ///   unreachable node blocks the caller
+  /// @param self the timeout for a status request
+  /// @param copy how long a node may take to copy its store before it sends the first byte
+  /// @param silence the maximum gap between two bytes of a copy
+  /// @param documentBytes the maximum size of a JSON document
+  /// @param messageBytes the maximum size of the response to a message
   public record Limits(
       Duration connect,
       Duration self,
@@ -31,7 +31,6 @@ public record LinkOptions(@Nullable String token, Limits limits, @Nullable SSLCo
       int documentBytes,
       int messageBytes) {
 
-    /// 1 s, 2 s, 2 min, 10 s, 256 KB, 8 MB.
     public static final Limits DEFAULT =
         new Limits(
             Duration.ofSeconds(1),
@@ -42,47 +41,47 @@ public record LinkOptions(@Nullable String token, Limits limits, @Nullable SSLCo
             8 << 20);
 
     public Limits {
-      Invariant.check(connect.isPositive(), "no time to connect", connect);
-      Invariant.check(self.isPositive(), "no time to tell of itself", self);
-      Invariant.check(copy.isPositive(), "no time to make a copy", copy);
-      Invariant.check(silence.isPositive(), "no time between two bytes", silence);
-      Invariant.check(documentBytes >= 1024, "documents of less than 1 KB", documentBytes);
-      Invariant.check(messageBytes >= 1024, "messages of less than 1 KB", messageBytes);
+      Invariant.check(connect.isPositive(), "connect must be positive", connect);
+      Invariant.check(self.isPositive(), "self must be positive", self);
+      Invariant.check(copy.isPositive(), "copy must be positive", copy);
+      Invariant.check(silence.isPositive(), "silence must be positive", silence);
+      Invariant.check(documentBytes >= 1024, "documentBytes must be at least 1024", documentBytes);
+      Invariant.check(messageBytes >= 1024, "messageBytes must be at least 1024", messageBytes);
     }
   }
 
   public LinkOptions {
     boolean fits = token == null || token.matches("[!-~]+");
-    Invariant.check(fits, "the cluster token must be visible ASCII; characters", length(token));
+    Invariant.check(fits, "the cluster token must be visible ASCII; its length is", length(token));
   }
 
-  /// Of nodes that speak HTTP.
+  /// Creates options for plain HTTP.
   public LinkOptions(@Nullable String token, Limits limits) {
     this(token, limits, null);
   }
 
-  /// With the limits that suit a node.
+  /// Returns options with the default limits, which suit a node.
   public static LinkOptions of(@Nullable String token) {
     return new LinkOptions(token, Limits.DEFAULT);
   }
 
-  /// For a command, which asks once: on a machine that has much to do, a process that has just
-  /// started may need seconds for its first connection.
+  /// Returns options for a one-off command. Its timeouts are longer, because on a busy machine a
+  /// new process can take seconds to open its first connection.
   public static LinkOptions forCommand(@Nullable String token, @Nullable SSLContext tls) {
-    Duration patience = Duration.ofSeconds(10);
-    Limits usual = Limits.DEFAULT;
+    Duration timeout = Duration.ofSeconds(10);
+    Limits defaults = Limits.DEFAULT;
     Limits limits =
         new Limits(
-            patience,
-            patience,
-            usual.copy(),
-            usual.silence(),
-            usual.documentBytes(),
-            usual.messageBytes());
+            timeout,
+            timeout,
+            defaults.copy(),
+            defaults.silence(),
+            defaults.documentBytes(),
+            defaults.messageBytes());
     return new LinkOptions(token, limits, tls);
   }
 
-  /// The same for nodes that speak HTTPS; null: HTTP.
+  /// Returns a copy that uses HTTPS with this context, or HTTP if it is null.
   public LinkOptions over(@Nullable SSLContext other) {
     return new LinkOptions(token, limits, other);
   }
@@ -95,14 +94,14 @@ public record LinkOptions(@Nullable String token, Limits limits, @Nullable SSLCo
     return token == null ? 0 : token.length();
   }
 
-  /// Without the token, which must get into no log.
+  /// Omits the token, which must never be logged.
   @Override
   public String toString() {
     return "LinkOptions[token=" + (token == null ? "none" : "hidden") + ", limits=" + limits + "]";
   }
 
-  /// Speaks to the node that was named and to nobody else, neither a proxy nor where a redirect
-  /// leads: it carries the token.
+  /// Returns a builder for a client that uses no proxy and follows no redirects, because its
+  /// requests carry the token.
   HttpClient.Builder client() {
     HttpClient.Builder client = HttpClient.newBuilder();
     if (tls != null) {

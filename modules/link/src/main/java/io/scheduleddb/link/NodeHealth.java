@@ -3,14 +3,14 @@ package io.scheduleddb.link;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What a node says of its health.
+/// The health that a node reports.
 ///
-/// @param ready whether it takes requests of clients
-/// @param role in the log, such as `follower`; null while it has none
-/// @param leader the node that leads; null: this one knows of none
-/// @param waitingFor what it waits for, in sentences; null: nothing
-/// @param trouble what keeps it from its work; null: nothing
-/// @param failing the names of the checks that don't hold
+/// @param ready whether it accepts client requests
+/// @param role its Raft role, such as `follower`, or null if it has none
+/// @param leader the leader, or null if this node knows none
+/// @param waitingFor what it is waiting for, or null
+/// @param trouble the problem that prevents it from working, or null
+/// @param failing the names of the failing checks
 public record NodeHealth(
     String node,
     String version,

@@ -9,20 +9,20 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import org.jspecify.annotations.Nullable;
 
-/// Requests of operators to a node that they name.
+/// Requests from operator commands to a specific node.
 final class NodeRequests {
   private NodeRequests() {}
 
-  /// A `GET` of `path` from the node at `address`, which may have a path itself.
+  /// Returns a `GET` request for `path` on the node at `address`, which may have a path prefix.
   ///
-  /// @param token null: the node is asked without one
+  /// @param token the bearer token, or null to send none
   static HttpRequest.Builder get(URI address, String path, @Nullable String token) {
     String prefix = address.getPath().replaceFirst("/+$", "");
     HttpRequest.Builder request = HttpRequest.newBuilder(address.resolve(prefix + path));
     return token == null ? request : request.header("Authorization", "Bearer " + token);
   }
 
-  /// The answer, whatever its status. Throws a [PeerLinkException] when none comes.
+  /// Returns the response, whatever its status. Throws a [PeerLinkException] if there is none.
   static HttpResponse<byte[]> send(
       HttpClient client, HttpRequest request, URI address, LinkOptions.Limits limits) {
     try {
@@ -32,7 +32,7 @@ final class NodeRequests {
       throw PeerResponses.failure(address.toString(), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new PeerLinkException("interrupted while asking " + address, true);
+      throw new PeerLinkException("interrupted while waiting for " + address, true);
     }
   }
 }

@@ -7,18 +7,18 @@ import java.nio.charset.StandardCharsets;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// The HTTP address of a node: `host:port`, IPv6 in brackets.
+/// Validates a node's HTTP address: `host:port`, with an IPv6 host in brackets.
 ///
-/// Addresses come from settings, from name servers and from other nodes, and the token goes to
-/// wherever they lead; so nothing but a host and a port gets into a request.
+/// Addresses come from settings, DNS and other nodes, and the token is sent to them. Therefore,
+/// only a host and a port are accepted.
 final class PeerAddress {
   private static final Pattern SHAPE =
       Pattern.compile("([A-Za-z0-9][A-Za-z0-9.-]{0,252}|\\[[0-9A-Fa-f:.]{2,45}]):(\\d{1,5})");
 
   private PeerAddress() {}
 
-  /// Where `path` is on the node at `address`. Throws a [PeerLinkException] when that isn't an
-  /// address: nothing was sent.
+  /// Returns the URI of `path` on the node at `address`. Throws a [PeerLinkException], marked as
+  /// not sent, if the address is invalid.
   ///
   /// @param scheme `http` or `https`
   static URI at(String scheme, String address, String path) {
@@ -34,13 +34,13 @@ final class PeerAddress {
       throw bad(address);
     }
     if (uri.getHost() == null) {
-      // What looks like a host and is none: `a..b`, `1.2.3`.
+      // The host matches the pattern but is invalid, such as `a..b` or `1.2.3`.
       throw bad(address);
     }
     return uri;
   }
 
-  /// A segment of a path.
+  /// Encodes a path segment.
   static String segment(String text) {
     return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
   }

@@ -28,14 +28,14 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// The JSON that nodes exchange. Fields that this version doesn't know are skipped, so that it
-/// understands the nodes of a later one. What can't be understood is an [IllegalArgumentException].
+/// Encodes and decodes the JSON that nodes exchange. Unknown fields are ignored, for compatibility
+/// with later versions. Invalid input throws an [IllegalArgumentException].
 final class PeerJsonCodec {
   private static final JsonReaderFactory READERS = Json.createReaderFactory(Map.of());
 
   private PeerJsonCodec() {}
 
-  /// The body of `POST /join`.
+  /// Encodes the body of `POST /join`.
   static String of(JoinRequest request) {
     return Json.createObjectBuilder()
         .add("peer_id", request.peer().id())
@@ -48,13 +48,13 @@ final class PeerJsonCodec {
         .toString();
   }
 
-  /// The body of `POST /cluster/leader`; without a node, whoever is fit.
+  /// Encodes the body of `POST /cluster/leader`. A null ID selects any suitable node.
   static String leader(@Nullable String id) {
     JsonObjectBuilder body = Json.createObjectBuilder();
     return (id == null ? body : body.add("node_id", id)).build().toString();
   }
 
-  /// The body of `GET /cluster/self`.
+  /// Decodes the body of `GET /cluster/self`.
   static PeerStatus status(byte[] json) {
     try {
       JsonObject object = object(json);
@@ -74,12 +74,12 @@ final class PeerJsonCodec {
           Instant.parse(object.getString("time")),
           object.getInt("log_format", LogFormat.FIRST));
     } catch (RuntimeException e) {
-      // Absent, of another type, or not of its shape: a dozen kinds of exception.
-      throw new IllegalArgumentException("not the status of a node: " + e.getMessage(), e);
+      // A missing, mistyped or malformed field can cause many kinds of exception.
+      throw new IllegalArgumentException("not a node status: " + e.getMessage(), e);
     }
   }
 
-  /// The bodies of `GET /health` and `GET /health/ready`.
+  /// Decodes the bodies of `GET /health` and `GET /health/ready`.
   static NodeHealth health(byte[] health, byte[] checks) {
     try {
       JsonObject object = object(health);
@@ -96,11 +96,11 @@ final class PeerJsonCodec {
               .map(Map.Entry::getKey)
               .toList());
     } catch (RuntimeException e) {
-      throw new IllegalArgumentException("not the health of a node: " + e.getMessage(), e);
+      throw new IllegalArgumentException("not a node's health report: " + e.getMessage(), e);
     }
   }
 
-  /// The body of `GET /audit`.
+  /// Decodes the body of `GET /audit`.
   static AuditClient.Page audit(byte[] json) {
     try {
       JsonObject object = object(json);
@@ -130,7 +130,7 @@ final class PeerJsonCodec {
         line.getString("hash"));
   }
 
-  /// A problem of RFC 9457, of our kinds.
+  /// Decodes an RFC 9457 problem of one of this project's types.
   static Problem problem(byte[] json) {
     JsonObject object = object(json);
     String type = object.getString("type", "");
@@ -139,7 +139,7 @@ final class PeerJsonCodec {
         return Problem.of(kind, object.getString("detail", kind.title()));
       }
     }
-    throw new IllegalArgumentException("not a kind of problem: " + type);
+    throw new IllegalArgumentException("unknown problem type: " + type);
   }
 
   private static Set<String> strings(JsonArray array) {

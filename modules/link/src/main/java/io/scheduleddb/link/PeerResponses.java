@@ -10,12 +10,12 @@ import java.net.http.HttpTimeoutException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
 
-/// What came of a request.
+/// Interprets responses and request failures.
 final class PeerResponses {
   private PeerResponses() {}
 
-  /// The body of a 2xx; else throws what was refused as a [ProblemException], and an answer that no
-  /// node gives as a [PeerLinkException].
+  /// Returns the body of a 2xx response. Throws a [ProblemException] for a rejection, and a
+  /// [PeerLinkException] for a response that no node would send.
   static byte[] body(String address, HttpResponse<byte[]> response) {
     int status = response.statusCode();
     if (status >= 200 && status < 300) {
@@ -26,26 +26,26 @@ final class PeerResponses {
       try {
         throw new ProblemException(PeerJsonCodec.problem(response.body()));
       } catch (IllegalArgumentException e) {
-        throw strange(address, "answered " + status + ": " + e.getMessage());
+        throw badResponse(address, "responded with " + status + ": " + e.getMessage());
       }
     }
-    throw strange(address, "answered " + status + ", and not as a node does");
+    throw badResponse(address, "responded with " + status + ", which is not a node's response");
   }
 
   static Answered kind(RuntimeException failure) {
     return failure instanceof ProblemException ? Answered.REFUSED : Answered.FAILED;
   }
 
-  /// A failure to understand what came.
-  static PeerLinkException strange(String address, String what) {
-    return new PeerLinkException(address + " " + what, true);
+  /// Returns the failure for a missing or invalid response to a request that may have been sent.
+  static PeerLinkException badResponse(String address, String message) {
+    return new PeerLinkException(address + " " + message, true);
   }
 
-  /// What it means that no response came.
+  /// Converts the reason for a missing response to a [PeerLinkException].
   ///
-  /// Only without a connection is it certain that nothing was sent. A connection that was kept and
-  /// ends before a response may have carried the question: the HTTP client asks again by itself
-  /// only what isn't a `POST` or `DELETE`.
+  /// Only a failure to connect proves that nothing was sent. A persistent connection that closes
+  /// before the response may have carried the request. The HTTP client itself never retries a
+  /// `POST` or `DELETE`.
   static PeerLinkException failure(String address, Throwable thrown) {
     Throwable cause =
         thrown instanceof CompletionException && thrown.getCause() != null
@@ -53,24 +53,24 @@ final class PeerResponses {
             : thrown;
     return switch (cause) {
       case PeerLinkException failure -> failure;
-      case HttpConnectTimeoutException e -> unsent(address, "can't be reached in time");
-      case ConnectException e -> unsent(address, "can't be reached: " + reason(e));
-      case HttpTimeoutException e -> strange(address, "didn't answer in time");
-      case TimeoutException e -> strange(address, "didn't answer in time");
-      default -> strange(address, "gave no whole answer: " + cause);
+      case HttpConnectTimeoutException e -> unsent(address, "is unreachable: connect timed out");
+      case ConnectException e -> unsent(address, "is unreachable: " + reason(e));
+      case HttpTimeoutException e -> badResponse(address, "did not respond in time");
+      case TimeoutException e -> badResponse(address, "did not respond in time");
+      default -> badResponse(address, "sent no complete response: " + cause);
     };
   }
 
-  /// The client hides what went wrong behind exceptions without a message.
+  /// Returns the root cause's message. The HTTP client wraps it in exceptions that have none.
   private static String reason(ConnectException e) {
     Throwable deepest = e;
     while (deepest.getCause() != null) {
       deepest = deepest.getCause();
     }
-    return deepest.getMessage() == null ? "nobody listens there" : deepest.getMessage();
+    return deepest.getMessage() == null ? "connection refused" : deepest.getMessage();
   }
 
-  private static PeerLinkException unsent(String address, String what) {
-    return new PeerLinkException(address + " " + what, false);
+  private static PeerLinkException unsent(String address, String message) {
+    return new PeerLinkException(address + " " + message, false);
   }
 }

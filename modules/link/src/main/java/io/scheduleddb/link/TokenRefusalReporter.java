@@ -4,20 +4,20 @@ import io.scheduleddb.api.Event;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Tells the operator that another node refuses the token of this one: at most once a minute, for
-/// nodes ask each other several times a second.
+/// Logs that another node rejects this node's token. It logs at most once a minute, because nodes
+/// contact each other several times a second.
 final class TokenRefusalReporter {
-  private static final long PAUSE = Duration.ofMinutes(1).toNanos();
+  private static final long INTERVAL_NANOS = Duration.ofMinutes(1).toNanos();
 
-  private final AtomicLong told = new AtomicLong(System.nanoTime() - PAUSE);
+  private final AtomicLong lastReport = new AtomicLong(System.nanoTime() - INTERVAL_NANOS);
 
-  void tell(String address) {
-    long last = told.get();
+  void report(String address) {
+    long last = lastReport.get();
     long now = System.nanoTime();
-    if (now - last >= PAUSE && told.compareAndSet(last, now)) {
+    if (now - last >= INTERVAL_NANOS && lastReport.compareAndSet(last, now)) {
       Event.of("token-refused")
           .with("from", address)
-          .warn("another node refuses the token of this one: CLUSTER_TOKEN must be the same");
+          .warn("another node rejected this node's token; CLUSTER_TOKEN must match on all nodes");
     }
   }
 }

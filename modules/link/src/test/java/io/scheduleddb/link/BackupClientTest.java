@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// A backup comes whole, or its reader is told that it didn't.
+/// A backup either arrives intact or fails with an error.
 @Timeout(60)
 final class BackupClientTest {
   private static final Duration SHORT = Duration.ofMillis(500);
@@ -87,7 +87,7 @@ final class BackupClientTest {
   }
 
   @Test
-  void tellsWhatCameAndHowToCallIt() {
+  void returnsTheBackupsMetadataAndName() {
     OddServer server = sending(head(digest, "prod-4711.db"), FILE, FILE.length);
     BackupClient.Received received = download(server, "/behind/a/proxy/");
     assertEquals("prod-4711.db", received.name());
@@ -100,25 +100,25 @@ final class BackupClientTest {
   }
 
   @Test
-  void noticesWhatIsCutOffChangedOrNoBackup() {
+  void rejectsATruncatedCorruptOrInvalidBackup() {
     OddServer cut = sending(head(digest, "a.db"), FILE, FILE.length / 2);
-    assertTrue(failure(cut).contains("gave no whole answer"));
+    assertTrue(failure(cut).contains("sent no complete response"));
     byte[] other = FILE.clone();
     other[77] ^= 1;
     OddServer changed = sending(head(digest, "a.db"), other, other.length);
-    assertTrue(failure(changed).contains("sent a backup with the hash"));
+    assertTrue(failure(changed).contains("sent a backup with hash"));
     for (String name : new String[] {"../../etc/passwd", ".hidden", ""}) {
       OddServer odd = sending(head(digest, name), FILE, FILE.length);
-      assertTrue(failure(odd).contains("not with a backup"), name);
+      assertTrue(failure(odd).contains("is not a backup"), name);
     }
     OddServer unsigned = sending(head("sha-256=:AP8=:", "a.db"), FILE, FILE.length);
-    assertTrue(failure(unsigned).contains("not with a backup"));
+    assertTrue(failure(unsigned).contains("is not a backup"));
     OddServer page = OddServer.saying("HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nhi");
-    assertTrue(failure(page).contains("not with a backup"));
+    assertTrue(failure(page).contains("is not a backup"));
   }
 
   @Test
-  void givesUpWhatHasStopped() {
+  void abortsAStalledDownload() {
     OddServer silent =
         new OddServer(out -> {
           out.write(head(digest, "a.db").getBytes(StandardCharsets.US_ASCII));
@@ -136,7 +136,7 @@ final class BackupClientTest {
   }
 
   @Test
-  void passesOnWhatTheNodeRefuses() {
+  void propagatesTheNodesRejection() {
     String problem =
         "{\"type\":\"/problems/capacity\",\"title\":\"t\",\"status\":507,\"detail\":\"1 MB free\"}";
     OddServer full =
@@ -151,7 +151,7 @@ final class BackupClientTest {
   }
 
   @Test
-  void aReaderThatIsGoneIsNotTheNodesFault() {
+  void reportsAClosedOutputAsALocalFailure() {
     WritableByteChannel closed =
         new WritableByteChannel() {
           @Override

@@ -26,16 +26,16 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A copy of a store comes whole, or not at all.
+/// A copy of a store arrives intact or not at all.
 final class DownloadTest {
   private static final Duration SHORT = Duration.ofMillis(300);
-  private static final LinkOptions.Limits HASTY =
+  private static final LinkOptions.Limits SHORT_LIMITS =
       new LinkOptions.Limits(SHORT, SHORT, SHORT, SHORT, 1024, 1024);
   private static final byte[] COPY = new byte[5 << 20];
 
   private final HttpPeerLink link = new HttpPeerLink(LinkOptions.of(null), Telemetry.Link.NONE);
   private final HttpPeerLink hasty =
-      new HttpPeerLink(new LinkOptions(null, HASTY), Telemetry.Link.NONE);
+      new HttpPeerLink(new LinkOptions(null, SHORT_LIMITS), Telemetry.Link.NONE);
 
   @TempDir private Path folder;
   private Path into = Path.of("");
@@ -87,7 +87,7 @@ final class DownloadTest {
   }
 
   @Test
-  void bringsAWholeCopyWithItsPosition() throws IOException {
+  void downloadsACopyWithItsPosition() throws IOException {
     Files.writeString(into, "what a broken attempt left".repeat(1 << 20));
     try (OddServer server = sending(head("3/4711", hash(), COPY.length), COPY)) {
       assertEquals(new LogPosition(3, 4711), link.download(server.address(), into));
@@ -97,7 +97,7 @@ final class DownloadTest {
   }
 
   @Test
-  void takesNoCopyThatIsNotWhatItClaims() {
+  void rejectsACopyThatDoesNotMatchItsHeaders() {
     byte[] other = COPY.clone();
     other[1234567] ^= 1;
     String wrong = refused(link, sending(head("3/4711", hash(), COPY.length), other));
@@ -107,11 +107,11 @@ final class DownloadTest {
     String chunked =
         "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\nScheduled-Db-Position: 3/1\r\n\r\n";
     byte[] none = "0\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
-    assertTrue(refused(link, sending(chunked, none)).contains("of a copy of"));
+    assertTrue(refused(link, sending(chunked, none)).contains("of a copy, expected"));
   }
 
   @Test
-  void takesNoCopyThatIsCut() {
+  void rejectsATruncatedCopy() {
     refused(
         link,
         new OddServer(out -> {
@@ -122,16 +122,16 @@ final class DownloadTest {
   }
 
   @Test
-  void waitsNoLongerThanTheSilenceForTheNextByte() {
+  void abortsAStalledDownload() {
     String stopped = refused(hasty, sending(head("3/1", hash(), COPY.length), new byte[100]));
     assertTrue(stopped.contains("stopped sending"), stopped);
     String nothing = refused(hasty, new OddServer(out -> {}));
     assertTrue(nothing.contains("stopped sending"), nothing);
   }
 
-  /// Pieces that come within the silence, of a copy that takes longer than the silence in all.
+  /// Each piece arrives within the idle timeout, but the whole copy takes longer than that.
   @Test
-  void goesOnAsLongAsBytesCome() {
+  void continuesWhileBytesArrive() {
     OddServer slow =
         new OddServer(out -> {
           out.write(head("3/1", hash(), COPY.length).getBytes(StandardCharsets.US_ASCII));
@@ -151,7 +151,7 @@ final class DownloadTest {
   }
 
   @Test
-  void tellsARefusalAndLeavesNoFile() {
+  void reportsARejectionAndLeavesNoFile() {
     String body = "{\"type\":\"/problems/capacity\",\"detail\":\"no room\"}";
     String answer =
         "HTTP/1.1 507 No\r\nContent-Type: application/problem+json\r\nContent-Length: "
@@ -167,7 +167,7 @@ final class DownloadTest {
   }
 
   @Test
-  void blamesNobodyElseForItsOwnDisk() {
+  void reportsADiskErrorAsALocalFailure() {
     Path nowhere = folder.resolve("none/copy.db");
     assertThrows(UncheckedIOException.class, () -> link.download("127.0.0.1:1", nowhere));
   }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
 final class HealthClientTest {
-  /// Both bodies in one: each question has its fields.
+  /// One body with the fields of both endpoints.
   private static final String IN_TROUBLE =
       """
       {"status":"unhealthy","node_id":"n1","version":"1.2","role":"follower",\
@@ -36,7 +36,7 @@ final class HealthClientTest {
   }
 
   @Test
-  void readsWhatANodeInTroubleSays() {
+  void readsTheReportOfAnUnhealthyNode() {
     NodeHealth health = ask("503 Service Unavailable", IN_TROUBLE);
     List<String> failing = List.of("leader", "working");
     assertEquals(
@@ -45,18 +45,18 @@ final class HealthClientTest {
   }
 
   @Test
-  void refusesWhatIsNoNode() {
+  void rejectsAResponseThatIsNotFromANode() {
     for (String body : List.of("", "ok", "{}", "[]", "{\"status\":\"UP\"}")) {
       String message =
           String.valueOf(
               assertThrows(PeerLinkException.class, () -> ask("200 OK", body)).getMessage());
-      assertTrue(message.contains("not the health of a node"), message);
+      assertTrue(message.contains("not a node's health report"), message);
     }
     assertThrows(PeerLinkException.class, () -> ask("404 Not Found", IN_TROUBLE));
   }
 
   @Test
-  void doesNotWaitForEver() {
+  void timesOut() {
     Duration soon = Duration.ofMillis(200);
     LinkOptions.Limits limits = new LinkOptions.Limits(soon, soon, soon, soon, 1024, 1024);
     try (OddServer server = new OddServer(out -> {});

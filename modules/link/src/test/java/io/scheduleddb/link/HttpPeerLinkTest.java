@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What is asked of other nodes, and what is made of their answers.
+/// Checks requests to other nodes and the handling of their responses.
 final class HttpPeerLinkTest {
   private static final Duration LONG = Duration.ofSeconds(30);
   private static final Duration SHORT = Duration.ofMillis(200);
@@ -80,8 +80,8 @@ final class HttpPeerLinkTest {
     return thrown;
   }
 
-  private Throwable sending(String address, Duration patience) {
-    return failure(link.send(address, Topic.PROPOSE, new byte[10], patience));
+  private Throwable sending(String address, Duration timeout) {
+    return failure(link.send(address, Topic.PROPOSE, new byte[10], timeout));
   }
 
   private void expect(Throwable thrown, boolean sent) {
@@ -90,7 +90,7 @@ final class HttpPeerLinkTest {
   }
 
   @Test
-  void readsWhatANodeSaysOfItselfAndSkipsWhatItDoesNotKnow() {
+  void readsAStatusAndIgnoresUnknownFields() {
     String members = "\"members\":[\"n1\",\"n2~1f2e3d4c\"],\"time\":\"2026-01-02T03:04:05.006Z\"}";
     String body =
         "{\"peer_id\":\"n2~1f2e3d4c\",\"node_id\":\"n2\",\"raft_address\":\"n2:7000\","
@@ -121,14 +121,14 @@ final class HttpPeerLinkTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"", "<html>", "[]", "{}", "{\"peer_id\":7}", "{\"peer_id\":\"n1\",\"a\":", "nul"})
-  void takesNothingElseForAStatus(String body) {
+  void rejectsAnInvalidStatus(String body) {
     try (OddServer server = OddServer.saying(ok(body))) {
       expect(assertThrows(PeerLinkException.class, () -> link.self(server.address())), true);
     }
   }
 
   @Test
-  void tellsOnceWhatCameOfEachQuestion() throws IOException {
+  void reportsTheResultOfEachRequestOnce() throws IOException {
     try (OddServer server = OddServer.saying(ok("{}"))) {
       link.send(server.address(), Topic.READ, new byte[1], LONG).join();
     }
@@ -152,7 +152,7 @@ final class HttpPeerLinkTest {
   }
 
   @Test
-  void asksToJoinAndToRemoveAndToLead() {
+  void sendsJoinRemoveAndLeadRequests() {
     try (OddServer server = OddServer.saying(ok("{}"))) {
       String address = server.address();
       link.join(address, new JoinRequest(N2, "c", CLUSTER, Duration.ofSeconds(10)), LONG);
@@ -172,7 +172,7 @@ final class HttpPeerLinkTest {
   }
 
   @Test
-  void writesARequestToJoinAsTheContractHasIt() {
+  void encodesAJoinRequestAccordingToTheContract() {
     assertEquals(
         "{\"peer_id\":\"n2~1f2e3d4c\",\"raft_address\":\"n2:7000\",\"http_address\":\"n2:8080\","
             + "\"cluster_name\":\"c\",\"cluster_id\":\""
@@ -193,7 +193,7 @@ final class HttpPeerLinkTest {
   }
 
   @Test
-  void tellsARefusalWithItsKind() {
+  void reportsARejectionWithItsKind() {
     try (OddServer server = OddServer.saying(problem(503, "unavailable"))) {
       ProblemException refusal =
           assertInstanceOf(ProblemException.class, sending(server.address(), LONG));
@@ -207,7 +207,7 @@ final class HttpPeerLinkTest {
   }
 
   @Test
-  void takesNoAnswerOfAStrangerForARefusal() {
+  void doesNotTreatAForeignResponseAsARejection() {
     for (String answer :
         List.of(
             problem(400, "of-a-later-version"),
@@ -220,7 +220,7 @@ final class HttpPeerLinkTest {
   }
 
   @Test
-  void knowsThatNothingWasSentWhereNobodyListens() throws IOException {
+  void aRefusedConnectionMeansNothingWasSent() throws IOException {
     int port;
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       port = taken.getLocalPort();
@@ -230,9 +230,9 @@ final class HttpPeerLinkTest {
   }
 
   @Test
-  void knowsThatNothingWasSentWithoutAConnectionInTime() throws IOException {
+  void aConnectTimeoutMeansNothingWasSent() throws IOException {
     LinkOptions.Limits usual = LinkOptions.Limits.DEFAULT;
-    LinkOptions.Limits hasty =
+    LinkOptions.Limits shortLimits =
         new LinkOptions.Limits(
             SHORT,
             usual.self(),
@@ -240,10 +240,10 @@ final class HttpPeerLinkTest {
             usual.silence(),
             usual.documentBytes(),
             usual.messageBytes());
-    // Its accept queue never gets shorter: when it is full, further connections are not answered.
+    // This socket never accepts, so once its backlog is full, further connections hang.
     try (ServerSocket full = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         HttpPeerLink hurried =
-            new HttpPeerLink(new LinkOptions(null, hasty), Telemetry.Link.NONE)) {
+            new HttpPeerLink(new LinkOptions(null, shortLimits), Telemetry.Link.NONE)) {
       String address = "127.0.0.1:" + full.getLocalPort();
       expect(sending(address, Duration.ofSeconds(2)), true);
       fill(full);
@@ -251,7 +251,7 @@ final class HttpPeerLinkTest {
     }
   }
 
-  /// Connects until that isn't answered any more.
+  /// Opens connections until the backlog is full.
   private static void fill(ServerSocket server) throws IOException {
     for (int i = 0; i < 8; i++) {
       try (Socket socket = new Socket()) {
@@ -264,7 +264,7 @@ final class HttpPeerLinkTest {
   }
 
   @Test
-  void endsWithPatience() {
+  void timesOut() {
     try (OddServer silent = new OddServer(out -> {})) {
       expect(sending(silent.address(), SHORT), true);
     }
@@ -274,7 +274,7 @@ final class HttpPeerLinkTest {
     }
   }
 
-  /// The connection of the first request is closed by the client.
+  /// Waits until the client has closed the connection of the first request.
   private static void awaitEnd(OddServer server) {
     CompletableFuture<Void> ended =
         CompletableFuture.runAsync(() -> {
@@ -286,7 +286,7 @@ final class HttpPeerLinkTest {
   }
 
   @Test
-  void closesTheConnectionOfAnAnswerThatNobodyWaitsFor() {
+  void closesTheConnectionOfACancelledRequest() {
     try (OddServer silent = new OddServer(out -> {})) {
       var answer = link.send(silent.address(), Topic.READ, new byte[1], LONG);
       while (silent.heads.isEmpty()) {
@@ -298,7 +298,7 @@ final class HttpPeerLinkTest {
   }
 
   @Test
-  void doesNotKnowWhetherAnAnswerThatIsCutWasMeant() {
+  void aTruncatedResponseLeavesTheOutcomeUnknown() {
     for (String cut :
         List.of("", "HTTP/1.1 20", "HTTP/1.1 200 OK\r\nContent-Length: 5\r\n\r\nab")) {
       try (OddServer server = OddServer.cutting(cut)) {
@@ -321,7 +321,7 @@ final class HttpPeerLinkTest {
   }
 
   @Test
-  void endsWhatIsUnderWayWhenItIsClosed() {
+  void closeAbortsRequestsInFlight() {
     try (OddServer silent = new OddServer(out -> {})) {
       var answer = link.send(silent.address(), Topic.READ, new byte[1], LONG);
       link.close();
@@ -356,13 +356,13 @@ final class HttpPeerLinkTest {
         "n1:+80",
         "é:80"
       })
-  void takesOnlyAHostAndAPortForAnAddress(String address) {
+  void acceptsOnlyAHostAndAPortAsAnAddress(String address) {
     expect(sending(address, LONG), false);
     expect(assertThrows(PeerLinkException.class, () -> link.self(address)), false);
   }
 
   @Test
-  void knowsNamesAndBothKindsOfAddress() {
+  void acceptsHostNamesAndIpv4AndIpv6Addresses() {
     assertEquals(
         "http://n-1.db.svc:8080/a", PeerAddress.at("http", "n-1.db.svc:8080", "/a").toString());
     assertEquals("http://10.0.0.1:80/a", PeerAddress.at("http", "10.0.0.1:80", "/a").toString());
@@ -371,7 +371,7 @@ final class HttpPeerLinkTest {
   }
 
   @Test
-  void showsTheTokenToNobody() {
+  void neverPrintsTheToken() {
     assertFalse(LinkOptions.of("s3cret").toString().contains("s3cret"));
     var refused = assertThrows(IllegalStateException.class, () -> LinkOptions.of("s3cret\n"));
     assertFalse(String.valueOf(refused.getMessage()).contains("s3cret"));

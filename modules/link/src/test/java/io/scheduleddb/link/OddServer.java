@@ -13,15 +13,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/// A server that answers each request with bytes that a test chose, however wrong, and then does
-/// what the test says. It counts connections and keeps the heads of requests.
+/// A server that responds to each request with arbitrary, possibly invalid bytes from a script. It
+/// records connections and request heads.
 final class OddServer implements AutoCloseable {
   final List<Socket> connections = new CopyOnWriteArrayList<>();
   final List<String> heads = new CopyOnWriteArrayList<>();
   private final ServerSocket socket;
   private final Script script;
 
-  /// What happens after a request has come.
+  /// The server's reaction to a request.
   @FunctionalInterface
   interface Script {
     void play(OutputStream out) throws IOException;
@@ -37,12 +37,12 @@ final class OddServer implements AutoCloseable {
     Thread.ofVirtual().start(this::accept);
   }
 
-  /// One that answers with this text, and then waits for the next request.
+  /// Returns a server that sends this response and then waits for the next request.
   static OddServer saying(String answer) {
     return new OddServer(out -> out.write(answer.getBytes(StandardCharsets.ISO_8859_1)));
   }
 
-  /// One that answers with this text and ends the connection.
+  /// Returns a server that sends this response and closes the connection.
   static OddServer cutting(String answer) {
     return new OddServer(out -> {
       out.write(answer.getBytes(StandardCharsets.ISO_8859_1));
@@ -62,7 +62,7 @@ final class OddServer implements AutoCloseable {
         Thread.ofVirtual().start(() -> serve(connection));
       }
     } catch (IOException e) {
-      // Closed.
+      // The server was closed.
     }
   }
 
@@ -76,11 +76,12 @@ final class OddServer implements AutoCloseable {
         script.play(connection.getOutputStream());
       }
     } catch (IOException e) {
-      // The connection is gone, which is what many tests are about.
+      // The connection was closed, as many tests expect.
     }
   }
 
-  /// The head of the next request, whose body is read and dropped; empty at the end.
+  /// Reads the next request, discards its body and returns its head, or an empty string at the end
+  /// of the stream.
   private static String head(BufferedReader in) throws IOException {
     StringBuilder head = new StringBuilder();
     long length = 0;

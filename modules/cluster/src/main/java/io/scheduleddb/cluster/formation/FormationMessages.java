@@ -10,65 +10,65 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 
-/// Says in sentences what a founding waits for: `/health` shows them to whoever wonders why a node
-/// isn't ready.
+/// Explains what a cluster formation is waiting for. `/health` shows these messages while a node is
+/// not ready.
 final class FormationMessages {
   private FormationMessages() {}
 
   static String tooFew(NodeIdentity self, FormationView view, int needed) {
-    return "%d nodes must be seen before a cluster is founded; seen: %s"
+    return "%d nodes are required to found a cluster; found: %s"
             .formatted(needed, names(view.seen()))
-        + oddities(self, view);
+        + anomalies(self, view);
   }
 
   static String notStanding(NodeIdentity self, FormationView view, FounderCandidate first) {
-    return "%s is the first of the nodes that are seen (%s) and is to found the cluster; it hasn't"
+    return "%s is first among the nodes found (%s) and should found the cluster, but it is not"
             .formatted(first.node(), names(view.seen()))
-        + " offered to yet: does it see the others?"
-        + oddities(self, view);
+        + " a candidate yet; check that it can reach the other nodes"
+        + anomalies(self, view);
   }
 
   static String tooFewEndorse(NodeIdentity self, FormationView view, int needed) {
-    return "this node founds the cluster as soon as %d nodes endorse it; they are: %s; seen: %s"
+    return "this node will found the cluster once %d nodes endorse it; endorsed by: %s; found: %s"
             .formatted(needed, names(view.endorsing(self.id())), names(view.seen()))
-        + oddities(self, view);
+        + anomalies(self, view);
   }
 
   static String notFounded(NodeIdentity self, FormationView view, String endorsed) {
-    return "this node has endorsed %s and waits for it to found the cluster"
+    return "this node has endorsed %s and is waiting for it to found the cluster"
             .formatted(Peer.nodeOf(endorsed))
         + (view.candidate(endorsed) == null ? missing(endorsed) : "")
-        + oddities(self, view);
+        + anomalies(self, view);
   }
 
   private static String missing(String endorsed) {
-    return ("; the peer %s doesn't answer: should its data be lost for good, stop the nodes that"
-            + " wait for it and delete their data directories, which hold no job yet")
+    return ("; peer %s is not responding. If its data is permanently lost, stop the waiting nodes"
+            + " and delete their data directories, which contain no jobs yet")
         .formatted(endorsed);
   }
 
   static String twoClusters(NodeIdentity self, FormationView view) {
-    return "two clusters are named \"%s\", and this node can't tell which to join: %s"
+    return "two clusters are named \"%s\", and this node cannot determine which to join: %s"
         .formatted(
             self.clusterName(),
             list(view.members(), a -> a.address() + " is in " + a.status().cluster()));
   }
 
   static String onlyRemoved(FormationView view) {
-    return ("there is a cluster of this name already, but only nodes that were removed from it"
-            + " answer: %s; no other is founded while they do")
+    return ("a cluster with this name already exists, but only removed nodes respond: %s;"
+            + " no new cluster is founded while they are running")
         .formatted(list(view.removed(), a -> a.status().peer().node() + " at " + a.address()));
   }
 
   static String otherSlotGap(NodeIdentity self, PeerObservation.Answer member) {
-    return "SLOT_GAP: \"%s\", but the cluster \"%s\" that %s belongs to has \"%s\""
+    return "SLOT_GAP: \"%s\" conflicts with cluster \"%s\", whose member %s has \"%s\""
         .formatted(self.slotGap(), self.clusterName(), member.address(), member.status().slotGap());
   }
 
-  /// What is unusual among those that are seen.
-  private static String oddities(NodeIdentity self, FormationView view) {
+  /// Describes unresponsive and misconfigured peers.
+  private static String anomalies(NodeIdentity self, FormationView view) {
     List<String> all = new ArrayList<>();
-    add(all, "not answering: ", list(view.silent(), PeerObservation.Silence::text));
+    add(all, "not responding: ", list(view.silent(), PeerObservation.Silence::text));
     add(
         all,
         "SLOT_GAP is %s here, but ".formatted(self.slotGap()),
@@ -76,9 +76,11 @@ final class FormationMessages {
     add(
         all,
         "CLUSTER_NAME is \"%s\" here, but ".formatted(self.clusterName()),
-        list(view.strangers(), a -> "\"" + a.status().clusterName() + "\" at " + a.address()));
-    view.namesakes()
-        .forEach((name, ids) -> all.add("two nodes have the NODE_ID " + name + ": " + names(ids)));
+        list(
+            view.otherClusterName(),
+            a -> "\"" + a.status().clusterName() + "\" at " + a.address()));
+    view.duplicateNames()
+        .forEach((name, ids) -> all.add("two nodes have NODE_ID " + name + ": " + names(ids)));
     return all.stream().map(each -> "; " + each).collect(joining());
   }
 

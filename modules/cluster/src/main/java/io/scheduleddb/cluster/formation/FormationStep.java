@@ -2,17 +2,17 @@ package io.scheduleddb.cluster.formation;
 
 import java.util.UUID;
 
-/// What the rules of the founding tell a node to do next.
+/// A node's next step according to the [FoundingRules].
 public sealed interface FormationStep {
-  /// Look again; `why` says, in sentences for the user, what is missing.
-  record Wait(String why) implements FormationStep {}
+  /// Scan again. `reason` explains to the user what is missing.
+  record Wait(String reason) implements FormationStep {}
 
-  /// Support the founder `id` from now on.
+  /// Endorse the founder `id`.
   record Endorse(String id) implements FormationStep {}
 
-  /// Found the cluster, which is for `nodes` nodes.
+  /// Found a cluster for `nodes` nodes.
   record Found(int nodes) implements FormationStep {}
 
-  /// Join the cluster that the node at `address` told of.
+  /// Join the cluster that the node at `address` reported.
   record Join(UUID cluster, String address) implements FormationStep {}
 }

@@ -18,7 +18,7 @@ import java.util.stream.Collector;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Those whom an empty node sees in one look around, sorted by what they mean for the founding.
+/// The peers that an empty node found in one scan, classified for the founding rules.
 final class FormationView {
   private final NodeIdentity self;
   private final List<PeerObservation> observations;
@@ -45,7 +45,7 @@ final class FormationView {
     return status.slotGap().equals(self.slotGap());
   }
 
-  /// Answers of nodes of this cluster name, but this one, for which `which` holds.
+  /// Returns the responses that match `which` from other nodes with this cluster name.
   private Stream<PeerObservation.Answer> answers(Predicate<PeerStatus> which) {
     return PeerObservation.answers(observations).stream()
         .filter(answer -> answer.status().clusterName().equals(self.clusterName()))
@@ -53,37 +53,37 @@ final class FormationView {
         .filter(answer -> which.test(answer.status()));
   }
 
-  /// Nodes that are members of a cluster of this name, or about to be.
+  /// Returns the nodes that are members of a cluster with this name, or are joining it.
   List<PeerObservation.Answer> members() {
     return answers(s -> s.stage() == Stage.MEMBER && s.cluster() != null).toList();
   }
 
-  /// Nodes that were members of a cluster of this name.
+  /// Returns the nodes that were removed from a cluster with this name.
   List<PeerObservation.Answer> removed() {
     return answers(s -> s.stage() == Stage.REMOVED).toList();
   }
 
-  /// Empty nodes whose slots have another length.
+  /// Returns the empty nodes with a different `SLOT_GAP`.
   List<PeerObservation.Answer> otherGap() {
     return answers(s -> s.stage() == Stage.FORMING && !sameGap(s)).toList();
   }
 
-  /// Nodes that have nothing to do with this one, as their `CLUSTER_NAME` is another.
-  List<PeerObservation.Answer> strangers() {
+  /// Returns the nodes with a different `CLUSTER_NAME`.
+  List<PeerObservation.Answer> otherClusterName() {
     return PeerObservation.answers(observations).stream()
         .filter(answer -> !answer.status().clusterName().equals(self.clusterName()))
         .toList();
   }
 
-  /// Other addresses that didn't answer.
+  /// Returns the other addresses that did not respond.
   List<PeerObservation.Silence> silent() {
     return PeerObservation.silences(observations).stream()
         .filter(silence -> !silence.address().equals(self.peer().httpAddress()))
         .toList();
   }
 
-  /// How many nodes there are as far as this one can know: whoever answers or should. Peers, not
-  /// names: to think there are more is on the safe side.
+  /// Returns the number of known nodes, including unresponsive ones. It counts peers rather than
+  /// names, because overestimating is safe.
   private int total() {
     Set<String> ids =
         answers(any -> true).map(answer -> answer.status().peer().id()).collect(names());
@@ -91,18 +91,18 @@ final class FormationView {
     return ids.size() + silent().size();
   }
 
-  /// How many nodes must agree on a founder: no two such groups may be without a common node.
+  /// Returns how many nodes must agree on a founder, so that any two such groups overlap.
   int needed(int expect) {
     return Math.max(expect, total() / 2 + 1);
   }
 
-  /// The names of the empty nodes that are seen, this one among them. Names, not peers: a node that
-  /// lost its disk isn't two.
+  /// Returns the names of the empty nodes found, including this one. It uses names rather than
+  /// peers, so that a node that lost its disk is not counted twice.
   Set<String> seen() {
     return candidates.values().stream().map(FounderCandidate::node).collect(names());
   }
 
-  /// The names of those that support the founder `id`.
+  /// Returns the names of the nodes that endorse the founder `id`.
   Set<String> endorsing(String id) {
     return candidates.values().stream()
         .filter(each -> each.endorses(id))
@@ -110,12 +110,12 @@ final class FormationView {
         .collect(names());
   }
 
-  /// The preferred one of those that support themselves.
+  /// Returns the preferred node among those that endorse themselves.
   @Nullable FounderCandidate standing() {
     return first(FounderCandidate::stands);
   }
 
-  /// The preferred one of those that support nobody yet.
+  /// Returns the preferred node among those that have not endorsed a founder.
   @Nullable FounderCandidate undecided() {
     return first(each -> each.endorses() == null);
   }
@@ -124,8 +124,8 @@ final class FormationView {
     return candidates.get(id);
   }
 
-  /// Names that more than one peer goes by, with their peer ids.
-  Map<String, Set<String>> namesakes() {
+  /// Returns the node names that several peers share, with their peer IDs.
+  Map<String, Set<String>> duplicateNames() {
     Map<String, Set<String>> byName = new TreeMap<>();
     Stream.concat(Stream.of(self.peer()), answers(any -> true).map(a -> a.status().peer()))
         .map(Peer::id)

@@ -4,9 +4,9 @@ import io.scheduleddb.api.log.Peer;
 import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
-/// An empty node that takes part in the founding, in the order in which founders are preferred.
+/// An empty node that takes part in the founding. Preferred founders sort first.
 ///
-/// @param endorses the founder that it supports, null: none
+/// @param endorses the founder that it endorses, or null
 record FounderCandidate(String id, @Nullable String endorses)
     implements Comparable<FounderCandidate> {
   private static final Comparator<String> ORDER =
@@ -16,12 +16,12 @@ record FounderCandidate(String id, @Nullable String endorses)
     return Peer.nodeOf(id);
   }
 
-  /// Whether it supports itself, so that others may support it.
+  /// Returns whether it endorses itself, which allows other nodes to endorse it.
   boolean stands() {
     return id.equals(endorses);
   }
 
-  /// Whether it supports another, and so will never found.
+  /// Returns whether it endorses another node, and therefore can never be the founder.
   boolean withdrew() {
     return endorses != null && !stands();
   }
@@ -30,7 +30,7 @@ record FounderCandidate(String id, @Nullable String endorses)
     return founder.equals(endorses);
   }
 
-  /// Whether it is preferred to the founder `other`.
+  /// Returns whether it is preferred over the founder `other`.
   boolean precedes(String other) {
     return ORDER.compare(id, other) < 0;
   }

@@ -12,49 +12,49 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 
-/// The rules by which empty nodes agree on the one that founds their cluster, without time, network
-/// and disk.
+/// The rules by which empty nodes agree on the founder of their cluster. They use no clock, network
+/// or disk.
 ///
-/// A node **endorses** one founder and keeps to it over crashes. It founds when enough nodes report
-/// that they endorse it, itself among them; any two such groups share a node.
+/// A node **endorses** one founder, and the endorsement survives crashes. A node founds the cluster
+/// once enough nodes, including itself, report that they endorse it. Any two such groups overlap.
 ///
-/// 1. A node *stands*, that is, endorses itself, only if it hasn't endorsed anybody, sees enough
-///    empty nodes, none of them stands, and it is the first of those that are undecided.
-/// 2. A node endorses another only if that one stands, and only if it hasn't endorsed anybody, or
-///    as in 3 and 4.
-/// 3. A node that stands and sees one stand that precedes it withdraws in its favour, for good.
-/// 4. A node leaves the founder that it endorses only after that one itself has reported that it
-///    withdrew.
+/// 1. A node *stands* (endorses itself) only if it has no endorsement yet, sees enough empty nodes,
+///    none of them stands, and it is first among the undecided nodes.
+/// 2. A node endorses another only if that node stands, and only as its first endorsement or under
+///    rule 3 or 4.
+/// 3. A standing node that sees a preceding node stand withdraws in its favor, permanently.
+/// 4. A node abandons the founder that it endorses only after that founder itself has reported its
+///    withdrawal.
 ///
-/// So whoever founded was left by nobody, and a node in two groups would have had to leave one. It
-/// doesn't matter how old a report is: what is reported of endorsing F stays true until F
-/// withdraws, and a withdrawal stays true for ever. Of those that ever stand the first never
-/// withdraws, so that, once all see each other, all come to it. `DESIGN.md` has the argument in
-/// full.
+/// An actual founder is therefore never abandoned, whereas a node in two groups would have had to
+/// abandon one. Stale reports are harmless: an endorsement of F remains valid until F withdraws,
+/// and a withdrawal is permanent. The first of all nodes that ever stand never withdraws, so all
+/// nodes converge on it once they can reach each other. `DESIGN.md` has the full argument.
 public class FoundingRules {
   private final NodeIdentity self;
   private final int expect;
 
-  /// @param expect `BOOTSTRAP_EXPECT`: how many nodes must take part at least; more than half of
-  ///   all that will ever be started with empty disks, where the discovery may not see all of them
+  /// @param expect `BOOTSTRAP_EXPECT`, the minimum number of participants. If discovery may miss
+  ///   nodes, it must exceed half of all nodes that will ever start with an empty disk
   public FoundingRules(NodeIdentity self, int expect) {
     Invariant.check(expect > 0, "BOOTSTRAP_EXPECT", expect);
     this.self = self;
     this.expect = expect;
   }
 
-  /// What to do next, by what this node has promised and what it sees, be it old or incomplete.
+  /// Returns the next step, given this node's stored state and its observations, which may be stale
+  /// or incomplete.
   ///
-  /// @throws SettingConflictException when a cluster of this name has slots of another length
-  public FormationStep next(MembershipState standing, List<PeerObservation> observations) {
-    FormationView view = new FormationView(self, standing, observations);
+  /// @throws SettingConflictException if a cluster with this name has a different `SLOT_GAP`
+  public FormationStep next(MembershipState state, List<PeerObservation> observations) {
+    FormationView view = new FormationView(self, state, observations);
     if (!view.members().isEmpty()) {
       return existing(view);
     }
     if (!view.removed().isEmpty()) {
       return new FormationStep.Wait(FormationMessages.onlyRemoved(view));
     }
-    String endorsed = standing.endorses();
+    String endorsed = state.endorses();
     int needed = view.needed(expect);
     if (endorsed == null) {
       return choose(view, needed);

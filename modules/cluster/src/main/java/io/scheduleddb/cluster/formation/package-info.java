@@ -1,2 +1,2 @@
-/// How nodes without a cluster agree on the one that founds it.
+/// Lets nodes without a cluster agree on a founder.
 package io.scheduleddb.cluster.formation;

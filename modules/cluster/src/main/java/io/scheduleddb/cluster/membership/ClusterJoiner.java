@@ -18,16 +18,16 @@ import io.scheduleddb.cluster.peer.PeerScan;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// Makes this node a member of the cluster whose id it has, tells the leader its addresses once in
-/// each life of the process, and finds out when it has been removed.
+/// Makes this node a member of its cluster, announces its addresses to the leader once per process
+/// start, and detects its removal.
 ///
-/// A node counts as a member from the moment when the leader has confirmed it, not when it finds
-/// itself in its own log: a configuration there may still be taken back. [#waitingFor] any thread;
-/// the rest one thread.
+/// A node counts as a member once the leader has confirmed it. Appearing in its own log is not
+/// enough, because an uncommitted configuration can be rolled back. [#waitingFor] is thread-safe;
+/// all other methods must be called from one thread.
 public final class ClusterJoiner {
   public static final String REMOVED =
-      "this node was removed from the cluster and stays out of it; with an empty data directory it"
-          + " can join as a new node";
+      "this node was removed from the cluster and will not rejoin; to join as a new node, start it"
+          + " with an empty data directory";
 
   private final MembershipStateStore store;
   private final Replicator replicator;
@@ -39,12 +39,12 @@ public final class ClusterJoiner {
   private final Runnable onRemoved;
   private final Debouncer<String> excluded;
   private boolean announced;
-  private boolean distrusted;
+  private boolean tokenRejected;
   private volatile @Nullable String waitingFor = "the log is starting";
 
-  /// @param request what this node asks the leader for
-  /// @param onRemoved called once, on the thread of [#step], when this node learns that it was
-  ///   removed; quick
+  /// @param request the request that this node sends to the leader
+  /// @param onRemoved called once, on the thread that calls [#step], when this node learns that it
+  ///   was removed; must not block
   public ClusterJoiner(
       JoinRequest request,
       MembershipStateStore store,
@@ -65,12 +65,12 @@ public final class ClusterJoiner {
     this.excluded = new Debouncer<>(options.steady());
   }
 
-  /// What the node waits for, in sentences; null when it is a member.
+  /// Returns what the node is waiting for, or null if it is a member.
   @Nullable String waitingFor() {
     return waitingFor;
   }
 
-  /// Does what there is to do now. May block for as long as a join takes.
+  /// Performs any pending work. May block for the duration of a join.
   void step(Instant now) throws InterruptedException {
     MembershipState state = store.standing();
     if (state.removed()) {
@@ -79,12 +79,12 @@ public final class ClusterJoiner {
     }
     ClusterView view = replicator.view();
     boolean takesPart = takesPart(view);
-    if (takesPart && !distrusted) {
+    if (takesPart && !tokenRejected) {
       waitingFor = null;
     }
     if (takesPart && view.leader() != null) {
       excluded.clear();
-      settle(view, state);
+      announceOnce(view, state);
     } else {
       search(view, state, now);
     }
@@ -94,8 +94,8 @@ public final class ClusterJoiner {
     return view.role() != Role.NONE && view.member(request.peer().id()) != null;
   }
 
-  /// All is well: the leader is heard of, and only has to learn the addresses of this node.
-  private void settle(ClusterView view, MembershipState state) {
+  /// Handles the normal case, in which the leader is known and at most needs this node's addresses.
+  private void announceOnce(ClusterView view, MembershipState state) {
     if (state.awaited() > 0 && view.voters() > 1) {
       store.update(MembershipState::accompanied);
     }
@@ -112,49 +112,50 @@ public final class ClusterJoiner {
     }
   }
 
-  /// Not in touch with the cluster by the log: asks around who leads it, and who belongs to it.
+  /// Asks the peers for the leader and the members, when the log has no contact with the cluster.
   private void search(ClusterView view, MembershipState state, Instant now)
       throws InterruptedException {
-    PeerScan neighbours = search.look(view);
+    PeerScan peers = search.scan(view);
     if (state.member()) {
-      watch(view, neighbours, now);
+      detectRemoval(view, peers, now);
     } else {
-      join(neighbours);
+      join(peers);
     }
   }
 
-  private void join(PeerScan neighbours) {
-    String address = neighbours.whomToAsk();
+  private void join(PeerScan peers) {
+    String address = peers.joinAddress();
     if (address == null) {
-      waitingFor = neighbours.whyNobodyCanBeAsked();
+      waitingFor = peers.noJoinAddressReason();
       return;
     }
-    waitingFor = "%s was asked to make this node a member".formatted(address);
+    waitingFor = "waiting for %s to add this node to the cluster".formatted(address);
     attempt(address, () -> link.join(address, request, options.request()));
   }
 
-  /// A member that doesn't hear of its leader has lost touch, or was removed. Only a leader's word
-  /// counts, the same one's for longer than it could lead without a majority.
-  private void watch(ClusterView view, PeerScan neighbours, Instant now) {
+  /// Checks whether a member without a leader was removed or has only lost contact. It counts as
+  /// removed only if the same leader excludes it for longer than a leader can last without a
+  /// majority.
+  private void detectRemoval(ClusterView view, PeerScan peers, Instant now) {
     if (!takesPart(view)) {
-      waitingFor = "the leader of the cluster hasn't been heard of yet%s".formatted(neighbours);
+      waitingFor = "no contact with the cluster's leader yet%s".formatted(peers);
     }
-    String leader = neighbours.leaderThatExcludes();
+    String leader = peers.leaderThatExcludes();
     if (leader == null) {
       excluded.clear();
-    } else if (excluded.see(leader, now)) {
+    } else if (excluded.observe(leader, now)) {
       store.update(MembershipState::asRemoved);
       waitingFor = REMOVED;
       onRemoved.run();
     }
   }
 
-  /// Announces this node to the leader, itself or by `address`.
+  /// Announces this node to the leader, which is either this node or the one at `address`.
   private void attempt(String address, Runnable announcement) {
     try {
       announcement.run();
       announced = true;
-      distrusted = false;
+      tokenRejected = false;
       if (!store.standing().member()) {
         store.update(MembershipState::asMember);
         Event.of("joined")
@@ -162,18 +163,18 @@ public final class ClusterJoiner {
             .info("this node is a member of the cluster");
       }
     } catch (ProblemException e) {
-      // A member, too, is of no use with another token: its leader can't ask it anything.
-      distrusted = e.problem().kind() == Problem.Kind.UNAUTHORIZED;
-      complain(address + " refuses to make this node a member: " + e.problem().detail());
+      // Even a member is useless with the wrong token, because the leader can't call it.
+      tokenRejected = e.problem().kind() == Problem.Kind.UNAUTHORIZED;
+      reportFailure(address + " rejected the join request: " + e.problem().detail());
     } catch (PeerLinkException e) {
-      complain(address + " doesn't make this node a member: " + e.getMessage());
+      reportFailure("the join request to " + address + " failed: " + e.getMessage());
     }
   }
 
-  /// Only for a node that isn't one: another tries again in silence.
-  private void complain(String what) {
-    if (waitingFor != null || distrusted) {
-      waitingFor = what;
+  /// Reports a failure if this node is not a working member. A member retries silently.
+  private void reportFailure(String message) {
+    if (waitingFor != null || tokenRejected) {
+      waitingFor = message;
     }
   }
 }

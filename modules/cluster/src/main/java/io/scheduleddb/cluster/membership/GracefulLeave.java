@@ -19,22 +19,22 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/// Keeps a node that is to stop at work until the others have let go of it, when the platform says
-/// that it won't be back.
+/// Keeps a stopping node running until the leader has removed it, if the platform reports that it
+/// won't return.
 ///
-/// A scale-down ends all nodes that are too many at once, and the leader removes one after the
-/// other, seconds later. Did they end at the first word, a majority of the voters could be gone
-/// before any was removed, and nothing could be decided any more. One thread.
+/// A scale-down stops all surplus nodes at once, but the leader removes them one at a time, seconds
+/// later. If they exited immediately, a majority of the voters could disappear before any was
+/// removed, and the cluster would lose its quorum. Not thread-safe.
 public final class GracefulLeave {
   private final JoinRequest self;
   private final Supplier<ClusterView> view;
   private final Discovery discovery;
   private final PeerScanner scanner;
-  private final Duration pause;
+  private final Duration pollInterval;
   private final InstantSource clock;
   private final Debouncer<String> excluded;
 
-  /// @param view the cluster as this node sees it by its log
+  /// @param view the cluster according to this node's log
   public GracefulLeave(
       JoinRequest self,
       Supplier<ClusterView> view,
@@ -46,14 +46,14 @@ public final class GracefulLeave {
     this.view = view;
     this.discovery = discovery;
     this.scanner = new PeerScanner(link, options);
-    this.pause = options.step();
+    this.pollInterval = options.step();
     this.clock = clock;
     this.excluded = new Debouncer<>(options.steady());
   }
 
-  /// Whether the others have removed this node. Returns at once when the node will be back, or is
-  /// the only member; else when it was removed, or `patience` is over.
-  public boolean await(Duration patience) throws InterruptedException {
+  /// Waits up to `timeout` for this node's removal, and returns whether it happened. Returns false
+  /// immediately if the node will return or is the only member.
+  public boolean await(Duration timeout) throws InterruptedException {
     Set<String> others =
         view.get().members().stream()
             .filter(each -> !each.id().equals(self.peer().id()))
@@ -64,27 +64,27 @@ public final class GracefulLeave {
     if (others.isEmpty() || !discovery.gone(Set.of(node)).contains(node)) {
       return false;
     }
-    Event.of("leaving").info("this node won't be back: it stays until it was removed");
-    long deadline = System.nanoTime() + patience.toNanos();
+    Event.of("leaving").info("this node is being scaled down; waiting for the leader to remove it");
+    long deadline = System.nanoTime() + timeout.toNanos();
     while (!isRemoved(others)) {
       if (System.nanoTime() - deadline > 0) {
-        Event.of("left-as-member").warn("this node stops although nobody has removed it");
+        Event.of("left-as-member").warn("this node is shutting down without having been removed");
         return false;
       }
-      LockSupport.parkNanos(this, pause.toNanos());
+      LockSupport.parkNanos(this, pollInterval.toNanos());
     }
     return true;
   }
 
-  /// As [ClusterJoiner] sees it: a leader without a majority may have begun a removal that never
-  /// comes to be, but doesn't lead for that long.
+  /// Detects a removal as [ClusterJoiner] does. A leader without a majority may start a removal
+  /// that never commits, but it steps down before the debounce period ends.
   private boolean isRemoved(Set<String> others) throws InterruptedException {
     String leader =
-        view.get().leads() ? null : new PeerScan(self, scanner.look(others)).leaderThatExcludes();
+        view.get().leads() ? null : new PeerScan(self, scanner.scan(others)).leaderThatExcludes();
     if (leader == null) {
       excluded.clear();
       return false;
     }
-    return excluded.see(leader, clock.instant());
+    return excluded.observe(leader, clock.instant());
   }
 }

@@ -11,11 +11,11 @@ import io.scheduleddb.cluster.node.ClusterOptions;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Decides, for the leader, whether a node may become a member, and in whose place.
+/// Decides on the leader whether a node may join, and which member it replaces.
 ///
-/// A node that lost its disk comes back as a new peer of the same node name. It takes the place of
-/// the old one, which could otherwise be counted among the voters for ever, but only when nothing
-/// is heard of that one any more: else two nodes were given one `NODE_ID`.
+/// A node that lost its disk returns as a new peer with the same node name. It replaces the old
+/// peer, which would otherwise count as a voter forever, but only if the old peer is unreachable.
+/// If it is reachable, two nodes have the same `NODE_ID`.
 final class MemberAdmission {
   private final PeerLink link;
   private final ClusterOptions options;
@@ -25,9 +25,9 @@ final class MemberAdmission {
     this.options = options;
   }
 
-  /// The peer id of the member in whose place `peer` comes, null: none. Refused when it can't be a
-  /// member. May block on the network.
-  @Nullable String instead(ClusterView view, Peer peer) {
+  /// Returns the peer ID of the member that `peer` replaces, or null. Throws a [ProblemException]
+  /// if `peer` cannot join. May block on the network.
+  @Nullable String replacedMember(ClusterView view, Peer peer) {
     if (view.member(peer.id()) != null) {
       return null;
     }
@@ -44,7 +44,7 @@ final class MemberAdmission {
     if (old == null) {
       return null;
     }
-    requireSilent(view, old, peer);
+    requireUnreachable(view, old, peer);
     return old.id();
   }
 
@@ -55,28 +55,28 @@ final class MemberAdmission {
     if (same) {
       throw new ProblemException(
           Kind.CONFLICT,
-          "%s has an address (%s, %s) of the member %s: remove that one first if it is gone"
+          "an address of %s (%s, %s) belongs to member %s; if that member is gone, remove it first"
               .formatted(peer.id(), peer.raftAddress(), peer.httpAddress(), member.id()));
     }
   }
 
-  private void requireSilent(ClusterView view, Member old, Peer peer) {
+  private void requireUnreachable(ClusterView view, Member old, Peer peer) {
     String address = old.httpAddress();
-    if (old.id().equals(view.peer()) || address != null && answers(address, old.id())) {
+    if (old.id().equals(view.peer()) || address != null && responds(address, old.id())) {
       throw new ProblemException(
           Kind.CONFLICT,
-          "two nodes have the NODE_ID \"%s\": %s at %s is a member and answers, %s at %s wants to be"
+          "two nodes have NODE_ID \"%s\": member %s at %s is running, and %s at %s asks to join"
               .formatted(peer.node(), old.id(), address, peer.id(), peer.httpAddress()));
     }
     if (new QuorumView(view, options.contact()).reaches(old)) {
       throw new ProblemException(
           Kind.UNAVAILABLE,
-          "the member %s was heard of a moment ago; %s takes its place when it is silent"
+          "member %s was in contact recently; %s can replace it once it is unreachable"
               .formatted(old.id(), peer.id()));
     }
   }
 
-  private boolean answers(String address, String id) {
+  private boolean responds(String address, String id) {
     try {
       return link.self(address).peer().id().equals(id);
     } catch (PeerLinkException | ProblemException e) {

@@ -7,12 +7,12 @@ import io.scheduleddb.api.log.ClusterView.Member;
 import java.util.List;
 import java.util.function.Function;
 
-/// Finds members by what users call them.
+/// Finds members by node name or peer ID.
 final class MemberLookup {
   private MemberLookup() {}
 
-  /// The member with this peer id, or of the node with this name. Refused when there is none, or
-  /// when two members go by the name, which is the case only while a lost disk is being replaced.
+  /// Returns the member with this peer ID or node name. Throws a [ProblemException] if there is
+  /// none, or if two members have the name, which happens only while a lost disk is being replaced.
   static Member find(ClusterView view, String idOrNode) {
     Member exact = view.member(idOrNode);
     if (exact != null) {
@@ -23,13 +23,13 @@ final class MemberLookup {
     if (named.isEmpty()) {
       throw new ProblemException(
           Kind.NOT_FOUND,
-          "no member is called \"%s\"; the members are: %s"
+          "unknown member \"%s\"; the members are: %s"
               .formatted(idOrNode, list(view.members(), Member::node)));
     }
     if (named.size() > 1) {
       throw new ProblemException(
           Kind.CONFLICT,
-          "\"%s\" is the node of more than one member, name one of: %s"
+          "\"%s\" matches more than one member; specify one of: %s"
               .formatted(idOrNode, list(named, Member::id)));
     }
     return named.getFirst();
@@ -39,18 +39,17 @@ final class MemberLookup {
     return String.join(", ", members.stream().map(name).distinct().sorted().toList());
   }
 
-  /// The HTTP address of the leader; refused when it isn't known.
+  /// Returns the leader's HTTP address, or throws a [ProblemException] if it is unknown.
   static String leaderAddress(ClusterView view) {
     Member leader = view.member(view.leader());
     if (leader == null) {
-      throw new ProblemException(
-          Kind.UNAVAILABLE, "the cluster has no leader that this node knows of");
+      throw new ProblemException(Kind.UNAVAILABLE, "this node knows no leader of the cluster");
     }
     String address = leader.httpAddress();
     if (address == null) {
       throw new ProblemException(
           Kind.UNAVAILABLE,
-          "the HTTP address of the leader, %s, isn't known yet".formatted(leader.id()));
+          "the HTTP address of the leader, %s, is not known yet".formatted(leader.id()));
     }
     return address;
   }

@@ -22,16 +22,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Looks after the members while this node leads: does what users and nodes ask for, one change at
-/// a time, promotes listeners into free seats, and removes those of whom the platform says that
-/// they are gone. Nobody is removed for being silent, or for not being discovered.
+/// Manages the members while this node is the leader. It executes requests one at a time, promotes
+/// listeners when there are too few voters, and removes nodes that the platform reports as gone. A
+/// node is never removed for being unreachable or undiscovered.
 ///
-/// [#ask] any thread; everything else one thread.
+/// [#submit] is thread-safe; all other methods must be called from one thread.
 public final class MembershipController {
   private static final System.Logger LOG = System.getLogger("scheduled-db.cluster");
 
-  /// Peers whose removal is remembered. It closes the gap between a removal and the moment when the
-  /// removed node learns of it, seconds later.
+  /// The maximum number of removed peers to remember. Remembering them prevents a node from
+  /// rejoining in the seconds before it learns of its removal.
   private static final int MAX_REMEMBERED = 256;
 
   private final Replicator replicator;
@@ -57,25 +57,25 @@ public final class MembershipController {
     this.requests = new MembershipQueue(options.maxRequests());
   }
 
-  /// Asks for a change. The future completes on the controller's thread, with a [ProblemException]
-  /// when it can't be made.
-  CompletableFuture<Void> ask(MembershipRequest request) {
+  /// Queues a request. The future completes on the controller's thread, with a [ProblemException]
+  /// if the change cannot be made.
+  CompletableFuture<Void> submit(MembershipRequest request) {
     return requests.add(request);
   }
 
-  /// Refuses what was asked and hasn't begun.
-  void refuse(String why) {
-    requests.refuse(why);
+  /// Rejects all queued requests.
+  void refuse(String reason) {
+    requests.refuse(reason);
   }
 
-  boolean isAsked() {
+  boolean hasRequests() {
     return !requests.isEmpty();
   }
 
-  /// Does what there is to do now. Blocks while a change is made.
+  /// Performs any pending work. Blocks while a change is in progress.
   void step(Instant now) {
     if (!replicator.view().leads()) {
-      requests.refuse("this node doesn't lead any more; ask again");
+      requests.refuse("this node is no longer the leader; retry the request");
       gone.clear();
       removed.clear();
       return;
@@ -84,9 +84,10 @@ public final class MembershipController {
       run(each);
     }
     try {
-      tend(replicator.view(), now);
+      reconcile(replicator.view(), now);
     } catch (ProblemException e) {
-      LOG.log(System.Logger.Level.DEBUG, "tried again soon: {0}", e.getMessage());
+      LOG.log(
+          System.Logger.Level.DEBUG, "membership change failed, will retry: {0}", e.getMessage());
     }
   }
 
@@ -102,7 +103,7 @@ public final class MembershipController {
     }
   }
 
-  /// Makes a change that was asked for, or throws a [ProblemException].
+  /// Executes a request, or throws a [ProblemException].
   void perform(MembershipRequest request) {
     switch (request) {
       case MembershipRequest.Add add -> add(add.request());
@@ -118,9 +119,10 @@ public final class MembershipController {
     if (!known && removed.contains(id)) {
       throw new ProblemException(
           Kind.CONFLICT,
-          "%s was removed; with an empty data directory it can join as a new node".formatted(id));
+          "%s was removed; to join as a new node, start it with an empty data directory"
+              .formatted(id));
     }
-    String old = admission.instead(view, request.peer());
+    String old = admission.replacedMember(view, request.peer());
     membership.add(request.peer(), old, options.change());
     if (!known) {
       Event.of("member-added")
@@ -134,16 +136,15 @@ public final class MembershipController {
     ClusterView view = replicator.view();
     Member member = MemberLookup.find(view, idOrNode);
     boolean last = view.voters() == 1;
-    if (!last && member.votes() && !quorum(view).decidesWithout(member.id())) {
+    if (!last && member.votes() && !quorum(view).hasMajorityWithout(member.id())) {
       throw new ProblemException(
           Kind.CONFLICT,
-          "without %s too few of the voters could be reached to decide anything"
-              .formatted(member.id()));
+          "removing %s would leave too few reachable voters for a majority".formatted(member.id()));
     }
-    dismiss(member.id());
+    removeMember(member.id());
   }
 
-  private void dismiss(String id) {
+  private void removeMember(String id) {
     membership.remove(id, options.change());
     removed.add(id);
     if (removed.size() > MAX_REMEMBERED) {
@@ -157,32 +158,34 @@ public final class MembershipController {
     membership.transfer(id, options.change());
   }
 
-  /// Makes one change that nobody asked for, if one is due.
-  private void tend(ClusterView view, Instant now) {
+  /// Makes one automatic change, if one is due.
+  private void reconcile(ClusterView view, Instant now) {
     Set<String> names = view.members().stream().map(Member::node).collect(Collectors.toSet());
     Set<String> nowGone = names.size() < 2 ? Set.of() : discovery.gone(names);
     ScaleDownRules.Move move =
         areSteady(nowGone, now) ? new ScaleDownRules(view, nowGone, quorum(view)).next() : null;
     switch (move) {
-      case ScaleDownRules.Move.Remove remove -> dismiss(remove.id());
+      case ScaleDownRules.Move.Remove remove -> removeMember(remove.id());
       case ScaleDownRules.Move.HandOver handOver ->
           membership.transfer(handOver.to(), options.change());
       case null -> promote(view, nowGone);
     }
   }
 
-  /// Whether each of `nowGone` was gone at all looks of the last while. One that was removed
-  /// meanwhile doesn't make the others wait anew.
+  /// Returns whether every node in `nowGone` has been reported as gone for the whole debounce
+  /// period. Removing one node doesn't restart the period for the others.
   private boolean areSteady(Set<String> nowGone, Instant now) {
     gone.keySet().retainAll(nowGone);
     boolean all = true;
     for (String each : nowGone) {
-      all &= gone.computeIfAbsent(each, any -> new Debouncer<>(options.steady())).see(each, now);
+      all &=
+          gone.computeIfAbsent(each, any -> new Debouncer<>(options.steady())).observe(each, now);
     }
     return all;
   }
 
-  /// A seat is free for good only when a voter was removed, as those who are silent keep theirs.
+  /// Promotes a listener if there are too few voters. Only a removal causes that, because
+  /// unreachable voters remain voters.
   private void promote(ClusterView view, Set<String> nowGone) {
     if (view.voters() >= Membership.MAX_VOTERS) {
       return;
@@ -195,7 +198,7 @@ public final class MembershipController {
           membership.promote(each.id(), options.change());
           Event.of("member-promoted")
               .with("member", each.id())
-              .info("a listener votes from now on");
+              .info("a listener was promoted to voter");
         });
   }
 

@@ -8,49 +8,49 @@ import io.scheduleddb.cluster.node.ClusterOptions;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Passes what was asked of this node on to the leader. Any thread; blocks.
+/// Forwards membership requests to the leader. Thread-safe and blocking.
 ///
-/// Two nodes that each take the other for the leader would pass a request back and forth. So the
-/// same request isn't passed on a second time while it is under way.
+/// Two nodes that each consider the other the leader would forward a request back and forth, so a
+/// request that is already in flight is not forwarded again.
 public final class MembershipForwarder {
-  private final String own;
+  private final String ownAddress;
   private final PeerLink link;
   private final ClusterOptions options;
-  private final Set<String> underWay = ConcurrentHashMap.newKeySet();
+  private final Set<String> inFlight = ConcurrentHashMap.newKeySet();
 
-  /// @param own the HTTP address of this node
-  public MembershipForwarder(String own, PeerLink link, ClusterOptions options) {
-    this.own = own;
+  /// @param ownAddress this node's HTTP address
+  public MembershipForwarder(String ownAddress, PeerLink link, ClusterOptions options) {
+    this.ownAddress = ownAddress;
     this.link = link;
     this.options = options;
   }
 
-  /// Asks the leader at `address`; throws a [ProblemException] when that can't be done.
-  void pass(MembershipRequest request, String address) {
-    String what = request.key();
-    if (address.equals(own)) {
+  /// Forwards a request to the leader at `address`, or throws a [ProblemException].
+  void forward(MembershipRequest request, String address) {
+    String key = request.key();
+    if (address.equals(ownAddress)) {
       throw new ProblemException(
-          Kind.UNAVAILABLE, "this node is about to lead, or to cease to; ask again");
+          Kind.UNAVAILABLE, "this node is gaining or losing leadership; retry the request");
     }
-    if (underWay.size() >= options.maxRequests()) {
+    if (inFlight.size() >= options.maxRequests()) {
       throw new ProblemException(
           Kind.UNAVAILABLE,
-          "%d requests are being passed on to the leader, which is the limit"
+          "too many requests are being forwarded to the leader (limit: %d)"
               .formatted(options.maxRequests()));
     }
-    if (!underWay.add(what)) {
+    if (!inFlight.add(key)) {
       throw new ProblemException(
           Kind.UNAVAILABLE,
-          "the leader at %s is being asked to %s already".formatted(address, what));
+          "a request to %s is already in flight to the leader at %s".formatted(key, address));
     }
     try {
-      request.pass(link, address, options.request());
+      request.forward(link, address, options.request());
     } catch (PeerLinkException e) {
       throw new ProblemException(
           Kind.UNAVAILABLE,
-          "the leader at %s doesn't answer: %s".formatted(address, e.getMessage()));
+          "the leader at %s is not responding: %s".formatted(address, e.getMessage()));
     } finally {
-      underWay.remove(what);
+      inFlight.remove(key);
     }
   }
 }

@@ -5,30 +5,29 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.locks.LockSupport;
 
-/// The thread that looks after the membership: of this node, and while it leads, of all. One thread
-/// for both, as a node never needs both at once, and the discovery is asked by one only.
+/// The thread that manages this node's membership and, on the leader, that of all nodes. One thread
+/// does both, because a node never needs both at once and only one thread may use the discovery.
 public final class MembershipLoop implements AutoCloseable {
-  /// How long a stop waits for a step under way. One that takes longer ends by itself when the log
-  /// and the link are closed.
-  private static final Duration PATIENCE = Duration.ofSeconds(2);
+  /// How long `close` waits for a running step. A longer step ends when the log and the link close.
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
-  private final ClusterJoiner joining;
+  private final ClusterJoiner joiner;
   private final MembershipController controller;
-  private final Duration pause;
+  private final Duration interval;
   private final InstantSource clock;
   private final FailStop failStop;
   private final Thread thread;
   private volatile boolean closed;
 
   public MembershipLoop(
-      ClusterJoiner joining,
+      ClusterJoiner joiner,
       MembershipController controller,
-      Duration pause,
+      Duration interval,
       InstantSource clock,
       FailStop failStop) {
-    this.joining = joining;
+    this.joiner = joiner;
     this.controller = controller;
-    this.pause = pause;
+    this.interval = interval;
     this.clock = clock;
     this.failStop = failStop;
     this.thread = Thread.ofPlatform().name("membership").daemon().unstarted(this::run);
@@ -38,7 +37,7 @@ public final class MembershipLoop implements AutoCloseable {
     thread.start();
   }
 
-  /// There is a request for the controller.
+  /// Wakes the thread when a request has been queued.
   void wake() {
     LockSupport.unpark(thread);
   }
@@ -46,17 +45,17 @@ public final class MembershipLoop implements AutoCloseable {
   private void run() {
     try {
       while (!closed) {
-        joining.step(clock.instant());
+        joiner.step(clock.instant());
         controller.step(clock.instant());
-        if (!closed && !controller.isAsked()) {
-          LockSupport.parkNanos(this, pause.toNanos());
+        if (!closed && !controller.hasRequests()) {
+          LockSupport.parkNanos(this, interval.toNanos());
         }
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException | Error e) {
       if (!closed) {
-        failStop.fail("looking after the membership failed", e);
+        failStop.fail("the membership thread failed", e);
       }
     }
   }
@@ -66,7 +65,7 @@ public final class MembershipLoop implements AutoCloseable {
     closed = true;
     wake();
     try {
-      thread.join(PATIENCE);
+      thread.join(CLOSE_TIMEOUT);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

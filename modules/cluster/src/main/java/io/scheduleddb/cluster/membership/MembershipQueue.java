@@ -8,9 +8,9 @@ import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// What the leader was asked to do and hasn't begun, in order. Any thread.
+/// The leader's queue of membership requests that have not started. Thread-safe.
 final class MembershipQueue {
-  /// A request, and who waits for it.
+  /// A request and the future that its callers wait for.
   record Pending(MembershipRequest request, CompletableFuture<Void> done) {}
 
   private final int limit;
@@ -20,14 +20,14 @@ final class MembershipQueue {
     this.limit = limit;
   }
 
-  /// Adds a request, or its newest form when the same one waits already.
+  /// Adds a request. If one with the same key is queued, replaces it and shares its future.
   synchronized CompletableFuture<Void> add(MembershipRequest request) {
     Pending earlier = waiting.get(request.key());
     if (earlier == null && waiting.size() >= limit) {
       return CompletableFuture.failedFuture(
           new ProblemException(
               Kind.UNAVAILABLE,
-              "%d changes of the members wait already, which is the limit".formatted(limit)));
+              "too many membership changes are queued (limit: %d)".formatted(limit)));
     }
     Pending pending =
         new Pending(request, earlier == null ? new CompletableFuture<>() : earlier.done());
@@ -39,16 +39,16 @@ final class MembershipQueue {
     return waiting.isEmpty();
   }
 
-  /// Takes the first one away.
+  /// Removes and returns the first request, or returns null.
   synchronized @Nullable Pending next() {
     Map.Entry<String, Pending> first = waiting.pollFirstEntry();
     return first == null ? null : first.getValue();
   }
 
-  /// Refuses all.
-  void refuse(String why) {
+  /// Rejects all queued requests.
+  void refuse(String reason) {
     for (Pending each = next(); each != null; each = next()) {
-      each.done().completeExceptionally(new ProblemException(Kind.UNAVAILABLE, why));
+      each.done().completeExceptionally(new ProblemException(Kind.UNAVAILABLE, reason));
     }
   }
 }

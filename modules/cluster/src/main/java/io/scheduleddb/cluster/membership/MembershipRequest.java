@@ -5,15 +5,15 @@ import io.scheduleddb.api.cluster.PeerLink.JoinRequest;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/// What the leader is asked to do with the members.
+/// A request to the leader to change the membership or the leadership.
 public sealed interface MembershipRequest {
-  /// What tells it from others; the same asked twice is done once.
+  /// Returns the key by which duplicate requests are merged. Messages use it as a verb phrase.
   String key();
 
-  /// Has the leader at `address` do it; blocks.
-  void pass(PeerLink link, String address, Duration patience);
+  /// Sends this request to the leader at `address` and waits for the result.
+  void forward(PeerLink link, String address, Duration timeout);
 
-  /// Add a node, or learn its new HTTP address.
+  /// Adds a node, or updates its HTTP address.
   record Add(JoinRequest request) implements MembershipRequest {
     @Override
     public String key() {
@@ -21,12 +21,12 @@ public sealed interface MembershipRequest {
     }
 
     @Override
-    public void pass(PeerLink link, String address, Duration patience) {
-      link.join(address, request, patience);
+    public void forward(PeerLink link, String address, Duration timeout) {
+      link.join(address, request, timeout);
     }
   }
 
-  /// Remove a member, by the name of its node or its peer id.
+  /// Removes a member by node name or peer ID.
   record Remove(String id) implements MembershipRequest {
     @Override
     public String key() {
@@ -34,21 +34,21 @@ public sealed interface MembershipRequest {
     }
 
     @Override
-    public void pass(PeerLink link, String address, Duration patience) {
-      link.remove(address, id, patience);
+    public void forward(PeerLink link, String address, Duration timeout) {
+      link.remove(address, id, timeout);
     }
   }
 
-  /// Hand the leadership over, null: to whoever is fit.
+  /// Transfers the leadership to a node, or to any suitable node if `id` is null.
   record Lead(@Nullable String id) implements MembershipRequest {
     @Override
     public String key() {
-      return "hand the leadership to " + (id == null ? "any other" : id);
+      return "transfer leadership to " + (id == null ? "any other node" : id);
     }
 
     @Override
-    public void pass(PeerLink link, String address, Duration patience) {
-      link.lead(address, id, patience);
+    public void forward(PeerLink link, String address, Duration timeout) {
+      link.lead(address, id, timeout);
     }
   }
 }

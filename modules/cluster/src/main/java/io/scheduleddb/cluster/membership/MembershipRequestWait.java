@@ -9,29 +9,30 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/// Waits for the controller.
+/// Waits for the controller to execute a request.
 final class MembershipRequestWait {
   private MembershipRequestWait() {}
 
-  /// Returns when `done` is; throws its [ProblemException], or one of kind `UNAVAILABLE` when it
-  /// isn't done in time: it may still be done later.
-  static void until(CompletableFuture<Void> done, Duration patience, MembershipRequest request) {
+  /// Waits for `done` and rethrows its [ProblemException]. On timeout, throws one of kind
+  /// `UNAVAILABLE`; the request may still be executed later.
+  static void until(CompletableFuture<Void> done, Duration timeout, MembershipRequest request) {
     try {
-      done.get(patience.toNanos(), TimeUnit.NANOSECONDS);
+      done.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
     } catch (ExecutionException e) {
       throw refusal(e.getCause(), request);
     } catch (TimeoutException e) {
       throw new ProblemException(
           Kind.UNAVAILABLE,
-          "to %s takes longer than %d s and goes on; ask again"
-              .formatted(request.key(), patience.toSeconds()));
+          "the request to %s is still in progress after %d s; retry it"
+              .formatted(request.key(), timeout.toSeconds()));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new ProblemException(Kind.UNAVAILABLE, "interrupted while waiting to " + request.key());
     }
   }
 
-  /// A new one: the stack and the identity of the original belong to the controller's thread.
+  /// Creates a new exception, because the original's stack trace belongs to the controller's
+  /// thread.
   private static RuntimeException refusal(@Nullable Throwable cause, MembershipRequest request) {
     return cause instanceof ProblemException refused
         ? new ProblemException(refused.problem())

@@ -5,7 +5,7 @@ import io.scheduleddb.api.log.ClusterView.Member;
 import java.time.Duration;
 import java.util.List;
 
-/// Who votes, and who of them can be reached, as the leader sees it.
+/// The leader's view of the voters and their reachability.
 final class QuorumView {
   private final ClusterView view;
   private final Duration contact;
@@ -19,15 +19,16 @@ final class QuorumView {
     return view.members().stream().filter(Member::votes).toList();
   }
 
-  /// Whether a member was heard of a moment ago. This node hears itself.
+  /// Returns whether a member was in contact recently. This node always counts as reachable.
   boolean reaches(Member member) {
-    Duration silence = member.lastContact();
-    return member.id().equals(view.peer()) || silence != null && silence.compareTo(contact) <= 0;
+    Duration sinceContact = member.lastContact();
+    return member.id().equals(view.peer())
+        || sinceContact != null && sinceContact.compareTo(contact) <= 0;
   }
 
-  /// Whether those that vote besides `id` would still be able to decide, with those of them that
-  /// can be reached. A change that leaves fewer would itself never be decided.
-  boolean decidesWithout(String id) {
+  /// Returns whether a majority of the voters other than `id` is reachable. Otherwise, the removal
+  /// of `id` could not itself be committed.
+  boolean hasMajorityWithout(String id) {
     List<Member> others = voters().stream().filter(each -> !each.id().equals(id)).toList();
     long reached = others.stream().filter(this::reaches).count();
     return reached > others.size() / 2;

@@ -6,28 +6,28 @@ import io.scheduleddb.api.log.Replicator;
 import io.scheduleddb.cluster.node.ClusterOptions;
 import org.jspecify.annotations.Nullable;
 
-/// What a node does for the membership while its log runs: becomes a member and stays one, and has
-/// changes made, by itself while it leads, else by the leader. Any thread.
+/// A node's membership components while its log is running. They keep the node a member, and
+/// execute changes on the leader or forward them to it. Thread-safe.
 public final class RunningMembership {
   private final Replicator replicator;
-  private final ClusterJoiner joining;
+  private final ClusterJoiner joiner;
   private final MembershipController controller;
-  private final MembershipForwarder forwarding;
+  private final MembershipForwarder forwarder;
   private final MembershipLoop loop;
   private final ClusterOptions options;
 
-  /// @param loop started and closed here
+  /// @param loop started and closed by this object
   public RunningMembership(
       Replicator replicator,
-      ClusterJoiner joining,
+      ClusterJoiner joiner,
       MembershipController controller,
-      MembershipForwarder forwarding,
+      MembershipForwarder forwarder,
       MembershipLoop loop,
       ClusterOptions options) {
     this.replicator = replicator;
-    this.joining = joining;
+    this.joiner = joiner;
     this.controller = controller;
-    this.forwarding = forwarding;
+    this.forwarder = forwarder;
     this.loop = loop;
     this.options = options;
   }
@@ -40,35 +40,35 @@ public final class RunningMembership {
     return replicator.view();
   }
 
-  /// What the node waits for, in sentences; null when it is a member.
+  /// Returns what the node is waiting for, or null if it is a member.
   public @Nullable String waitingFor() {
-    return joining.waitingFor();
+    return joiner.waitingFor();
   }
 
-  /// Has the replicas compared.
+  /// Starts a comparison of the replicas' content.
   public void check() {
-    // What comes of it is seen in the view of each node.
+    // Each node reports the result in its cluster view.
     var _ = replicator.submit(new Command.CheckContent());
   }
 
-  /// Has a change made, and waits for it; throws a [io.scheduleddb.api.ProblemException] when it
-  /// can't be made.
+  /// Executes a change and waits for it. Throws a [io.scheduleddb.api.ProblemException] if it
+  /// cannot be made.
   public void perform(MembershipRequest request) {
     ClusterView view = view();
     if (view.leads()) {
-      var done = controller.ask(request);
+      var done = controller.submit(request);
       loop.wake();
       MembershipRequestWait.until(done, options.request(), request);
     } else {
-      forwarding.pass(request, MemberLookup.leaderAddress(view));
+      forwarder.forward(request, MemberLookup.leaderAddress(view));
     }
   }
 
-  /// Refuses what was asked and hasn't begun.
+  /// Stops the loop and rejects all queued requests.
   ///
-  /// @param why in a sentence
-  public void close(String why) {
+  /// @param reason the message for those requests
+  public void close(String reason) {
     loop.close();
-    controller.refuse(why);
+    controller.refuse(reason);
   }
 }

@@ -9,12 +9,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Decides which member is removed next when the platform runs fewer nodes than there are members.
+/// Decides which member to remove next when the platform runs fewer nodes than there are members.
 ///
-/// One at a time, the highest ordinal first, the leader last. A voter that is gone already is
-/// removed when the others can decide without it; one that still runs only when, besides, every
-/// voter that stays can be reached, as it is a reserve until then. When the platform runs none at
-/// all, nobody is removed: that is a pause, and they will be back.
+/// Members are removed one at a time, highest ordinal first and the leader last. A voter is removed
+/// only if the other voters have a reachable majority. If it is still running, it also serves as a
+/// reserve until every remaining voter is reachable. If the platform runs no nodes at all, the
+/// cluster is only paused, and no member is removed.
 final class ScaleDownRules {
   private static final Pattern ORDINAL = Pattern.compile("-(\\d{1,9})$");
   private static final Comparator<Member> HIGHEST_FIRST =
@@ -22,12 +22,12 @@ final class ScaleDownRules {
           .thenComparing(Member::id)
           .reversed();
 
-  /// What is to be done.
+  /// The next step of a scale-down.
   sealed interface Move {
-    /// Remove a member.
+    /// Removes a member.
     record Remove(String id) implements Move {}
 
-    /// Hand the leadership to a member that stays; it will remove this node.
+    /// Transfers the leadership to a remaining member, which will then remove this node.
     record HandOver(String to) implements Move {}
   }
 
@@ -36,7 +36,7 @@ final class ScaleDownRules {
   private final List<Member> leaving;
   private final List<Member> staying;
 
-  /// @param gone names of nodes
+  /// @param gone the names of the nodes that the platform reports as gone
   ScaleDownRules(ClusterView view, Set<String> gone, QuorumView quorum) {
     this.view = view;
     this.quorum = quorum;
@@ -48,7 +48,7 @@ final class ScaleDownRules {
     staying = quorum.voters().stream().filter(each -> !gone.contains(each.node())).toList();
   }
 
-  /// The next move, null when there is none, or none that is safe now.
+  /// Returns the next move, or null if none is needed or currently safe.
   @Nullable Move next() {
     if (staying.isEmpty() || leaving.isEmpty()) {
       return null;
@@ -66,7 +66,7 @@ final class ScaleDownRules {
 
   private boolean canLeave(Member member) {
     boolean safe = !quorum.reaches(member) || staying.stream().allMatch(quorum::reaches);
-    return !member.votes() || safe && quorum.decidesWithout(member.id());
+    return !member.votes() || safe && quorum.hasMajorityWithout(member.id());
   }
 
   private @Nullable Move handOver() {

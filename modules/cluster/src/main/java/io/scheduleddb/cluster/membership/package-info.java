@@ -1,2 +1,2 @@
-/// Who joins the cluster and who leaves it, once its log runs.
+/// Adds and removes members once the cluster's log is running.
 package io.scheduleddb.cluster.membership;

@@ -4,21 +4,22 @@ import io.scheduleddb.api.Invariant;
 import java.time.Duration;
 import java.util.List;
 
-/// Limits and times of this module.
+/// The limits and timeouts of this module.
 ///
-/// @param round from one look for peers to the next while a cluster is being founded
-/// @param look how long one look waits for answers; later ones are taken at the next look
-/// @param maxPeers addresses asked in one look; further ones count as silent
-/// @param step from one look at the members to the next
-/// @param change how long one change of the members may take before it is tried again: most of it
-///   is the time a new member needs to catch up
-/// @param request how long a request of a user or another node waits for its turn and its change
-/// @param retry how long such a request is tried again when it can't be met now: longer than an
-///   election takes
-/// @param maxRequests requests that wait at the leader; each holds a thread that waits
-/// @param contact a member that was heard of within this time counts as reachable: a few heartbeats
-/// @param steady how long the platform must say the same of a node before it counts as gone, and a
-///   leader that this node is no member; longer than a leader without a majority goes on leading
+/// @param round the interval between peer scans during cluster formation
+/// @param look how long a scan waits for responses; later ones count toward the next scan
+/// @param maxPeers the maximum number of addresses per scan; the rest count as unresponsive
+/// @param step the interval between membership checks
+/// @param change the timeout for one membership change, after which it is retried; most of it is
+///   for a new member to catch up
+/// @param request how long a request from a user or node may wait in the queue and for its change
+/// @param retry how long such a request is retried while it cannot be served; longer than an
+///   election
+/// @param maxRequests the maximum number of requests queued at the leader; each blocks a thread
+/// @param contact how recently a member must have been in contact to count as reachable; a few
+///   heartbeats
+/// @param steady how long the platform must report a node as gone, or a leader must exclude this
+///   node, before the report is trusted; longer than a leader lasts without a majority
 public record ClusterOptions(
     Duration round,
     Duration look,
@@ -31,7 +32,7 @@ public record ClusterOptions(
     Duration contact,
     Duration steady) {
 
-  /// What the server runs with.
+  /// The options that the server uses.
   public static final ClusterOptions DEFAULT =
       new ClusterOptions(
           Duration.ofMillis(300),
@@ -47,7 +48,7 @@ public record ClusterOptions(
 
   public ClusterOptions {
     for (Duration each : List.of(round, look, step, change, request, retry, contact, steady)) {
-      Invariant.check(each.isPositive(), "a time that isn't positive", each);
+      Invariant.check(each.isPositive(), "durations must be positive", each);
     }
     Invariant.check(maxPeers > 0, "maxPeers", maxPeers);
     Invariant.check(maxRequests > 0, "maxRequests", maxRequests);

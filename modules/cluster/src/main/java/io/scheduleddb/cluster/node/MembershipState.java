@@ -4,18 +4,17 @@ import io.scheduleddb.api.Invariant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// What a node has promised and become. It outlives the process: each promise is kept after a
-/// crash, or two clusters could come out of one founding.
+/// A node's endorsement and membership. This state must survive a crash; otherwise, one formation
+/// could produce two clusters.
 ///
-/// @param endorses the peer id of the one founder that this node supports; null while it supports
-///   none
-/// @param cluster the cluster that it has founded or means to join; null while it knows none
-/// @param founder whether it founded that cluster, and so begins its log with itself as the only
-///   member
-/// @param awaited how many nodes the cluster was founded for, while this founder is its only voter;
-///   0 after that, and on all other nodes
-/// @param member whether it is, or was, a member
-/// @param removed whether it was a member and was removed
+/// @param endorses the peer ID of the founder that this node endorses, or null
+/// @param cluster the cluster that it founded or is joining, or null
+/// @param founder whether it founded that cluster, and therefore starts its log with itself as the
+///   only member
+/// @param awaited the number of nodes that the cluster was founded for, while this founder is its
+///   only voter; 0 afterward and on all other nodes
+/// @param member whether it is or was a member
+/// @param removed whether it was a member and has been removed
 public record MembershipState(
     @Nullable String endorses,
     @Nullable UUID cluster,
@@ -24,7 +23,7 @@ public record MembershipState(
     boolean member,
     boolean removed) {
 
-  /// A node that has just been made.
+  /// The state of a new node.
   public static final MembershipState NEW = new MembershipState(null, null, false, 0, false, false);
 
   public MembershipState {
@@ -34,23 +33,24 @@ public record MembershipState(
     Invariant.check(member || !removed, "removed without having been a member", removed);
   }
 
-  /// A node that has been in this cluster alone since before there were clusters of several.
+  /// Returns the state of a single node whose data predates multi-node clusters.
   public static MembershipState alone(UUID cluster) {
     return new MembershipState(null, cluster, true, 0, true, false);
   }
 
   public MembershipState endorsing(String id) {
-    Invariant.check(cluster == null, "an endorsement by a node of the cluster", cluster + "");
+    Invariant.check(
+        cluster == null, "a node with a cluster cannot endorse a founder", cluster + "");
     return new MembershipState(id, null, false, 0, false, false);
   }
 
   public MembershipState founding(UUID id, int nodes) {
-    Invariant.check(cluster == null, "a founding by a node of the cluster", cluster + "");
+    Invariant.check(cluster == null, "a node with a cluster cannot found another", cluster + "");
     return new MembershipState(endorses, id, true, nodes, false, false);
   }
 
   public MembershipState joining(UUID id) {
-    Invariant.check(cluster == null, "another joining by a node of the cluster", cluster + "");
+    Invariant.check(cluster == null, "a node with a cluster cannot join another", cluster + "");
     return new MembershipState(endorses, id, false, 0, false, false);
   }
 

@@ -2,16 +2,15 @@ package io.scheduleddb.cluster.node;
 
 import java.util.function.UnaryOperator;
 
-/// Port: keeps a node's [MembershipState], one for each data directory.
+/// The port that persists a node's [MembershipState]. There is one per data directory.
 public interface MembershipStateStore {
 
-  /// What was stored last, [MembershipState#NEW] at first. Never what could still be lost: other
-  /// nodes are told of it. Cheap; any thread.
+  /// Returns the last stored state, initially [MembershipState#NEW]. It is always durable, because
+  /// it is reported to other nodes. Cheap and thread-safe.
   MembershipState standing();
 
-  /// Changes what is stored: durable when this returns, wholly or not at all after a crash, also
-  /// when the thread is interrupted meanwhile. Any thread: changes are made one after the other,
-  /// each to the result of the last. A failure is an unchecked exception and means that this node
-  /// can't go on.
+  /// Updates the state atomically and durably, even if the thread is interrupted. Thread-safe:
+  /// updates are serialized, and each sees the previous result. A failure throws an unchecked
+  /// exception and is fatal for the node.
   void update(UnaryOperator<MembershipState> change);
 }

@@ -6,7 +6,7 @@ import io.scheduleddb.api.log.Peer;
 import java.time.Duration;
 import java.util.UUID;
 
-/// Who this node is, and what it must share with the other nodes of its cluster.
+/// This node's identity, and the settings that all nodes of its cluster must share.
 ///
 /// @param clusterName `CLUSTER_NAME`
 /// @param slotGap `SLOT_GAP`
@@ -19,7 +19,7 @@ public record NodeIdentity(Peer peer, String clusterName, Duration slotGap) {
     return peer.id();
   }
 
-  /// How this node asks to be a member of `cluster`.
+  /// Returns this node's request to join `cluster`.
   public JoinRequest joining(UUID cluster) {
     return new JoinRequest(peer, clusterName, cluster, slotGap);
   }

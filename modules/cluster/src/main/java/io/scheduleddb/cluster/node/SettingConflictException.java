@@ -1,7 +1,7 @@
 package io.scheduleddb.cluster.node;
 
-/// A setting of this node contradicts the cluster that it should join: it can't start this way, and
-/// waiting doesn't help. Nothing was stored.
+/// A setting of this node conflicts with the cluster that it would join. The node cannot start, and
+/// retrying won't help. Nothing has been stored.
 public final class SettingConflictException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -1,2 +1,2 @@
-/// What a node is: its identity and settings, and what it has promised and become.
+/// A node's identity, settings and persistent membership state.
 package io.scheduleddb.cluster.node;

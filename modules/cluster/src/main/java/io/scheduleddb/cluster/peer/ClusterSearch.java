@@ -11,16 +11,16 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Asks around, for a node that isn't in touch with its cluster by the log, who leads the cluster
-/// and who belongs to it: whoever the discovery names, the log lists, or others told of. One
-/// thread.
+/// Finds the leader and the members for a node whose log has no contact with its cluster. It
+/// queries the discovered peers, the members in the log, and the leaders that other nodes have
+/// reported. Not thread-safe.
 public final class ClusterSearch {
   private final JoinRequest self;
   private final Discovery discovery;
   private final PeerScanner scanner;
   private final Set<String> known = new TreeSet<>();
 
-  /// @param hint the address of a node that knows the cluster; null: none
+  /// @param hint the address of a node that knows the cluster, or null
   public ClusterSearch(
       JoinRequest self,
       Discovery discovery,
@@ -35,8 +35,8 @@ public final class ClusterSearch {
     }
   }
 
-  /// @param view what this node knows of the cluster by its log
-  public PeerScan look(ClusterView view) throws InterruptedException {
+  /// @param view the cluster according to this node's log
+  public PeerScan scan(ClusterView view) throws InterruptedException {
     Set<String> addresses = new TreeSet<>(discovery.peers());
     addresses.addAll(known);
     view.members().stream()
@@ -44,7 +44,7 @@ public final class ClusterSearch {
         .filter(Objects::nonNull)
         .forEach(addresses::add);
     addresses.remove(self.peer().httpAddress());
-    PeerScan found = new PeerScan(self, scanner.look(addresses));
+    PeerScan found = new PeerScan(self, scanner.scan(addresses));
     known.addAll(found.leaderAddresses());
     return found;
   }

@@ -4,32 +4,32 @@ import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// Tells whether the same was seen again and again for long enough, so that one look that was
-/// wrong, or just too early, does no harm.
+/// Detects when the same value has been observed repeatedly for long enough, so that one wrong or
+/// premature observation does no harm.
 public final class Debouncer<T> {
-  private static final int MIN_LOOKS = 3;
+  private static final int MIN_OBSERVATIONS = 3;
 
-  private final Duration atLeast;
+  private final Duration period;
   private @Nullable T seen;
   private Instant since = Instant.MIN;
-  private int looks;
+  private int observations;
 
-  public Debouncer(Duration atLeast) {
-    this.atLeast = atLeast;
+  public Debouncer(Duration period) {
+    this.period = period;
   }
 
-  /// Whether `value` is what all looks of the last while saw, this one included.
-  public boolean see(T value, Instant now) {
+  /// Records an observation, and returns whether `value` has been stable for long enough.
+  public boolean observe(T value, Instant now) {
     if (!value.equals(seen) || now.isBefore(since)) {
       seen = value;
       since = now;
-      looks = 0;
+      observations = 0;
     }
-    looks++;
-    return looks >= MIN_LOOKS && !now.isBefore(since.plus(atLeast));
+    observations++;
+    return observations >= MIN_OBSERVATIONS && !now.isBefore(since.plus(period));
   }
 
-  /// A look saw nothing to go by.
+  /// Records that no value was observed, which restarts the period.
   public void clear() {
     seen = null;
   }

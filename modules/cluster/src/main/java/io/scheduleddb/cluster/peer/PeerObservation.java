@@ -3,25 +3,25 @@ package io.scheduleddb.cluster.peer;
 import io.scheduleddb.api.cluster.PeerStatus;
 import java.util.List;
 
-/// What came of asking the node at an address who it is.
+/// The result of requesting the status of the node at an address.
 public sealed interface PeerObservation {
-  /// It said so, now or some time ago.
+  /// The node responded. Its status may be stale.
   record Answer(String address, PeerStatus status) implements PeerObservation {}
 
-  /// It didn't say.
-  record Silence(String address, String why) implements PeerObservation {
-    /// As users are told.
+  /// The node did not respond with a status.
+  record Silence(String address, String reason) implements PeerObservation {
+    /// Returns the text for user-facing messages.
     public String text() {
-      return address + " (" + why + ")";
+      return address + " (" + reason + ")";
     }
   }
 
-  /// The answers among `observations`.
+  /// Returns the responses among `observations`.
   static List<Answer> answers(List<PeerObservation> observations) {
     return observations.stream().filter(Answer.class::isInstance).map(Answer.class::cast).toList();
   }
 
-  /// The silences among `observations`.
+  /// Returns the observations without a response.
   static List<Silence> silences(List<PeerObservation> observations) {
     return observations.stream()
         .filter(Silence.class::isInstance)

@@ -11,7 +11,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// What a look around told a node of the cluster that it means.
+/// What one peer scan revealed about the cluster that this node belongs to or is joining.
 public final class PeerScan {
   private final String self;
   private final UUID cluster;
@@ -30,34 +30,34 @@ public final class PeerScan {
             .toList();
   }
 
-  /// The HTTP addresses of the leaders that others know.
+  /// Returns the HTTP addresses of the leaders that the other members report.
   List<String> leaderAddresses() {
     return members.stream().map(each -> each.status().leader()).filter(Objects::nonNull).toList();
   }
 
-  /// The address of a leader, or else of a member that knows one and will pass a request on.
-  public @Nullable String whomToAsk() {
+  /// Returns the address of a leader, or otherwise of a member that can forward a request to one.
+  public @Nullable String joinAddress() {
     return Stream.concat(leaders(), members.stream().filter(m -> m.status().leader() != null))
         .map(PeerObservation.Answer::address)
         .findFirst()
         .orElse(null);
   }
 
-  /// Why [#whomToAsk] is null.
-  public String whyNobodyCanBeAsked() {
+  /// Explains why [#joinAddress] is null.
+  public String noJoinAddressReason() {
     if (members.isEmpty()) {
-      return "no member of the cluster %s answers yet%s".formatted(cluster, this);
+      return "no member of cluster %s has responded yet%s".formatted(cluster, this);
     }
-    return ("nodes (%s) know the cluster %s, but no leader of it%s; should its members have lost their data"
-            + " for good, stop the nodes that wait and delete their data directories")
+    return ("nodes (%s) belong to cluster %s but know no leader%s. If its members' data is"
+            + " permanently lost, stop the waiting nodes and delete their data directories")
         .formatted(
             members.stream().map(PeerObservation.Answer::address).collect(joining(", ")),
             cluster,
             this);
   }
 
-  /// The peer id of the one leader, when it says that this node is no member; null when it doesn't,
-  /// when none is seen, or more than one.
+  /// Returns the peer ID of the leader if it doesn't list this node as a member. Returns null if it
+  /// does, or if the scan didn't find exactly one leader.
   public @Nullable String leaderThatExcludes() {
     List<PeerStatus> all = leaders().map(PeerObservation.Answer::status).toList();
     List<String> ids = all.stream().map(each -> each.peer().id()).distinct().toList();
@@ -71,13 +71,13 @@ public final class PeerScan {
         .filter(each -> each.status().peer().httpAddress().equals(each.status().leader()));
   }
 
-  /// Who was asked in vain, for the end of a sentence; empty when nobody was.
+  /// Lists the unresponsive addresses for the end of a message; empty if there are none.
   @Override
   public String toString() {
     String reasons =
         PeerObservation.silences(observations).stream()
             .map(PeerObservation.Silence::text)
             .collect(joining(", "));
-    return reasons.isEmpty() ? "" : "; not answering: " + reasons;
+    return reasons.isEmpty() ? "" : "; not responding: " + reasons;
   }
 }

@@ -16,56 +16,56 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/// Asks all peers at once who they are. One thread.
+/// Requests the status of all peers concurrently. Not thread-safe.
 ///
-/// An address is asked once at a time: an answer that comes after the end of a look is part of the
-/// next one. So a peer that is slow to answer is seen late, but doesn't delay the look at others.
+/// Each address has at most one request in flight, and a response that arrives after a scan counts
+/// toward the next one. A slow peer is therefore found late, but doesn't delay the others.
 public final class PeerScanner {
   private final PeerLink link;
-  private final Duration patience;
+  private final Duration timeout;
   private final int maxPeers;
-  private final Map<String, CompletableFuture<PeerObservation>> asked = new HashMap<>();
+  private final Map<String, CompletableFuture<PeerObservation>> inFlight = new HashMap<>();
 
   public PeerScanner(PeerLink link, ClusterOptions options) {
     this.link = link;
-    this.patience = options.look();
+    this.timeout = options.look();
     this.maxPeers = options.maxPeers();
   }
 
-  /// What the nodes at `addresses` say. Blocks for as long as one look may take.
-  public List<PeerObservation> look(Collection<String> addresses) throws InterruptedException {
+  /// Returns an observation for each address. Blocks for at most the scan timeout.
+  public List<PeerObservation> scan(Collection<String> addresses) throws InterruptedException {
     List<String> all = List.copyOf(new TreeSet<>(addresses));
     List<String> some = all.subList(0, Math.min(all.size(), maxPeers));
-    asked.keySet().retainAll(some);
-    some.forEach(address -> asked.computeIfAbsent(address, this::ask));
-    await(CompletableFuture.allOf(asked.values().toArray(CompletableFuture[]::new)));
+    inFlight.keySet().retainAll(some);
+    some.forEach(address -> inFlight.computeIfAbsent(address, this::ask));
+    await(CompletableFuture.allOf(inFlight.values().toArray(CompletableFuture[]::new)));
     List<PeerObservation> observations = new ArrayList<>();
     some.forEach(address -> observations.add(take(address)));
     all.subList(some.size(), all.size())
         .forEach(address ->
-            observations.add(new PeerObservation.Silence(address, "too many peers to ask")));
+            observations.add(new PeerObservation.Silence(address, "too many peers to scan")));
     return List.copyOf(observations);
   }
 
   private void await(CompletableFuture<?> answers) throws InterruptedException {
     try {
-      answers.get(patience.toNanos(), TimeUnit.NANOSECONDS);
+      answers.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {
-      // Whoever hasn't answered yet is told as silent.
+      // Peers that have not responded yet are reported as silent.
     } catch (ExecutionException e) {
-      throw new IllegalStateException("asking peers failed", e.getCause());
+      throw new IllegalStateException("the peer scan failed", e.getCause());
     }
   }
 
   private PeerObservation take(String address) {
     PeerObservation late =
         new PeerObservation.Silence(
-            address, "no answer within %d ms".formatted(patience.toMillis()));
-    CompletableFuture<PeerObservation> answer = asked.get(address);
+            address, "no response within %d ms".formatted(timeout.toMillis()));
+    CompletableFuture<PeerObservation> answer = inFlight.get(address);
     if (answer == null || !answer.isDone()) {
       return late;
     }
-    asked.remove(address);
+    inFlight.remove(address);
     return answer.getNow(late);
   }
 

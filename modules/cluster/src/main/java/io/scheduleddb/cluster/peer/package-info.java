@@ -1,2 +1,2 @@
-/// Asks other nodes who they are, and what they know of the cluster.
+/// Queries other nodes for their identity and their view of the cluster.
 package io.scheduleddb.cluster.peer;

@@ -7,10 +7,9 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// The rules of the founding, each broken in one place: tests that can't tell them from the true
-/// ones are worth nothing.
+/// Variants of the founding rules, each with one defect. The tests must detect every one of them.
 public enum BrokenRules {
-  /// Leaves the founder that it endorses as soon as it sees a preferred one stand.
+  /// Abandons the endorsed founder as soon as a preferred node stands.
   MOVES_WITHOUT_A_WITHDRAWAL {
     @Override
     @Nullable FormationStep instead(
@@ -31,7 +30,7 @@ public enum BrokenRules {
       return alone && view.members().isEmpty() ? new FormationStep.Endorse(self.id()) : null;
     }
   },
-  /// Founds when one fewer than needed endorse it.
+  /// Founds the cluster with one endorsement too few.
   FOUNDS_WITH_TOO_FEW {
     @Override
     @Nullable FormationStep instead(
@@ -41,7 +40,7 @@ public enum BrokenRules {
       return stands && enough && view.members().isEmpty() ? new FormationStep.Found(expect) : null;
     }
   },
-  /// Founds although it endorses another, because enough endorse it.
+  /// Founds the cluster when enough nodes endorse it, even though it endorses another node.
   FOUNDS_AFTER_WITHDRAWING {
     @Override
     @Nullable FormationStep instead(
@@ -53,7 +52,7 @@ public enum BrokenRules {
           : null;
     }
   },
-  /// Endorses the preferred node before that one stands.
+  /// Endorses the preferred node before that node stands.
   ENDORSES_WHO_DOES_NOT_STAND {
     @Override
     @Nullable FormationStep instead(
@@ -74,7 +73,7 @@ public enum BrokenRules {
     }
   };
 
-  /// What these rules do where they differ from the true ones, null: nothing else.
+  /// Returns the defective step, or null where the correct rules apply.
   abstract @Nullable FormationStep instead(
       NodeIdentity self, int expect, MembershipState state, FormationView view);
 
@@ -89,7 +88,7 @@ public enum BrokenRules {
     };
   }
 
-  /// The id of the cluster that a node founds in a model, which needs the same one each time.
+  /// Returns a deterministic ID for the cluster that a node founds, as the model requires.
   static UUID clusterOf(String id) {
     return UUID.nameUUIDFromBytes(id.getBytes(java.nio.charset.StandardCharsets.UTF_8));
   }

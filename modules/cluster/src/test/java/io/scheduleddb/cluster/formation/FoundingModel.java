@@ -17,14 +17,15 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.BiFunction;
 
-/// Every state that a few nodes can come to: from each, every node takes every step that it could
-/// take if it saw any of the others, each as it is or as it was at any time before.
+/// Explores every state that a few nodes can reach. From each state, every node takes every step
+/// that it could take after seeing any subset of the others, each in its current or any earlier
+/// state.
 ///
-/// That covers lost, delayed and reordered answers, partitions of any kind, late nodes and partial
-/// discovery. It covers crashes too, because a node has no other memory than what is durable: a
-/// crash before a write is a step not taken.
+/// This covers lost, delayed and reordered responses, all partitions, late nodes and partial
+/// discovery. It also covers crashes, because a node has only durable state: a crash before a write
+/// is a step not taken.
 final class FoundingModel {
-  /// One state: what each node has stored, from the first to the last.
+  /// One state: the sequence of values that each node has stored.
   record State(List<List<MembershipState>> histories) {
     MembershipState now(int node) {
       return histories.get(node).getLast();
@@ -59,7 +60,7 @@ final class FoundingModel {
     this.rules = ids.stream().map(id -> rules.apply(FoundingNodes.identity(id), expect)).toList();
   }
 
-  /// All states, each checked to have one cluster at most.
+  /// Returns all reachable states, after checking that each has at most one cluster.
   Set<State> explore() {
     visit(new State(ids.stream().map(id -> List.of(MembershipState.NEW)).toList()));
     while (!open.isEmpty()) {
@@ -82,7 +83,7 @@ final class FoundingModel {
     }
   }
 
-  /// Lets `node` act on every way in which it may see the nodes from `other` on.
+  /// Lets `node` act on every possible view of the nodes from index `other` on.
   private void look(State state, int node, int other, List<PeerObservation> observations) {
     if (other == ids.size()) {
       visit(act(state, node, observations));
@@ -109,7 +110,8 @@ final class FoundingModel {
     };
   }
 
-  /// What becomes of a state when all see each other as they are, until nothing changes.
+  /// Returns the state that results when all nodes see each other's current state until nothing
+  /// changes.
   State settle(State state) {
     State before;
     State after = state;

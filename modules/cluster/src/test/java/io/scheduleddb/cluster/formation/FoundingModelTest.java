@@ -13,14 +13,14 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// What holds in every state that up to four nodes can come to. Five take four minutes:
-/// `-Dmodel.nodes=5`.
+/// Checks every state that up to four nodes can reach. Five nodes (`-Dmodel.nodes=5`) take four
+/// minutes.
 class FoundingModelTest {
   private static List<String> ids(int nodes) {
     return IntStream.rangeClosed(1, nodes).mapToObj(n -> "n" + n).toList();
   }
 
-  /// Nodes, and how many of them must agree: any number that is more than half.
+  /// Returns each number of nodes with each possible majority.
   static Stream<Arguments> sizes() {
     return IntStream.rangeClosed(1, Integer.getInteger("model.nodes", 4))
         .boxed()
@@ -29,7 +29,7 @@ class FoundingModelTest {
 
   @ParameterizedTest(name = "{0} nodes, {1} expected")
   @MethodSource("sizes")
-  void everyStateHasOneClusterAtMostAndCanStillComeToIt(int nodes, int expect) {
+  void everyStateHasAtMostOneClusterAndCanConverge(int nodes, int expect) {
     FoundingModel model = new FoundingModel(ids(nodes), expect, FoundingRules::new);
     for (FoundingModel.State state : model.explore()) {
       FoundingModel.State settled = model.settle(state);
@@ -40,7 +40,7 @@ class FoundingModelTest {
     }
   }
 
-  /// That the model is as large as it should be: a model that can't move proves nothing.
+  /// Checks the model's size, because a model that cannot make progress proves nothing.
   @Test
   void theModelHasManyStates() {
     assertEquals(104, new FoundingModel(ids(3), 2, FoundingRules::new).explore().size());
@@ -54,9 +54,9 @@ class FoundingModelTest {
     assertTrue(error.getMessage().startsWith("two clusters"), error.getMessage());
   }
 
-  /// Why a node that doesn't stand isn't endorsed: n3 endorses n2, the first that it sees; n1 hears
-  /// of that, and endorses n2, too; n2, which hears of neither, endorses n1. Each has withdrawn in
-  /// favour of one that has, and nobody may stand any more.
+  /// Shows why only a standing node may be endorsed. n3 endorses n2, the first node that it sees.
+  /// n1 learns of that and endorses n2 too, while n2, unaware of both, endorses n1. Each has
+  /// withdrawn in favor of a withdrawn node, and none can stand again.
   @Test
   void endorsingWhoDoesNotStandCanEndInAStalemate() {
     BrokenRules broken = BrokenRules.ENDORSES_WHO_DOES_NOT_STAND;

@@ -54,7 +54,7 @@ class ClusterJoinerTest {
         removals::incrementAndGet);
   }
 
-  /// A running member, whose thread does what is asked of it.
+  /// Starts a member whose thread executes requests.
   private MemberClusterService member(String id) {
     MemberClusterService service =
         new MemberClusterService(
@@ -71,7 +71,7 @@ class ClusterJoinerTest {
     return service;
   }
 
-  /// What a node says that leads, or that claims to.
+  /// Returns the status of a node that claims to be the leader.
   private static PeerStatus leader(String id, Set<String> members) {
     return FoundingNodes.status(
         FoundingNodes.identity(id),
@@ -92,11 +92,11 @@ class ClusterJoinerTest {
   }
 
   @Test
-  void asksUntilItIsAMember() throws InterruptedException {
+  void retriesUntilItIsAMember() throws InterruptedException {
     MemoryStore store = new MemoryStore(JOINING);
     ClusterJoiner joining = joining("n2~b", store);
     joining.step(now);
-    waits(joining, "no member of the cluster " + ID + " answers yet");
+    waits(joining, "no member of cluster " + ID + " has responded yet");
     log.with(Role.FOLLOWER, "n1~a");
     try (MemberClusterService leader = member("n1~a")) {
       joining.step(now);
@@ -109,14 +109,14 @@ class ClusterJoinerTest {
   }
 
   @Test
-  void aFollowerPassesTheRequestOnToALeaderThatCanNotBeSeen() throws InterruptedException {
+  void aFollowerForwardsTheRequestToAnUndiscoveredLeader() throws InterruptedException {
     log.with(Role.FOLLOWER, "n1~a", "n2~b");
     try (MemberClusterService leader = member("n1~a");
         MemberClusterService follower = member("n2~b")) {
       ClusterJoiner joining = joining("n3~c", new MemoryStore(JOINING));
       network.cut("n1:8080");
       joining.step(now);
-      assertTrue(joining.waitingFor().startsWith("n2:8080 refuses"), joining.waitingFor());
+      assertTrue(joining.waitingFor().startsWith("n2:8080 rejected"), joining.waitingFor());
       network.mend("n1:8080");
       joining.step(now);
       assertTrue(log.ids().contains("n3~c"));
@@ -124,15 +124,15 @@ class ClusterJoinerTest {
     }
   }
 
-  /// Its log runs, but nothing that the leader asks it by the link is answered.
+  /// Its log is running, but the leader's requests over the peer link are rejected.
   @Test
-  void aMemberWithAnotherTokenSaysSo() throws InterruptedException {
+  void aMemberReportsARejectedToken() throws InterruptedException {
     log.with(Role.FOLLOWER, "n1~a", "n2~b");
     try (MemberClusterService leader = member("n1~a")) {
       network.distrusts("n1:8080", true);
       ClusterJoiner joining = joining("n2~b", new MemoryStore(JOINING.asMember()));
       pass(joining, 2);
-      waits(joining, "n1:8080 refuses to make this node a member: another token");
+      waits(joining, "n1:8080 rejected the join request: another token");
       network.distrusts("n1:8080", false);
       pass(joining, 2);
       waits(joining, null);
@@ -141,7 +141,7 @@ class ClusterJoinerTest {
   }
 
   @Test
-  void saysThatNobodyKnowsALeader() throws InterruptedException {
+  void reportsThatNoPeerKnowsALeader() throws InterruptedException {
     network.add(FoundingNodes.status("n2~b", JOINING));
     network.add(FoundingNodes.status("n3~c", JOINING));
     network.cut("n3:8080");
@@ -149,15 +149,15 @@ class ClusterJoinerTest {
     joining.step(now);
     waits(
         joining,
-        "nodes (n2:8080) know the cluster "
+        "nodes (n2:8080) belong to cluster "
             + ID
-            + ", but no leader of it; not answering: n3:8080 (connection refused); should its members"
-            + " have lost their data for good, stop the nodes that wait and delete their data"
+            + " but know no leader; not responding: n3:8080 (connection refused). If its members'"
+            + " data is permanently lost, stop the waiting nodes and delete their data"
             + " directories");
   }
 
   @Test
-  void announcesItsAddressesOnceInEachLife() throws InterruptedException {
+  void announcesItsAddressesOncePerStart() throws InterruptedException {
     log.with(Role.FOLLOWER, "n1~a", "n2~b");
     network.add(leader("n1~a", Set.of("n1~a", "n2~b")));
     MemoryStore store = new MemoryStore(JOINING.asMember());
@@ -167,7 +167,7 @@ class ClusterJoinerTest {
   }
 
   @Test
-  void aFounderIsAMemberAndKnowsWhenItHasCompany() throws InterruptedException {
+  void aFounderIsAMemberAndDetectsASecondVoter() throws InterruptedException {
     log.with(Role.FOLLOWER, "n1~a");
     MemoryStore store = new MemoryStore(MembershipState.NEW.founding(ID, 3));
     ClusterJoiner joining = joining("n1~a", store);
@@ -209,7 +209,7 @@ class ClusterJoinerTest {
   }
 
   @Test
-  void aRemovalThatItDidNotHearOfByTheLogIsFoundOut() throws InterruptedException {
+  void detectsARemovalThatIsMissingFromItsLog() throws InterruptedException {
     log.with(Role.FOLLOWER, "n1~a", "n2~b", "n3~c");
     log.silence("n2~b");
     network.add(leader("n1~a", Set.of("n1~a", "n3~c")));
@@ -219,7 +219,7 @@ class ClusterJoinerTest {
   }
 
   @Test
-  void twoLeadersOrChangingOnesOrFollowersSayNothingAboutARemoval() throws InterruptedException {
+  void onlyASingleStableLeaderProvesARemoval() throws InterruptedException {
     MemoryStore store = new MemoryStore(JOINING.asMember());
     ClusterJoiner joining = joining("n2~b", store);
     network.add(leader("n1~a", Set.of("n1~a")));

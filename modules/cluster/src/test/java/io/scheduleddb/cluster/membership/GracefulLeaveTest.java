@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// The pod `s-1` is told to stop; `s-0` leads.
+/// The pod `s-1` is stopping, and `s-0` is the leader.
 @Timeout(30)
 class GracefulLeaveTest {
   private static final UUID ID = new UUID(1, 1);
@@ -43,7 +43,7 @@ class GracefulLeaveTest {
     network.before("s-0:8080", looks::incrementAndGet);
   }
 
-  /// What the leader says of the members.
+  /// Sets the members that the leader reports.
   private void leaderKnows(String... members) {
     MembershipState member = MembershipState.NEW.joining(ID).asMember();
     network.add(
@@ -51,8 +51,8 @@ class GracefulLeaveTest {
             FoundingNodes.identity(HERE), member, FoundingNodes.address(HERE), Set.of(members)));
   }
 
-  /// Whether it was removed. Its clock goes on by five seconds with each look at it.
-  private boolean leave(String id, Duration patience) {
+  /// Returns whether the node was removed. Each read of its clock advances it by five seconds.
+  private boolean leave(String id, Duration timeout) {
     try {
       return new GracefulLeave(
               FoundingNodes.identity(id).joining(ID),
@@ -61,7 +61,7 @@ class GracefulLeaveTest {
               network,
               FoundingNodes.OPTIONS,
               this::later)
-          .await(patience);
+          .await(timeout);
     } catch (InterruptedException e) {
       throw new AssertionError(e);
     }
@@ -72,13 +72,13 @@ class GracefulLeaveTest {
   }
 
   @Test
-  void whoWillBeBackStopsAtOnce() {
+  void aNodeThatWillReturnStopsImmediately() {
     network.gone = Set.of("s-2");
     assertFalse(assertTimeoutPreemptively(QUICK, () -> leave(AWAY, LONG)));
   }
 
   @Test
-  void whoWillNotBeBackStaysUntilTheLeaderHasRemovedIt() {
+  void aScaledDownNodeWaitsForItsRemoval() {
     network.gone = Set.of("s-1");
     CompletableFuture<Boolean> left = CompletableFuture.supplyAsync(() -> leave(AWAY, LONG));
     while (looks.get() < 2) {
@@ -91,16 +91,16 @@ class GracefulLeaveTest {
   }
 
   @Test
-  void nobodyWaitsForEver() {
+  void theWaitTimesOut() {
     network.gone = Set.of("s-1");
     network.cut("s-0:8080");
     assertFalse(assertTimeoutPreemptively(QUICK, () -> leave(AWAY, Duration.ofMillis(1))));
     assertTrue(looks.get() > 0, "it has looked for a leader");
   }
 
-  /// It is the one that removes the others.
+  /// The leader must stay to remove the other nodes.
   @Test
-  void whoLeadsStaysWhateverOthersSay() {
+  void theLeaderStaysRegardlessOfPeerReports() {
     network.gone = Set.of("s-1");
     log.seat(HERE).transfer(AWAY, QUICK);
     leaderKnows(HERE);
@@ -111,7 +111,7 @@ class GracefulLeaveTest {
   }
 
   @Test
-  void theOnlyMemberHasNobodyToWaitFor() {
+  void theOnlyMemberDoesNotWait() {
     network.gone = Set.of("s-0");
     log.seat(HERE).remove(AWAY, QUICK);
     assertFalse(assertTimeoutPreemptively(QUICK, () -> leave(HERE, LONG)));

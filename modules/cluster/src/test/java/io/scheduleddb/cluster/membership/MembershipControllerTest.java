@@ -51,32 +51,32 @@ class MembershipControllerTest {
   }
 
   private ProblemException refused(MembershipController controller, MembershipRequest request) {
-    CompletableFuture<Void> done = controller.ask(request);
+    CompletableFuture<Void> done = controller.submit(request);
     controller.step(now);
     CompletionException failure = assertThrows(CompletionException.class, done::join);
     return (ProblemException) failure.getCause();
   }
 
   private void does(MembershipController controller, MembershipRequest request) {
-    CompletableFuture<Void> done = controller.ask(request);
+    CompletableFuture<Void> done = controller.submit(request);
     controller.step(now);
     done.join();
   }
 
   @Test
-  void addsWhoAsksInOrder() {
+  void addsNodesInRequestOrder() {
     log.with(Role.FOLLOWER, "n1");
     MembershipController controller = controller("n1");
-    CompletableFuture<Void> second = controller.ask(add("n2~b"));
-    CompletableFuture<Void> third = controller.ask(add("n3~c"));
-    assertEquals(second, controller.ask(add("n2~b")), "asked twice is done once");
+    CompletableFuture<Void> second = controller.submit(add("n2~b"));
+    CompletableFuture<Void> third = controller.submit(add("n3~c"));
+    assertEquals(second, controller.submit(add("n2~b")), "asked twice is done once");
     controller.step(now);
     assertTrue(second.isDone() && third.isDone());
     assertEquals(List.of("add n2~b", "add n3~c"), log.changes);
   }
 
   @Test
-  void refusesWhatWaitsWhenItDoesNotLead() {
+  void rejectsQueuedRequestsWhenNotTheLeader() {
     log.with(Role.FOLLOWER, "n1", "n2");
     assertEquals(Kind.UNAVAILABLE, refused(controller("n2"), add("n3")).problem().kind());
   }
@@ -86,13 +86,13 @@ class MembershipControllerTest {
     log.with(Role.FOLLOWER, "n1");
     MembershipController controller = controller("n1");
     for (int i = 0; i < ClusterOptions.DEFAULT.maxRequests(); i++) {
-      assertFalse(controller.ask(new MembershipRequest.Remove("x" + i)).isDone());
+      assertFalse(controller.submit(new MembershipRequest.Remove("x" + i)).isDone());
     }
-    assertTrue(controller.ask(new MembershipRequest.Remove("more")).isCompletedExceptionally());
+    assertTrue(controller.submit(new MembershipRequest.Remove("more")).isCompletedExceptionally());
   }
 
   @Test
-  void aWipedNodeTakesThePlaceOfItsOldSelf() {
+  void aWipedNodeReplacesItsOldPeer() {
     log.with(Role.FOLLOWER, "n1", "n2~old", "n3");
     log.silence("n2~old");
     network.add(FoundingNodes.status("n2~new", MEMBER));
@@ -101,7 +101,7 @@ class MembershipControllerTest {
   }
 
   @Test
-  void aWipedNodeWaitsUntilItsOldSelfIsSilent() {
+  void aWipedNodeWaitsUntilItsOldPeerIsUnreachable() {
     log.with(Role.FOLLOWER, "n1", "n2~old", "n3");
     assertEquals(Kind.UNAVAILABLE, refused(controller("n1"), add("n2~new")).problem().kind());
     assertEquals(List.of(), log.changes);
@@ -114,7 +114,7 @@ class MembershipControllerTest {
     network.add(FoundingNodes.status("n2~old", MEMBER));
     ProblemException refusal = refused(controller("n1"), add("n2~new"));
     assertEquals(Kind.CONFLICT, refusal.problem().kind());
-    assertTrue(refusal.problem().detail().startsWith("two nodes have the NODE_ID \"n2\""));
+    assertTrue(refusal.problem().detail().startsWith("two nodes have NODE_ID \"n2\""));
     assertEquals(Kind.CONFLICT, refused(controller("n1"), add("n1~new")).problem().kind());
   }
 
@@ -130,7 +130,7 @@ class MembershipControllerTest {
   }
 
   @Test
-  void whoWasRemovedIsNotAddedAgain() {
+  void aRemovedPeerIsNotAddedAgain() {
     log.with(Role.FOLLOWER, "n1", "n2~b", "n3");
     MembershipController controller = controller("n1");
     does(controller, new MembershipRequest.Remove("n2"));
@@ -140,7 +140,7 @@ class MembershipControllerTest {
   }
 
   @Test
-  void removesNobodyWithoutWhomTooFewCanBeReached() {
+  void rejectsARemovalThatWouldLoseTheMajority() {
     log.with(Role.FOLLOWER, "n1", "n2", "n3");
     log.silence("n3");
     MembershipController controller = controller("n1");
@@ -163,14 +163,14 @@ class MembershipControllerTest {
   }
 
   @Test
-  void handsTheLeadershipOver() {
+  void transfersTheLeadership() {
     log.with(Role.FOLLOWER, "n1", "n2~a", "n3");
     does(controller("n1"), new MembershipRequest.Lead("n2"));
     assertEquals(List.of("transfer to n2~a"), log.changes);
   }
 
   @Test
-  void promotesAListenerIntoAFreeSeat() {
+  void promotesAListenerWhenAVoterIsRemoved() {
     log.with(Role.FOLLOWER, "n1", "n2", "n3", "n4", "n5").with(Role.LISTENER, "n6", "n7");
     log.silence("n6");
     MembershipController controller = controller("n1");
@@ -182,7 +182,7 @@ class MembershipControllerTest {
   }
 
   @Test
-  void nobodyIsRemovedForBeingSilent() {
+  void anUnreachableMemberIsNotRemoved() {
     log.with(Role.FOLLOWER, "n1", "n2", "n3");
     log.silence("n3");
     pass(controller("n1"), 3600);
@@ -190,7 +190,7 @@ class MembershipControllerTest {
   }
 
   @Test
-  void removesWhoIsGoneFromThePlatformTheHighestOrdinalFirst() {
+  void removesScaledDownNodesHighestOrdinalFirst() {
     log.with(Role.FOLLOWER, "s-0", "s-1", "s-2", "s-9", "s-10");
     network.gone = Set.of("s-9", "s-10");
     MembershipController controller = controller("s-0");
@@ -204,7 +204,7 @@ class MembershipControllerTest {
   }
 
   @Test
-  void anAnswerThatChangesRemovesNobody() {
+  void anUnstablePlatformReportRemovesNoMember() {
     log.with(Role.FOLLOWER, "s-0", "s-1", "s-2");
     MembershipController controller = controller("s-0");
     for (@Nullable String each : List.of("s-2", "s-1", "s-2", "s-1")) {
@@ -215,7 +215,7 @@ class MembershipControllerTest {
   }
 
   @Test
-  void aPlatformThatRunsNobodyIsAPause() {
+  void scalingToZeroRemovesNoMember() {
     log.with(Role.FOLLOWER, "s-0", "s-1", "s-2");
     network.gone = Set.of("s-0", "s-1", "s-2");
     pass(controller("s-0"), 60);
@@ -223,7 +223,7 @@ class MembershipControllerTest {
   }
 
   @Test
-  void aVoterThatStillRunsIsKeptWhileOneThatStaysIsOut() {
+  void aRunningVoterIsKeptWhileARemainingVoterIsUnreachable() {
     log.with(Role.FOLLOWER, "s-0", "s-1", "s-2", "s-3", "s-4");
     log.silence("s-1");
     network.gone = Set.of("s-3", "s-4");
@@ -236,7 +236,7 @@ class MembershipControllerTest {
   }
 
   @Test
-  void aLeaderThatIsGoneLetsAnotherRemoveIt() {
+  void aScaledDownLeaderIsRemovedByItsSuccessor() {
     log.with(Role.FOLLOWER, "s-2", "s-0", "s-1");
     network.gone = Set.of("s-2");
     pass(controller("s-2"), 12);

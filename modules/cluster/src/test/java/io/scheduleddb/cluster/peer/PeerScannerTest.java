@@ -27,7 +27,7 @@ class PeerScannerTest {
   }
 
   @Test
-  void aSlowPeerDelaysNobodyAndIsSeenAtALaterLook() throws InterruptedException {
+  void aSlowPeerDelaysNoOtherAndIsFoundInALaterScan() throws InterruptedException {
     CountDownLatch mayAnswer = new CountDownLatch(1);
     AtomicInteger asked = new AtomicInteger();
     network.add(FoundingNodes.status("n1", MembershipState.NEW));
@@ -42,33 +42,33 @@ class PeerScannerTest {
     List<PeerObservation> seen =
         List.of(
             FoundingNodes.answer("n1", MembershipState.NEW),
-            new PeerObservation.Silence("n2:8080", "no answer within 100 ms"));
-    assertEquals(seen, brief.look(network.peers()));
-    assertEquals(seen, brief.look(network.peers()));
+            new PeerObservation.Silence("n2:8080", "no response within 100 ms"));
+    assertEquals(seen, brief.scan(network.peers()));
+    assertEquals(seen, brief.scan(network.peers()));
     assertEquals(1, asked.get(), "it is asked once at a time");
     mayAnswer.countDown();
     List<PeerObservation> all =
         List.of(
             FoundingNodes.answer("n1", MembershipState.NEW),
             FoundingNodes.answer("n2", MembershipState.NEW));
-    while (!brief.look(network.peers()).equals(all)) {
-      // Its answer is on the way.
+    while (!brief.scan(network.peers()).equals(all)) {
+      // Its response is still in flight.
     }
   }
 
   @Test
-  void asksNoMorePeersThanTheLimitButCountsThem() throws InterruptedException {
+  void scansNoMorePeersThanTheLimitButCountsTheRest() throws InterruptedException {
     network.add(FoundingNodes.status("n1", MembershipState.NEW));
     PeerScanner scanner = new PeerScanner(network, options(LONG, 1));
     assertEquals(
         List.of(
             FoundingNodes.answer("n1", MembershipState.NEW),
-            new PeerObservation.Silence("n2:8080", "too many peers to ask")),
-        scanner.look(Set.of("n2:8080", "n1:8080")));
+            new PeerObservation.Silence("n2:8080", "too many peers to scan")),
+        scanner.scan(Set.of("n2:8080", "n1:8080")));
   }
 
   @Test
-  void seesNobodyWhereThereIsNobody() throws InterruptedException {
-    assertEquals(List.of(), new PeerScanner(network, options(LONG, 8)).look(Set.of()));
+  void findsNothingWithoutPeers() throws InterruptedException {
+    assertEquals(List.of(), new PeerScanner(network, options(LONG, 8)).scan(Set.of()));
   }
 }
