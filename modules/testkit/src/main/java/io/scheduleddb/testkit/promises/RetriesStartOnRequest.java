@@ -26,10 +26,13 @@ final class RetriesStartOnRequest extends Promise {
 
   @Override
   void logged(LoggedCommand logged, JobHistory history) {
-    if (logged.command() instanceof Command.RetryJob
+    if (logged.command() instanceof Command.RetryJob retry
         && logged.reply() instanceof Reply.Changed changed) {
+      // An attempt that was in flight at the request can be recorded just before it in the log.
       waiting.replaceAll((execution, failure) ->
-          execution.job == changed.job().number() && failure.requestedAt == null
+          execution.job == changed.job().number()
+                  && failure.requestedAt == null
+                  && !retry.inFlight().contains(execution.due)
               ? new Failure(failure.attempt, logged.time())
               : failure);
     } else if (logged.command() instanceof Command.RecordAttempt record
