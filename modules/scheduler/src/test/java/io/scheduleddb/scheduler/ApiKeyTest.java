@@ -63,7 +63,7 @@ class ApiKeyTest {
   }
 
   @Test
-  void aKeyIsTakenUntilItExpiresAlsoAfterACrash() {
+  void aKeyIsAcceptedUntilItExpiresEvenAfterACrash() {
     Issued issued = create(simulation.now().plus(HOUR));
     assertEquals(true, isTaken(issued.token()));
     simulation.crash();
@@ -88,7 +88,7 @@ class ApiKeyTest {
   }
 
   @Test
-  void afterARotationBothTokensAreTakenForAWhile() {
+  void bothTokensAreAcceptedDuringARotationsOverlap() {
     Issued first = create(null);
     Issued second = ask(keys -> keys.rotate(first.key().id(), HOUR));
     assertEquals(true, isTaken(first.token()) && isTaken(second.token()));
@@ -98,7 +98,7 @@ class ApiKeyTest {
   }
 
   @Test
-  void itsUseIsNotedOnceAnHour() {
+  void useIsRecordedOnceAnHour() {
     Issued issued = create(null);
     assertNull(lastUse(issued));
     isTaken(issued.token());

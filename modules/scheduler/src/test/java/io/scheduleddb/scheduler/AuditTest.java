@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What users' requests leave in the audit log.
+/// The audit records of users' requests.
 class AuditTest {
   @TempDir Path directory;
   private Simulation simulation;
@@ -44,7 +44,7 @@ class AuditTest {
         ScopedValue.where(AuditedRequest.CURRENT, request).call(() -> question.apply(services)));
   }
 
-  /// The oldest first.
+  /// Returns the audit records, oldest first.
   private List<AuditRecord> log() {
     return simulation
         .store()
@@ -63,7 +63,7 @@ class AuditTest {
   }
 
   @Test
-  void whatWasChangedIsThereAndNothingElse() {
+  void recordsChangesAndNothingElse() {
     JobDraft draft = JobSamples.draft("report", in(3_600));
     ask("create", services -> services.jobs().create(draft));
     assertThrows(

@@ -32,8 +32,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Delivering a part of a job's past. The jobs here are due every minute, from an hour before the
-/// start on, and a call takes a second.
+/// Backfills. The jobs are due every minute, beginning an hour before the start, and a call takes a
+/// second.
 class BackfillTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
   private static final Instant LONG_AGO = in(-3_600);
@@ -81,7 +81,7 @@ class BackfillTest {
   }
 
   @Test
-  void deliversTheInstantsOfTheScheduleOneAfterTheOther() {
+  void deliversScheduledTimesSequentially() {
     assertEquals(new Backfilled(5, 0, null), backfill(span(-300, 0, null, false)));
     advance(20);
     assertEquals(List.of(in(-300), in(-240), in(-180), in(-120), in(-60)), dues());
@@ -97,14 +97,14 @@ class BackfillTest {
   }
 
   @Test
-  void deliversManyAtOnceWhenTheyMayOverlap() {
+  void deliversConcurrentlyIfOverlapIsAllowed() {
     backfill(span(-1_800, 0, Overlap.ALLOW, false));
     simulation.advance(Duration.ofMillis(900));
     assertEquals(30, simulation.deliveries().size());
   }
 
   @Test
-  void leavesAloneWhatWasDeliveredUnlessAskedFor() {
+  void skipsCompletedExecutionsUnlessRequested() {
     advance(115);
     assertEquals(List.of(in(60), in(120)), dues());
     assertEquals(new Backfilled(1, 2, null), backfill(span(0, 121, null, false)));
@@ -118,7 +118,7 @@ class BackfillTest {
   }
 
   @Test
-  void saysWhatItWouldDoAndDoesNothing() {
+  void aDryRunReturnsThePlanAndChangesNothing() {
     Plan plan = plan(span(-120, 1, null, false));
     assertEquals(new Backfilled(3, 0, null), plan.backfilled());
     assertEquals(List.of(in(-120), in(-60), in(0)), plan.first());
@@ -127,7 +127,7 @@ class BackfillTest {
   }
 
   @Test
-  void takesThousandsInSeveralEntriesOfTheLogAndNoMoreThanItsLimit() {
+  void splitsLargeBackfillsAndEnforcesTheLimit() {
     Command.CreateJob job = JobSamples.every("s", Duration.ofSeconds(1), in(-20_000));
     simulation.apply(new Command.CreateJob(job.spec(), in(3_600), null, null));
     Backfill span = span(-20_000, 0, null, false);
@@ -168,7 +168,7 @@ class BackfillTest {
   }
 
   @Test
-  void goesOnAfterACrash() {
+  void continuesAfterACrash() {
     backfill(span(-600, 0, null, false));
     simulation.advance(Duration.ofMillis(3_500));
     simulation.crash();
@@ -180,7 +180,7 @@ class BackfillTest {
   }
 
   @Test
-  void showsWhatIsStillToCome() {
+  void listsPendingExecutions() {
     backfill(span(-600, 0, null, false));
     advance(3);
     List<Execution> ledger = simulation.ledger("r");
@@ -190,7 +190,7 @@ class BackfillTest {
   }
 
   @Test
-  void goesByTheBoundsOfTheSchedule() {
+  void respectsTheBoundsOfTheSchedule() {
     simulation.apply(new Command.DeleteJob(new JobId("r")));
     create(new Bounds(in(-120), null, 1));
     advance(60);
@@ -200,7 +200,7 @@ class BackfillTest {
   }
 
   @Test
-  void refusesWhatHasNoPast() {
+  void refusesRequestsWithoutPastScheduledTimes() {
     simulation.apply(JobSamples.once("a", in(20)));
     ProblemException once =
         assertThrows(

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Jobs that come many at a time.
+/// Creating jobs in batches.
 class BatchCreationTest {
   private static final IdempotencyKey KEY = new IdempotencyKey("key", "print");
 
@@ -40,7 +40,7 @@ class BatchCreationTest {
     return new Command.CreateJob(JobSamples.once(id, in(5)).spec(), in(5), fingerprint, null);
   }
 
-  /// As a client's batch comes: each job with a key of its own.
+  /// Returns a batch as a client sends it, with an idempotency key for each job.
   private static Command.CreateJobs keyed(String key, String... ids) {
     List<Command.CreateJob> jobs =
         IntStream.range(0, ids.length)
@@ -94,7 +94,7 @@ class BatchCreationTest {
   }
 
   @Test
-  void aRefusedBatchDoesNotUseItsKeyUp() {
+  void aRefusedBatchDoesNotConsumeItsKey() {
     simulation.apply(job("b", "1"));
     assertEquals(Problem.Kind.CONFLICT, refused(keyed("key", "a", "b")).kind());
     assertNull(simulation.store().write(writer -> writer.idempotencyKey("key")));
@@ -102,7 +102,7 @@ class BatchCreationTest {
   }
 
   @Test
-  void answersTheSameBatchAgainAfterAFailover() {
+  void aRepeatedBatchGetsTheSameReplyAfterAFailover() {
     assertEquals(List.of(true, true), created(keyed("key", "a", "b")));
     simulation.advance(Duration.ofSeconds(6));
     simulation.crash();
@@ -113,14 +113,14 @@ class BatchCreationTest {
   }
 
   @Test
-  void refusesAKeyThatCameWithAnotherBatch() {
+  void refusesAKeyUsedForAnotherBatch() {
     created(keyed("key", "a", "b"));
     assertEquals(Problem.Kind.KEY_REUSED, refused(keyed("key", "a", "b", "c")).kind());
     assertEquals(false, isStored("c"));
   }
 
   @Test
-  void aKeyStandsForOneRequestOfManyParts() {
+  void oneKeyCoversAllPartsOfARequest() {
     assertEquals(new Reply.Done(0), simulation.apply(new Command.UseKey(KEY)));
     assertEquals(new Reply.Done(0), simulation.apply(new Command.UseKey(KEY)));
     IdempotencyKey other = new IdempotencyKey(KEY.value(), "other");

@@ -46,7 +46,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Jobs that leave something out. They are due every ten seconds.
+/// Jobs with exclusions. They are due every ten seconds.
 class CalendarTest {
   private static final String NAME = "closed";
 
@@ -64,7 +64,7 @@ class CalendarTest {
     simulation.close();
   }
 
-  /// Excludes from one second on up to another.
+  /// Returns excluded periods, given as pairs of start and end seconds.
   private static Exclusions closed(int... seconds) {
     List<Period> periods = new ArrayList<>();
     for (int i = 0; i < seconds.length; i += 2) {
@@ -133,7 +133,7 @@ class CalendarTest {
   }
 
   @Test
-  void aCalendarInTheZoneOfItsJobsExcludesTheDayThatEachOfThemHas() {
+  void aCalendarWithoutAZoneExcludesEachJobsLocalDay() {
     put(Exclusions.parse("zone " + Exclusions.JOB_ZONE + "\ndates 2026-06-02 2026-06-03"));
     assertEquals(List.of(Instant.parse("2026-06-03T15:00:00Z")), next(daily("Asia/Tokyo")));
     assertEquals(List.of(Instant.parse("2026-06-04T00:00:00Z")), next(daily("UTC")));
@@ -141,7 +141,7 @@ class CalendarTest {
   }
 
   @Test
-  void anExactIntervalHasItsDaysInTheZoneThatTheJobNames() {
+  void anExactIntervalUsesTheJobsZoneForExcludedDays() {
     put(Exclusions.parse("zone " + Exclusions.JOB_ZONE + "\ndates 2026-06-02 2026-06-03"));
     JobInterval hours = new JobInterval.Exact(Duration.ofHours(4));
     for (String zone : List.of("Asia/Tokyo", "UTC")) {
@@ -191,7 +191,7 @@ class CalendarTest {
   }
 
   @Test
-  void aJobThatIsExcludedForGoodIsOverUntilItsCalendarChanges() {
+  void aFullyExcludedJobIsCompletedUntilItsCalendarChanges() {
     put(closed());
     create("a", 0);
     put(always());
@@ -203,7 +203,7 @@ class CalendarTest {
   }
 
   @Test
-  void aJobThatMissedOccurrencesHasTheOthersAlsoWhenItsCalendarChanges() {
+  void aJobThatMissedOccurrencesKeepsTheRestAfterACalendarChange() {
     put(closed());
     create("a", 3);
     Policies skip = new Policies(Misfire.SKIP, Overlap.SKIP, Guarantee.AT_LEAST_ONCE);
@@ -234,10 +234,10 @@ class CalendarTest {
   }
 
   @Test
-  void whatWasReckonedByAnOlderCalendarIsReckonedAnew() {
+  void aJobComputedFromAnOlderCalendarIsRescheduled() {
     put(closed(10, 30));
     create("a", 0);
-    // As if the node that was asked had not heard of the calendar's change: index 0 is before it.
+    // Index 0 simulates a proposer that hasn't seen the calendar change.
     JobSpec spec = simulation.job("a").spec();
     Command.CreateJob late =
         new Command.CreateJob(like(spec, "b", spec.policies()), in(10), null, null);
@@ -247,19 +247,19 @@ class CalendarTest {
     assertEquals(in(30), simulation.job("b").nextDue());
   }
 
-  /// The old schedule and the new one are due at the same instant, and go on elsewhere.
+  /// The old and the new schedule share their next instant, and then diverge.
   @Test
-  void aJobThatIsReplacedWhileItIsToMoveFollowsByItsNewSchedule() {
+  void aJobReplacedDuringReschedulingUsesItsNewSchedule() {
     put(closed());
     create("a", 0);
     put(closed(3, 35));
-    // It comes into the log after the change of the calendar, and before the job was moved for it.
+    // This is logged after the calendar change, but before the job is rescheduled.
     simulation.post(new Command.Reckoned(0, replace(every(7, 3))));
     assertEquals(List.of(in(38), in(45)), arrivalsAfter(46));
   }
 
   @Test
-  void aJobPassesOverAnInstantThatWasCancelledUnderAnEarlierSchedule() {
+  void aJobSkipsAnInstantCancelledUnderAnEarlierSchedule() {
     put(closed(10, 50));
     create("a", 0);
     simulation.apply(new Command.CancelJob(new JobId("a"), null, List.of()));
@@ -279,7 +279,7 @@ class CalendarTest {
     return new Command.ReplaceJob(by, simulation.now(), List.of(), List.of(), List.of());
   }
 
-  /// The job "a" with another interval and an occurrence at the tenth second.
+  /// Replaces the schedule of job "a", with a first occurrence at 10 s.
   private Command.ReplaceJob replace(Schedule schedule) {
     JobSpec spec = simulation.job("a").spec().with(schedule);
     return replace(new Command.CreateJob(spec, in(10), null, null));
@@ -300,7 +300,7 @@ class CalendarTest {
   }
 
   @Test
-  void aChangeThatComesWhenAnOccurrenceIsDueHasItSkipped() {
+  void aChangeSkipsAnOccurrenceThatIsAlreadyDue() {
     put(closed());
     create("a", 0);
     simulation.advance(Duration.ofMillis(8_999));
@@ -312,7 +312,7 @@ class CalendarTest {
   }
 
   @Test
-  void whatMayHaveBeenDeliveredIsDeliveredAgainThoughItHadToLineUpOnceMore() {
+  void anUncertainOccurrenceIsRedeliveredEvenAfterBeingRequeued() {
     put(closed());
     create("a", 0);
     JobSpec spec = like(simulation.job("a").spec(), "b", simulation.job("a").spec().policies());
@@ -334,9 +334,9 @@ class CalendarTest {
     assertEquals(List.of(Outcome.COMPLETED), simulation.outcomes("b"));
   }
 
-  /// The call that an earlier leader made is one of the job as it was then.
+  /// The earlier leader's call used the job's spec of that time.
   @Test
-  void whatMayHaveBeenDeliveredIsNotSkippedThoughItsJobCallsNobodyAnyMore() {
+  void anUncertainOccurrenceIsNotSkippedAfterItsUrlIsRemoved() {
     put(closed());
     create("a", 0);
     simulation.receiver = _ -> null;
@@ -354,7 +354,7 @@ class CalendarTest {
   }
 
   @Test
-  void aLeaderGoesOnWhereTheLastOneStopped() {
+  void aNewLeaderResumesRescheduling() {
     put(closed());
     for (int i = 0; i < 300; i++) {
       create("j" + i, 0);
@@ -378,7 +378,7 @@ class CalendarTest {
   }
 
   @Test
-  void aCalendarInUseStays() {
+  void aCalendarInUseCannotBeDeleted() {
     put(closed());
     create("a", 0);
     create("b", 0);
@@ -392,7 +392,7 @@ class CalendarTest {
   }
 
   @Test
-  void refusesACalendarThatThereIsNotAndAJobThatIsNeverDue() {
+  void refusesAMissingCalendarAndAJobThatIsNeverDue() {
     ProblemException missing = assertThrows(ProblemException.class, () -> create("a", 0));
     assertEquals("/exclude_calendars: there is no calendar \"closed\"", missing.problem().detail());
     put(always());

@@ -32,8 +32,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// Calls that other nodes make for the leader, which is `n1`. In these clusters it makes none
-/// itself as long as others have room.
+/// Calls that other nodes make for the leader, `n1`. In these clusters, the leader makes no calls
+/// while the others have capacity.
 class CallSharingTest {
   private static final Instant DUE = Simulation.START.plusSeconds(10);
 
@@ -87,7 +87,7 @@ class CallSharingTest {
   }
 
   @Test
-  void anotherNodeMakesTheCallAtItsInstantAndStandsInTheLedger() {
+  void anotherNodeMakesTheCallOnTimeAndIsRecordedInTheLedger() {
     apply(JobSamples.once("job", DUE));
     SimulatedNode helper = called();
     assertNotEquals("n1", helper.id());
@@ -98,7 +98,7 @@ class CallSharingTest {
   }
 
   @Test
-  void whatANodeThatDiedMayHaveCalledIsCalledAgainUnderTheSameId() {
+  void aCrashedNodesCallIsRepeatedWithTheSameId() {
     apply(JobSamples.once("hangs", DUE));
     called().crash();
     cluster.advance(Duration.ofSeconds(1));
@@ -109,8 +109,7 @@ class CallSharingTest {
     assertEquals(Outcome.COMPLETED, execution("hangs").outcome());
   }
 
-  /// What makes up for the past lets everything go first that is due, but not once it has the key
-  /// that this waits for.
+  /// A backfill yields to all due occurrences, except once it holds the key that they wait for.
   @Test
   void aLostCallIsMadeAgainThoughOthersOfItsJobWaitForItsKey() {
     Instant past = DUE.minusSeconds(3_600);
@@ -129,7 +128,7 @@ class CallSharingTest {
   }
 
   @Test
-  void atMostOnceItEndsAsUnknown() {
+  void aLostAtMostOnceCallEndsAsUnknown() {
     apply(JobSamples.atMostOnce("hangs", DUE));
     called().isolate();
     cluster.advance(Duration.ofSeconds(6));
@@ -138,7 +137,7 @@ class CallSharingTest {
   }
 
   @Test
-  void aCancelSaysThatTheCallOfAnotherNodeMayArrive() {
+  void aCancelReportsAnotherNodesCallAsInFlight() {
     apply(JobSamples.once("hangs", DUE));
     called();
     Reply reply = apply(new Command.CancelJob(new JobId("hangs"), null, List.of()));
@@ -146,7 +145,7 @@ class CallSharingTest {
   }
 
   @Test
-  void aNodeThatStopsTellsTheLeaderWhatCameOfItsCalls() {
+  void aStoppingNodeReportsItsResultsToTheLeader() {
     apply(JobSamples.once("job", DUE));
     SimulatedNode helper = called();
     CompletableFuture<Void> stopped = helper.scheduler().stop();
@@ -158,9 +157,10 @@ class CallSharingTest {
     assertNotEquals(helper, arrivals.getLast().node());
   }
 
-  /// Whoever leads next must not take for undone what a helper may still begin.
+  /// The next leader must not assume that a call was never made while another node can still start
+  /// it.
   @Test
-  void theGrantsAreGivenBackWhenNoHelperCanStartACallAnyMore() {
+  void grantsAreReleasedOnlyWhenNoOtherNodeCanStartACall() {
     apply(JobSamples.once("hangs", DUE));
     called();
     SimulatedNode leader = cluster.nodes().getFirst();

@@ -22,10 +22,10 @@ import org.junit.jupiter.api.io.TempDir;
 class CancelTest {
   @TempDir Path directory;
 
-  /// It could say nothing of the instants that the job finds behind it when it is stored late, and
-  /// they would have no outcome. Found by a random history.
+  /// The cancel couldn't cover the instants that have passed when the job is stored late, so they
+  /// would get no outcome.
   @Test
-  void aJobThatIsStillOnItsWayCanNotBeCancelled() {
+  void aJobThatIsNotStoredYetCannotBeCancelled() {
     try (Simulation simulation = new Simulation(directory, 1)) {
       simulation.advance(Duration.ofSeconds(9));
       simulation.post(JobSamples.every("r", Duration.ofSeconds(2), in(0)));
@@ -41,10 +41,10 @@ class CancelTest {
     }
   }
 
-  /// The leader takes the cancel while the end of the call is still on its way into the log, and so
-  /// names the occurrence as under way.
+  /// The leader accepts the cancel before the call's result is logged, and so lists the occurrence
+  /// as in flight.
   @Test
-  void endsARedeliveryThatWaitsThoughItsCallBeforeHasOnlyJustEnded() {
+  void endsAWaitingRedeliveryWhosePreviousCallHasJustEnded() {
     try (Simulation simulation = new Simulation(directory, 1)) {
       JobId id = new JobId("r");
       simulation.receiver = _ -> new Answer(410, Duration.ofSeconds(2));
@@ -61,7 +61,7 @@ class CancelTest {
     }
   }
 
-  /// Else it would take the job for one that is on time, or that isn't there.
+  /// Otherwise the node would consider the job on time, or nonexistent.
   @Test
   void aNodeThatLagsCatchesUpFirst() {
     try (Simulation simulation = new Simulation(directory, 1)) {

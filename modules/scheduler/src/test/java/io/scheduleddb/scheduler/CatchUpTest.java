@@ -24,8 +24,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A recovery floods nobody, and what is on time doesn't wait for what an outage left behind. The
-/// outage is from 1 s to 601 s, and leaves one job behind for each second from 2 s on.
+/// Catching up doesn't flood receivers, and on-time calls don't wait for the backlog. The outage
+/// lasts from 1 s to 601 s, and one job is due in each second from 2 s on.
 class CatchUpTest {
   private static final int LEFT = 400;
   private static final Policies SKIP =
@@ -58,7 +58,7 @@ class CatchUpTest {
   }
 
   @Test
-  void startsSoManyInASecond() {
+  void deliversTheBacklogAtTheCatchUpRate() {
     try (Simulation simulation = afterTheOutage(limits(1024, 128, 10))) {
       simulation.advance(Duration.ofSeconds(50));
       Map<Long, Integer> starts = new HashMap<>();
@@ -74,9 +74,10 @@ class CatchUpTest {
     }
   }
 
-  /// Eight calls at once that take a second each, and four of those that are late by ten seconds.
+  /// Eight concurrent calls take a second each. At most four of them may be ten seconds late or
+  /// more.
   @Test
-  void aBurstGoesOnAsFastAsItBegan() {
+  void aBurstDoesNotSlowDownWhenItBecomesLate() {
     try (Simulation simulation = new Simulation(directory, 1, limits(8, 8, 1))) {
       simulation.receiver = _ -> new SimulatedCourier.Answer(200, Duration.ofSeconds(1));
       simulation.advance(Duration.ofSeconds(1));
@@ -91,7 +92,7 @@ class CatchUpTest {
   }
 
   @Test
-  void callsThatHangLeaveHalfOfThePlacesToWhatIsOnTime() {
+  void hangingBacklogCallsLeaveHalfTheCapacityForOnTimeCalls() {
     for (int[] limit : new int[][] {{4, 128}, {1024, 4}}) {
       try (Simulation simulation = afterTheOutage(limits(limit[0], limit[1], 500))) {
         simulation.receiver = CatchUpTest::hangsWhenLate;
@@ -120,7 +121,7 @@ class CatchUpTest {
   }
 
   @Test
-  void whatIsToBeRecordedAsMissedLeavesTheLogRoomForOthers() {
+  void recordingMissedOccurrencesDoesNotSaturateTheLog() {
     try (Simulation simulation = new Simulation(directory, 1)) {
       for (int i = 0; i < 5_000; i++) {
         Schedule once = new Schedule.Once(in(5));
@@ -143,7 +144,7 @@ class CatchUpTest {
   }
 
   @Test
-  void whatIsCancelledWhileItWaitsForItsTurnIsOver() {
+  void aBacklogEntryCanBeCancelled() {
     try (Simulation simulation = afterTheOutage(limits(1024, 128, 1))) {
       simulation.advance(Duration.ofMillis(1_500));
       Instant before = simulation.now();
@@ -158,7 +159,7 @@ class CatchUpTest {
     }
   }
 
-  /// What waits for its turn may be due in the future again.
+  /// Setting the clock back can move a waiting entry into the future.
   @Test
   void startsNothingBeforeItsInstantWhenTheClockIsSetBack() {
     try (Simulation simulation = new Simulation(directory, 1, limits(64, 64, 1))) {

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The examples of `docs/schedules.md` that tell of what users ask for.
+/// Runs the examples of user actions in `docs/schedules.md`.
 class ControlsTableTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
   private static final JobId JOB = new JobId("job");
@@ -36,7 +36,7 @@ class ControlsTableTest {
   @TempDir Path directory;
 
   @Test
-  void whatIsAskedForEndsAsTheTableSays() throws IOException {
+  void userActionsMatchTheTable() throws IOException {
     List<List<String>> rows = ManualTable.rows(Path.of("../../docs/schedules.md"), "Controls");
     assertTrue(rows.size() >= 10);
     for (int i = 0; i < rows.size(); i++) {

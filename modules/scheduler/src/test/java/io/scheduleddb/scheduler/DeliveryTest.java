@@ -36,7 +36,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The course of occurrences, told by what receivers see and what the ledger says.
+/// The life cycle of occurrences, as observed by receivers and in the ledger.
 class DeliveryTest {
   private static final Duration SECOND = Duration.ofSeconds(1);
 
@@ -68,7 +68,7 @@ class DeliveryTest {
   }
 
   @Test
-  void firesAtOnceWhatIsDueAlready() {
+  void firesImmediatelyIfAlreadyDue() {
     simulation.apply(JobSamples.once("late", in(-3600)));
     simulation.advance(SECOND);
     assertEquals(List.of(in(1)), simulation.arrivals("late"));
@@ -100,7 +100,7 @@ class DeliveryTest {
   }
 
   @Test
-  void doesNotRetryWhatTheReceiverRefuses() {
+  void doesNotRetryARejectedCall() {
     simulation.receiver = _ -> status(404);
     simulation.apply(JobSamples.once("a", in(5)));
     simulation.advance(Duration.ofSeconds(60));
@@ -118,7 +118,7 @@ class DeliveryTest {
   }
 
   @Test
-  void keepsTheRhythmOfARecurringJob() {
+  void aRecurringJobStaysOnSchedule() {
     simulation.apply(JobSamples.every("r", SECOND, in(1)));
     simulation.advance(Duration.ofSeconds(100));
     assertEquals(100, simulation.arrivals("r").size());
@@ -174,7 +174,7 @@ class DeliveryTest {
   }
 
   @Test
-  void deliversAgainWhatACrashMadeUncertain() {
+  void repeatsACallThatACrashMadeUncertain() {
     simulation.receiver = _ -> null;
     simulation.apply(JobSamples.once("a", in(5)));
     simulation.advance(Duration.ofSeconds(5));
@@ -189,7 +189,7 @@ class DeliveryTest {
   }
 
   @Test
-  void repeatsAtMostOnceWhatWasNotSent() {
+  void retriesAnAtMostOnceCallThatWasNotSent() {
     for (ErrorType error : List.of(CONNECTION_ERROR, TIMEOUT, DNS_ERROR, TLS_ERROR, CANCELLED)) {
       String id = error.text();
       Iterator<ErrorType> failures = List.of(error).iterator();
@@ -203,7 +203,7 @@ class DeliveryTest {
   }
 
   @Test
-  void neverRepeatsAtMostOnceWhatMayHaveArrived() {
+  void neverRetriesAnAtMostOnceCallThatMayHaveArrived() {
     for (int status : new int[] {0, 500, 503}) {
       simulation.receiver = _ -> status(status);
       simulation.apply(JobSamples.atMostOnce("a" + status, simulation.now()));
@@ -213,7 +213,7 @@ class DeliveryTest {
   }
 
   @Test
-  void recordsAsUnknownWhatMustNotBeRepeated() {
+  void recordsAnUncertainAtMostOnceCallAsUnknown() {
     simulation.receiver = _ -> null;
     simulation.apply(JobSamples.atMostOnce("a", in(5)));
     simulation.apply(JobSamples.atMostOnce("b", in(8)));
@@ -258,7 +258,7 @@ class DeliveryTest {
   }
 
   @Test
-  void cancelsWhatHasNotStarted() {
+  void cancelsAnOccurrenceThatHasNotStarted() {
     simulation.apply(JobSamples.once("a", in(5)));
     Reply reply = simulation.apply(new Command.CancelJob(new JobId("a"), "no need", List.of()));
     assertEquals(false, assertInstanceOf(Reply.Cancelled.class, reply).inFlight());
@@ -269,7 +269,7 @@ class DeliveryTest {
   }
 
   @Test
-  void aCancelEndsWhatAnOutageKeptFromBeingScheduled() {
+  void aCancelEndsOccurrencesThatBecameDueDuringAnOutage() {
     simulation.apply(JobSamples.every("a", Duration.ofSeconds(60), in(-50)));
     simulation.advance(Duration.ofSeconds(20));
     simulation.sleep(Duration.ofSeconds(200));
@@ -283,7 +283,7 @@ class DeliveryTest {
   }
 
   @Test
-  void saysInFlightWhenACancelComesTooLate() {
+  void aLateCancelReportsInFlight() {
     simulation.receiver = _ -> new SimulatedCourier.Answer(200, SECOND);
     simulation.apply(JobSamples.once("a", in(5)));
     simulation.advance(Duration.ofMillis(4500));
@@ -294,7 +294,7 @@ class DeliveryTest {
   }
 
   @Test
-  void startsNothingBetweenACancelAndItsAnswer() {
+  void startsNothingBetweenACancelAndItsReply() {
     simulation.apply(JobSamples.once("a", in(5)));
     simulation.advance(Duration.ofMillis(3999));
     // The cancel is logged before the instant, and applied after it.
@@ -307,7 +307,7 @@ class DeliveryTest {
   }
 
   @Test
-  void saysInFlightOfWhatADeadNodeMayHaveStarted() {
+  void aCancelReportsInFlightIfACrashedNodeMayHaveStarted() {
     simulation.receiver = _ -> null;
     simulation.apply(JobSamples.once("a", in(5)));
     simulation.advance(Duration.ofSeconds(5));
@@ -365,7 +365,7 @@ class DeliveryTest {
   }
 
   @Test
-  void aStopGivesTheGrantsBackSoThatNothingIsUncertain() {
+  void aStopReleasesTheGrantsSoThatNothingIsUncertain() {
     simulation.apply(JobSamples.atMostOnce("a", in(5)));
     simulation.advance(Duration.ofSeconds(2));
     var stopped = simulation.scheduler().stop();
@@ -396,7 +396,7 @@ class DeliveryTest {
     assertEquals(List.of(), simulation.ledger("r"), "the ledger of a live job is cut as well");
   }
 
-  /// A leader that was deposed may have decided it of an occurrence that its successor delivers.
+  /// A deposed leader may have decided to skip an occurrence that its successor delivers.
   @Test
   void aSkipCountsUnderItsOwnGrantOnly() {
     simulation.apply(JobSamples.once("job", in(20)));

@@ -108,8 +108,7 @@ class EarlyPurgeTest {
 
   @Test
   void aClusterThatStoredJobsBeforeItsUpgradeDoesNotPurgeByDefault() {
-    // What entries of an older format leave behind: a used job number, and no mark of a new
-    // cluster.
+    // The state after entries of an older format: a used job number, and no new-cluster mark.
     simulation.store().write(writer -> writer.nextNumber(NamespaceName.DEFAULT));
     simulation.diskPressure = true;
     simulation.apply(JobSamples.once("done", in(5)));

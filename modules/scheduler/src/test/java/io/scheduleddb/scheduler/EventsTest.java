@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What a leader tells of its work in its log.
+/// The events that a leader logs.
 class EventsTest {
   @TempDir Path directory;
   private final ToldEvents told = new ToldEvents();
@@ -26,7 +26,7 @@ class EventsTest {
   }
 
   @Test
-  void aDeliveryThatFailedForGoodIsToldWithItsJob() {
+  void aPermanentFailureIsLoggedWithItsJob() {
     try (Simulation simulation = new Simulation(directory, 1)) {
       simulation.receiver = _ -> new Answer(500, Duration.ofMillis(3));
       simulation.apply(JobSamples.once("j", in(5)));
@@ -51,7 +51,7 @@ class EventsTest {
   }
 
   @Test
-  void anOccurrenceThatIsTriedForDaysIsToldOnceAfterItsFirstAttempts() {
+  void longRunningRetriesAreLoggedOnceAfterTheFirstAttempts() {
     try (Simulation simulation = new Simulation(directory, 1)) {
       simulation.receiver = _ -> new Answer(500, Duration.ofMillis(3));
       simulation.ask(jobs -> jobs.create(JobSamples.draft("j", in(5))));
@@ -78,7 +78,7 @@ class EventsTest {
   }
 
   @Test
-  void aLogThatIsTooBusyIsToldInOneLine() {
+  void anOverloadedLogIsReportedInOneLine() {
     try (Simulation simulation = new Simulation(directory, 1)) {
       for (int i = 0; i < 100; i++) {
         simulation.post(JobSamples.atMostOnce("j" + i, in(5)));
@@ -93,7 +93,7 @@ class EventsTest {
   }
 
   @Test
-  void aJobThatTheServerPausesIsTold() {
+  void anAutomaticPauseIsLogged() {
     try (Simulation simulation = new Simulation(directory, 1)) {
       simulation.receiver = _ -> new Answer(410, Duration.ofMillis(3));
       simulation.apply(JobSamples.every("r", Duration.ofSeconds(10), in(0)));
@@ -104,7 +104,7 @@ class EventsTest {
   }
 
   @Test
-  void neitherDeliveriesNorRequestsAreTold() {
+  void neitherDeliveriesNorRequestsAreLogged() {
     try (Simulation simulation = new Simulation(directory, 1)) {
       simulation.apply(JobSamples.once("j", in(5)));
       simulation.apply(JobSamples.every("r", Duration.ofSeconds(10), in(0)));
@@ -114,7 +114,7 @@ class EventsTest {
   }
 
   @Test
-  void whatRetentionRemovesIsToldInOneLine() {
+  void aRetentionPurgeIsLoggedInOneLine() {
     try (Simulation simulation = new Simulation(directory, 1)) {
       for (int i = 0; i < 1_500; i++) {
         simulation.post(JobSamples.once("j" + i, in(5)));

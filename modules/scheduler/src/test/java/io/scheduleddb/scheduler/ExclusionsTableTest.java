@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The examples of `docs/schedules.md` that tell of exclusions.
+/// Runs the exclusion examples in `docs/schedules.md`.
 class ExclusionsTableTest {
   private static final Path DOCUMENT = Path.of("../../docs/schedules.md");
 

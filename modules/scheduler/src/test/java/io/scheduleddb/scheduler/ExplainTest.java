@@ -34,8 +34,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Why a job did, didn't, will or won't run. The jobs here are due every minute; simulations begin
-/// at 12:00.
+/// Explanations of why a job did, didn't, will or won't run. The jobs are due every minute, and
+/// simulations begin at 12:00.
 class ExplainTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
   private static final JobId JOB = new JobId("minutely");
@@ -80,7 +80,7 @@ class ExplainTest {
     return new Policies(Misfire.FIRE_LAST, overlap, Guarantee.AT_LEAST_ONCE);
   }
 
-  /// What happens before somebody asks of 12:01, by the words of `docs/insight.md`.
+  /// Returns the scenarios of `docs/insight.md`, which run before 12:01 is explained.
   private Map<String, Runnable> situations() {
     Map<String, Runnable> all = new LinkedHashMap<>();
     all.put("The call succeeded", () -> run(JobSamples.RECURRING, 200, 70));
@@ -159,7 +159,7 @@ class ExplainTest {
     simulation.apply(new Command.PutQueue(queue, false));
   }
 
-  /// Another job in the same line is called for 25 seconds from 12:00:50 on.
+  /// Adds another job with the same queue or key, whose call takes 25 seconds from 12:00:50.
   private void line(QueuePlacement placement, int seconds) {
     simulation.receiver = _ -> new Answer(200, Duration.ofSeconds(25));
     simulation.apply(JobSamples.in(placement, JobSamples.once("other", in(50))));
@@ -174,7 +174,7 @@ class ExplainTest {
   }
 
   @Test
-  void answersAsTheTableSays() throws IOException {
+  void explanationsMatchTheTable() throws IOException {
     List<String[]> rows =
         Files.readString(Path.of("../../docs/insight.md"))
             .lines()
@@ -195,7 +195,7 @@ class ExplainTest {
   }
 
   @Test
-  void tellsWhichPolicyHadAnOccurrenceSkipped() {
+  void namesThePolicyThatSkippedAnOccurrence() {
     simulation.receiver = _ -> new Answer(200, Duration.ofSeconds(90));
     create();
     simulation.advance(Duration.ofSeconds(125));
@@ -206,7 +206,7 @@ class ExplainTest {
   }
 
   @Test
-  void tellsWhatAQueuedOccurrenceWaitsFor() {
+  void reportsWhatAQueuedOccurrenceWaitsFor() {
     simulation.receiver = _ -> new Answer(200, Duration.ofSeconds(90));
     create(overlap(Overlap.QUEUE), Bounds.NONE);
     simulation.advance(Duration.ofSeconds(125));
@@ -214,7 +214,7 @@ class ExplainTest {
   }
 
   @Test
-  void saysBeforehandThatTheQueueIsPaused() {
+  void reportsAPausedQueueInAdvance() {
     simulation.apply(new Command.PauseQueue("mail", true, null));
     simulation.apply(
         JobSamples.in(
@@ -224,14 +224,14 @@ class ExplainTest {
   }
 
   @Test
-  void tellsOfACallUnderWayHowLongItHadWaited() {
+  void reportsHowLongACallInFlightWaited() {
     line(new QueuePlacement("mail", 5, "eve"), 90);
     assertTold(in(60), Verdict.OPEN, Code.SCHEDULE, Code.GRANT, Code.QUEUE, Code.UNDER_WAY);
     assertEquals("eve", explain(in(60)).reasons().get(2).parameters().get("concurrency_key"));
   }
 
   @Test
-  void tellsTheLogEntryByWhichACallIsOnItsWay() {
+  void reportsTheGrantOfACallInFlight() {
     simulation.receiver = _ -> null;
     create();
     simulation.advance(Duration.ofSeconds(61));
@@ -245,7 +245,7 @@ class ExplainTest {
   }
 
   @Test
-  void countsWhatIsLeftOfALimit() {
+  void accountsForMaxOccurrences() {
     create(JobSamples.RECURRING, new Bounds(null, null, 3));
     assertTold(in(180), Verdict.WILL_RUN, Code.SCHEDULE, Code.AHEAD);
     assertTold(in(240), Verdict.WILL_NOT_RUN, Code.SCHEDULE, Code.MAX_OCCURRENCES);
@@ -275,7 +275,7 @@ class ExplainTest {
   }
 
   @Test
-  void tellsOfAnOccurrenceThatAUserAskedFor() {
+  void explainsARequestedOccurrence() {
     create();
     simulation.ask(jobs -> {
       var none = new io.scheduleddb.api.log.Precondition.None();
@@ -287,7 +287,7 @@ class ExplainTest {
   }
 
   @Test
-  void saysThatNothingIsKnownOfWhatWasPausedThen() {
+  void reportsNoRecordForAPastPause() {
     create();
     simulation.apply(new Command.PauseJob(JOB, null, List.of()));
     simulation.advance(MINUTE.multipliedBy(2));
@@ -297,7 +297,7 @@ class ExplainTest {
   }
 
   @Test
-  void saysWhatAnInstantBeforeTheJobWasCreatedComesTo() {
+  void explainsAnInstantBeforeTheJobWasCreated() {
     simulation.advance(MINUTE.multipliedBy(3));
     Schedule schedule = JobSamples.every("any", MINUTE, in(0)).spec().schedule();
     simulation.apply(
@@ -306,7 +306,7 @@ class ExplainTest {
   }
 
   @Test
-  void saysThatItCannotReckonInAZoneThatItDoesNotKnow() {
+  void reportsAnUnknownTimeZone() {
     MovingZone.set(2);
     Schedule schedule = new Schedule.Cron("* * * * *", MovingZone.ID);
     simulation.apply(
@@ -319,7 +319,7 @@ class ExplainTest {
   }
 
   @Test
-  void tellsWhatWasReckonedByOtherTimeZoneData() {
+  void explainsAnOccurrenceComputedWithOtherTimeZoneData() {
     MovingZone.set(2);
     Schedule schedule = new Schedule.Cron("0 16 * * *", MovingZone.ID);
     Instant next = in(7200);

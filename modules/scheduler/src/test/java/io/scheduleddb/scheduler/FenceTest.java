@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What a leader does while no majority confirms that it leads, and when its disk is full.
+/// A leader's behavior while no majority confirms its leadership, and when its disk is full.
 class FenceTest {
   private static final Duration SECOND = Duration.ofSeconds(1);
 
@@ -42,7 +42,7 @@ class FenceTest {
   }
 
   @Test
-  void startsNothingWhileTheFenceIsClosedAndGoesOnWhenItOpens() {
+  void startsNothingUntilTheFenceOpens() {
     simulation.apply(JobSamples.once("a", in(5)));
     simulation.confirmed = () -> simulation.now().isAfter(in(8));
     simulation.advance(Duration.ofSeconds(9));
@@ -53,7 +53,7 @@ class FenceTest {
   }
 
   @Test
-  void looksAtAClosedFenceNowAndThenOnly() {
+  void pollsAClosedFenceOnlyOccasionally() {
     int[] asked = {0};
     simulation.confirmed =
         () -> {
@@ -81,7 +81,7 @@ class FenceTest {
     assertEquals(2, simulation.arrivals("r").size());
   }
 
-  /// The job is about to go on from it, so that it can't be missed any more.
+  /// The job is about to advance past the occurrence, so it can no longer be missed.
   @Test
   void theOnlyCallOfAJobIsMadeHoweverLongItWasWithheld() {
     simulation.connecting = SECOND;
@@ -109,7 +109,7 @@ class FenceTest {
   }
 
   @Test
-  void aCancelWhileACallIsWithheldHolds() {
+  void aCancelStopsAWithheldCall() {
     simulation.connecting = SECOND;
     simulation.apply(JobSamples.once("a", in(5)));
     simulation.advance(Duration.ofMillis(4_500));
@@ -123,7 +123,7 @@ class FenceTest {
   }
 
   @Test
-  void aStopMakesNoCallThatStillConnects() {
+  void aStopWithholdsCallsThatAreStillConnecting() {
     simulation.connecting = SECOND;
     simulation.apply(JobSamples.atMostOnce("a", in(5)));
     simulation.advance(Duration.ofMillis(4_500));
@@ -137,7 +137,7 @@ class FenceTest {
   }
 
   @Test
-  void givesTheGrantsBackWithWhatIsUnderWayAsUncertain() {
+  void releasingGrantsMarksCallsInFlightAsUncertain() {
     simulation.receiver =
         delivery ->
             delivery.job().value().equals("hangs")
@@ -173,7 +173,7 @@ class FenceTest {
   }
 
   @Test
-  void takesNoJobsWhenTheDiskIsFullButEndsThem() {
+  void aFullDiskRefusesNewJobsButFinishesExistingOnes() {
     simulation.apply(JobSamples.once("a", in(5)));
     simulation.apply(JobSamples.once("b", in(3600)));
     simulation.shortage = "limit: 1000 bytes, current: 999";

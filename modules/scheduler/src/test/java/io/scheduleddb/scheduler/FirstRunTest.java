@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A recurring job with a `timestamp` beside its cron expression runs first at that instant.
+/// A recurring job with both a `timestamp` and a cron expression first runs at the timestamp.
 class FirstRunTest {
   @TempDir Path directory;
   private Simulation simulation;
@@ -48,21 +48,21 @@ class FirstRunTest {
   }
 
   @Test
-  void theScheduleGoesOnBehindIt() {
+  void theScheduleContinuesAfterTheFirstRun() {
     assertEquals(in(90), create(in(90)).nextDue());
     simulation.advance(Duration.ofSeconds(200));
     assertEquals(List.of(in(90), in(120), in(180)), simulation.arrivals("r"));
   }
 
   @Test
-  void oneThatIsPastIsAtOnce() {
+  void aPastFirstRunIsDueImmediately() {
     create(in(-90));
     simulation.advance(Duration.ofSeconds(61));
     assertEquals(List.of(in(1).plusMillis(1), in(60)), simulation.arrivals("r"));
   }
 
   @Test
-  void theSameRequestLeavesItWhereItIs() {
+  void repeatingTheRequestDoesNotMoveTheFirstRun() {
     create(in(90));
     JobDraft same = draft(in(90), true, Bounds.NONE);
     Job after = simulation.ask(jobs -> jobs.replace(same, Precondition.none())).job();
@@ -74,7 +74,7 @@ class FirstRunTest {
   }
 
   @Test
-  void isRefusedWhereItIsNoFirstRun() {
+  void aTimestampThatCannotBeAFirstRunIsRefused() {
     assertEquals("/timestamp", pointer(draft(in(90), null, Bounds.NONE)));
     assertEquals("/start_date", pointer(draft(in(90), true, new Bounds(in(5), null, 0))));
     assertEquals("/last_date", pointer(draft(in(90), true, new Bounds(null, in(80), 0))));

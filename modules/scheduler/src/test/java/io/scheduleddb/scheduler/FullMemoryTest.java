@@ -17,8 +17,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Two entries have room in memory, and two calls may be under way: what waits there never keeps
-/// from being read what it waits for, or what is due before it.
+/// Memory holds two entries, and two calls may be in flight. A waiting entry must never prevent
+/// reading the entries that it waits for, or that are due before it.
 class FullMemoryTest {
   private static final int JOBS = 10;
 
@@ -29,7 +29,7 @@ class FullMemoryTest {
   }
 
   @Test
-  void readsWhatAnOutageLeftBehindThoughMuchIsToComeWithinTheHour() {
+  void readsTheBacklogEvenIfManyEntriesAreDueWithinTheHour() {
     try (Simulation simulation = simulation(Duration.ofHours(1))) {
       simulation.apply(JobSamples.once("left", in(3_590)));
       for (int i = 0; i < JOBS; i++) {

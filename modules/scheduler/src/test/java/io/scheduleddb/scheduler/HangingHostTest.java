@@ -21,8 +21,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Two thousand entries have room in memory, three thousand are due at a host that hangs: nobody
-/// else waits for it, and nothing is forgotten.
+/// Memory holds 2,000 entries, and 3,000 are due at a host that hangs. No other host is delayed,
+/// and no entry is lost.
 class HangingHostTest {
   private static final int WAITING = 3_000;
   private static final int BUFFERED = 2_000;
@@ -32,7 +32,7 @@ class HangingHostTest {
   @TempDir Path directory;
   private Simulation simulation;
 
-  /// When the host goes on, and answers what has reached it.
+  /// When the host recovers and responds to the calls that it has received.
   private Instant recovery = in(90);
 
   @BeforeEach
@@ -68,7 +68,7 @@ class HangingHostTest {
   }
 
   @Test
-  void holdsUpNobodyElse() {
+  void delaysNoOtherHost() {
     for (int i = 0; i < OTHERS; i++) {
       assertEquals(List.of(in(6 + i)), simulation.arrivals("other" + i));
     }
@@ -76,7 +76,7 @@ class HangingHostTest {
   }
 
   @Test
-  void getsAllOfItsCallsWhenItGoesOnTheOldestFirst() {
+  void receivesAllCallsOldestFirstAfterRecovering() {
     simulation.advance(Duration.ofSeconds(60));
     for (int i = 0; i < WAITING; i++) {
       assertDelivered(i);
@@ -90,9 +90,9 @@ class HangingHostTest {
     assertEquals(dues.stream().sorted().toList(), dues);
   }
 
-  /// Each start of a queue with a rate is asked for when it comes.
+  /// Each start in a rate-limited queue is requested when it becomes due.
   @Test
-  void holdsUpNoQueueWithARate() {
+  void delaysNoRateLimitedQueue() {
     Queue.Rate rate = new Queue.Rate(1, Duration.ofSeconds(1));
     simulation.apply(new Command.PutQueue(new Queue("mail", rate, 0, 1, false, null), false));
     for (int i = 0; i < 10; i++) {
@@ -106,7 +106,7 @@ class HangingHostTest {
   }
 
   @Test
-  void leavesAJobToAnotherHostAtOnce() {
+  void aJobMovedToAnotherHostIsDeliveredImmediately() {
     String last = "h" + (WAITING - 1);
     Instant now = simulation.now();
     simulation.ask(jobs -> jobs.replace(JobSamples.draft(last, in(24)), Precondition.none()));
@@ -115,7 +115,7 @@ class HangingHostTest {
   }
 
   @Test
-  void isNotCalledForWhatWasCancelledMeanwhile() {
+  void isNotCalledForJobsCancelledWhileItHangs() {
     for (int i = 0; i < WAITING; i += 2) {
       simulation.post(new Command.CancelJob(new JobId("h" + i), null, List.of()));
     }

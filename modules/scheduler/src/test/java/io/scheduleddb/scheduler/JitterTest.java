@@ -34,7 +34,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Occurrences that start later than they are due, each job's by its own share of the jitter.
+/// Jitter delays all occurrences of a job by the same job-specific offset.
 class JitterTest {
   private static final Duration JITTER = Duration.ofSeconds(50);
   private static final Duration MINUTE = Duration.ofMinutes(1);
@@ -82,7 +82,7 @@ class JitterTest {
   }
 
   @Test
-  void everyOccurrenceStartsLaterByTheSameShare() {
+  void everyOccurrenceIsDelayedByTheSameOffset() {
     every("nightly", Misfire.FIRE_LAST, Overlap.SKIP);
     Duration offset = offset("nightly");
     assertTrue(offset.compareTo(Duration.ofSeconds(5)) > 0 && offset.compareTo(JITTER) < 0);
@@ -115,7 +115,7 @@ class JitterTest {
   }
 
   @Test
-  void whatStartsLateBecauseOfItsJitterIsNeitherLateNorLeftBehind() {
+  void aJitterDelayCountsAsNeitherLatenessNorMisfire() {
     every("skip", Misfire.SKIP, Overlap.SKIP);
     simulation.sleep(Duration.ofSeconds(58).plus(offset("skip")));
     simulation.crash();
@@ -124,10 +124,10 @@ class JitterTest {
   }
 
   @Test
-  void theLastThatWasLeftBehindIsTheLastThatShouldHaveStarted() {
+  void fireLastChoosesTheLastOccurrenceThatShouldHaveStarted() {
     every("last", Misfire.FIRE_LAST, Overlap.SKIP);
     Duration offset = offset("last");
-    // 60 s and 120 s should have started, 180 s is due and starts later.
+    // The occurrences at 60 s and 120 s should have started; the one at 180 s starts later.
     simulation.sleep(Duration.ofSeconds(181));
     simulation.crash();
     simulation.advance(Duration.ofSeconds(57));
@@ -177,7 +177,7 @@ class JitterTest {
   }
 
   @Test
-  void theShareOfAnIdNeverChanges() {
+  void theOffsetOfAnIdNeverChanges() {
     Schedule once = new Schedule.Once(in(5));
     for (var known : Map.of("a", 28_315L, "order-17", 15_231L, "~", 26_298L).entrySet()) {
       Command.CreateJob create =

@@ -22,7 +22,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.TreeMap;
 
-/// Makes jobs for tests.
+/// Creates jobs for tests.
 final class JobSamples {
   static final Policies ONCE =
       new Policies(Misfire.FIRE_ALL, Overlap.SKIP, Guarantee.AT_LEAST_ONCE);
@@ -51,7 +51,7 @@ final class JobSamples {
         id, new Schedule.Every(interval, anchor), anchor.plus(interval), policies, bounds);
   }
 
-  /// A one-time job that calls `url`.
+  /// Returns a one-time job that calls `url`.
   static Command.CreateJob once(String id, Instant due, String url) {
     return create(id, new Schedule.Once(due), due, ONCE, Bounds.NONE, url);
   }
@@ -78,7 +78,7 @@ final class JobSamples {
     return new Command.CreateJob(spec, firstDue, null, null);
   }
 
-  /// The same job in a line.
+  /// Returns the job with this queue and concurrency key.
   static Command.CreateJob in(QueuePlacement placement, Command.CreateJob create) {
     JobSpec spec = create.spec();
     JobSpec inLine =
@@ -96,7 +96,7 @@ final class JobSamples {
     return new Command.CreateJob(inLine, create.firstDue(), null, null);
   }
 
-  /// The same job without anybody to call.
+  /// Returns the job without a webhook URL.
   static Command.CreateJob uncalled(Command.CreateJob create) {
     JobSpec spec = create.spec();
     Target before = spec.target();
@@ -117,26 +117,26 @@ final class JobSamples {
     return new Command.CreateJob(uncalled, create.firstDue(), null, null);
   }
 
-  /// What a client says of a one-time job.
+  /// Returns the draft of a one-time job.
   static JobDraft draft(String id, Instant due) {
     return draft(id, new JobValues().set(JobSchema.TIMESTAMP, due), Bounds.NONE);
   }
 
-  /// What a client says of a job that is due every so often, from its anchor on.
+  /// Returns the draft of an interval job.
   static JobDraft draft(String id, Duration interval, Instant anchor, Bounds bounds) {
     JobInterval exact = new JobInterval.Exact(interval);
     return draft(
         id, new JobValues().set(JobSchema.INTERVAL, exact).set(JobSchema.ANCHOR, anchor), bounds);
   }
 
-  /// The same in a line, with no bounds.
+  /// Returns the draft of an unbounded interval job with this queue and concurrency key.
   static JobDraft draft(String id, Duration interval, Instant anchor, QueuePlacement placement) {
     JobInterval exact = new JobInterval.Exact(interval);
     JobValues when = new JobValues().set(JobSchema.INTERVAL, exact).set(JobSchema.ANCHOR, anchor);
     return draft(id, when, Bounds.NONE, placement);
   }
 
-  /// What a client says of a job that is due at such times.
+  /// Returns the draft of a job with these schedule fields.
   static JobDraft draft(String id, JobValues when, Bounds bounds) {
     return draft(id, when, bounds, QueuePlacement.NONE);
   }
@@ -158,7 +158,7 @@ final class JobSamples {
     return new JobDraft(job);
   }
 
-  /// The same with something left out.
+  /// Returns the schedule fields with exclusions added.
   static JobValues without(JobExclusions exclude, JobValues when) {
     return when.copy()
         .set(JobSchema.EXCLUDE_CALENDARS, exclude.calendars())

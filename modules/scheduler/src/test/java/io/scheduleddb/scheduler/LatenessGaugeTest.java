@@ -71,7 +71,8 @@ class LatenessGaugeTest {
     simulation.advance(Duration.ofSeconds(1));
     for (int second = 0; second < 20; second++) {
       throttle(1);
-      // A step judges a limited number of entries, and those that it hasn't reached do count.
+      // A step evaluates a limited number of entries, and those that it hasn't reached count as
+      // late.
       simulation.advance(Duration.ofMillis(10));
       assertNull(vitals().oldestDue(), simulation.now().toString());
     }

@@ -16,7 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Bounded concurrency, seen from the receivers.
+/// Concurrency limits, as observed by receivers.
 class LimitsTest {
   @TempDir Path directory;
 
@@ -39,7 +39,7 @@ class LimitsTest {
         null);
   }
 
-  /// Some hosts answer so, late or never; all others at once.
+  /// Returns a receiver whose hanging hosts respond with `hangs`; all others respond immediately.
   private static SimulatedCourier.Receiver hanging(Answer hangs) {
     Answer good = new Answer(200, Duration.ofMillis(3));
     return delivery -> delivery.target().url().contains("hangs") ? hangs : good;
@@ -71,7 +71,7 @@ class LimitsTest {
   }
 
   @Test
-  void manyHostsThatHangLeavePlacesForOthers() {
+  void manyHangingHostsLeaveCapacityForOthers() {
     try (Simulation simulation = new Simulation(directory, 1, 20, 5)) {
       Instant due = Simulation.START.plusSeconds(5);
       simulation.receiver = hanging(new Answer(200, Duration.ofSeconds(20)));
@@ -90,7 +90,7 @@ class LimitsTest {
   }
 
   @Test
-  void aBurstDoesNotHoldUpWhatIsDueBehindIt() {
+  void aBurstDoesNotDelayLaterJobs() {
     try (Simulation simulation = new Simulation(directory, 1)) {
       Instant due = Simulation.START.plusSeconds(5);
       for (int i = 0; i < 5_000; i++) {
@@ -110,7 +110,7 @@ class LimitsTest {
   }
 
   @Test
-  void everythingDueAtOnceIsDeliveredOnce() {
+  void jobsDueTogetherAreEachDeliveredOnce() {
     try (Simulation simulation = new Simulation(directory, 1)) {
       Instant due = Simulation.START.plusSeconds(5);
       for (int i = 0; i < 10_000; i++) {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What becomes of occurrences that an outage left behind, beyond what [DeliveryTest] tells.
+/// Misfires after an outage. [DeliveryTest] covers the basic cases.
 class MisfireTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
 
@@ -58,12 +58,12 @@ class MisfireTest {
   }
 
   @Test
-  void whatIsOlderThanTheMaximumIsMissedUnderEveryPolicy() {
+  void anOccurrenceOlderThanTheMaxAgeIsMissedUnderEveryPolicy() {
     for (Misfire misfire : Misfire.values()) {
       Policies policies = policies(misfire, Duration.ofSeconds(150));
       simulation.apply(JobSamples.every(misfire.name(), MINUTE, in(0), policies, Bounds.NONE));
     }
-    // Due in the outage: 60 s to 540 s; at 579 s the last two are young enough.
+    // 60 s to 540 s are due during the outage. At 579 s, only the last two are recent enough.
     outage(Duration.ofSeconds(578));
     assertEquals(9, simulation.ledger("SKIP").size());
     assertEquals(2, simulation.arrivals("FIRE_ALL").size());
@@ -97,7 +97,7 @@ class MisfireTest {
   }
 
   @Test
-  void whatIsMissedDoesNotUseUpTheOccurrencesThatThereMayBe() {
+  void missedOccurrencesDoNotCountTowardMaxOccurrences() {
     Bounds three = new Bounds(null, null, 3);
     for (Misfire misfire : Misfire.values()) {
       Policies old = policies(misfire, Duration.ofSeconds(150));
@@ -115,7 +115,7 @@ class MisfireTest {
   }
 
   @Test
-  void everyMissedOccurrenceStandsInTheLedgerHoweverManyEntriesOfTheLogItTakes() {
+  void everyMissedOccurrenceIsRecordedAcrossManyLogEntries() {
     for (Misfire misfire : List.of(Misfire.SKIP, Misfire.FIRE_LAST)) {
       simulation.apply(
           JobSamples.every(misfire.name(), MINUTE, in(0), policies(misfire, null), Bounds.NONE));

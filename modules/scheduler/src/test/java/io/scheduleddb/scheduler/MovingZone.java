@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// A time zone whose rules a test changes, or takes away, as other time-zone data would. It can't
-/// be taken back from the JDK: each test sets what it needs.
+/// A time zone whose rules a test can change or remove, to simulate different time zone data. It
+/// can't be unregistered from the JDK, so each test sets the rules that it needs.
 final class MovingZone extends ZoneRulesProvider {
   static final String ID = "Test/Moving";
 
@@ -22,12 +22,12 @@ final class MovingZone extends ZoneRulesProvider {
 
   private MovingZone() {}
 
-  /// From now on the zone is always `hours` ahead of UTC.
+  /// Sets the zone to a fixed offset of `hours` from UTC.
   static void set(int hours) {
     rules = ZoneOffset.ofHours(hours).getRules();
   }
 
-  /// From now on nobody knows the zone.
+  /// Makes the zone unknown.
   static void forget() {
     rules = null;
   }

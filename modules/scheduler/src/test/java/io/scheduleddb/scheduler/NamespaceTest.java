@@ -41,7 +41,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Teams that share a cluster and nothing else.
+/// Isolation and quotas of namespaces.
 class NamespaceTest {
   private static final NamespaceName BILLING = new NamespaceName("billing");
   private static final NamespaceName SHOP = new NamespaceName("shop");
@@ -94,7 +94,7 @@ class NamespaceTest {
   }
 
   @Test
-  void theSameIdStandsForAJobInEachNamespace() {
+  void eachNamespaceHasItsOwnJobIds() {
     create(NamespaceName.DEFAULT, "report", 5);
     create(BILLING, "report", 5);
     create(SHOP, "report", 5);
@@ -114,15 +114,15 @@ class NamespaceTest {
   }
 
   @Test
-  void aNamespaceMustBeThere() {
+  void aNamespaceMustExist() {
     Problem refusal = refused(new NamespaceName("biling"), "a");
     assertEquals(Problem.Kind.NOT_FOUND, refusal.kind());
     assertTrue(refusal.detail().contains("\"biling\""), refusal.detail());
   }
 
-  /// Nobody has to make the default one.
+  /// The default namespace exists without being created.
   @Test
-  void theDefaultOneIsListedAmongTheOthers() {
+  void theDefaultNamespaceIsListed() {
     List<String> seen = new ArrayList<>();
     String after = "";
     while (seen.size() < 3) {
@@ -140,7 +140,7 @@ class NamespaceTest {
   }
 
   @Test
-  void itHasAsManyJobsAsItMay() {
+  void enforcesMaxJobs() {
     limit(BILLING, new Quota(2, null, null, 0));
     create(BILLING, "a", 60);
     create(BILLING, "b", 60);
@@ -170,7 +170,7 @@ class NamespaceTest {
   }
 
   @Test
-  void newJobsComeNoFasterThanTheyMay() {
+  void enforcesTheCreateRate() {
     limit(BILLING, new Quota(0, new Queue.Rate(3, Duration.ofMinutes(1)), null, 0));
     create(BILLING, "a", 600);
     create(BILLING, "b", 600);
@@ -186,7 +186,7 @@ class NamespaceTest {
   }
 
   @Test
-  void oneThatIsDeletedTakesAllWithIt() {
+  void deletingANamespaceDeletesItsContents() {
     createMany(1_200, 600);
     create(SHOP, "job-1", 600);
     simulation.askServices(
@@ -217,7 +217,7 @@ class NamespaceTest {
   }
 
   @Test
-  void theDefaultOneCannotBeDeleted() {
+  void theDefaultNamespaceCannotBeDeleted() {
     limit(NamespaceName.DEFAULT, new Quota(9, null, null, 0));
     simulation.askServices(
         services -> services.queues().put(Queue.unlimited("billing/mail"), false));
@@ -232,7 +232,7 @@ class NamespaceTest {
   }
 
   @Test
-  void jobsWithoutAQueueShareTheirKeysWithThoseOfTheirNamespace() {
+  void jobsWithoutAQueueShareKeysWithinTheirNamespace() {
     NamespaceService.Shown shown =
         simulation.askServices(
             services -> services.namespaces().namespace(BILLING, Consistency.LINEARIZABLE));
@@ -249,7 +249,7 @@ class NamespaceTest {
     assertEquals(3, simulation.deliveries().size());
   }
 
-  /// When the calls of a namespace reached their receiver, in order.
+  /// Returns the arrival times of a namespace's calls, in order.
   private List<Instant> arrivals(NamespaceName namespace) {
     return simulation.deliveries().stream()
         .map(Courier.Delivery::job)
@@ -261,7 +261,7 @@ class NamespaceTest {
   }
 
   @Test
-  void itsCallsAreNoMoreThanItMayMake() {
+  void limitsConcurrentCalls() {
     limit(BILLING, new Quota(0, null, null, 2));
     simulation.receiver = _ -> new Answer(200, Duration.ofSeconds(1));
     createMany(10, 5);
@@ -275,9 +275,9 @@ class NamespaceTest {
     assertTrue(arrivals(SHOP).getFirst().isBefore(in(6)), arrivals(SHOP).toString());
   }
 
-  /// A leader that is elected again makes a call once more whose first attempt is still under way.
+  /// A reelected leader repeats a call whose first attempt is still in flight.
   @Test
-  void callsOfAnEarlierTermGiveTheirPlacesBack() {
+  void callsOfAnEarlierTermReleaseTheirPermits() {
     limit(BILLING, new Quota(0, null, null, 2));
     simulation.receiver = _ -> new Answer(200, Duration.ofSeconds(20));
     create(BILLING, "first", 5);
@@ -292,7 +292,7 @@ class NamespaceTest {
   }
 
   @Test
-  void itsCallsComeNoFasterThanTheyMay() {
+  void enforcesTheCallRate() {
     limit(BILLING, new Quota(0, null, new Queue.Rate(100, Duration.ofSeconds(1)), 0));
     createMany(400, 5);
     simulation.advance(Duration.ofSeconds(8));
@@ -308,7 +308,7 @@ class NamespaceTest {
   }
 
   @Test
-  void whoWaitsGoesWhenTheLimitIsGone() {
+  void removingALimitReleasesWaitingCalls() {
     limit(BILLING, new Quota(0, null, new Queue.Rate(1, Duration.ofHours(1)), 1));
     createMany(400, 5);
     simulation.advance(Duration.ofSeconds(10));
@@ -318,9 +318,9 @@ class NamespaceTest {
     assertEquals(400, arrivals(BILLING).size());
   }
 
-  /// What was on its way when a namespace was deleted leaves nothing for the next of that name.
+  /// A command in flight during the deletion leaves nothing for a later namespace of that name.
   @Test
-  void nothingComesIntoOneThatIsGone() {
+  void nothingIsStoredInADeletedNamespace() {
     simulation.askServices(services -> services.namespaces().delete(BILLING, false));
     for (Command late :
         List.of(
@@ -335,7 +335,7 @@ class NamespaceTest {
   }
 
   @Test
-  void nobodyIsToldOfATeamThatHasLeft() {
+  void aDeletedNamespaceSendsNoNotices() {
     simulation.receiver = _ -> new Answer(500, Duration.ofMillis(3));
     for (int i = 0; i < 25; i++) {
       JobDraft failing =

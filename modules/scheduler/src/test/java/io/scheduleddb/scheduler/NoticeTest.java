@@ -35,7 +35,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Who is told what, when jobs fail, are missed, or work again.
+/// The notices for jobs that fail, are missed or recover.
 class NoticeTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
   private static final String ALARMS = "http://alarms.test/";
@@ -55,7 +55,7 @@ class NoticeTest {
     simulation.close();
   }
 
-  /// Calls of jobs are answered 500 as long as this holds; notices always arrive.
+  /// Responds with 500 to job calls that match `broken`. Notices always succeed.
   private void failWhile(Predicate<Courier.Delivery> broken) {
     simulation.receiver =
         call -> new Answer(!isNotice(call) && broken.test(call) ? 500 : 200, Duration.ofMillis(3));
@@ -73,7 +73,7 @@ class NoticeTest {
     simulation.ask(jobs -> jobs.create(draft));
   }
 
-  /// What was told so far: event, job and failures in a row.
+  /// Returns the notices so far: event, job and number of consecutive failures.
   private List<String> told() {
     return simulation.deliveries().stream().filter(NoticeTest::isNotice).map(this::words).toList();
   }
@@ -93,7 +93,7 @@ class NoticeTest {
   }
 
   @Test
-  void aFailureIsToldOnceAndThatAllIsWellAgain() {
+  void aFailureAndTheRecoveryAreEachReportedOnce() {
     failWhile(_ -> simulation.now().isBefore(in(190)));
     create(everyMinute("report").with(JobSchema.ON_FAILURE, new NoticeRule(ALARMS)));
     simulation.advance(Duration.ofSeconds(200));
@@ -105,7 +105,7 @@ class NoticeTest {
   }
 
   @Test
-  void aNoticeIsACloudEventWithASentenceForPeople() {
+  void aNoticeIsACloudEventWithAReadableSummary() {
     failWhile(_ -> true);
     create(everyMinute("report").with(JobSchema.ON_FAILURE, new NoticeRule(ALARMS)));
     simulation.advance(Duration.ofSeconds(70));
@@ -128,7 +128,7 @@ class NoticeTest {
   }
 
   @Test
-  void itCanTakeSeveralFailures() {
+  void aRuleCanRequireSeveralFailures() {
     failWhile(_ -> simulation.now().isBefore(in(250)));
     create(everyMinute("a").with(JobSchema.ON_FAILURE, new NoticeRule(ALARMS, 3)));
     create(everyMinute("b").with(JobSchema.ON_FAILURE, new NoticeRule(ALARMS, 9)));
@@ -137,7 +137,7 @@ class NoticeTest {
   }
 
   @Test
-  void whoAsksLaterIsToldOfTheNextFailure() {
+  void aRuleAddedLaterReportsTheNextFailure() {
     failWhile(_ -> simulation.now().isBefore(in(330)));
     create(everyMinute("a"));
     simulation.advance(Duration.ofSeconds(200));
@@ -149,7 +149,7 @@ class NoticeTest {
   }
 
   @Test
-  void whatTheNearestSaysHolds() {
+  void theMostSpecificRuleApplies() {
     failWhile(_ -> true);
     JobNotices ofQueue = new JobNotices(new NoticeRule(ALARMS, 2), null);
     simulation.askServices(services ->
@@ -172,7 +172,7 @@ class NoticeTest {
   }
 
   @Test
-  void aTeamDoesNotSeeTheAddressOfTheSettings() {
+  void aNamespaceDoesNotSeeTheDefaultUrl() {
     failWhile(_ -> true);
     simulation.apply(new Command.SetDefaultNotices(new JobNotices(new NoticeRule(DONE), null)));
     NamespaceName team = new NamespaceName("team");
@@ -193,14 +193,14 @@ class NoticeTest {
   }
 
   @Test
-  void eachSuccessIsTold() {
+  void eachSuccessIsReported() {
     create(everyMinute("a").with(JobSchema.ON_SUCCESS, new NoticeRule(DONE)));
     simulation.advance(Duration.ofSeconds(190));
     assertEquals(List.of("completed a -", "completed a -", "completed a -"), told());
   }
 
   @Test
-  void aRunThatShouldHaveBeenAndWasNotIsTold() {
+  void aMissedOccurrenceIsReported() {
     create(
         everyMinute("skips")
             .with(JobSchema.MISFIRE_POLICY, Misfire.SKIP)
@@ -216,7 +216,7 @@ class NoticeTest {
   }
 
   @Test
-  void aJobThatOnlyFailsIsPausedAndSomebodyIsTold() {
+  void aJobThatKeepsFailingIsPausedAndReported() {
     failWhile(_ -> true);
     create(
         everyMinute("a")
@@ -232,7 +232,7 @@ class NoticeTest {
     assertEquals(4, simulation.arrivals("a").size(), "one more failure, and it is paused again");
   }
 
-  /// Its policy replaces an occurrence whose call hangs.
+  /// The job's overlap policy replaces an occurrence whose call hangs.
   @Test
   void anOccurrenceThatIsReplacedIsNoFailure() {
     failWhile(_ -> true);
@@ -251,7 +251,7 @@ class NoticeTest {
   }
 
   @Test
-  void manyFailuresAtOnceAreNoStorm() {
+  void simultaneousFailuresAreRateLimited() {
     failWhile(_ -> true);
     for (int i = 0; i < 250; i++) {
       create(
@@ -270,7 +270,7 @@ class NoticeTest {
   }
 
   @Test
-  void aCrashLosesNoNoticeAndNobodyIsToldOfNotices() {
+  void aCrashLosesNoNoticeAndNoticesCauseNoNotices() {
     simulation.receiver = _ -> new Answer(500, Duration.ofMillis(3));
     create(
         JobSamples.draft("a", in(5))

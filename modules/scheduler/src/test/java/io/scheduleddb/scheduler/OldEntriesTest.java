@@ -23,8 +23,8 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/// Entries of an earlier format of the log do what they did: one replica applied them before its
-/// upgrade, another one does it now.
+/// Entries in an older log format keep their old effect, because one replica may apply them before
+/// its upgrade and another after.
 class OldEntriesTest {
   private static final JobId ID = new JobId("r");
 
@@ -45,7 +45,7 @@ class OldEntriesTest {
     machine.apply(entries);
   }
 
-  /// The outcomes of a job that was paused, and then cancelled, while a call of it was under way.
+  /// Returns the outcomes of a job that was paused and then cancelled during a call.
   private static List<@Nullable Outcome> outcomes(int format) {
     MemoryJobStore store = new MemoryJobStore(new MemoryJobStore.Files());
     List<Instant> inFlight = List.of(in(10));
@@ -61,7 +61,7 @@ class OldEntriesTest {
         .toList();
   }
 
-  /// How many occurrences a job has had that missed three, and goes on.
+  /// Returns the occurrence count of a job that missed three occurrences and continues.
   private static long counted(int format) {
     MemoryJobStore store = new MemoryJobStore(new MemoryJobStore.Files());
     apply(
@@ -80,12 +80,12 @@ class OldEntriesTest {
   }
 
   @Test
-  void whatIsMissedIsNotCountedSinceFormat10() {
+  void missedOccurrencesAreNotCountedSinceFormat10() {
     assertEquals(4, counted(9));
     assertEquals(1, counted(10));
   }
 
-  /// The same of one that missed an occurrence when it had gone on from it.
+  /// Returns the occurrence count of a job that missed an occurrence after advancing past it.
   private static long countedAfterAnAdvance(int format) {
     MemoryJobStore store = new MemoryJobStore(new MemoryJobStore.Files());
     SlotEntry first =
@@ -101,7 +101,7 @@ class OldEntriesTest {
   }
 
   @Test
-  void whatIsMissedAfterItsJobWentOnIsNotCountedSinceFormat15() {
+  void occurrencesMissedAfterAnAdvanceAreNotCountedSinceFormat15() {
     assertEquals(2, countedAfterAnAdvance(14));
     assertEquals(1, countedAfterAnAdvance(15));
   }

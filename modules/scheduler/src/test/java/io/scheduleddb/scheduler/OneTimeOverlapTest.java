@@ -144,7 +144,7 @@ class OneTimeOverlapTest {
   }
 
   @Test
-  void nothingThatWaitsStartsDuringAPause() {
+  void noWaitingExecutionStartsDuringAPause() {
     start(Overlap.QUEUE);
     replace(3);
     advanceTo(4);

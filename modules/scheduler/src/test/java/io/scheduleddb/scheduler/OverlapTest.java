@@ -28,9 +28,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Occurrences that are due while an earlier one of their job is open, under `queue` and `replace`.
-/// The job `r` is due at 20 s, 40 s, 60 s and so on. What waits starts a millisecond after the end
-/// that it waited for.
+/// The overlap policies `queue` and `replace`. Job `r` is due at 20 s, 40 s, 60 s and so on. A
+/// waiting occurrence starts a millisecond after the earlier one ends.
 class OverlapTest {
   private static final Duration EVERY = Duration.ofSeconds(20);
   private static final Duration SECOND = Duration.ofSeconds(1);
@@ -57,7 +56,7 @@ class OverlapTest {
     simulation.apply(JobSamples.every("r", EVERY, in(0), policies, bounds));
   }
 
-  /// The first call takes `first`, every other one 3 ms.
+  /// Makes the first call take `first`, and all others 3 ms.
   private void answers(@Nullable Duration first) {
     simulation.receiver =
         delivery -> {
@@ -87,7 +86,7 @@ class OverlapTest {
   }
 
   @Test
-  void oneWaitsUntilTheEarlierOneEndsAndFurtherOnesAreSkipped() {
+  void oneOccurrenceWaitsAndFurtherOnesAreSkipped() {
     answers(Duration.ofSeconds(50));
     create(Overlap.QUEUE, Guarantee.AT_LEAST_ONCE);
     advanceTo(79);
@@ -102,9 +101,9 @@ class OverlapTest {
     assertEquals(in(80), dues().getLast());
   }
 
-  /// The deferral comes into the log once more when the call of what waited is under way.
+  /// The deferral is logged a second time while the deferred occurrence is in flight.
   @Test
-  void aDeferralWhoseAnswerIsLostCountsOnce() {
+  void aDeferralWhoseReplyIsLostCountsOnce() {
     simulation.receiver =
         delivery ->
             new SimulatedCourier.Answer(200, delivery.due().equals(in(20)) ? EVERY : SECOND);
@@ -116,7 +115,7 @@ class OverlapTest {
   }
 
   @Test
-  void whatWaitsStartsAfterTheLastAttemptOfTheEarlierOne() {
+  void aWaitingOccurrenceStartsAfterTheLastAttemptOfTheEarlierOne() {
     simulation.receiver =
         delivery ->
             delivery.due().equals(in(20))
@@ -124,7 +123,7 @@ class OverlapTest {
                 : new SimulatedCourier.Answer(200, Duration.ofMillis(3));
     create(Overlap.QUEUE, Guarantee.AT_LEAST_ONCE);
     advanceTo(79);
-    // 15 s, 1 s, 15 s, 2 s, 15 s.
+    // Three calls of 15 s, with backoffs of 1 s and 2 s.
     assertEquals(List.of(in(20), in(20), in(20), in(40)), dues());
     assertEquals(in(68).plusMillis(1), simulation.arrivals("r").getLast());
     assertEquals(Outcome.FAILED, outcome(20));
@@ -133,7 +132,7 @@ class OverlapTest {
   }
 
   @Test
-  void whatWaitsOutlivesACrashAndIsCertain() {
+  void aWaitingOccurrenceSurvivesACrashAndIsCertain() {
     answers(null);
     create(Overlap.QUEUE, Guarantee.AT_MOST_ONCE);
     advanceTo(45);
@@ -145,7 +144,7 @@ class OverlapTest {
   }
 
   @Test
-  void theEarlierOneIsRepeatedAfterACrashBeforeWhatWaits() {
+  void afterACrashTheEarlierOccurrenceIsRepeatedFirst() {
     answers(null);
     create(Overlap.QUEUE, Guarantee.AT_LEAST_ONCE);
     advanceTo(45);
@@ -159,7 +158,7 @@ class OverlapTest {
   }
 
   @Test
-  void aPauseSkipsWhatWaitsAndACancelEndsIt() {
+  void aPauseSkipsAWaitingOccurrenceAndACancelEndsIt() {
     answers(Duration.ofSeconds(50));
     create(Overlap.QUEUE, Guarantee.AT_LEAST_ONCE);
     advanceTo(45);
@@ -182,7 +181,7 @@ class OverlapTest {
   }
 
   @Test
-  void aJobIsOverWhenItsLastOccurrenceHasWaitedAndEnded() {
+  void aJobCompletesAfterItsLastOccurrenceHasWaitedAndEnded() {
     answers(Duration.ofSeconds(30));
     create(queue(), new Bounds(null, null, 2));
     advanceTo(49);
@@ -193,7 +192,7 @@ class OverlapTest {
   }
 
   @Test
-  void theNewOneTakesThePlaceOfACallThatHangs() {
+  void replaceAbortsAHangingCall() {
     answers(null);
     create(Overlap.REPLACE, Guarantee.AT_LEAST_ONCE);
     advanceTo(41);
@@ -205,7 +204,7 @@ class OverlapTest {
   }
 
   @Test
-  void theNewOneEndsTheRetriesOfTheEarlierOne() {
+  void replaceEndsTheRetriesOfTheEarlierOccurrence() {
     simulation.receiver =
         delivery ->
             delivery.due().equals(in(20))
@@ -215,7 +214,8 @@ class OverlapTest {
     advanceTo(39);
     simulation.receiver = _ -> new SimulatedCourier.Answer(503, Duration.ofMillis(3));
     advanceTo(61);
-    // At 20 s, for 18.5 s; again at 39.5 s, 40 s replaces it; that one at 41 s and 43 s again.
+    // The call at 20 s takes 18.5 s. Its retry at 39.5 s is replaced at 40 s, and the replacement
+    // is retried at 41 s and 43 s.
     assertEquals(Outcome.CANCELLED, outcome(20));
     assertEquals(Outcome.FAILED, outcome(40));
     assertEquals(2, executed(20).attempts().size());
@@ -223,7 +223,7 @@ class OverlapTest {
   }
 
   @Test
-  void aRetryThatIsStillToComeIsDroppedByTheLog() {
+  void theStateMachineDropsAPendingRetry() {
     simulation.receiver =
         delivery ->
             delivery.due().equals(in(20))
@@ -247,7 +247,7 @@ class OverlapTest {
   }
 
   @Test
-  void anUncertainOneIsEndedAsItsGuaranteeAsks() {
+  void anUncertainOccurrenceEndsAccordingToItsGuarantee() {
     for (Guarantee guarantee : Guarantee.values()) {
       String id = guarantee.name();
       Policies policies = new Policies(Misfire.FIRE_LAST, Overlap.REPLACE, guarantee);
@@ -271,7 +271,7 @@ class OverlapTest {
   }
 
   @Test
-  void whatAnOutageLeftBehindIsDeliveredOneAfterTheOther() {
+  void theBacklogIsDeliveredSequentially() {
     for (Overlap overlap : List.of(Overlap.QUEUE, Overlap.REPLACE)) {
       String id = overlap.name();
       Policies policies = new Policies(Misfire.FIRE_ALL, overlap, Guarantee.AT_LEAST_ONCE);

@@ -101,9 +101,9 @@ class OverviewTest {
     assertTrue(frequent >= 718, "frequent " + frequent);
   }
 
-  /// The same expression stands for another minute in each job.
+  /// The same expression resolves to a different minute for each job.
   @Test
-  void theTimelineKnowsTheDrawnTimesOfEachJob() {
+  void theTimelineUsesEachJobsRandomizedTimes() {
     cron("a", "0~59 * * * *");
     cron("b", "0~59 * * * *");
     Instant from = in(0);
@@ -121,7 +121,7 @@ class OverviewTest {
   }
 
   @Test
-  void aCalendarTellsItsDays() {
+  void listsTheExcludedDaysOfACalendar() {
     Exclusions christmas =
         new Exclusions(
             "Europe/Berlin",

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Pauses, and what becomes of what was due during one. The jobs here are due every ten seconds.
+/// Pauses, and the occurrences that become due during them. The jobs are due every ten seconds.
 class PauseTest {
   private static final Duration TEN = Duration.ofSeconds(10);
   private static final Precondition ANY = Precondition.none();
@@ -77,7 +77,7 @@ class PauseTest {
   }
 
   @Test
-  void whatWasDueIsMissedUnlessItIsAskedFor() {
+  void occurrencesDuringAPauseAreMissedByDefault() {
     every(Bounds.NONE);
     pause(null, null);
     advance(34);
@@ -93,7 +93,7 @@ class PauseTest {
   }
 
   @Test
-  void theLastOrAllAreDeliveredOneAfterTheOther() {
+  void fireLastAndFireAllDeliverSequentially() {
     simulation.receiver = _ -> new SimulatedCourier.Answer(200, Duration.ofSeconds(1));
     every(Bounds.NONE);
     pause(null, null);
@@ -112,7 +112,7 @@ class PauseTest {
   }
 
   @Test
-  void endsByItselfExactlyOnceOverACrash() {
+  void aTimedPauseEndsExactlyOnceDespiteACrash() {
     every(Bounds.NONE);
     pause(in(34), Misfire.FIRE_LAST);
     advance(20);
@@ -133,7 +133,7 @@ class PauseTest {
   }
 
   @Test
-  void endsWhenNobodyLedAtItsTime() {
+  void aTimedPauseEndsEvenIfThereWasNoLeaderAtItsEnd() {
     every(Bounds.NONE);
     pause(in(20), null);
     simulation.sleep(Duration.ofSeconds(60));
@@ -167,7 +167,7 @@ class PauseTest {
   }
 
   @Test
-  void manyEndAtOnce() {
+  void manyPausesEndTogether() {
     for (int i = 0; i < 1_500; i++) {
       simulation.post(JobSamples.once("a" + i, in(100)));
       simulation.post(
@@ -178,7 +178,7 @@ class PauseTest {
   }
 
   @Test
-  void doesNotUseUpTheOccurrencesThatThereMayBe() {
+  void missedOccurrencesDoNotCountTowardMaxOccurrences() {
     every(new Bounds(null, null, 2));
     pause(null, null);
     advance(60);
@@ -189,7 +189,7 @@ class PauseTest {
   }
 
   @Test
-  void aJobWhoseLastOccurrenceItSkippedIsOverAfterIt() {
+  void aJobWhoseLastOccurrenceWasSkippedCompletesOnResume() {
     simulation.apply(new Command.PauseQueue("mail", true, null));
     Command.CreateJob once =
         JobSamples.every("r", TEN, in(0), JobSamples.RECURRING, new Bounds(null, null, 1));
@@ -202,7 +202,7 @@ class PauseTest {
   }
 
   @Test
-  void whatIsWantedAfterItIsNeverTooOldAlsoWhenItWaitsForItsQueue() {
+  void theMaxAgeDoesNotApplyToAPausesBacklogEvenInAQueue() {
     simulation.apply(new Command.PutQueue(new Queue("mail", null, 1, 1, false, null), false));
     Policies policies =
         new Policies(Misfire.SKIP, Overlap.SKIP, Guarantee.AT_LEAST_ONCE, Duration.ofSeconds(20));
@@ -231,7 +231,7 @@ class PauseTest {
   }
 
   @Test
-  void whatHasNotStartedBecauseOfItsJitterIsStillToCome() {
+  void anOccurrenceDelayedByJitterIsNotMissed() {
     Command.CreateJob plain = JobSamples.every("r", Duration.ofMinutes(10), in(0));
     JobSpec spec = plain.spec();
     JobSpec spread =
@@ -277,7 +277,7 @@ class PauseTest {
   }
 
   @Test
-  void aCancelOrAnotherScheduleRecordsWhatWasMissed() {
+  void aCancelOrANewScheduleRecordsTheMissedOccurrences() {
     every(Bounds.NONE);
     pause(null, null);
     advance(34);
@@ -292,7 +292,7 @@ class PauseTest {
   }
 
   @Test
-  void oneThatIsReplacedWhenItHasJustGoneOnKeepsToTheNewSchedule() {
+  void aJobReplacedRightAfterResumingUsesTheNewSchedule() {
     every(Bounds.NONE);
     pause(null, null);
     advance(34);
@@ -306,7 +306,7 @@ class PauseTest {
   }
 
   @Test
-  void whatIsDeliveredWaitsForWhatIsOpenWhateverTheOverlapPolicy() {
+  void theBacklogWaitsForOpenOccurrencesUnderEveryOverlapPolicy() {
     simulation.receiver = _ -> new SimulatedCourier.Answer(200, Duration.ofSeconds(65));
     for (Overlap overlap : List.of(Overlap.SKIP, Overlap.REPLACE, Overlap.QUEUE)) {
       Policies policies = new Policies(Misfire.FIRE_LAST, overlap, Guarantee.AT_LEAST_ONCE);
@@ -331,7 +331,7 @@ class PauseTest {
     advance(17);
     simulation.fate = () -> new Simulation.LogFate(true, true, Duration.ofMillis(1_500));
     advance(1);
-    // The log has yet to apply these, and the end of the first call, when the second is due.
+    // When the second call is due, the log hasn't applied these or the first call's result yet.
     simulation.post(new Command.PauseJob(new JobId("r"), null, List.of(), null));
     simulation.post(new Command.EndPause(new JobId("r"), null, null, null));
     advance(15);

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Limits of queues and of concurrency keys. A call takes a second unless a test says otherwise.
+/// The limits of queues and concurrency keys. A call takes a second unless a test changes that.
 class QueueTest {
   private static final Duration SECOND = Duration.ofSeconds(1);
 
@@ -96,7 +96,7 @@ class QueueTest {
   }
 
   @Test
-  void noMoreCallsAreUnderWayThanTheConcurrencyAllows() {
+  void enforcesTheConcurrencyLimit() {
     set(concurrency(2));
     create(5, 10, mail());
     advanceTo(10);
@@ -115,7 +115,7 @@ class QueueTest {
 
   /// The clock is set back while a retry waits for the queue.
   @Test
-  void nothingStartsBeforeTheInstantThatItLinedUpFor() {
+  void aQueuedAttemptNeverStartsEarly() {
     set(concurrency(1));
     simulation.receiver =
         call -> new Answer(call.job().value().equals("failing") ? 503 : 200, SECOND);
@@ -135,9 +135,9 @@ class QueueTest {
     assertTrue(second.isAfter(retry), second + " instead of " + retry);
   }
 
-  /// The log and the store know milliseconds.
+  /// The log and the store have millisecond precision.
   @Test
-  void aRateNeedNotComeOutInWholeMilliseconds() {
+  void aRatesGapNeedNotBeWholeMilliseconds() {
     set(new Queue("mail", new Queue.Rate(7, SECOND), 0, 1, false, null));
     create(22, 10, mail());
     advanceTo(20);
@@ -161,7 +161,7 @@ class QueueTest {
   }
 
   @Test
-  void whatWaitsForAPausedQueueHoldsUpNobodyElse() {
+  void aPausedQueueDelaysNoOtherJobs() {
     pause(true);
     create(300, 10, mail());
     create("other", 11, QueuePlacement.NONE);
@@ -176,7 +176,7 @@ class QueueTest {
   }
 
   @Test
-  void aPauseHoldsForWhatHadItsTurn() {
+  void aPauseAlsoStopsReleasedOccurrences() {
     set(concurrency(1));
     create(2, 10, mail());
     simulation.receiver = _ -> new Answer(503, SECOND);
@@ -191,7 +191,7 @@ class QueueTest {
   }
 
   @Test
-  void limitsThatAreChangedHoldAtOnce() {
+  void changedLimitsApplyImmediately() {
     set(concurrency(1));
     simulation.receiver = _ -> new Answer(200, Duration.ofSeconds(20));
     create(10, 10, mail());
@@ -230,7 +230,7 @@ class QueueTest {
     assertTrue(!simulation.arrivals("c").getFirst().isBefore(in(20)));
   }
 
-  /// Else what follows it would be delivered before it.
+  /// Otherwise a later occurrence would be delivered before it.
   @Test
   void anOccurrenceKeepsItsKeyUntilItsOutcome() {
     simulation.receiver =
@@ -242,7 +242,7 @@ class QueueTest {
   }
 
   @Test
-  void theQueueSaysHowManyRunWithOneKey() {
+  void theQueueSetsTheConcurrencyPerKey() {
     set(new Queue("mail", null, 0, 2, false, null));
     create(4, 10, new QueuePlacement("mail", 5, "k"));
     advanceTo(10);
@@ -252,9 +252,9 @@ class QueueTest {
     assertEquals(4, simulation.deliveries().size());
   }
 
-  /// The call of the node that died may go on for thirty seconds.
+  /// The crashed node's call may keep running for thirty seconds.
   @Test
-  void aKeyIsNotPassedOnWhileACallOfAnEarlierLeaderMayBeUnderWay() {
+  void aKeyIsNotReleasedWhileAnEarlierLeadersCallMayBeInFlight() {
     simulation.receiver = _ -> null;
     create("a", 10, keyed("k"));
     create("b", 10, keyed("k"));
@@ -268,7 +268,7 @@ class QueueTest {
     assertEquals(List.of("a", "free", "a", "free", "b"), delivered());
   }
 
-  /// What is on time is looked at first, but the order of a key holds all the same.
+  /// On-time entries are processed first, but the order within a key still applies.
   @Test
   void theOrderOfAKeyOutlivesAnOutage() {
     create("early", 20, keyed("k"));
@@ -280,7 +280,7 @@ class QueueTest {
   }
 
   @Test
-  void whatWaitsIsNoneOfTheMisfiresUntilItIsTooOld() {
+  void aQueuedOccurrenceIsNoMisfireUntilItIsTooOld() {
     pause(true);
     Policies policies =
         new Policies(Misfire.SKIP, Overlap.SKIP, Guarantee.AT_MOST_ONCE, Duration.ofMinutes(10));
@@ -309,7 +309,7 @@ class QueueTest {
   }
 
   @Test
-  void whatIsMissedInLineDoesNotUseUpTheOccurrencesThatThereMayBe() {
+  void occurrencesMissedInAQueueDoNotCountTowardMaxOccurrences() {
     missInLine("first", 0);
     missInLine("second", 200);
   }
@@ -330,7 +330,7 @@ class QueueTest {
   }
 
   @Test
-  void aJobIsOverWhenAPauseHasSkippedItsLastOccurrence() {
+  void aJobCompletesWhenAPauseSkipsItsLastOccurrence() {
     pause(true);
     Policies policies = new Policies(Misfire.SKIP, Overlap.SKIP, Guarantee.AT_LEAST_ONCE);
     Bounds once = new Bounds(null, null, 1);
@@ -345,7 +345,7 @@ class QueueTest {
   }
 
   @Test
-  void whatWaitsCanBeCancelledPausedAndDeleted() {
+  void aQueuedJobCanBeCancelledPausedAndDeleted() {
     set(concurrency(1));
     Policies policies = new Policies(Misfire.FIRE_LAST, Overlap.SKIP, Guarantee.AT_LEAST_ONCE);
     simulation.receiver = _ -> new Answer(200, Duration.ofSeconds(20));
@@ -384,9 +384,9 @@ class QueueTest {
     assertEquals(List.of(Outcome.COMPLETED), simulation.outcomes("r"));
   }
 
-  /// Nothing of the queue is under way when the leader dies.
+  /// No call of the queue is in flight when the leader crashes.
   @Test
-  void aRateGoesOnUnderTheNextLeader() {
+  void aRateLimitSurvivesAFailover() {
     set(new Queue("mail", new Queue.Rate(1, Duration.ofSeconds(10)), 0, 1, false, null));
     create(3, 10, mail());
     advanceTo(13);
@@ -396,10 +396,10 @@ class QueueTest {
         .forEach(i -> assertEquals(List.of(Outcome.COMPLETED), simulation.outcomes("job-" + i)));
   }
 
-  /// One that lines up finds room, and an earlier one of its job is let go too late: that isn't
-  /// counted, and the job goes on from where it is then.
+  /// Queuing an occurrence releases an earlier one of the same job that is too old by then. That
+  /// one isn't counted, and the job advances from its updated state.
   @Test
-  void whatBecameTooOldInLineIsNotCountedWhenTheNextOneLinesUp() {
+  void aTooOldOccurrenceIsNotCountedWhenTheNextIsQueued() {
     Policies policies =
         new Policies(
             Misfire.FIRE_ALL, Overlap.ALLOW, Guarantee.AT_LEAST_ONCE, Duration.ofSeconds(12));
@@ -423,7 +423,7 @@ class QueueTest {
   }
 
   @Test
-  void aPausedJobGetsAnotherOccurrenceForOneThatWasMissedInLine() {
+  void aPausedJobGetsAnotherOccurrenceForOneMissedInTheQueue() {
     set(concurrency(1));
     simulation.receiver = _ -> new Answer(200, Duration.ofSeconds(25));
     Policies policies =
@@ -436,7 +436,7 @@ class QueueTest {
     advanceTo(21);
     simulation.apply(new Command.TriggerJob(id, in(21), null, null, null, List.of()));
     advanceTo(34);
-    // The pause comes right behind the end of the first call, when the second is too old.
+    // The pause is logged right after the first call ends, when the second occurrence is too old.
     simulation.fate = () -> new Simulation.LogFate(true, true, Duration.ofSeconds(2));
     advanceTo(36);
     simulation.post(new Command.PauseJob(id, null, List.of()));
@@ -453,7 +453,7 @@ class QueueTest {
   }
 
   @Test
-  void aTriggeredOccurrenceWaitsForAnEarlierOneThatCameAfterItHadLinedUp() {
+  void aQueuedTriggerWaitsForAnEarlierOccurrenceThatArrivesLater() {
     Policies skip = new Policies(Misfire.FIRE_ALL, Overlap.SKIP, Guarantee.AT_LEAST_ONCE);
     Command.CreateJob job = JobSamples.every("r", Duration.ofSeconds(10), in(0), skip, Bounds.NONE);
     JobId id = new JobId("r");
@@ -473,7 +473,7 @@ class QueueTest {
   }
 
   @Test
-  void linesUpWhenATriggerOfItsJobIsApplied() {
+  void anOccurrenceIsQueuedWhileATriggerOfItsJobIsApplied() {
     set(concurrency(5));
     Policies skip = new Policies(Misfire.FIRE_LAST, Overlap.SKIP, Guarantee.AT_LEAST_ONCE);
     Command.CreateJob job = JobSamples.every("r", Duration.ofSeconds(10), in(0), skip, Bounds.NONE);

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The examples of `docs/queues.md`. Simulations begin at 12:00.
+/// Runs the examples in `docs/queues.md`. Simulations begin at 12:00.
 class QueuesTableTest {
   private static final Path DOCUMENT = Path.of("../../docs/queues.md");
   private static final Pattern JOB =

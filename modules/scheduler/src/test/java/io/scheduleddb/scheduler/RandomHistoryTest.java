@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/// Some thousand histories. More of them, or one of them: `scripts/simulate`.
+/// Runs a few thousand random histories. Use `scripts/simulate` to run more, or a single seed.
 class RandomHistoryTest {
   private static final int HISTORIES = 4_000;
   private static final TestSchedulers SCHEDULERS = new TestSchedulers();
 
   @Test
-  void everyPromiseIsKeptWhateverHappens() {
+  void everyGuaranteeHoldsInEveryHistory() {
     List<FailedHistoryException> failed = SeedRunner.play(SCHEDULERS, 1, HISTORIES, 5);
     assertTrue(
         failed.isEmpty(),

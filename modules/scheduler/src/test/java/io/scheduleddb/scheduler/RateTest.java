@@ -17,8 +17,8 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What the receiver of a queue with a rate sees: in no span of the period more calls than it
-/// allows, although the log takes its time, connections do, and so does the network.
+/// The receiver of a rate-limited queue never sees more calls in any window than the limit allows,
+/// despite delays in the log, in connecting and in the network.
 class RateTest {
   private static final Duration SECOND = Duration.ofSeconds(1);
 
@@ -26,7 +26,9 @@ class RateTest {
   private final Random random = new Random(5);
   private final List<Instant> seen = new ArrayList<>();
 
-  /// @param busy whether the machine stops now and then
+  /// Runs the jobs and checks the rate.
+  ///
+  /// @param busy whether the machine stalls occasionally
   private void play(Queue.Rate rate, int jobs, boolean busy) {
     try (Simulation simulation = new Simulation(directory, 1)) {
       simulation.advance(SECOND);
@@ -37,7 +39,7 @@ class RateTest {
       simulation.receiver =
           _ -> {
             seen.add(simulation.now().plusMillis(random.nextInt(40)));
-            // A few have to connect anew.
+            // A few calls need a new connection.
             simulation.connecting = Duration.ofMillis(random.nextInt(9) == 0 ? 90 : 1);
             return new Answer(200, Duration.ofMillis(5));
           };
@@ -65,7 +67,7 @@ class RateTest {
   }
 
   @Test
-  void holdsInEverySpanOfItsPeriod() {
+  void holdsInEveryWindow() {
     Queue.Rate rate = new Queue.Rate(5, SECOND);
     play(rate, 100, false);
     assertHolds(rate);

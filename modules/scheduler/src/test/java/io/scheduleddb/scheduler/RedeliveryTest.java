@@ -38,7 +38,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Trying again what is over. Receivers here give up for good (400) until they are mended.
+/// Redelivering finished occurrences. Receivers fail permanently (400) until a test repairs them.
 class RedeliveryTest {
   private static final LedgerEntry.Filter FAILED =
       new LedgerEntry.Filter(Set.of(Outcome.FAILED), null, Map.of(), null, null);
@@ -89,7 +89,7 @@ class RedeliveryTest {
   }
 
   @Test
-  void triesAnOccurrenceAgainUnderTheSameId() {
+  void redeliversWithTheSameWebhookId() {
     every(10);
     advance(12);
     assertEquals(Outcome.FAILED, execution("r", in(10)).outcome());
@@ -110,7 +110,7 @@ class RedeliveryTest {
   }
 
   @Test
-  void hasAllItsRetriesAnew() {
+  void getsAllItsRetriesAgain() {
     status = 500;
     simulation.apply(JobSamples.once("a", in(2)));
     advance(60);
@@ -127,7 +127,7 @@ class RedeliveryTest {
   }
 
   @Test
-  void refusesWhatIsNotOver() {
+  void refusesAnUnfinishedOccurrence() {
     every(10);
     advance(10);
     assertEquals(Problem.Kind.CONFLICT, refused("r", in(10)).kind(), "under way");
@@ -142,7 +142,7 @@ class RedeliveryTest {
   }
 
   @Test
-  void aRequestThatComesAgainIsDoneOnce() {
+  void aRepeatedRequestIsAppliedOnce() {
     every(10);
     advance(12);
     IdempotencyKey key = new IdempotencyKey("k", "print");
@@ -154,7 +154,7 @@ class RedeliveryTest {
   }
 
   @Test
-  void waitsForWhatIsDueAndHoldsUpNothing() {
+  void yieldsToDueOccurrencesAndDelaysNone() {
     every(10);
     advance(12);
     status = 200;
@@ -173,7 +173,7 @@ class RedeliveryTest {
   }
 
   @Test
-  void triesAllThatFailedAgainPartByPart() {
+  void redeliversAllFailuresPageByPage() {
     for (int i = 0; i < 5; i++) {
       simulation.apply(JobSamples.once("a" + i, in(2)));
     }
@@ -201,7 +201,7 @@ class RedeliveryTest {
   }
 
   @Test
-  void whatFailedAnewIsLeftToTheNextRequest() {
+  void aNewFailureIsLeftToTheNextRequest() {
     simulation.apply(JobSamples.once("a", in(1)));
     simulation.apply(JobSamples.once("b", in(2)));
     advance(5);
@@ -241,10 +241,10 @@ class RedeliveryTest {
     assertEquals(Outcome.COMPLETED, execution("r", in(10)).outcome());
   }
 
-  /// The one that is over is tried again and answered by 410, while the one of the new schedule
-  /// waits for its second attempt.
+  /// The redelivery gets a 410 while the occurrence of the new schedule waits for its second
+  /// attempt.
   @Test
-  void aReceiverThatPausesAJobLeavesItWhatHasBegun() {
+  void aPauseByTheReceiverKeepsStartedOccurrences() {
     simulation.apply(JobSamples.once("a", in(1)));
     advance(5);
     simulation.receiver =
@@ -262,7 +262,7 @@ class RedeliveryTest {
   }
 
   @Test
-  void jobsThatThereArentAreNamed() {
+  void reportsMissingJobsByName() {
     LedgerEntry.Filter filter =
         new LedgerEntry.Filter(
             Set.of(Outcome.FAILED), new JobId("billing/r"), Map.of(), null, null);
@@ -275,8 +275,8 @@ class RedeliveryTest {
     assertEquals("there is no job \"r\"", refusal.problem().detail());
   }
 
-  /// A job is a minute behind, and the instant at 30 s is open: it was cancelled before it was due,
-  /// and is redelivered now.
+  /// Sets up a job that is a minute behind, and whose occurrence at 30 s is open: it was cancelled
+  /// before it was due, and is now being redelivered.
   private void openAheadOfItsSchedule(Misfire misfire) {
     status = 200;
     every(30);

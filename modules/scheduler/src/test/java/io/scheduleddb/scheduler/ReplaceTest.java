@@ -39,7 +39,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What happens to occurrences when their job is replaced. `/r` is the old target, `/new` the new.
+/// The effect of replacing a job on its occurrences. `/r` is the old target, and `/new` the new
+/// one.
 class ReplaceTest {
   private static final String NEW = "http://receiver.test/new";
   private static final Precondition ANY = Precondition.none();
@@ -75,7 +76,7 @@ class ReplaceTest {
     return replace(JobSamples.draft("r", seconds(interval), in(anchor), Bounds.NONE));
   }
 
-  /// Where such a job is due lie the entries of those that wait for something.
+  /// These instants are also the placeholders for parked and queued entries.
   @Test
   void aJobThatIsDueAtTheEndOfTimeDoesNotStartWhenItIsReplaced() {
     for (Instant end : List.of(FarFuture.PARKED, FarFuture.IN_LINE)) {
@@ -96,10 +97,10 @@ class ReplaceTest {
     return simulation.deliveries().stream().map(call -> call.target().url()).toList();
   }
 
-  /// It was called without a key, and the leader that did so is gone: it isn't taken for one that
-  /// only waited.
+  /// A former leader called it before the job had a key. It must not be mistaken for an occurrence
+  /// that only waited.
   @Test
-  void whatMayHaveBeenCalledBeforeItsJobHadAKeyIsNotSkipped() {
+  void anUncertainCallIsNotSkippedAfterItsJobGetsAKey() {
     simulation.receiver = _ -> new SimulatedCourier.Answer(200, seconds(20));
     QueuePlacement placement = new QueuePlacement(null, 5, "account");
     simulation.apply(JobSamples.in(placement, JobSamples.once("first", in(5))));
@@ -115,10 +116,9 @@ class ReplaceTest {
     assertEquals(List.of(Outcome.COMPLETED), simulation.outcomes("r"));
   }
 
-  /// The same of one that was called while nothing held up its queue, and has stood in two lines
-  /// since.
+  /// It was called while its queue had no limits, and has been in two queues since.
   @Test
-  void whatMayHaveBeenCalledBeforeItsJobChangedItsQueueIsNotSkipped() {
+  void anUncertainCallIsNotSkippedAfterItsJobChangesQueues() {
     simulation.receiver = _ -> new SimulatedCourier.Answer(200, seconds(20));
     QueuePlacement mail = new QueuePlacement("mail", 5, null);
     QueuePlacement sms = new QueuePlacement("sms", 5, null);
@@ -138,8 +138,8 @@ class ReplaceTest {
     assertEquals(List.of(Outcome.COMPLETED), simulation.outcomes("r"));
   }
 
-  /// The proposer's clock lags behind that of the leader: to the one the occurrence of 20 s was
-  /// still ahead, to the other it was due, and had to wait.
+  /// The proposer's clock lags behind the leader's. The proposer sees the occurrence at 20 s as in
+  /// the future; for the leader, it is due and waiting.
   private void replaceByASlowClock(Overlap overlap, QueuePlacement placement) {
     Policies policies = new Policies(Misfire.FIRE_LAST, overlap, Guarantee.AT_LEAST_ONCE);
     Command.CreateJob faster =
@@ -180,7 +180,7 @@ class ReplaceTest {
   }
 
   @Test
-  void goesOnByTheNewScheduleUnderTheOldNumber() {
+  void usesTheNewScheduleAndKeepsTheJobNumber() {
     every(10, Misfire.FIRE_LAST);
     simulation.advance(seconds(22));
     Job before = simulation.job("r");
@@ -222,7 +222,7 @@ class ReplaceTest {
   }
 
   @Test
-  void deliversWhatWasDueAlreadyToTheNewTarget() {
+  void deliversAlreadyDueOccurrencesToTheNewTarget() {
     every(2, Misfire.FIRE_LAST);
     simulation.advance(seconds(4));
     simulation.confirmed = () -> false;
@@ -238,7 +238,7 @@ class ReplaceTest {
   }
 
   @Test
-  void whatAnOutageLeftBehindIsUpToTheOldMisfirePolicy() {
+  void theOldMisfirePolicyAppliesToTheBacklog() {
     every(2, Misfire.FIRE_LAST);
     simulation.confirmed = () -> false;
     simulation.advance(seconds(21));
@@ -252,7 +252,7 @@ class ReplaceTest {
   }
 
   @Test
-  void skipsWhatAnOutageLeftBehindIfTheOldPolicySaysSo() {
+  void skipsTheBacklogIfTheOldPolicyIsSkip() {
     every(2, Misfire.SKIP);
     simulation.confirmed = () -> false;
     simulation.advance(seconds(21));
@@ -264,7 +264,7 @@ class ReplaceTest {
   }
 
   @Test
-  void aCallUnderWayEndsAsItBeganAndItsRetryGoesToTheNewTarget() {
+  void aCallInFlightKeepsItsTargetAndItsRetryUsesTheNewOne() {
     simulation.receiver = _ -> new SimulatedCourier.Answer(503, seconds(3));
     every(10, Misfire.FIRE_LAST);
     simulation.advance(seconds(10));
@@ -278,7 +278,7 @@ class ReplaceTest {
   }
 
   @Test
-  void nothingStartsAsItWasOnceTheAnswerIsThere() {
+  void noCallUsesTheOldSpecAfterTheReply() {
     every(10, Misfire.FIRE_LAST);
     simulation.advance(Duration.ofMillis(8_500));
     simulation.fate = () -> new LogFate(true, true, seconds(2));
@@ -297,9 +297,9 @@ class ReplaceTest {
     assertEquals(List.of(in(13)), simulation.arrivals("r"));
   }
 
-  /// A second entry for one instant is refused by the store, and every node would end.
+  /// The store rejects a second entry for an instant, which would stop every node.
   @Test
-  void beginsBehindWhatADeadLeaderMayHaveStarted() {
+  void beginsAfterOccurrencesThatACrashedLeaderMayHaveStarted() {
     every(5, Misfire.FIRE_LAST);
     simulation.advance(seconds(11));
     simulation.crash();
@@ -326,7 +326,7 @@ class ReplaceTest {
   }
 
   @Test
-  void whatWaitsForAnEarlierOccurrenceStartsWhenItNeedNotAnyMore() {
+  void aWaitingOccurrenceStartsWhenTheNewPolicyAllows() {
     simulation.receiver = _ -> new SimulatedCourier.Answer(200, seconds(60));
     Policies queue = new Policies(Misfire.FIRE_LAST, Overlap.QUEUE, Guarantee.AT_LEAST_ONCE);
     simulation.apply(JobSamples.every("r", seconds(10), in(0), queue, Bounds.NONE));
@@ -354,7 +354,7 @@ class ReplaceTest {
   }
 
   @Test
-  void anInstantThatIsOverIsNotTakenAgain() {
+  void aFinishedInstantIsNotReused() {
     every(10, Misfire.FIRE_LAST);
     simulation.advance(seconds(15));
     ProblemException refusal =
@@ -364,7 +364,7 @@ class ReplaceTest {
   }
 
   @Test
-  void aOneTimeJobIsOverWithTheLastOfItsOccurrences() {
+  void aOneTimeJobFinishesWithItsLastOccurrence() {
     simulation.receiver =
         call ->
             new SimulatedCourier.Answer(
@@ -407,7 +407,7 @@ class ReplaceTest {
     assertEquals(JobStatus.COMPLETED, simulation.job("r").status());
   }
 
-  /// Otherwise a job that is put again and again, as by a deployment, might never be due.
+  /// Otherwise a job that is replaced repeatedly, as by a deployment, might never become due.
   @Test
   void theSameIntervalMovesNothing() {
     JobInterval ten = new JobInterval.Exact(seconds(10));
@@ -422,9 +422,9 @@ class ReplaceTest {
     assertEquals(List.of(in(11), in(21)), simulation.arrivals("r"));
   }
 
-  /// Several are moved, because a call that ends offers its place more than once.
+  /// Several jobs are moved, because a finished call offers its permit more than once.
   @Test
-  void jobsThatMoveToAnotherHostPassOnThePlaceTheyWaitedFor(@TempDir Path other) {
+  void jobsMovedToAnotherHostPassOnTheirPermit(@TempDir Path other) {
     simulation.close();
     simulation = new Simulation(other, 1, 1024, 1);
     simulation.receiver = _ -> new SimulatedCourier.Answer(200, seconds(4));
@@ -462,7 +462,7 @@ class ReplaceTest {
   }
 
   @Test
-  void createsWhatIsNotThereUnlessItIsExpected() {
+  void createsAMissingJobUnlessItMustExist() {
     JobDraft draft = JobSamples.draft("a", in(5));
     ProblemException none =
         assertThrows(
@@ -502,7 +502,7 @@ class ReplaceTest {
         Problem.Kind.NOT_FOUND, assertInstanceOf(Reply.Refused.class, gone).problem().kind());
   }
 
-  /// The cancel has told what becomes of that instant.
+  /// The cancel has already decided the outcome of that instant.
   @Test
   void anInstantThatWasCancelledIsNotDeliveredByAnotherSchedule() {
     simulation.apply(JobSamples.every("r", Duration.ofSeconds(10), in(0)));

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Moving the pending occurrence of a job. The jobs here are due every ten seconds.
+/// Moving the pending occurrence of a job. The jobs are due every ten seconds.
 class RescheduleTest {
   private static final Duration TEN = Duration.ofSeconds(10);
 
@@ -74,7 +74,7 @@ class RescheduleTest {
   }
 
   @Test
-  void leavesAloneWhatIsDueAndNeverGoesBack() {
+  void neverMovesADueOccurrenceOrIntoThePast() {
     simulation.advance(Duration.ofSeconds(12));
     assertStale(in(20), in(5));
     assertStale(in(20), in(10));
@@ -103,7 +103,7 @@ class RescheduleTest {
   }
 
   @Test
-  void bringsBackAJobThatWasOverBecauseNothingWasDue() {
+  void revivesAJobThatCompletedBecauseNothingWasDue() {
     assertDone(in(10), null);
     assertDone(null, in(20));
     assertEquals(JobStatus.PENDING, simulation.job("r").status());
@@ -113,7 +113,7 @@ class RescheduleTest {
   }
 
   @Test
-  void bringsBackIntoItsPauseWhatWasOverBeforeThatEnded() {
+  void aRevivedJobReturnsToItsUnfinishedPause() {
     simulation.receiver = _ -> new SimulatedCourier.Answer(200, Duration.ofSeconds(3));
     simulation.apply(
         JobSamples.every("last", TEN, in(0), JobSamples.RECURRING, new Bounds(null, null, 1)));
@@ -132,7 +132,7 @@ class RescheduleTest {
   }
 
   @Test
-  void takesNoInstantThatAnotherOccurrenceHas() {
+  void doesNotMoveOntoAnotherOccurrence() {
     simulation.apply(new Command.TriggerJob(new JobId("r"), in(5), null, null, null, List.of()));
     assertStale(in(10), in(5));
     simulation.advance(Duration.ofSeconds(12));
@@ -155,7 +155,7 @@ class RescheduleTest {
   }
 
   @Test
-  void comesTooLateForWhatIsInFlight() {
+  void doesNotMoveAnOccurrenceInFlight() {
     simulation.receiver = _ -> new SimulatedCourier.Answer(200, Duration.ofSeconds(3));
     simulation.advance(Duration.ofSeconds(10));
     assertStale(in(10), in(40));

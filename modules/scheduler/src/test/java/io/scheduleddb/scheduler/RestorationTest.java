@@ -33,8 +33,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What a restored cluster does with what was pending in the backup: the old cluster went on until
-/// [#DISASTER], and what it did meanwhile is not in there.
+/// How a restored cluster handles the backup's pending entries. The old cluster kept running until
+/// [#DISASTER], and the backup has no record of that time.
 class RestorationTest {
   private static final Instant BACKUP = in(15);
   private static final Instant DISASTER = in(65);
@@ -53,7 +53,7 @@ class RestorationTest {
     return directory.resolve("new").resolve("scheduled.db");
   }
 
-  /// Makes the backup, and lets the old cluster go on until it is lost.
+  /// Makes the backup, and then runs the old cluster until it is lost.
   private void backUpAndLose() throws Exception {
     old.advance(Duration.between(old.now(), BACKUP));
     Files.createDirectories(directory.resolve("new"));
@@ -95,7 +95,7 @@ class RestorationTest {
   }
 
   @Test
-  void whatWasDeliveredMeanwhileIsDeliveredAgainUnderAHigherFence() throws Exception {
+  void aCallMadeAfterTheBackupIsRepeatedWithAHigherFence() throws Exception {
     old.apply(JobSamples.once("before", in(10)));
     old.apply(JobSamples.once("meanwhile", in(30)));
     old.apply(JobSamples.once("unreached", in(100)));
@@ -137,10 +137,9 @@ class RestorationTest {
     }
   }
 
-  /// Also the occurrences that the backup has no entry for, because each follows from the one
-  /// before.
+  /// This includes occurrences without an entry in the backup, where only the next one is stored.
   @Test
-  void aRecurringJobAtMostOnceGoesOnBehindTheRestore() throws Exception {
+  void aRecurringAtMostOnceJobContinuesAfterTheRestore() throws Exception {
     Policies policies =
         new Policies(
             Policies.Misfire.FIRE_LAST, Policies.Overlap.SKIP, Policies.Guarantee.AT_MOST_ONCE);
@@ -158,8 +157,8 @@ class RestorationTest {
     }
   }
 
-  /// Each call takes ten seconds: when the backup is made one is under way, and the others wait for
-  /// each other.
+  /// Makes each call take ten seconds, so that at the time of the backup, one is in flight and the
+  /// others are waiting.
   private void slowly() {
     old.receiver = _ -> new Answer(200, Duration.ofSeconds(10));
   }
@@ -173,7 +172,7 @@ class RestorationTest {
   }
 
   @Test
-  void whatWaitedInAQueueAtMostOnceIsNotDeliveredAgain() throws Exception {
+  void aQueuedAtMostOnceOccurrenceIsNotRepeated() throws Exception {
     slowly();
     old.apply(new Command.PutQueue(new Queue("mail", null, 1, 1, false, null), true));
     Queue.Rate rate = new Queue.Rate(4, Duration.ofMinutes(1));
@@ -198,7 +197,7 @@ class RestorationTest {
     }
   }
 
-  /// A job was delivered three times, and is to be once more for each; returns those instants.
+  /// Backs up a job during a backfill of its three occurrences, and returns their instants.
   private List<Instant> backUpAmidABackfill(Policies policies) throws Exception {
     Bounds three = new Bounds(null, null, 3);
     old.apply(JobSamples.every("r", Duration.ofSeconds(3), Simulation.START, policies, three));
@@ -213,7 +212,7 @@ class RestorationTest {
   }
 
   @Test
-  void whatWaitedToMakeUpForThePastAtMostOnceIsNotDeliveredAgain() throws Exception {
+  void aPendingAtMostOnceBackfillIsNotRepeated() throws Exception {
     backUpAmidABackfill(JobSamples.AT_MOST_ONCE);
     try (Simulation restored = restored()) {
       restored.advance(Duration.ofSeconds(300));
@@ -222,9 +221,9 @@ class RestorationTest {
     }
   }
 
-  /// As all that is pending: nobody knows whether it was delivered meanwhile.
+  /// As with any pending entry, it is unknown whether it was delivered after the backup.
   @Test
-  void whatWaitedToMakeUpForThePastIsDeliveredAgainUnderTheSameId() throws Exception {
+  void aPendingBackfillIsRepeatedWithTheSameId() throws Exception {
     List<Instant> dues = backUpAmidABackfill(JobSamples.RECURRING);
     try (Simulation restored = restored()) {
       restored.advance(Duration.ofSeconds(300));
@@ -235,9 +234,9 @@ class RestorationTest {
     }
   }
 
-  /// More instants than one command takes.
+  /// There are more instants than fit in one command.
   @Test
-  void aLongOutageLeavesNothingOfAJobAtMostOnce() throws Exception {
+  void aLongOutageLeavesNoBacklogForAnAtMostOnceJob() throws Exception {
     Policies policies =
         new Policies(
             Policies.Misfire.FIRE_ALL, Policies.Overlap.SKIP, Policies.Guarantee.AT_MOST_ONCE);
@@ -263,9 +262,9 @@ class RestorationTest {
     }
   }
 
-  /// Nobody may be told "cancelled" of what the old cluster may have sent.
+  /// A cancel must not promise that no call is made if the old cluster may have made it.
   @Test
-  void aCancelOfWhatMayHaveBeenSentIsInFlight() throws Exception {
+  void cancellingAnUncertainOccurrenceReportsInFlight() throws Exception {
     old.apply(JobSamples.once("meanwhile", in(30)));
     old.apply(JobSamples.once("later", in(300)));
     backUpAndLose();
@@ -283,7 +282,7 @@ class RestorationTest {
   }
 
   @Test
-  void noGrantOfTheOldClusterHolds() throws Exception {
+  void allGrantsOfTheOldClusterAreRevoked() throws Exception {
     old.apply(JobSamples.once("soon", in(16)));
     backUpAndLose();
     try (Simulation restored = restored()) {

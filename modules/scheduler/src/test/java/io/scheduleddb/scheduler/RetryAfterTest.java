@@ -20,8 +20,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A receiver that answers 429 or 503 with `Retry-After` is left alone by the whole queue. The job
-/// `first` is the one that is told so, at 12:00:10.
+/// A 429 or 503 response with `Retry-After` throttles the whole queue. The job `first` gets that
+/// response at 12:00:10.
 class RetryAfterTest {
   @TempDir Path directory;
   private Simulation simulation;
@@ -64,7 +64,7 @@ class RetryAfterTest {
   }
 
   @Test
-  void nothingOfItsQueueStartsBeforeThen() {
+  void noCallOfTheQueueStartsBeforeRetryAfter() {
     refuseOnce(429, Duration.ofSeconds(30));
     advanceTo(60);
     assertEquals(in(12), arrival("other"));
@@ -76,7 +76,7 @@ class RetryAfterTest {
   }
 
   @Test
-  void theNextLeaderKnowsOfIt() {
+  void theThrottleSurvivesAFailover() {
     refuseOnce(503, Duration.ofSeconds(30));
     advanceTo(11);
     simulation.crash();
@@ -91,7 +91,7 @@ class RetryAfterTest {
   }
 
   @Test
-  void aReceiverCanNotAskForMoreThanAnHourAndAUserKnowsBetter() {
+  void theThrottleIsCappedAtAnHourAndAResumeEndsIt() {
     refuseOnce(429, Duration.ofDays(3));
     advanceTo(20);
     var queues = simulation.store().reader().queues();

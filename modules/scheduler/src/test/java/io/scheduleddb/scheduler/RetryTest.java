@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// How long jobs are tried that say nothing of retries.
+/// The default retry behavior.
 class RetryTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
   private static final Duration HOUR = Duration.ofHours(1);
@@ -45,7 +45,7 @@ class RetryTest {
     simulation.close();
   }
 
-  /// The receiver answers 503 until then.
+  /// Makes the receiver respond with 503 until `back`.
   private void awayUntil(Instant back) {
     simulation.receiver =
         _ -> new Answer(simulation.now().isBefore(back) ? 503 : 200, Duration.ofMillis(3));
@@ -67,7 +67,7 @@ class RetryTest {
   }
 
   @Test
-  void aReceiverThatIsAwayForAnHourLosesNothing() {
+  void aReceiverThatIsDownForAnHourLosesNothing() {
     awayUntil(in(3_600));
     create(JobSamples.draft("a", in(5)));
     simulation.advance(Duration.ofHours(3));
@@ -131,7 +131,7 @@ class RetryTest {
   }
 
   @Test
-  void aJobChoosesWhichAnswersAreFinal() {
+  void aJobChoosesWhichResponsesAreFinal() {
     simulation.receiver = call -> new Answer(call.attempt() < 3 ? 404 : 503, Duration.ofMillis(3));
     create(JobSamples.draft("usual", in(5)));
     create(retrying(JobSamples.draft("rollout", in(5)), "404"));
@@ -153,7 +153,7 @@ class RetryTest {
   }
 
   @Test
-  void aReceiverThatAsksForPatienceCostsNoAttempt() {
+  void aRetryAfterResponseUsesNoAttempt() {
     simulation.receiver =
         call ->
             new Answer(
@@ -170,7 +170,7 @@ class RetryTest {
   }
 
   @Test
-  void oneAttemptIsOneAlsoForAReceiverThatAsksForPatience() {
+  void aSingleAttemptIsNotRetriedEvenWithRetryAfter() {
     simulation.receiver = _ -> new Answer(429, Duration.ofMillis(3), MINUTE);
     JobDraft draft = JobSamples.draft("r", in(5));
     create(draft.with(JobSchema.MAX_ATTEMPTS, 1L));
@@ -180,7 +180,7 @@ class RetryTest {
   }
 
   @Test
-  void patienceEndsAfterADay() {
+  void retryAfterIsHonoredForADay() {
     simulation.receiver = _ -> new Answer(429, Duration.ofMillis(3), HOUR);
     simulation.apply(JobSamples.once("r", in(5)));
     simulation.advance(HOUR.multipliedBy(30));
@@ -188,9 +188,9 @@ class RetryTest {
     assertEquals(24 + 3, simulation.arrivals("r").size());
   }
 
-  /// No node works when the next attempt and the next occurrence are due.
+  /// No node is running when the next attempt and the next occurrence become due.
   @Test
-  void anOutageDoesNotHaveTheNextOccurrenceSkippedForALateAttempt() {
+  void aLateRetryAfterAnOutageDoesNotSkipTheNextOccurrence() {
     for (int minutes : new int[] {0, 5}) {
       simulation.receiver =
           _ ->
@@ -211,7 +211,7 @@ class RetryTest {
   }
 
   @Test
-  void aTriggeredOccurrenceTakesThePlaceOfOneThatWaitsForHours() {
+  void aTriggerReplacesAnOccurrenceInALongBackoff() {
     awayUntil(in(86_400 + 1_150));
     create(HOUR.multipliedBy(24));
     simulation.sleep(HOUR.multipliedBy(24).minus(MINUTE));

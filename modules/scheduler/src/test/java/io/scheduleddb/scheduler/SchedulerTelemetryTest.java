@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What the scheduler tells of its work, and of the work that waits.
+/// The scheduler's metrics for completed and pending work.
 final class SchedulerTelemetryTest implements Telemetry.Deliveries {
   private static final Simulation.Limits LIMITS =
       new Simulation.Limits(Duration.ofSeconds(10), 17, 5);
@@ -86,7 +86,7 @@ final class SchedulerTelemetryTest implements Telemetry.Deliveries {
   }
 
   @Test
-  void tellsOfGrantsToThisNodeOnly() {
+  void reportsOnlyGrantsToThisNode() {
     apply(new Command.GrantSlot(5, 1, List.of("node-2")));
     assertEquals(0, granted);
     apply(new Command.GrantSlot(6, 1, List.of("node-1")));
@@ -97,7 +97,7 @@ final class SchedulerTelemetryTest implements Telemetry.Deliveries {
   }
 
   @Test
-  void tellsOfJobsThatAPurgeRemoved() {
+  void reportsPurgedJobs() {
     apply(JobSamples.once("a", now.plusSeconds(5)), JobSamples.once("b", now.plusSeconds(5)));
     apply(new Command.CancelJob(JobSamples.once("a", now).spec().id(), null, List.of(), List.of()));
     now = now.plus(Duration.ofDays(40));
@@ -106,7 +106,7 @@ final class SchedulerTelemetryTest implements Telemetry.Deliveries {
   }
 
   @Test
-  void countsWhatIsPendingAboutNow() {
+  void countsThePendingEntriesAroundNow() {
     apply(
         JobSamples.once("a", now.plusSeconds(1)),
         JobSamples.once("b", now.plusSeconds(2)),
@@ -123,7 +123,7 @@ final class SchedulerTelemetryTest implements Telemetry.Deliveries {
   }
 
   @Test
-  void tellsItsLimitFromTheStart() {
+  void reportsItsLimitFromTheStart() {
     assertEquals(17, scheduling.vitals().inFlightLimit());
   }
 }

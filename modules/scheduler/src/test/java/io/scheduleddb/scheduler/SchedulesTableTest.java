@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The examples of `docs/schedules.md` that tell of policies. Simulations begin at 12:00.
+/// Runs the policy examples in `docs/schedules.md`. Simulations begin at 12:00.
 class SchedulesTableTest {
   private static final Path DOCUMENT = Path.of("../../docs/schedules.md");
   static final DateTimeFormatter TIME =
@@ -95,7 +95,7 @@ class SchedulesTableTest {
   }
 
   @Test
-  void whatAnOutageLeavesBehindEndsAsTheTableSays() throws IOException {
+  void misfiresEndAsTheTableSays() throws IOException {
     List<List<String>> rows = ManualTable.rows(DOCUMENT, "Misfires");
     assertEquals(5, rows.size());
     for (List<String> row : rows) {

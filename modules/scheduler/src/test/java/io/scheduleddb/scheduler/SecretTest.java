@@ -25,9 +25,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What becomes of secrets between a request and a call.
+/// The handling of secrets between a request and a call.
 class SecretTest {
-  /// Turns values round, which is enough to see who looks into them.
+  /// Reverses values, which is enough to show where they are decrypted.
   private static final SecretCipher CIPHER =
       new SecretCipher() {
         @Override
@@ -75,7 +75,7 @@ class SecretTest {
   }
 
   @Test
-  void aCallHasTheValuesAndEverythingElseTheirNames() {
+  void onlyTheCallContainsSecretValues() {
     put("bot", "4711", Duration.ZERO);
     put("token", "first", Duration.ZERO);
     put("signing", "old", Duration.ZERO);
@@ -122,13 +122,13 @@ class SecretTest {
   }
 
   @Test
-  void aCallWhoseSecretIsGoneFailsAndSaysSo() throws Exception {
+  void aCallWithAMissingSecretFailsWithAReason() throws Exception {
     create("job", 5);
     assertFails("there is no secret \"bot\"");
   }
 
   @Test
-  void aCallWhoseSecretsAreTooLongTogetherFailsAndSaysSo() throws Exception {
+  void aCallWithOversizedSecretsFailsWithAReason() throws Exception {
     put("long", "x".repeat(4_096), Duration.ZERO);
     String url = "http://a.test/" + "{secret:long}".repeat(5);
     JobDraft draft = JobSamples.draft("job", in(5)).with(JobSchema.WEBHOOK_URL, url);
@@ -138,7 +138,7 @@ class SecretTest {
 
   private void assertFails(String message) throws Exception {
     simulation.advance(Duration.ofSeconds(5));
-    // It is told on a thread of its own.
+    // The failure is reported on another thread.
     Await.until(
         Duration.ofSeconds(20),
         () -> {

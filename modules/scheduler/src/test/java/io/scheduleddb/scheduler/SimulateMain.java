@@ -2,7 +2,7 @@ package io.scheduleddb.scheduler;
 
 import io.scheduleddb.testkit.fuzzing.Simulate;
 
-/// What `scripts/simulate` starts.
+/// The entry point of `scripts/simulate`.
 public final class SimulateMain {
   private SimulateMain() {}
 

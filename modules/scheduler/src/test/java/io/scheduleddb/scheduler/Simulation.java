@@ -47,12 +47,12 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The real scheduler on the real store, in one thread, with a log, a clock and receivers that the
-/// test moves: every run follows from its seed.
+/// Runs the real scheduler on the real store in one thread. The test controls the log, the clock
+/// and the receivers, so the seed determines the whole run.
 ///
-/// The log is a list. A command that is submitted waits until it is appended, an entry waits until
-/// it is applied; a crash loses the commands that wait, and the state of the scheduler, but neither
-/// the log nor the store.
+/// The log is a list. A submitted command waits until it is appended, and an entry waits until it
+/// is applied. A crash loses the waiting commands and the scheduler's state, but neither the log
+/// nor the store.
 final class Simulation implements AutoCloseable {
   static final Instant START = SimulatedCluster.START;
 
@@ -75,16 +75,16 @@ final class Simulation implements AutoCloseable {
   private StateMachine stateMachine;
   private Scheduler.Running scheduler;
 
-  /// Decides how a delivery is answered; null: never.
+  /// Chooses the response to a delivery; a null response never arrives.
   SimulatedCourier.Receiver receiver = _ -> new Answer(200, Duration.ofMillis(3));
 
-  /// What opens secrets; from the next start on.
+  /// Decrypts secrets. A change takes effect at the next start.
   SecretCipher cipher = SecretCipher.NONE;
 
   /// The format of new entries; a command that needs a newer one is refused.
   int format = LogFormat.NEWEST;
 
-  /// What is short on the disk.
+  /// The reported disk shortage, or null.
   @Nullable String shortage;
 
   /// Whether the log confirms that the node may deliver.
@@ -93,15 +93,17 @@ final class Simulation implements AutoCloseable {
   /// How long connecting takes.
   Duration connecting = Duration.ZERO;
 
-  /// Why no connection comes about; null: it does.
+  /// Supplies the connection error, or null if connecting succeeds.
   Supplier<@Nullable ErrorType> connection = () -> null;
 
-  /// What becomes of the next commands that are to be appended, and when an entry is applied.
+  /// Decides whether the next commands are appended, and when their entry is applied.
   Supplier<LogFate> fate = () -> LogFate.SMOOTH;
 
-  /// @param appended whether the log takes the commands
-  /// @param known whether those who wait are told what became of them
-  /// @param delay from appending to applying
+  /// How the log treats a batch of commands.
+  ///
+  /// @param appended whether the log accepts the commands
+  /// @param known whether the submitters learn the result
+  /// @param delay the time from appending to applying
   record LogFate(boolean appended, boolean known, Duration delay) {
     static final LogFate SMOOTH = new LogFate(true, true, Duration.ZERO);
   }
@@ -124,7 +126,9 @@ final class Simulation implements AutoCloseable {
     }
   }
 
-  /// @param batch who waits for the answers, in the order of the commands; empty when nobody does
+  /// An entry that is logged but not applied yet.
+  ///
+  /// @param batch the submitters that await replies, in command order; may be empty
   private record Appended(LogEntry entry, List<Waiting> batch, Instant applyAt) {}
 
   Simulation(Path directory, long seed) {
@@ -139,7 +143,7 @@ final class Simulation implements AutoCloseable {
     this(directory, seed, limits, new LogPosition(0, -1), START);
   }
 
-  /// One that finds a store in `directory`, and goes on behind what that holds.
+  /// Returns a simulation that continues from the existing store in `directory`.
   static Simulation resumed(Path directory, LogPosition held, Instant now) {
     return new Simulation(directory, 1, new Limits(Duration.ofSeconds(10), 1024, 128), held, now);
   }
@@ -165,7 +169,7 @@ final class Simulation implements AutoCloseable {
     boot();
   }
 
-  /// So many seconds after the start.
+  /// Returns the instant this many seconds after the start.
   static Instant in(int seconds) {
     return START.plusSeconds(seconds);
   }
@@ -181,7 +185,7 @@ final class Simulation implements AutoCloseable {
             limits.catchUpRate()));
   }
 
-  /// A start of the process, up to being elected in a new term.
+  /// Starts the process and elects it in a new term.
   private void boot() {
     Scheduler parts = new Scheduler(options, store, Telemetry.Deliveries.NONE, () -> now, random);
     stateMachine = parts.stateMachine();
@@ -202,7 +206,7 @@ final class Simulation implements AutoCloseable {
     stateMachine.leading(++term);
   }
 
-  /// Whoever wants to miss nothing waits until what is logged is applied.
+  /// A linearizable read first applies all logged entries.
   private long readable(Consistency consistency) {
     if (consistency == Consistency.LINEARIZABLE) {
       applyEntries(Instant.MAX);
@@ -210,7 +214,7 @@ final class Simulation implements AutoCloseable {
     return store.applied().index();
   }
 
-  /// The process dies and is started again: calls under way are cut off, commands that aren't
+  /// Crashes and restarts the process. Calls in flight are cut off, and commands that aren't
   /// appended are lost.
   void crash() {
     List<Waiting> lost = new ArrayList<>(waiting);
@@ -222,8 +226,8 @@ final class Simulation implements AutoCloseable {
     boot();
   }
 
-  /// The node loses the leadership, doesn't know what became of its commands, and wins it again.
-  /// Calls go on.
+  /// Makes the node lose and regain the leadership, without learning the results of its commands.
+  /// Calls keep running.
   void depose() {
     stateMachine.following();
     List<Appended> left = List.copyOf(unapplied);
@@ -236,7 +240,7 @@ final class Simulation implements AutoCloseable {
     stateMachine.leading(++term);
   }
 
-  /// The node loses the leadership for good.
+  /// Makes the node lose the leadership permanently.
   void lose() {
     stateMachine.following();
   }
@@ -254,12 +258,12 @@ final class Simulation implements AutoCloseable {
     return store;
   }
 
-  /// A job as it is stored.
+  /// Returns the stored job.
   Job job(String id) {
     return Objects.requireNonNull(store.reader().job(new JobId(id)));
   }
 
-  /// The newest thousand occurrences of a job, the oldest first.
+  /// Returns the newest 1,000 occurrences of a job, oldest first.
   List<Execution> ledger(String id) {
     return store.reader().executions(job(id).number(), null, 1_000).reversed();
   }
@@ -276,7 +280,7 @@ final class Simulation implements AutoCloseable {
     return deliveries;
   }
 
-  /// When the deliveries of a job arrived.
+  /// Returns the arrival times of a job's deliveries.
   List<Instant> arrivals(String job) {
     return arrivals.getOrDefault(job, List.of());
   }
@@ -301,18 +305,18 @@ final class Simulation implements AutoCloseable {
     return reply;
   }
 
-  /// What a user asks of this node: each of the commands that it takes is applied at once.
+  /// Makes a user request to the job service. Each of its commands is applied immediately.
   <T> T ask(Function<JobService, T> question) {
     return askServices(services -> question.apply(services.jobs()));
   }
 
-  /// Lets a paused job go on, as a user does who says nothing of what was due meanwhile.
+  /// Resumes a job with the default misfire policy.
   Job resume(String id) {
     return askServices(
         services -> services.pauses().resume(new JobId(id), null, null, Precondition.none()));
   }
 
-  /// The same of any service.
+  /// Like [#ask], for any service.
   <T> T askServices(Function<Services, T> question) {
     asking = true;
     try {
@@ -322,17 +326,17 @@ final class Simulation implements AutoCloseable {
     }
   }
 
-  /// How many commands are on their way.
+  /// Returns the number of commands that await a reply.
   int unanswered() {
     return waiting.size() + unapplied.stream().mapToInt(each -> each.batch().size()).sum();
   }
 
-  /// Submits a command whose answer nobody waits for.
+  /// Submits a command and ignores its reply.
   void post(Command command) {
     waiting.add(new Waiting(command, new CompletableFuture<>()));
   }
 
-  /// Everything that waits becomes one entry, and all entries are applied.
+  /// Appends all waiting commands as one entry, and applies all entries.
   void applyLog() {
     while (!waiting.isEmpty() || !unapplied.isEmpty()) {
       append(LogFate.SMOOTH);
@@ -363,7 +367,7 @@ final class Simulation implements AutoCloseable {
     return true;
   }
 
-  /// Applies, as one transaction, the entries that are to be applied until `until`.
+  /// Applies the entries that are due by `until`, in one transaction.
   private boolean applyEntries(Instant until) {
     List<Appended> run = new ArrayList<>();
     while (!unapplied.isEmpty() && !unapplied.getFirst().applyAt().isAfter(until)) {
@@ -382,8 +386,8 @@ final class Simulation implements AutoCloseable {
     return true;
   }
 
-  /// Steps the scheduler, the log and the receivers until nothing is left to do at this instant;
-  /// returns when the scheduler wants to be called again.
+  /// Steps the scheduler, the log and the receivers until no work is left at this instant. Returns
+  /// when the scheduler must be stepped again.
   Instant settle() {
     Instant wake = scheduler.step(now);
     while (append(waiting.isEmpty() ? LogFate.SMOOTH : fate.get())
@@ -394,7 +398,7 @@ final class Simulation implements AutoCloseable {
     return wake;
   }
 
-  /// Lets time pass, stopping wherever something is to be done.
+  /// Advances the clock, stopping at every instant that has work.
   void advance(Duration span) {
     Instant end = now.plus(span);
     Instant wake = settle();
@@ -409,7 +413,7 @@ final class Simulation implements AutoCloseable {
     }
   }
 
-  /// Lets time pass while the process is down, or gets no processor.
+  /// Advances the clock while the process is down or gets no CPU time.
   void sleep(Duration span) {
     now = now.plus(span);
   }

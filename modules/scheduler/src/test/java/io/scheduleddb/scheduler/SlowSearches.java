@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Makes background searches take simulated time, so that commands, calendar changes and failovers
-/// can come between a search and the decision that needs it.
+/// can happen between a search and the decision that needs it.
 final class SlowSearches implements SearchExecutor {
   private static final Duration DURATION = Duration.ofMillis(2);
 

@@ -11,10 +11,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Some of the random histories of the testkit, over the store that is shipped. The others run over
-/// one in memory, which is quicker and fulfils the same contract.
+/// Runs some of the testkit's random histories on the SQLite store. The others use an in-memory
+/// store, which is faster and has the same contract.
 ///
-/// More of them: `-Dhistories=5000`; one of them: `-Dhistories=1 -Dseed=1234`.
+/// To run more, use `-Dhistories=5000`. To run one, use `-Dhistories=1 -Dseed=1234`.
 class SqliteHistoryTest {
   @TempDir Path directory;
 

@@ -21,7 +21,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What must come right again after the process, the log or a receiver was slow or refused.
+/// Recovery after the process, the log or a receiver has stalled or refused work.
 class StallTest {
   private static final Duration SECOND = Duration.ofSeconds(1);
   private static final Simulation.LogFate REFUSED =
@@ -37,7 +37,7 @@ class StallTest {
   }
 
   @Test
-  void deliversWhatWasDueWhileTheProcessStoodStill() {
+  void deliversJobsThatBecameDueDuringAStall() {
     try (Simulation simulation = simulation(SECOND, 8)) {
       for (int i = 2; i < 60; i++) {
         simulation.apply(JobSamples.once("a" + i, in(i)));
@@ -62,7 +62,7 @@ class StallTest {
   }
 
   @Test
-  void deliversWhatTheLogBroughtAfterItsSlotWasOver() {
+  void deliversAnEntryAppliedAfterItsSlotEnded() {
     try (Simulation simulation = simulation(SECOND, 8)) {
       simulation.fate = () -> new Simulation.LogFate(true, true, Duration.ofSeconds(6));
       var _ = simulation.submit(JobSamples.once("a", in(2)));
@@ -72,7 +72,7 @@ class StallTest {
   }
 
   @Test
-  void goesOnWithAHostWhenTheNextThatWaitedForItIsNoLongerWanted() {
+  void keepsCallingAHostWhenItsNextWaitingEntryIsDropped() {
     try (Simulation simulation = simulation(Duration.ofSeconds(10), 1)) {
       simulation.receiver = _ -> new SimulatedCourier.Answer(200, Duration.ofSeconds(12));
       Policies skip = new Policies(Misfire.SKIP, Overlap.SKIP, Guarantee.AT_LEAST_ONCE);
@@ -103,7 +103,7 @@ class StallTest {
   }
 
   @Test
-  void keepsTheRhythmWhenTheLogRefusedTheNextOccurrence() {
+  void staysOnScheduleWhenTheLogRefusesTheNextOccurrence() {
     try (Simulation simulation = simulation(Duration.ofSeconds(10), 8)) {
       simulation.apply(JobSamples.every("r", Duration.ofSeconds(5), in(1)));
       simulation.advance(Duration.ofMillis(4_999));
@@ -123,7 +123,7 @@ class StallTest {
   }
 
   @Test
-  void aResumeGrantsNoOccurrenceMoreThanTheJobHas() {
+  void aResumeDoesNotExceedMaxOccurrences() {
     try (Simulation simulation = simulation(Duration.ofSeconds(10), 8)) {
       simulation.receiver = _ -> new SimulatedCourier.Answer(200, Duration.ofSeconds(3));
       simulation.apply(
@@ -151,7 +151,7 @@ class StallTest {
   }
 
   @Test
-  void grantsNothingAfterItGaveItsGrantsBack() {
+  void grantsNothingAfterReleasingItsGrants() {
     try (Simulation simulation = simulation(SECOND, 8)) {
       var stopped = simulation.scheduler().stop();
       simulation.advance(Duration.ofSeconds(5));
@@ -165,7 +165,7 @@ class StallTest {
   }
 
   @Test
-  void aStopLeavesUncertainWhatWasSoAtTheStart() {
+  void aStopPreservesEarlierUncertainty() {
     try (Simulation simulation = simulation(Duration.ofSeconds(10), 8)) {
       simulation.receiver = _ -> null;
       simulation.apply(JobSamples.atMostOnce("a", in(2)));

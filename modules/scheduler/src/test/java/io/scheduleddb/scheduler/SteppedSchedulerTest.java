@@ -35,7 +35,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// What the clock that users' tests move does on its way.
+/// Advancing the test clock.
 class SteppedSchedulerTest {
   private static final Instant START = Instant.parse("2027-03-01T00:00:00Z");
   private static final Duration HOUR = Duration.ofHours(1);
@@ -61,7 +61,7 @@ class SteppedSchedulerTest {
     return new SteppedScheduler(parts, START, () -> {});
   }
 
-  /// Answers at once with the status that the test decides; 0: the test answers later.
+  /// Responds immediately with the status that the test sets; 0 defers the response to the test.
   private final class Receiver implements Courier {
     @Override
     public Ongoing deliver(Delivery delivery, Caller caller) {
@@ -84,7 +84,7 @@ class SteppedSchedulerTest {
     public void close() {}
   }
 
-  /// Times as the machine's clock tells them, which mustn't matter.
+  /// Returns a result with arbitrary wall-clock times, which must be ignored.
   private static Attempt.Result result(int status) {
     ErrorType error = status / 100 == 2 ? null : ErrorType.HTTP_ERROR;
     return new Attempt.Result(Instant.EPOCH, Instant.EPOCH, status, null, error, null, null);
@@ -128,7 +128,7 @@ class SteppedSchedulerTest {
   }
 
   @Test
-  void nothingHappensWhileTheClockStands() {
+  void nothingHappensWhileTheClockIsStopped() {
     apply(JobSamples.once("later", START.plusMillis(1)));
     scheduler.work();
     assertEquals(List.of(), calls);
@@ -136,7 +136,7 @@ class SteppedSchedulerTest {
   }
 
   @Test
-  void whatIsDueNowIsDeliveredWithoutAMove() {
+  void aJobDueNowIsDeliveredWithoutAdvancing() {
     apply(JobSamples.once("now", START));
     assertEquals(List.of("now PT0S"), calls);
     assertEquals(new Moved(START, 0), advance(Duration.ZERO));
@@ -181,7 +181,7 @@ class SteppedSchedulerTest {
   }
 
   @Test
-  void aQueueLetsItsCallsGoAtItsRate() {
+  void aQueueReleasesCallsAtItsRate() {
     Queue.Rate rate = new Queue.Rate(1, Duration.ofMinutes(1));
     apply(new Command.PutQueue(new Queue("mail", rate, 0, 1, false, null), false));
     for (int i = 0; i < 5; i++) {
@@ -193,7 +193,7 @@ class SteppedSchedulerTest {
   }
 
   @Test
-  void whatWaitsForAKeyIsDueAtItsInstantToo() {
+  void aJobWithAKeyIsDeliveredAtItsInstant() {
     for (int i = 0; i < 3; i++) {
       Command.CreateJob job = JobSamples.once("k" + i, START.plus(HOUR));
       apply(JobSamples.in(new QueuePlacement(null, 5, "customer-7"), job));
@@ -203,7 +203,7 @@ class SteppedSchedulerTest {
   }
 
   @Test
-  void whatIsTriggeredIsCalledAtOnce() {
+  void aTriggerIsDeliveredImmediately() {
     apply(JobSamples.every("report", DAY, START));
     for (int i = 0; i < 5; i++) {
       apply(new Command.TriggerJob(new JobId("report"), START, null, null, null, List.of()));
@@ -213,7 +213,7 @@ class SteppedSchedulerTest {
   }
 
   @Test
-  void aPauseEndsOnTheWayAndLeavesWhatThePolicySays() {
+  void aPauseEndsDuringAnAdvanceAndItsPolicyApplies() {
     apply(hourly("all", Misfire.FIRE_ALL), hourly("last", Misfire.FIRE_LAST));
     Pause pause = new Pause(START.plus(Duration.ofMinutes(330)), null);
     apply(
@@ -226,7 +226,7 @@ class SteppedSchedulerTest {
   }
 
   @Test
-  void anOutageLeavesWhatTheMisfirePolicySays() {
+  void theMisfirePolicyAppliesAfterAnOutage() {
     apply(
         hourly("all", Misfire.FIRE_ALL),
         hourly("last", Misfire.FIRE_LAST),
@@ -239,7 +239,7 @@ class SteppedSchedulerTest {
   }
 
   @Test
-  void whatAReceiverCreatesIsDueOnTheWay() {
+  void aJobCreatedByAReceiverRunsDuringTheAdvance() {
     receiver =
         delivery -> {
           if (delivery.job().value().equals("parent")) {
@@ -254,7 +254,7 @@ class SteppedSchedulerTest {
   }
 
   @Test
-  void theClockWaitsForReceiversAndIsMovedByOneAtATime() {
+  void theClockWaitsForReceiversAndRefusesConcurrentMoves() {
     receiver = _ -> 0;
     apply(JobSamples.every("slow", HOUR, START));
     CompletableFuture<Moved> moved = scheduler.move(by(HOUR.multipliedBy(2)));
@@ -281,7 +281,7 @@ class SteppedSchedulerTest {
   }
 
   @Test
-  void stopsWhenTooMuchIsDueAndGoesOnFromThere() {
+  void stopsAtMaxCallsAndCanContinue() {
     apply(JobSamples.every("often", Duration.ofSeconds(1), START));
     Move years = new Move(null, Duration.ofDays(3650), false, 100);
     Problem refusal = assertThrows(ProblemException.class, () -> move(years)).problem();
@@ -291,7 +291,7 @@ class SteppedSchedulerTest {
   }
 
   @Test
-  void stopsForJobsThatCallNobodyToo() {
+  void maxCallsAlsoLimitsJobsWithoutAUrl() {
     apply(JobSamples.uncalled(JobSamples.every("quiet", Duration.ofSeconds(1), START)));
     Move years = new Move(null, Duration.ofDays(3650), false, 100);
     assertThrows(ProblemException.class, () -> move(years));

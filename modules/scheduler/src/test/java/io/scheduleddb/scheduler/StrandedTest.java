@@ -30,7 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Jobs whose time zone the time-zone data doesn't know any more.
+/// Jobs whose time zone has been removed from the time zone data.
 class StrandedTest {
   private static final String WHY =
       "the time-zone data of the node that delivers doesn't know " + MovingZone.ID;
@@ -54,14 +54,14 @@ class StrandedTest {
     return new Policies(misfire, overlap, guarantee);
   }
 
-  /// Due every minute, from 60 s on.
+  /// Creates a job that is due every minute, from 60 s on.
   private void minutely(String id, Policies policies) {
     Schedule schedule = new Schedule.Cron("* * * * *", MovingZone.ID);
     simulation.apply(JobSamples.create(id, schedule, in(60), policies, Bounds.NONE));
   }
 
   @Test
-  void whatIsDueIsDeliveredAndTheJobPausedAndNothingElseStops() {
+  void theDueOccurrenceIsDeliveredAndOnlyThatJobIsPaused() {
     minutely("job", JobSamples.RECURRING);
     simulation.apply(JobSamples.every("other", Duration.ofMinutes(1), in(0)));
     MovingZone.forget();
@@ -78,7 +78,7 @@ class StrandedTest {
   }
 
   @Test
-  void itGoesOnWhenItIsResumedOnceTheZoneIsKnown() {
+  void theJobCanBeResumedOnceTheZoneIsKnown() {
     minutely("job", JobSamples.RECURRING);
     MovingZone.forget();
     simulation.advance(Duration.ofSeconds(100));
@@ -93,7 +93,7 @@ class StrandedTest {
   }
 
   @Test
-  void whateverIsDecidedOfTheOccurrenceItStandsInTheLedger() {
+  void everyOutcomeOfTheDueOccurrenceIsRecorded() {
     minutely("skip", policies(Misfire.SKIP, Overlap.SKIP, Guarantee.AT_LEAST_ONCE));
     minutely("last", policies(Misfire.FIRE_LAST, Overlap.SKIP, Guarantee.AT_LEAST_ONCE));
     minutely("once", policies(Misfire.FIRE_ALL, Overlap.SKIP, Guarantee.AT_MOST_ONCE));
@@ -112,7 +112,7 @@ class StrandedTest {
   }
 
   @Test
-  void whatWaitsForAnEarlierOneIsSkippedByThePause() {
+  void thePauseSkipsAWaitingOccurrence() {
     simulation.receiver = _ -> null;
     minutely("job", policies(Misfire.FIRE_LAST, Overlap.QUEUE, Guarantee.AT_LEAST_ONCE));
     simulation.advance(Duration.ofSeconds(100));

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What happens to deliveries when the leader changes. The first leader is `n1`.
+/// Deliveries during a failover. The first leader is `n1`.
 class TakeoverTest {
   private static final Duration SECOND = Duration.ofSeconds(1);
   private static final Duration SLOT = Duration.ofSeconds(10);
@@ -103,7 +103,7 @@ class TakeoverTest {
     return arrivals.stream().filter(arrival -> arrival.job.equals(job)).toList();
   }
 
-  /// Submits by the last node, and lets the answer come.
+  /// Submits a command through the last node, and waits for the reply.
   private static Reply apply(SimulatedCluster cluster, Command command) {
     CompletableFuture<Reply> reply = cluster.nodes().getLast().submit(command);
     cluster.advance(Duration.ofMillis(50));
@@ -129,14 +129,14 @@ class TakeoverTest {
     cluster.advance(Duration.between(cluster.now(), in(millis)));
   }
 
-  /// The first leader loses the others at this moment, and the second node is elected at once.
+  /// Isolates the first leader, and immediately elects the second node.
   private static void overthrow(SimulatedCluster cluster) {
     cluster.nodes().getFirst().isolate();
     cluster.elect(cluster.nodes().get(1));
   }
 
   @Test
-  void theSuccessorStartsWhereTheDeposedLeaderCanStartNothingMore() {
+  void theSuccessorWaitsUntilTheDeposedLeaderCannotStartCalls() {
     SimulatedCluster three = cluster(0, 0, 0);
     for (int due = 9_000; due < 16_000; due += 100) {
       apply(three, JobSamples.once("job" + due, in(due)));
@@ -172,7 +172,7 @@ class TakeoverTest {
   }
 
   @Test
-  void whatIsCreatedDuringTheWaitIsCertain() {
+  void aJobCreatedDuringTheWaitIsCertain() {
     SimulatedCluster three = cluster(0, 0, 0);
     advanceTo(three, 9_950);
     overthrow(three);
@@ -184,7 +184,7 @@ class TakeoverTest {
   }
 
   @Test
-  void aCancelDuringTheWaitSaysThatTheCallMayArrive() {
+  void aCancelDuringTheWaitReportsInFlight() {
     SimulatedCluster three = cluster(0, 0, 0);
     apply(three, JobSamples.once("soon", in(10_800)));
     apply(three, JobSamples.once("later", in(18_000)));
@@ -203,7 +203,7 @@ class TakeoverTest {
   }
 
   @Test
-  void aHandoverCostsNoDelayAndLeavesUncertainOnlyWhatIsUnderWay() {
+  void aHandoverHasNoDelayAndOnlyCallsInFlightAreUncertain() {
     SimulatedCluster three = cluster(0, 0, 0);
     apply(three, JobSamples.atMostOnce("hangs", in(9_000)));
     apply(three, JobSamples.atMostOnce("waits", in(9_800)));
@@ -235,7 +235,7 @@ class TakeoverTest {
   }
 
   @Test
-  void whatADeposedLeaderDecidedCountsNoMore() {
+  void aDeposedLeadersDecisionsAreIgnored() {
     SimulatedCluster three = cluster(0, 0, 0);
     apply(three, JobSamples.once("job", in(15_000)));
     advanceTo(three, 9_950);
@@ -253,7 +253,7 @@ class TakeoverTest {
   }
 
   @Test
-  void aSkipPassesNoOccurrenceThatHasAnEntryByNow() {
+  void aSkipSparesOccurrencesThatHaveAnEntry() {
     SimulatedCluster three = cluster(0, 0, 0);
     apply(three, JobSamples.every("job", Duration.ofSeconds(2), in(12_000)));
     advanceTo(three, 9_000);
@@ -269,13 +269,13 @@ class TakeoverTest {
   }
 
   @Test
-  void whatWaitsForAnEarlierOccurrenceIsCertainToTheSuccessor() {
+  void aParkedOccurrenceIsCertainAfterAFailover() {
     SimulatedCluster three = cluster(0, 0, 0);
     apply(three, overlapping("hangs", Overlap.QUEUE, Guarantee.AT_MOST_ONCE));
     advanceTo(three, 25_000);
     overthrow(three);
     three.advance(Duration.ofSeconds(4));
-    // The call of 10 s is unknown; that of 20 s waited for it, and starts with the takeover.
+    // The call at 10 s is unknown. The one at 20 s waited for it, and starts after the failover.
     assertEquals(List.of("n1", "n2"), arrivals("hangs").stream().map(Arrival::node).toList());
     assertEquals(List.of(Outcome.UNKNOWN), outcomes(three, "hangs"));
     three.advance(Duration.ofSeconds(10));
@@ -283,14 +283,15 @@ class TakeoverTest {
   }
 
   @Test
-  void theSuccessorReplacesWhatTheDeposedLeaderMayStillBeCalling() {
+  void theSuccessorReplacesADeposedLeadersCall() {
     SimulatedCluster three = cluster(0, 0, 0);
     apply(three, overlapping("hangs-a", Overlap.REPLACE, Guarantee.AT_LEAST_ONCE));
     apply(three, overlapping("hangs-b", Overlap.REPLACE, Guarantee.AT_MOST_ONCE));
     advanceTo(three, 15_000);
     overthrow(three);
     advanceTo(three, 25_000);
-    // Repeated by the successor, and replaced at 20 s; not repeated, so that nothing is to replace.
+    // The successor repeats "a" and replaces it at 20 s. "b" isn't repeated, so nothing replaces
+    // it.
     assertEquals(List.of(Outcome.CANCELLED), outcomes(three, "hangs-a"));
     assertEquals(List.of(Outcome.UNKNOWN), outcomes(three, "hangs-b"));
     assertEquals(3, arrivals("hangs-a").size());
@@ -351,7 +352,7 @@ class TakeoverTest {
   }
 
   @Test
-  void onlyTheNodeThatDeliversSaysInProgress() {
+  void onlyTheDeliveringNodeReportsInProgress() {
     SimulatedCluster three = cluster(0, 0, 0);
     apply(three, JobSamples.once("hangs", in(5_000)));
     advanceTo(three, 6_000);

@@ -18,7 +18,7 @@ import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 
-/// Has the real scheduler simulated.
+/// Supplies the real scheduler to the testkit's simulation.
 public final class TestSchedulers implements SchedulerFactory {
   @Override
   public Starting create(

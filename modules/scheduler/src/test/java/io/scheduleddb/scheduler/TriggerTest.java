@@ -32,7 +32,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Deliveries that a user wants at once.
+/// Triggering jobs.
 class TriggerTest {
   @TempDir Path directory;
   private Simulation simulation;
@@ -71,7 +71,7 @@ class TriggerTest {
   }
 
   @Test
-  void comesBesideTheScheduleAndLeavesIt() {
+  void doesNotAffectTheSchedule() {
     every(10, Overlap.SKIP);
     Reply.Placed placed = trigger("r", null);
     assertEquals(at(1_500), placed.due());
@@ -86,7 +86,7 @@ class TriggerTest {
   }
 
   @Test
-  void eachHasAnInstantOfItsOwn() {
+  void eachTriggerGetsItsOwnInstant() {
     every(10, Overlap.ALLOW);
     simulation.advance(Duration.ofMillis(8_500));
     assertEquals(at(10_001), trigger("r", null).due(), "not that of the schedule");
@@ -96,7 +96,7 @@ class TriggerTest {
   }
 
   @Test
-  void theOverlapPolicyHoldsUnlessTheUserSaysOtherwise() {
+  void theOverlapPolicyAppliesUnlessOverridden() {
     simulation.receiver = _ -> new SimulatedCourier.Answer(200, seconds(30));
     every(10, Overlap.SKIP);
     simulation.advance(seconds(10));
@@ -120,7 +120,8 @@ class TriggerTest {
         .outcome();
   }
 
-  /// What a pause had held back is due before it, and open when the next leader looks at both.
+  /// An occurrence from a pause is due before the trigger, and is open when the next leader
+  /// evaluates both.
   @Test
   void isNotSkippedWhenItMayHaveBeenCalled() {
     simulation.receiver = _ -> new SimulatedCourier.Answer(200, seconds(5));
@@ -162,7 +163,7 @@ class TriggerTest {
   }
 
   @Test
-  void oneThatIsDueAlreadyIsNotMadeTwo() {
+  void aJobThatIsAlreadyDueIsNotDeliveredTwice() {
     simulation.confirmed = () -> false;
     simulation.apply(JobSamples.once("a", in(1)));
     simulation.advance(seconds(1));
@@ -175,7 +176,7 @@ class TriggerTest {
   }
 
   @Test
-  void aCallUnderWayIsLeftAndAnotherIsMade() {
+  void aCallInFlightContinuesAndAnotherIsMade() {
     simulation.receiver = _ -> new SimulatedCourier.Answer(200, seconds(5));
     simulation.apply(JobSamples.once("a", in(2)));
     simulation.advance(seconds(1));
@@ -207,7 +208,7 @@ class TriggerTest {
   }
 
   @Test
-  void aCancelledJobIsNot() {
+  void aCancelledJobCannotBeTriggered() {
     simulation.apply(JobSamples.once("a", in(100)));
     simulation.apply(new Command.CancelJob(new JobId("a"), null, List.of()));
     ProblemException refusal = assertThrows(ProblemException.class, () -> trigger("a", null));
@@ -216,7 +217,7 @@ class TriggerTest {
   }
 
   @Test
-  void aCancelReachesIt() {
+  void aCancelEndsATriggeredOccurrence() {
     simulation.confirmed = () -> false;
     every(10, Overlap.SKIP);
     trigger("r", null);
@@ -231,7 +232,7 @@ class TriggerTest {
   }
 
   @Test
-  void aRequestThatComesAgainIsDoneOnce() {
+  void aRepeatedRequestIsAppliedOnce() {
     every(10, Overlap.ALLOW);
     IdempotencyKey key = new IdempotencyKey("k", "print");
     Command.TriggerJob trigger =

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Jobs that call nobody: only the ledger tells of them.
+/// Jobs without a webhook URL, whose occurrences appear only in the ledger.
 class UncalledTest {
   private static final Duration TEN = Duration.ofSeconds(10);
 
@@ -69,7 +69,7 @@ class UncalledTest {
   }
 
   @Test
-  void nothingOfItIsUncertainAfterACrash() {
+  void noOccurrenceIsUncertainAfterACrash() {
     simulation.apply(JobSamples.uncalled(JobSamples.atMostOnce("a", in(10))));
     advanceTo(9);
     simulation.sleep(Duration.ofSeconds(2));
@@ -100,7 +100,7 @@ class UncalledTest {
   }
 
   @Test
-  void aCallAtMostOnceIsNotRepeatedAfterItsJobWaitedInLineWithoutAUrl() {
+  void anAtMostOnceCallIsNotRepeatedAfterItsJobWasQueuedWithoutAUrl() {
     simulation.receiver = _ -> null;
     Command.CreateJob job = JobSamples.atMostOnce("a", in(10));
     simulation.apply(job);

@@ -30,8 +30,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Jobs whose next occurrence was reckoned by other time-zone data. Simulations begin at 12:00 UTC;
-/// the jobs are due at 16:00 in a zone that is two hours ahead, and then three.
+/// Jobs whose next occurrence was computed with different time zone data. Simulations begin at
+/// 12:00 UTC. The jobs are due at 16:00 in a zone whose offset changes from two hours to three.
 class ZoneImpactTest {
   private static final Instant OLD = in(7_200);
   private static final Instant NEW = in(3_600);
@@ -76,7 +76,7 @@ class ZoneImpactTest {
   }
 
   @Test
-  void namesTheJobsThatNewerDataHasAtAnotherInstant() {
+  void listsJobsThatNewerDataWouldMove() {
     MovingZone.set(3);
     ZoneImpact impact = look(0, 10);
     assertEquals(List.of("first", "second"), ids(impact));
@@ -88,7 +88,7 @@ class ZoneImpactTest {
   }
 
   @Test
-  void goesOnWhereAPageEnded() {
+  void continuesFromTheCursor() {
     MovingZone.set(3);
     ZoneImpact page = look(0, 1);
     assertEquals(List.of("first"), ids(page));
@@ -99,7 +99,7 @@ class ZoneImpactTest {
   }
 
   @Test
-  void reschedulesThemWhenSomebodyWantsThat() {
+  void reschedulesJobsOnRequest() {
     MovingZone.set(3);
     simulation.advance(Duration.ofSeconds(60));
     assertEquals(OLD, simulation.job("first").nextDue(), "by itself nothing moves");
@@ -111,7 +111,7 @@ class ZoneImpactTest {
     assertEquals(List.of(NEW), simulation.arrivals("first"));
   }
 
-  /// As a job that is replaced between the look at it and the command that moves it.
+  /// The job is replaced between the search and the command that moves it.
   @Test
   void leavesAJobThatHasChangedMeanwhile() {
     MovingZone.set(3);
@@ -143,7 +143,7 @@ class ZoneImpactTest {
   }
 
   @Test
-  void leavesOutWhatIsPausedOrOver() {
+  void omitsPausedAndFinishedJobs() {
     simulation.apply(new Command.PauseJob(new JobId("first"), null, List.of()));
     simulation.apply(new Command.CancelJob(new JobId("second"), null, List.of()));
     MovingZone.set(3);

@@ -31,7 +31,7 @@ class JobLocksTest {
   }
 
   @Test
-  void givesBackNoHoldButItsOwn() {
+  void releasesOnlyItsOwnLock() {
     Command givenUp = prepared();
     Command other = prepared();
     jobLocks.release(givenUp);
@@ -42,7 +42,7 @@ class JobLocksTest {
   }
 
   @Test
-  void forgetsWhatIsSettled() {
+  void forgetsSettledCommands() {
     assertTrue(jobLocks.start(JOB, null, DUE));
     assertTrue(jobLocks.isInFlight(JOB));
     jobLocks.end(JOB, DUE);

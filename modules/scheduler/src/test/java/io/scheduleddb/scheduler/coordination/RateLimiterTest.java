@@ -9,7 +9,7 @@ import java.time.Instant;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// Two calls start at once, but the first takes five seconds to connect, and so arrives last.
+/// Two calls start together, but the first takes five seconds to connect, and so arrives last.
 class RateLimiterTest {
   private static final Queue.Rate RATE = new Queue.Rate(2, Duration.ofSeconds(10));
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class CatchUpQueueTest {
   private static final Instant T = Instant.parse("2026-06-01T12:00:00Z");
 
-  /// Ten in a second; at most four under way, two of a host.
+  /// Ten starts per second, with at most four calls in flight and two per host.
   private final CatchUpQueue catchUp =
       new CatchUpQueue(
           TestSchedulers.options(new Limits("n1", Duration.ofSeconds(10), 8, 4, 1_000, 10)));
@@ -48,7 +48,7 @@ class CatchUpQueueTest {
   }
 
   @Test
-  void letsGoAsManyInASecondAsTheRateSaysWhateverWasSavedUp() {
+  void neverExceedsTheRateEvenAfterBeingIdle() {
     for (int i = 0; i < 100; i++) {
       park("a", i);
     }
@@ -58,7 +58,7 @@ class CatchUpQueueTest {
   }
 
   @Test
-  void theRateIsForWhatWasLeftBehind() {
+  void theRateAppliesOnlyToTheBacklog() {
     park("a", 1, 2);
     for (int i = 10; i < 60; i++) {
       catchUp.park(entry(i), "b", false);
@@ -69,7 +69,7 @@ class CatchUpQueueTest {
   }
 
   @Test
-  void saysWhenToAskAgain() {
+  void reportsWhenToPollAgain() {
     park("a", 1, 2);
     assertTrue(catchUp.isDue(T));
     Objects.requireNonNull(catchUp.poll(T));
@@ -90,10 +90,10 @@ class CatchUpQueueTest {
   }
 
   @Test
-  void hostsTakeTurnsAndASlowOneCostsItsOwnAlone() {
+  void hostsTakeTurnsAndASlowHostDelaysOnlyItself() {
     park("slow", 1, 2, 3, 4);
     park("quick", 11, 12, 13);
-    // Two of the slow host are under way, and stay so.
+    // Two calls to the slow host stay in flight.
     List<Long> polled = polled(T, Duration.ofSeconds(1), false);
     assertEquals(List.of(1L, 11L, 2L, 12L), polled);
     catchUp.ended(entry(11));
@@ -103,7 +103,7 @@ class CatchUpQueueTest {
   }
 
   @Test
-  void whatTheLogHasSettledNeitherWaitsNorCounts() {
+  void aSettledEntryNeitherWaitsNorCounts() {
     park("a", 1, 2, 3);
     park("b", 4, 5);
     polled(T, Duration.ofSeconds(1), false);
@@ -118,7 +118,7 @@ class CatchUpQueueTest {
   }
 
   @Test
-  void theEndOfACallOfAnEarlierEpochDoesNotRemoveWhatWaits() {
+  void aCallEndingFromAnEarlierEpochDoesNotRemoveAWaitingEntry() {
     park("a", 1);
     catchUp.poll(T);
     catchUp.clear();

@@ -23,7 +23,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// Moves between states that can't be are told and put right, unless a call could come twice.
+/// Invalid state transitions are logged and repaired, unless that could duplicate a call.
 class DispatchEntriesTest {
   private static final Instant NOW = Instant.parse("2026-06-01T12:00:00Z");
   private static final SlotEntry ENTRY = new SlotEntry(1, NOW, 7, NOW, 1);
@@ -56,7 +56,7 @@ class DispatchEntriesTest {
   }
 
   @Test
-  void takesAnEntryOutOfThePlaceWhereItWasWrongly() {
+  void removesAnEntryFromTheWrongState() {
     entries.take(ENTRY, null);
     entries.settle(ENTRY);
     assertFalse(entries.isDue(NOW), "it would be judged again");

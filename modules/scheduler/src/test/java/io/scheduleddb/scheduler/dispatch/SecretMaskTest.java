@@ -29,7 +29,7 @@ class SecretMaskTest {
           the hunter is no secret, hun   | hunter22            | the hunter is no secret, hun
           a cat is too short             | cat                 | a cat is too short
           """)
-  void hidesSecretsAsReceiversRepeatThem(String text, String secrets, String shown) {
+  void masksSecretsThatReceiversEcho(String text, String secrets, String shown) {
     assertEquals(shown, SecretMask.hide(text, List.of(secrets.split(";"))));
   }
 

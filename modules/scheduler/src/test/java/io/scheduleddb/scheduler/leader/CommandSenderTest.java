@@ -23,12 +23,12 @@ class CommandSenderTest {
   private final CommandSender commandSender = new CommandSender(new Log(), new Inbox());
 
   @BeforeEach
-  void turnAway() {
+  void rejectFirstCommand() {
     commandSender.unsent(CHECK, 0, NOW);
   }
 
   @Test
-  void sendsAgainAfterAPause() {
+  void retriesAfterADelay() {
     Instant at = NOW.plusMillis(100);
     assertEquals(at, commandSender.sendAgain(NOW));
     assertEquals(at, commandSender.sendAgain(at.minusMillis(1)));
@@ -43,7 +43,7 @@ class CommandSenderTest {
     assertEquals(List.of(CHECK), sent);
   }
 
-  /// Takes commands, and answers nothing.
+  /// Accepts commands and never replies.
   private final class Log implements Replicator {
     @Override
     public CompletableFuture<Reply> submit(Command command) {

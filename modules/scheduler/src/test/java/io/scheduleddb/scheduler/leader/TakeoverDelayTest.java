@@ -22,8 +22,8 @@ class TakeoverDelayTest {
     return new Grant(1, 1, List.of(owners), 1, null);
   }
 
-  /// How long it takes when each step comes as asked for, by a clock that is off by `jump` from the
-  /// tenth step on.
+  /// Returns the real duration of the wait if every step is on time, and the clock jumps by `jump`
+  /// at the tenth step.
   private Duration waited(Duration jump) {
     Duration real = Duration.ZERO;
     for (int step = 0; !takeover.isOver(NOW.plus(real).plus(step < 10 ? Duration.ZERO : jump)); ) {
@@ -35,13 +35,13 @@ class TakeoverDelayTest {
   }
 
   @Test
-  void waitsForTheFenceOfAnotherAndTheDifferenceOfClocks() {
+  void waitsForTheOtherLeadersFenceWindowAndTheClockSkew() {
     takeover.begin(2, List.of(of("n1"), of("n2")), Duration.ZERO, NOW);
     assertEquals(Duration.ofMillis(3_250), waited(Duration.ZERO));
   }
 
   @Test
-  void waitsForNobodyThatGaveItsGrantsBackNorForItself() {
+  void doesNotWaitForReleasedGrantsOrForItself() {
     takeover.begin(2, List.of(of("n1"), of()), Duration.ZERO, NOW);
     assertTrue(takeover.isOver(NOW));
     takeover.begin(2, List.of(), Duration.ZERO, NOW);
@@ -49,7 +49,7 @@ class TakeoverDelayTest {
   }
 
   @Test
-  void waitsUntilAClockThatWasSetBackShowsMoreThanBefore() {
+  void waitsUntilAClockThatWasSetBackCatchesUp() {
     takeover.calling(NOW);
     takeover.begin(2, List.of(of("n1")), Duration.ZERO, NOW.minusMillis(400));
     Instant again = NOW.minusMillis(400);
@@ -70,7 +70,7 @@ class TakeoverDelayTest {
   }
 
   @Test
-  void aClockThatIsSetChangesTheWaitByOnePieceAtMost() {
+  void aClockJumpChangesTheWaitByAtMostOneStep() {
     takeover.begin(2, List.of(of("n2")), Duration.ZERO, NOW);
     assertEquals(Duration.ofMillis(3_250), waited(Duration.ofHours(1)), "ahead");
     takeover.begin(2, List.of(of("n2")), Duration.ZERO, NOW);

@@ -21,7 +21,7 @@ class BackoffTest {
         Instant.EPOCH, Instant.EPOCH, 503, null, ErrorType.HTTP_ERROR, null, retryAfter);
   }
 
-  /// From the end of the first attempt to the start of the last, when none of them takes time.
+  /// Returns the time from the first attempt to the last, if the attempts take no time.
   private static Duration span(RetryPolicy policy, RandomGenerator random) {
     Backoff backoff = new Backoff(random);
     Duration span = Duration.ZERO;
@@ -32,7 +32,7 @@ class BackoffTest {
   }
 
   @Test
-  void thePatientPolicyLastsForMoreThanADayWhateverIsDrawn() {
+  void theLongRunningPolicyAlwaysLastsMoreThanADay() {
     Duration day = Duration.ofDays(1);
     assertTrue(span(RetryPolicy.PATIENT, LEAST).compareTo(day) > 0);
     for (long seed = 0; seed < 10_000; seed++) {
@@ -42,7 +42,7 @@ class BackoffTest {
   }
 
   @Test
-  void thePausesOfAnyOtherPolicyAreDrawnFromZero() {
+  void otherPoliciesUseFullJitter() {
     assertEquals(Duration.ZERO, span(RetryPolicy.DEFAULT, LEAST));
     RetryPolicy almost =
         new RetryPolicy(13, Duration.ofSeconds(1), 3, Duration.ofDays(1), true, null);
@@ -50,7 +50,7 @@ class BackoffTest {
   }
 
   @Test
-  void aReceiverPutsAnAttemptOffForAnHourOrTheLongestPauseAtMost() {
+  void retryAfterIsCappedAtAnHourOrTheMaxBackoff() {
     Backoff backoff = new Backoff(LEAST);
     Attempt.Result later = refused(Duration.ofDays(9));
     assertEquals(Duration.ofHours(1), backoff.after(RetryPolicy.DEFAULT, 1, later));

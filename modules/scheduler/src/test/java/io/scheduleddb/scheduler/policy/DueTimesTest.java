@@ -41,7 +41,7 @@ class DueTimesTest {
   private static final Schedule MINUTELY = new Schedule.Every(Duration.ofMinutes(1), T);
 
   @Test
-  void findsWhatAJobHasNotComeTo() {
+  void findsTheInstantsThatAJobHasNotReached() {
     Instant now = T.plusSeconds(150);
     List<Instant> both = List.of(T.plusSeconds(60), T.plusSeconds(120));
     assertEquals(both, DUES.passed(job(MINUTELY, JobStatus.PENDING, 0), now));

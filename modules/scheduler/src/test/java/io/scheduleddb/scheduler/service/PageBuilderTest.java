@@ -11,11 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Items are numbers, and their own keys.
+/// The items are numbers, and serve as their own keys.
 class PageBuilderTest {
   private final List<Integer> read = new ArrayList<>();
 
-  /// Three is gone when it is asked for.
+  /// Item 3 is deleted before it is read.
   private final PageBuilder<Integer, Integer> pages =
       PageBuilder.single(
           it -> it,
@@ -31,7 +31,7 @@ class PageBuilderTest {
   }
 
   @Test
-  void readsWhatIsLeftWhenItIsAskedForOnly() {
+  void readsTheRemainingItemsLazily() {
     ResultPage<Integer, Integer> page =
         pages.page(new PartialPage<>(List.of(1, 2), List.of(3, 4, 5)), 4);
     assertFalse(page.read());
@@ -42,7 +42,7 @@ class PageBuilderTest {
   }
 
   @Test
-  void goesOnBehindTheLastItemOfAPage() {
+  void theCursorIsTheLastItemOfThePage() {
     assertEquals(2, pages.page(new PartialPage<>(List.of(1, 2), List.of(3)), 2).next());
     assertNull(pages.page(new PartialPage<>(List.of(1, 2), List.of(3)), 3).next());
     ResultPage<Integer, Integer> whole = pages.page(PartialPage.whole(List.of(1, 2, 4)), 2);

@@ -25,7 +25,7 @@ class RecentRefusalsTest {
   }
 
   @Test
-  void whoAsksAgainAtOnceIsRefusedWithoutTheLog() {
+  void anImmediateRetryIsRefusedFromTheCache() {
     refuse(Duration.ofMillis(50));
     assertThrows(ProblemException.class, () -> refusals.check(BILLING));
     assertDoesNotThrow(() -> refusals.check(NamespaceName.DEFAULT));
@@ -34,14 +34,14 @@ class RecentRefusalsTest {
   }
 
   @Test
-  void theLogIsAskedAgainSoon() {
+  void aCachedRefusalExpiresQuickly() {
     refuse(Duration.ofMinutes(1));
     now = now.plusMillis(200);
     assertDoesNotThrow(() -> refusals.check(BILLING));
   }
 
   @Test
-  void otherRefusalsSayNothingOfTheNextJob() {
+  void otherRefusalsAreNotCached() {
     refusals.note(BILLING, new ProblemException(Problem.of(Problem.Kind.CONFLICT, "exists")));
     assertDoesNotThrow(() -> refusals.check(BILLING));
   }

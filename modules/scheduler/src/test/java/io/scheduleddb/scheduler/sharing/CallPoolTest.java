@@ -43,7 +43,7 @@ class CallPoolTest {
   private final List<String> told = new ArrayList<>();
   private final CallPool pool = new CallPool(new Leading(), SecretCipher.NONE, () -> NOW);
 
-  /// A leader that is confirmed for a second, whenever it is asked.
+  /// A leader whose leadership is always confirmed for one more second.
   private static final class Leading implements CallExchange {
     @Override
     public long leader() {
@@ -91,9 +91,9 @@ class CallPoolTest {
     return new Ask(node, process, 8, soon, 1, null, List.of());
   }
 
-  /// It would ask again at once, and so on.
+  /// Otherwise the node would poll again immediately, in a busy loop.
   @Test
-  void aNodeForWhichNothingWaitsIsntAnswered() {
+  void aPollIsHeldWhileNoCallIsWaiting() {
     pool.lead(1);
     pool.answer(ask("n1", 1, true)).join();
     CompletableFuture<byte[]> held = pool.answer(ask("n3", 1, false));
@@ -106,7 +106,7 @@ class CallPoolTest {
   }
 
   @Test
-  void aNodeThatHasStartedAnewGetsWhatWaitedForTheProcessBefore() {
+  void aRestartedNodeGetsTheCallsOfItsPreviousProcess() {
     pool.lead(1);
     CompletableFuture<byte[]> before = pool.answer(ask(1, false));
     assertNotNull(pool.offer(CALL, new Caller(), 0));
@@ -116,9 +116,9 @@ class CallPoolTest {
     assertEquals(List.of(), told);
   }
 
-  /// A process that has ended may have sent it, while the leader stood still.
+  /// A process that has since exited may have sent the poll while the leader was stalled.
   @Test
-  void aQuestionThatComesLateTakesNoCallFromTheProcessAfter() {
+  void aLatePollTakesNoCallFromTheNextProcess() {
     pool.lead(1);
     pool.answer(ask(2, true)).join();
     assertNotNull(pool.offer(CALL, new Caller(), 0));
