@@ -74,6 +74,6 @@ class StaticDiscoveryTest {
   @Test
   void refusesToStartWithoutAnyPeer() {
     String message = assertThrows(IllegalArgumentException.class, () -> open()).getMessage();
-    assertTrue(message.startsWith("PEERS: \"\" must be one host:http_port"), message);
+    assertTrue(message.startsWith("PEERS: \"\" must be a comma-separated list"), message);
   }
 }
