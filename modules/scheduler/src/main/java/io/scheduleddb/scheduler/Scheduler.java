@@ -313,9 +313,9 @@ public final class Scheduler {
     }
 
     /// Releases the grants after [#stop] without waiting for calls in flight, which become
-    /// uncertain. Call this before transferring leadership, so that the successor needn't wait. The
-    /// future completes like that of `stop`. Calls that end while this node is still the leader are
-    /// recorded, and the successor repeats the others.
+    /// uncertain. Call this before transferring leadership, so that the successor doesn't have to
+    /// wait. The future completes like that of `stop`. Calls that end while this node is still the
+    /// leader are recorded, and the successor repeats the others.
     public CompletableFuture<Void> giveBack() {
       inbox.put(new Inbox.Message.GiveBack());
       return dispatcher.stopped();

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// # Releasing tickets
 ///
-/// A transition that removes or parks an entry needn't handle its ticket. After each command,
+/// A transition that removes or parks an entry can ignore its ticket. After each command,
 /// [#releaseTickets] removes such tickets and promotes the occurrences that are waiting.
 final class QueueTicketTransitions {
   private QueueTicketTransitions() {}
