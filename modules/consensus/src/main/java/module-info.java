@@ -1,7 +1,7 @@
 import io.scheduleddb.consensus.ratis.RatisMeters;
 import org.apache.ratis.metrics.MetricRegistries;
 
-/// The replicated log, on Apache Ratis.
+/// The replicated log, implemented with Apache Ratis.
 @org.jspecify.annotations.NullMarked
 module io.scheduleddb.consensus {
   requires transitive io.scheduleddb.api;

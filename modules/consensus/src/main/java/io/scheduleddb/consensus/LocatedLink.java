@@ -9,13 +9,13 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// Asks each node where it said that it is ([AddressAnnouncer]), also while name servers still tell
-/// its address before. Any thread.
+/// A [PeerLink] that contacts each node at the IP address it announced ([AddressAnnouncer]), even
+/// while DNS still returns its old address. Thread-safe.
 public final class LocatedLink implements PeerLink {
   private final PeerLink link;
   private final PeerNames names = PeerNames.registered();
 
-  /// @param link asks at the address that it is given; closed with this one
+  /// @param link the delegate, which is closed together with this link
   public LocatedLink(PeerLink link) {
     this.link = link;
   }
@@ -26,24 +26,24 @@ public final class LocatedLink implements PeerLink {
   }
 
   @Override
-  public void join(String address, JoinRequest request, Duration patience) {
-    link.join(names.located(address), request, patience);
+  public void join(String address, JoinRequest request, Duration timeout) {
+    link.join(names.located(address), request, timeout);
   }
 
   @Override
-  public void remove(String address, String id, Duration patience) {
-    link.remove(names.located(address), id, patience);
+  public void remove(String address, String id, Duration timeout) {
+    link.remove(names.located(address), id, timeout);
   }
 
   @Override
-  public void lead(String address, @Nullable String id, Duration patience) {
-    link.lead(names.located(address), id, patience);
+  public void lead(String address, @Nullable String id, Duration timeout) {
+    link.lead(names.located(address), id, timeout);
   }
 
   @Override
   public CompletableFuture<byte[]> send(
-      String address, Topic topic, byte[] message, Duration patience) {
-    return link.send(names.located(address), topic, message, patience);
+      String address, Topic topic, byte[] message, Duration timeout) {
+    return link.send(names.located(address), topic, message, timeout);
   }
 
   @Override

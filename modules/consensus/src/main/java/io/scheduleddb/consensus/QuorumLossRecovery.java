@@ -23,86 +23,87 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 
-/// The last resort when a majority of the voters is lost for good: makes a stopped survivor the
-/// only voter of a new cluster, which goes on with its log and its store.
+/// The last resort after a majority of the voters is permanently lost: makes a stopped survivor the
+/// only voter of a new cluster, which continues with the survivor's log and store.
 ///
-/// ## What it means
+/// ## Consequences
 ///
-/// What was acknowledged is on this node only if it was one of the majority that took it: take the
-/// survivor whose log reaches furthest ([Found]). Its log is kept to the last entry, also what the
-/// old cluster never committed: commands whose clients were told nothing may take effect. Term and
-/// vote are kept. The new cluster has a new id, so that whoever is left of the old one can neither
-/// outvote it nor join it; those nodes have to be emptied, and join anew.
+/// An acknowledged entry is on this node only if the node was part of the majority that committed
+/// it, so choose the survivor with the most recent log ([Found]). The whole log is kept, including
+/// entries that the old cluster never committed, so unacknowledged commands may take effect. The
+/// term and vote are kept. The new cluster has a new ID, so remaining nodes of the old cluster can
+/// neither outvote it nor join it; they must be wiped and then rejoin.
 ///
-/// ## Crashes
+/// ## Crash safety
 ///
-/// The new directory is made beside, then the old one moves out, then the new one moves in. When it
-/// is called again with the same ids it goes on where it was.
+/// The new directory is prepared in a temporary location, the old one is moved out, and the new one
+/// is moved in. Running the recovery again with the same IDs resumes it.
 public final class QuorumLossRecovery {
   private final GroupDirectory old;
   private final GroupDirectory recovered;
   private final Path drafts;
   private final Path draft;
-  private final Path abandonedOnes;
+  private final Path abandonedDirectory;
 
-  /// @param raftDirectory `<DATA_DIR>/raft` of a node that is stopped
-  /// @param lost the id of the cluster that has lost its majority
-  /// @param next the id of the new cluster
+  /// @param raftDirectory `<DATA_DIR>/raft` of a stopped node
+  /// @param lost the ID of the cluster that lost its majority
+  /// @param next the ID of the new cluster
   public QuorumLossRecovery(Path raftDirectory, UUID lost, UUID next) {
     old = new GroupDirectory(raftDirectory, lost);
     recovered = new GroupDirectory(raftDirectory, next);
     drafts = raftDirectory.resolveSibling("raft-recovering");
     draft = drafts.resolve(next.toString());
-    abandonedOnes = raftDirectory.resolveSibling("raft-abandoned");
+    abandonedDirectory = raftDirectory.resolveSibling("raft-abandoned");
   }
 
-  /// What a survivor has.
+  /// The state of a survivor.
   ///
-  /// @param last the end of its log: of several survivors take the one with the highest term, and
-  ///   of those the highest index
-  /// @param members who was in, as this node knows
+  /// @param last the end of its log. The best survivor has the highest term and, within that term,
+  ///   the highest index
+  /// @param members the members according to this node
   public record Found(LogPosition last, List<Peer> members) {
     public Found {
       members = List.copyOf(members);
     }
   }
 
-  /// Looks; removes at most what an installation has superseded, as every start does. Throws an
-  /// [IllegalStateException] when there is nothing to go by, or the log is damaged.
+  /// Inspects the log. Changes nothing, except that it deletes segments superseded by a snapshot,
+  /// as every startup does.
   ///
-  /// @param applied what the store has applied
+  /// @param applied the position of the store
+  /// @throws IllegalStateException if there is no readable configuration or the log is damaged
   public Found look(LogPosition applied) {
     GroupDirectory from = newest();
     LogPosition installed = new InstallMark(old.raftDirectory()).read();
     LogExtent log = LogVerifier.check(from.current(), applied, installed);
     LogEntryProto known = from.configuration();
     if (known == null) {
-      throw new IllegalStateException(from.root() + " doesn't tell who is in the cluster");
+      throw new IllegalStateException(from.root() + " has no readable cluster configuration");
     }
     List<Peer> members =
         known.getConfigurationEntry().getPeersList().stream()
             .map(each ->
                 new Peer(each.getId().toStringUtf8(), each.getAddress(), each.getClientAddress()))
             .toList();
-    boolean ends = log.last() < applied.index();
-    return new Found(ends ? applied : LogVerifier.endOf(from.current()), members);
+    boolean storeIsAhead = log.last() < applied.index();
+    return new Found(storeIsAhead ? applied : LogVerifier.endOf(from.current()), members);
   }
 
-  /// Where the log is: a crash between the two moves has left it with the abandoned ones.
+  /// Locates the log. A crash between the two moves leaves it in `raft-abandoned`.
   private GroupDirectory newest() {
     if (Files.exists(old.root())) {
       return old;
     }
     return Files.exists(recovered.root())
         ? recovered
-        : new GroupDirectory(abandonedOnes, old.cluster());
+        : new GroupDirectory(abandonedDirectory, old.cluster());
   }
 
-  /// Makes `self` the only voter of the new cluster. On return that is durable, and the directory
-  /// of the old cluster lies under `raft-abandoned`. Throws an [IllegalStateException] when the
-  /// node runs.
+  /// Durably makes `self` the only voter of the new cluster, and moves the directory of the old
+  /// cluster to `raft-abandoned`.
   ///
-  /// @param found what [#look] has told
+  /// @param found the result of [#look]
+  /// @throws IllegalStateException if the node is running
   public void run(Peer self, Found found) {
     try {
       if (Files.exists(recovered.root())) {
@@ -112,21 +113,21 @@ public final class QuorumLossRecovery {
         requireStopped();
         copy(old.current(), draft.resolve("current"));
         writeConfiguration(self, found.last().index() + 1);
-        Files.createDirectories(abandonedOnes);
-        Path abandoned = abandonedOnes.resolve(old.cluster().toString());
+        Files.createDirectories(abandonedDirectory);
+        Path abandoned = abandonedDirectory.resolve(old.cluster().toString());
         Files.move(old.root(), abandoned, StandardCopyOption.ATOMIC_MOVE);
-        DirectorySync.sync(abandonedOnes);
+        DirectorySync.sync(abandonedDirectory);
         DirectorySync.sync(old.raftDirectory());
       }
       Files.move(draft, recovered.root(), StandardCopyOption.ATOMIC_MOVE);
       DirectorySync.sync(recovered.raftDirectory());
       Files.delete(drafts);
     } catch (IOException e) {
-      throw new UncheckedIOException("the log can't be recovered", e);
+      throw new UncheckedIOException("cannot recover the log", e);
     }
   }
 
-  /// Ratis holds a lock while it runs.
+  /// Checks the lock file that Ratis holds while it runs.
   private void requireStopped() throws IOException {
     Path file = old.root().resolve("in_use.lock");
     if (!Files.exists(file)) {
@@ -138,7 +139,7 @@ public final class QuorumLossRecovery {
         throw new IllegalStateException("the node that uses " + old.root() + " is running");
       }
     } catch (OverlappingFileLockException e) {
-      throw new IllegalStateException("this process uses " + old.root(), e);
+      throw new IllegalStateException("this process is still using " + old.root(), e);
     }
   }
 

@@ -76,73 +76,73 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The replicated log, on Apache Ratis. `DESIGN.md` of this module tells how a command goes
-/// through.
+/// The replicated log, implemented with Apache Ratis. This module's `DESIGN.md` describes the path
+/// of a command.
 public final class RatisReplicator implements Replicator {
-  /// How long a stop waits for what has been submitted.
-  private static final Duration DRAIN = Duration.ofSeconds(5);
+  /// How long a shutdown waits for submitted commands.
+  private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(5);
 
-  /// How long another node may take to be elected in the place of this one.
-  private static final Duration HANDOVER = Duration.ofSeconds(3);
+  /// The timeout for a leadership transfer.
+  private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(3);
 
   private static final Logger LOG = LoggerFactory.getLogger(RatisReplicator.class);
 
-  private final FatalErrors failure;
+  private final FatalErrors fatalErrors;
   private final Leadership leadership;
-  private final LeaderLease fence;
+  private final LeaderLease lease;
   private final LogApplier applier;
   private final RaftNode raft;
   private final Proposer proposer;
-  private final CommandForwarder submissions;
+  private final CommandForwarder forwarder;
   private final ConsistentReads reads;
   private final PeerRequestHandler requestHandler;
-  private final MemberPollLoop heart;
+  private final MemberPollLoop pollLoop;
   private final LeadershipTransfer handover;
   private final RatisMembership members;
   private final SnapshotInstaller installer;
-  private final AddressAnnouncer greeting;
+  private final AddressAnnouncer announcer;
   private final Watchdog watchdog;
   private final NodeTrouble trouble;
   private final ClusterViews views;
   private final LeaderExchange exchange;
   private final VoterCapacity capacity;
 
-  RatisReplicator(RatisReplicatorBuilder given, LogExtent log) {
-    ConsensusOptions options = given.options;
-    StateMachine stateMachine = given.stateMachine;
-    PeerLink link = given.link;
-    failure = new FatalErrors(given.failStop);
+  RatisReplicator(RatisReplicatorBuilder builder, LogExtent log) {
+    ConsensusOptions options = builder.options;
+    StateMachine stateMachine = builder.stateMachine;
+    PeerLink link = builder.link;
+    fatalErrors = new FatalErrors(builder.failStop);
     leadership = new Leadership(stateMachine);
-    fence =
+    lease =
         new LeaderLease(
             options.pace().fence(), leadership, options.clock()::wall, System::nanoTime);
     EntryClock clock = new EntryClock(options.clock());
-    PendingRequests requests = new PendingRequests(options.pace().request(), given.tracing);
-    ReplicaCheck contents =
-        new ReplicaCheck(failure, new CopyMark(options.raftDirectory()), given.telemetry);
+    PendingRequests requests = new PendingRequests(options.pace().request(), builder.tracing);
+    ReplicaCheck replicaCheck =
+        new ReplicaCheck(fatalErrors, new CopyMark(options.raftDirectory()), builder.telemetry);
     FormatNegotiation formats = new FormatNegotiation(this::others);
     ClockGate gate = new ClockGate(this::isAlone);
     EntryStamper stamper = new EntryStamper(clock, gate, leadership, formats, this::committed);
     applier =
         new LogApplier(
             stateMachine,
-            given.telemetry,
-            failure,
-            new Checkpoints(options.limits(), stateMachine, log, given.capacity, this::cut),
+            builder.telemetry,
+            fatalErrors,
+            new Checkpoints(options.limits(), stateMachine, log, builder.capacity, this::cut),
             requests,
-            contents);
-    RemovalNotice departure = new RemovalNotice(given.removed);
+            replicaCheck);
+    RemovalNotice removal = new RemovalNotice(builder.removed);
     RoleReport roles = new RoleReport(leadership);
     PeerNames names = PeerNames.registered();
     installer = new SnapshotInstaller(options, stateMachine, link, applier);
-    LeaderChangeListener known = new LeaderChangeListener(given.telemetry::leaderChanged);
+    LeaderChangeListener leaderChanges = new LeaderChangeListener(builder.telemetry::leaderChanged);
     raft =
         new RaftNode(
             options,
             new RatisStateMachine(
-                applier, leadership, stamper, failure, installer, departure, roles, known),
-            given.telemetry::synced);
-    installer.onNoRoom(given.noRoom);
+                applier, leadership, stamper, fatalErrors, installer, removal, roles, leaderChanges),
+            builder.telemetry::synced);
+    installer.onNoRoom(builder.noRoom);
     installer.askBy(raft::askForSnapshot);
     KnownCommitIndex committed = new KnownCommitIndex();
     open();
@@ -151,40 +151,40 @@ public final class RatisReplicator implements Replicator {
       stamper.saw(newest);
     }
 
-    handover = new LeadershipTransfer(fence);
-    MemberRoutes routes = new MemberRoutes(raft.division(), known);
+    handover = new LeadershipTransfer(lease);
+    MemberRoutes routes = new MemberRoutes(raft.division(), leaderChanges);
     LeaderContact contact =
         new LeaderContact(
             new LeaderProbe(options.cluster(), raft.division(), routes, link),
             options.timing(),
             System::nanoTime);
-    trouble = new NodeTrouble(failure, departure, committed, installer, options.clock());
+    trouble = new NodeTrouble(fatalErrors, removal, committed, installer, options.clock());
     views =
-        new ClusterViews(options, raft, applier, committed, trouble, departure, contents, contact);
-    exchange = new LeaderExchange(options, routes, link, fence, this::others);
-    greeting = new AddressAnnouncer(options, raft, routes, link, names);
+        new ClusterViews(options, raft, applier, committed, trouble, removal, replicaCheck, contact);
+    exchange = new LeaderExchange(options, routes, link, lease, this::others);
+    announcer = new AddressAnnouncer(options, raft, routes, link, names);
     members =
         new RatisMembership(
             options.self(),
             raft.division(),
             handover,
-            () -> touch(stamper),
+            () -> appendEmptyEntry(stamper),
             new SuccessorSelector(options, raft.division(), routes, link)::fittest,
-            (peer, change) -> formats.admit(peer.id(), reads(link, peer), change));
+            (peer, change) -> formats.admit(peer.id(), newestFormat(link, peer), change));
     MemberAnswers answers = new MemberAnswers(raft.division(), formats);
     PollQuestion question =
-        new PollQuestion(options, raft.division(), gate, clock, committed, contents, formats);
+        new PollQuestion(options, raft.division(), gate, clock, committed, replicaCheck, formats);
     VoterClocks clocks = new VoterClocks(options.clock(), gate, answers);
-    capacity = new VoterCapacity(given.capacity);
+    capacity = new VoterCapacity(builder.capacity);
     MemberPoll poll =
         new MemberPoll(
             leadership,
-            fence,
+            lease,
             new QuorumCheck(raft.division(), routes, link, question, answers),
             answers,
             clocks,
             capacity,
-            contents);
+            replicaCheck);
     ReadIndex readIndex =
         new ReadIndex(
             leadership,
@@ -197,13 +197,13 @@ public final class RatisReplicator implements Replicator {
             options.limits(),
             stateMachine,
             stamper,
-            new CommandAdmission(formats, capacity, given.holdsBack),
-            failure,
+            new CommandAdmission(formats, capacity, builder.holdsBack),
+            fatalErrors,
             raft::append);
-    submissions =
+    forwarder =
         new CommandForwarder(
-            options, requests, leadership, proposer, routes, formats, link, failure);
-    applier.onTerm(submissions::reached);
+            options, requests, leadership, proposer, routes, formats, link, fatalErrors);
+    applier.onTerm(forwarder::reached);
     reads = new ConsistentReads(options, readIndex, applier, leadership, routes, link);
     requestHandler =
         new PeerRequestHandler(
@@ -211,43 +211,43 @@ public final class RatisReplicator implements Replicator {
             proposer,
             readIndex,
             new PollResponder(
-                options, raft.division(), clock, committed, contents, given.capacity, formats),
+                options, raft.division(), clock, committed, replicaCheck, builder.capacity, formats),
             routes,
-            greeting,
+            announcer,
             new ReachabilityProbe(raft));
-    heart =
+    pollLoop =
         new MemberPollLoop(
             leadership,
             List.of(
                 poll::ask,
                 contact::look,
                 requests::expire,
-                new LeaderClockWatch(leadership, gate, () -> giveWay(clocks.steadiest()))::look,
+                new LeaderClockWatch(leadership, gate, () -> transferLeadership(clocks.steadiest()))::look,
                 new ReplicaCheckTimer(options.pace().check(), this)::look),
-            failure);
+            fatalErrors);
     FollowerWatch followers =
         new FollowerWatch(
             views::now,
             new Channels(),
-            peer -> answers(link, routes, peer),
-            greeting.shutdowns()::includes);
+            peer -> responds(link, routes, peer),
+            announcer.shutdowns()::includes);
     watchdog =
         new Watchdog(
             raft.division(),
-            failure,
-            departure,
+            fatalErrors,
+            removal,
             () -> {
               roles.look(raft.division());
               followers.look();
             });
-    greeting.start();
+    announcer.start();
   }
 
   private void open() {
     try {
       raft.start();
     } catch (RuntimeException e) {
-      failure.stopping();
+      fatalErrors.stopping();
       raft.close();
       applier.close();
       throw e;
@@ -265,13 +265,13 @@ public final class RatisReplicator implements Replicator {
     }
 
     @Override
-    public void handOver(Duration patience) {
-      members.transfer(null, patience);
+    public void handOver(Duration timeout) {
+      members.transfer(null, timeout);
     }
   }
 
-  /// Whether a member answers at its HTTP address, itself and not a new peer that is there now.
-  private static boolean answers(PeerLink link, MemberRoutes routes, ClusterView.Member member) {
+  /// Returns whether the member itself responds at its HTTP address, rather than a replacement.
+  private static boolean responds(PeerLink link, MemberRoutes routes, ClusterView.Member member) {
     String address = routes.address(RaftPeerId.valueOf(member.id()));
     try {
       return address != null && link.self(address).peer().id().equals(member.id());
@@ -280,31 +280,31 @@ public final class RatisReplicator implements Replicator {
     }
   }
 
-  /// The newest format of the log that a node reads which is to be a member.
-  private static int reads(PeerLink link, Peer peer) {
+  /// Returns the newest log format that a prospective member can read.
+  private static int newestFormat(PeerLink link, Peer peer) {
     try {
       return link.self(peer.httpAddress()).logFormat();
     } catch (PeerLinkException e) {
       throw new ProblemException(
           Problem.Kind.UNAVAILABLE,
-          "%s doesn't say at %s which version it runs: %s"
+          "cannot get the version of %s at %s: %s"
               .formatted(peer.id(), peer.httpAddress(), e.getMessage()));
     }
   }
 
-  /// Gives the leadership to a voter, if this node has it and there is one.
+  /// Transfers leadership, if this node is the leader and there is another voter.
   ///
-  /// @param to null for the fittest
-  private void giveWay(@Nullable String to) {
+  /// @param to the peer ID of the successor, or null to choose the best candidate
+  private void transferLeadership(@Nullable String to) {
     try {
-      members.transfer(to, HANDOVER);
+      members.transfer(to, TRANSFER_TIMEOUT);
     } catch (ProblemException e) {
-      LOG.debug("the leadership stays: {}", e.getMessage());
+      LOG.debug("leadership was not transferred: {}", e.getMessage());
     }
   }
 
-  private void touch(EntryStamper stamper) {
-    // What comes of it shows in what the followers have.
+  private void appendEmptyEntry(EntryStamper stamper) {
+    // The result is observed through the followers' match indexes.
     var _ = raft.append(stamper.empty());
   }
 
@@ -327,7 +327,7 @@ public final class RatisReplicator implements Replicator {
 
   @Override
   public CompletableFuture<Reply> submit(Command command) {
-    return submissions.submit(command);
+    return forwarder.submit(command);
   }
 
   @Override
@@ -336,13 +336,13 @@ public final class RatisReplicator implements Replicator {
   }
 
   @Override
-  public CompletableFuture<Long> reached(long index, Duration patience) {
-    return reads.reached(index, patience);
+  public CompletableFuture<Long> reached(long index, Duration timeout) {
+    return reads.reached(index, timeout);
   }
 
   @Override
   public boolean mayDeliver() {
-    return raft.isAlone() ? leadership.leads() : fence.isOpen();
+    return raft.isAlone() ? leadership.leads() : lease.isOpen();
   }
 
   @Override
@@ -354,25 +354,25 @@ public final class RatisReplicator implements Replicator {
     return raft.division();
   }
 
-  /// Sets what tells whether every delivery that this node has started is recorded: the leadership
-  /// isn't handed over before, within reason.
-  public void handOverWhen(BooleanSupplier settled) {
-    handover.onlyWhen(settled);
+  /// Sets the check that all calls started by this node are recorded. A leadership transfer waits
+  /// for it for a limited time.
+  public void handOverWhen(BooleanSupplier allRecorded) {
+    handover.onlyWhen(allRecorded);
   }
 
-  /// Changes who takes part.
+  /// Returns the interface for membership changes.
   public Membership membership() {
     return members;
   }
 
-  /// Where members that make calls for the leader reach it.
+  /// Returns the channel between the leader and the members that make calls for it.
   public CallExchange exchange() {
     return exchange;
   }
 
-  /// Sets who answers them while this node leads.
-  public void answerCalls(Function<byte[], CompletableFuture<byte[]>> answering) {
-    requestHandler.answerCalls(answering);
+  /// Sets the handler for [#exchange] messages, which is used while this node is the leader.
+  public void answerCalls(Function<byte[], CompletableFuture<byte[]>> handler) {
+    requestHandler.answerCalls(handler);
   }
 
   /// Sets the scan that verifies this node's whole store when a damaged node asks for it.
@@ -385,32 +385,32 @@ public final class RatisReplicator implements Replicator {
     requestHandler.answerKeys(response);
   }
 
-  /// Sets a further reason why this node can't do its work; it returns null while there is none.
+  /// Adds a health check, which returns why this node can't work, or null if it can.
   public void troubleWhen(Supplier<@Nullable String> reason) {
     trouble.also(reason);
   }
 
   /// Returns whether a log message is about a member that was recently shut down gracefully.
   public boolean mentionsStoppedMember(String message) {
-    return greeting.shutdowns().isMentionedIn(message);
+    return announcer.shutdowns().isMentionedIn(message);
   }
 
-  /// Answers what other nodes ask of the log.
+  /// Returns the handler for requests from other nodes.
   public PeerLink.Handler linkHandler() {
     return requestHandler;
   }
 
   @Override
   public void close() {
-    submissions.drain(DRAIN);
-    failure.stopping();
+    forwarder.drain(DRAIN_TIMEOUT);
+    fatalErrors.stopping();
     watchdog.close();
-    greeting.close();
+    announcer.close();
     installer.close();
-    heart.close();
-    giveWay(null);
-    greeting.announceShutdown();
-    submissions.close();
+    pollLoop.close();
+    transferLeadership(null);
+    announcer.announceShutdown();
+    forwarder.close();
     proposer.close();
     raft.close();
     applier.close();

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Starts a [RatisReplicator]. What isn't set tells nobody anything, and limits nothing.
+/// Starts a [RatisReplicator]. By default there are no metrics, traces, callbacks or disk limits.
 public final class RatisReplicatorBuilder {
   final ConsensusOptions options;
   final StateMachine stateMachine;
@@ -33,7 +33,7 @@ public final class RatisReplicatorBuilder {
   Supplier<@Nullable String> holdsBack = () -> null;
   Runnable removed = () -> {};
 
-  /// @param link to the other nodes
+  /// @param link the client for requests to other nodes
   public RatisReplicatorBuilder(
       ConsensusOptions options, StateMachine stateMachine, PeerLink link, FailStop failStop) {
     this.options = options;
@@ -42,30 +42,31 @@ public final class RatisReplicatorBuilder {
     this.failStop = failStop;
   }
 
-  public RatisReplicatorBuilder telemetry(Telemetry.Log told) {
-    telemetry = told;
+  public RatisReplicatorBuilder telemetry(Telemetry.Log sink) {
+    telemetry = sink;
     return this;
   }
 
-  public RatisReplicatorBuilder tracing(Tracing told) {
-    tracing = told;
+  public RatisReplicatorBuilder tracing(Tracing sink) {
+    tracing = sink;
     return this;
   }
 
-  /// Whether this node's disk has room.
+  /// Sets the source of this node's disk status.
   public RatisReplicatorBuilder capacity(Capacity own) {
     capacity = own;
     return this;
   }
 
-  /// Why clients' commands must wait although this node leads; null when they needn't.
+  /// Sets a check that returns why client commands must wait even though this node is the leader,
+  /// or null if they can proceed.
   public RatisReplicatorBuilder holdsBack(Supplier<@Nullable String> reason) {
     holdsBack = reason;
     return this;
   }
 
-  /// What to do, once, when this node was removed from the cluster. It takes no part any more, but
-  /// the process may go on.
+  /// Sets the action to run once when this node is removed from the cluster. The node no longer
+  /// participates, but the process may keep running.
   public RatisReplicatorBuilder onRemoved(Runnable action) {
     removed = action;
     return this;
@@ -78,8 +79,8 @@ public final class RatisReplicatorBuilder {
     return this;
   }
 
-  /// Opens the log and takes part in the cluster; a leader is elected afterwards. Throws when the
-  /// log is damaged, ends before what the state machine has applied, or the port is taken.
+  /// Opens the log and starts participating in the cluster, without waiting for an election. Throws
+  /// if the log is damaged or ends before the state machine's position, or if the port is in use.
   public RatisReplicator start() {
     GroupDirectory.of(options).requireNoOther();
     LogPosition installed = new InstallMark(options.raftDirectory()).read();

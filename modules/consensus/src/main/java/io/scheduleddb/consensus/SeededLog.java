@@ -13,19 +13,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
 
-/// The log of a cluster that begins with a store from elsewhere, a backup: it is empty and goes on
-/// right behind what the store has. That is what a node's log looks like, too, right after the
-/// store of another was taken over ([InstallMark]).
+/// Creates the log of a cluster that is restored from a backup. The log is empty and continues
+/// right after the store's position, just like that of a node that has installed a snapshot
+/// ([InstallMark]).
 public final class SeededLog {
   private SeededLog() {}
 
-  /// Makes the log directory; on return it is durable.
+  /// Durably creates the log directory.
   ///
-  /// @param raftDirectory `<DATA_DIR>/raft`, which isn't there yet
-  /// @param cluster the id of the new cluster
+  /// @param raftDirectory `<DATA_DIR>/raft`, which must not exist yet
+  /// @param cluster the ID of the new cluster
   /// @param self its only voter
-  /// @param position what the store has; its term is the term that the node has seen, and the first
-  ///   leader has a later one
+  /// @param position the position of the store. Its term becomes the node's current term, so the
+  ///   first leader has a later one
   public static void make(Path raftDirectory, UUID cluster, Peer self, LogPosition position) {
     Path current = new GroupDirectory(raftDirectory, cluster).current();
     try {
@@ -42,7 +42,7 @@ public final class SeededLog {
       DirectorySync.sync(raftDirectory);
       DirectorySync.sync(raftDirectory.resolve(".."));
     } catch (IOException e) {
-      throw new UncheckedIOException("the log can't be made in " + raftDirectory, e);
+      throw new UncheckedIOException("cannot create the log in " + raftDirectory, e);
     }
   }
 }

@@ -10,18 +10,18 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.jspecify.annotations.Nullable;
 
-/// Who is in the cluster, as a stopped node has written it down beside its log.
+/// The cluster's members according to the stored configuration of a stopped node.
 ///
-/// @param ports the Raft port of each member, by peer id
+/// @param ports the Raft port of each member, by peer ID
 public record StoredMembers(Map<String, Integer> ports) {
   public StoredMembers {
     ports = Map.copyOf(ports);
   }
 
-  /// Those of a cluster; nobody when nothing was written down.
+  /// Reads the members of a cluster. The result is empty if no configuration is stored.
   ///
   /// @param raftDirectory `<DATA_DIR>/raft`
-  /// @param cluster null for a node that belongs to none
+  /// @param cluster null if the node belongs to no cluster
   public static StoredMembers of(Path raftDirectory, @Nullable UUID cluster) {
     LogEntryProto entry =
         cluster == null ? null : new GroupDirectory(raftDirectory, cluster).configuration();

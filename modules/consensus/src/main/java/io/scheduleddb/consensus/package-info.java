@@ -1,2 +1,2 @@
-/// The replicated log, on Apache Ratis.
+/// The replicated log, implemented with Apache Ratis.
 package io.scheduleddb.consensus;

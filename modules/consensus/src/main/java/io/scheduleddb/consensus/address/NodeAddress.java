@@ -2,11 +2,13 @@ package io.scheduleddb.consensus.address;
 
 import java.net.InetAddress;
 
-/// `host:port`.
+/// An address of the form `host:port`.
 ///
-/// @param host a name or an IP address, IPv6 in brackets
+/// @param host a host name or an IP address, with IPv6 addresses in brackets
 public record NodeAddress(String host, int port) {
-  /// Throws [IllegalArgumentException] when `text` is something else.
+  /// Parses `host:port`.
+  ///
+  /// @throws IllegalArgumentException if `text` has another form
   public static NodeAddress of(String text) {
     int colon = text.lastIndexOf(':');
     if (colon < 0) {
@@ -15,12 +17,12 @@ public record NodeAddress(String host, int port) {
     return new NodeAddress(text.substring(0, colon), Integer.parseInt(text.substring(colon + 1)));
   }
 
-  /// Whether the host is an IP address, and so is where it is.
+  /// Returns whether the host is an IP address, which needs no lookup.
   public boolean isLiteral() {
     return host.startsWith("[") || host.matches("[0-9.]+");
   }
 
-  /// The same port elsewhere.
+  /// Returns an address with the same port at `ip`.
   public NodeAddress at(InetAddress ip) {
     String text = ip.getHostAddress();
     return new NodeAddress(text.indexOf(':') < 0 ? text : "[" + text + "]", port);

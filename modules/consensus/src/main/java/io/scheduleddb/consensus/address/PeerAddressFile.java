@@ -9,9 +9,9 @@ import java.nio.file.StandardCopyOption;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Remembers where the other nodes were, for the next start: they may all have moved lately, and
-/// name servers not know it yet. Whoever loses it finds them later, so nothing is synced, and what
-/// goes wrong is only told. One thread at a time writes.
+/// Stores the IP addresses of the other nodes for the next startup, when DNS may still be stale for
+/// all of them. Losing the file only delays finding them, so it isn't synced and errors are only
+/// logged. Writes must not be concurrent.
 public final class PeerAddressFile {
   private static final Logger LOG = LoggerFactory.getLogger(PeerAddressFile.class);
 
@@ -22,14 +22,14 @@ public final class PeerAddressFile {
     this.file = directory.resolve("places");
   }
 
-  /// None when there is nothing, or nothing of use.
+  /// Returns the stored addresses, or none if the file is missing or unreadable.
   public PeerAddresses read() {
     try {
       return PeerAddresses.read(Files.readAllBytes(file));
     } catch (NoSuchFileException e) {
       return PeerAddresses.NONE;
     } catch (IOException | UnreadableMessageException e) {
-      LOG.warn("{} can't be read, so other nodes may be found late: {}", file, e.toString());
+      LOG.warn("Cannot read {}, so finding other nodes may take longer: {}", file, e.toString());
       return PeerAddresses.NONE;
     }
   }
@@ -40,7 +40,7 @@ public final class PeerAddressFile {
       Files.write(draft, places.write());
       Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     } catch (IOException e) {
-      LOG.warn("{} can't be written, so other nodes may be found late: {}", file, e.toString());
+      LOG.warn("Cannot write {}, so finding other nodes may take longer: {}", file, e.toString());
     }
   }
 }

@@ -5,15 +5,15 @@ import io.scheduleddb.api.codec.ProtoWriter;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Where nodes are, as they say: the message `PeerAddresses` of `link.proto`.
+/// The IP addresses that nodes have announced: the message `Places` of `link.proto`.
 ///
-/// @param started the peer id of the node that asks because it has just started; empty otherwise
-/// @param stopping the peer id of the sender if it is shutting down; empty otherwise
+/// @param started the peer ID of the sender if it has just started; empty otherwise
+/// @param stopping the peer ID of the sender if it is shutting down; empty otherwise
 public record PeerAddresses(String cluster, List<Place> all, String started, String stopping) {
   static final PeerAddresses NONE = new PeerAddresses("", List.of());
 
-  /// @param peer a peer id
-  /// @param ip its IP address; empty where it doesn't matter
+  /// @param peer a peer ID
+  /// @param ip its IP address, or empty if the message doesn't need it
   public record Place(String peer, String ip) {
     public static Place of(String peer) {
       return new Place(peer, "");

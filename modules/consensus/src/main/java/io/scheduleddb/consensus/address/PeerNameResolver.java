@@ -13,27 +13,27 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.StatusOr;
 import org.jspecify.annotations.Nullable;
 
-/// Tells one channel of gRPC where its node is, now and whenever that changes: the channel drops a
-/// connection to the old address, also one that is only being made, and what waits for it goes to
-/// the new one. Looks every second, on a virtual thread; the JVM remembers names for longer, so few
-/// looks reach a name server.
+/// Supplies one gRPC channel with its node's address and with every change of it. On a change, the
+/// channel drops the connection to the old address, even if it is still being established, and
+/// sends waiting messages to the new one. Resolves once a second on a virtual thread; the JVM
+/// caches names for longer, so few lookups reach a DNS server.
 final class PeerNameResolver extends NameResolver {
-  private static final Duration BETWEEN = Duration.ofSeconds(1);
+  private static final Duration LOOKUP_INTERVAL = Duration.ofSeconds(1);
 
   private final PeerNames names;
   private final NodeAddress address;
   private final Args args;
-  private final Consumer<PeerNameResolver> closing;
+  private final Consumer<PeerNameResolver> onShutdown;
   private volatile @Nullable Thread thread;
   private volatile boolean closed;
 
-  /// @param closing told when the channel needs it no more
+  /// @param onShutdown called when the channel no longer needs this resolver
   PeerNameResolver(
-      PeerNames names, NodeAddress address, Args args, Consumer<PeerNameResolver> closing) {
+      PeerNames names, NodeAddress address, Args args, Consumer<PeerNameResolver> onShutdown) {
     this.names = names;
     this.address = address;
     this.args = args;
-    this.closing = closing;
+    this.onShutdown = onShutdown;
   }
 
   @Override
@@ -54,31 +54,31 @@ final class PeerNameResolver extends NameResolver {
         if (!now.equals(known)) {
           known = now;
           List<EquivalentAddressGroup> all = now.stream().map(EquivalentAddressGroup::new).toList();
-          tell(listener, StatusOr.fromValue(all));
+          publish(listener, StatusOr.fromValue(all));
         }
       } catch (UnknownHostException e) {
-        // An address that was good may well be so still.
+        // Keep the last known address, which is probably still valid.
         if (known.isEmpty()) {
-          String what = "no address is known of " + address;
-          tell(listener, StatusOr.fromStatus(Status.UNAVAILABLE.withDescription(what)));
+          String description = "cannot resolve " + address;
+          publish(listener, StatusOr.fromStatus(Status.UNAVAILABLE.withDescription(description)));
         }
       }
-      LockSupport.parkNanos(this, BETWEEN.toNanos());
+      LockSupport.parkNanos(this, LOOKUP_INTERVAL.toNanos());
     }
   }
 
-  private void tell(Listener2 listener, StatusOr<List<EquivalentAddressGroup>> found) {
+  private void publish(Listener2 listener, StatusOr<List<EquivalentAddressGroup>> found) {
     ResolutionResult result = ResolutionResult.newBuilder().setAddressesOrError(found).build();
     args.getSynchronizationContext()
         .execute(() -> {
           if (!closed) {
-            // Whether the channel likes it makes no difference: it is told again when it changes.
+            // The status is irrelevant: the channel is notified again after the next change.
             var _ = listener.onResult2(result);
           }
         });
   }
 
-  /// Looks at once.
+  /// Resolves immediately.
   @Override
   public void refresh() {
     LockSupport.unpark(thread);
@@ -87,7 +87,7 @@ final class PeerNameResolver extends NameResolver {
   @Override
   public void shutdown() {
     closed = true;
-    closing.accept(this);
+    onShutdown.accept(this);
     refresh();
   }
 }

@@ -16,74 +16,75 @@ import org.apache.ratis.thirdparty.io.grpc.NameResolver;
 import org.apache.ratis.thirdparty.io.grpc.NameResolverProvider;
 import org.apache.ratis.thirdparty.io.grpc.NameResolverRegistry;
 
-/// Where the other nodes are, by the names under which they are known.
+/// Resolves the host names of other nodes.
 ///
-/// A node that comes back somewhere else keeps its name, and name servers may give its old address
-/// for half a minute. So what the node says of itself counts first, for [#TRUSTED] or until it
-/// turns out to be stale ([StaleAddressCheck]). Ratis finds nodes by gRPC, which finds them here
-/// ([PeerNameResolver]); its own resolver would ask again only after 30 s, or when a connection has
-/// failed. There is one of these in a process, because gRPC has one registry. Any thread.
+/// A node that restarts at another IP address keeps its name, and DNS may return the old address
+/// for half a minute. The address that the node announces therefore takes precedence, for
+/// [#ANNOUNCEMENT_TTL] or until it proves stale ([StaleAddressCheck]). Ratis connects through gRPC, which
+/// resolves names here ([PeerNameResolver]); gRPC's own resolver would repeat a lookup only after
+/// 30 s or after a connection failure. This class is a singleton because gRPC has one registry per
+/// process. Thread-safe.
 public final class PeerNames extends NameResolverProvider {
-  /// Longer than name servers and the JVM remember an address.
-  private static final Duration TRUSTED = Duration.ofMinutes(2);
+  /// Longer than DNS servers and the JVM cache an address.
+  private static final Duration ANNOUNCEMENT_TTL = Duration.ofMinutes(2);
 
-  /// Above that of gRPC's own provider, which makes this one the default.
+  /// Higher than the priority of gRPC's own provider, so that this one is the default.
   private static final int PRIORITY = 6;
 
   private static final Pattern ADDRESS = Pattern.compile(".+:[0-9]{1,5}");
 
-  private static final PeerNames ONLY = new PeerNames();
+  private static final PeerNames INSTANCE = new PeerNames();
 
-  private final Map<String, Told> told = new ConcurrentHashMap<>();
+  private final Map<String, Announcement> announcements = new ConcurrentHashMap<>();
   private final Set<PeerNameResolver> resolvers = ConcurrentHashMap.newKeySet();
 
-  /// What a node said of itself.
-  private record Told(InetAddress ip, long at) {
+  /// An announced address, with its `System.nanoTime` of arrival.
+  private record Announcement(InetAddress ip, long at) {
     boolean isFresh() {
-      return System.nanoTime() - at < TRUSTED.toNanos();
+      return System.nanoTime() - at < ANNOUNCEMENT_TTL.toNanos();
     }
   }
 
   private PeerNames() {}
 
-  /// Those of this process, which gRPC uses from now on.
+  /// Registers the singleton with gRPC and returns it.
   public static PeerNames registered() {
-    NameResolverRegistry.getDefaultRegistry().register(ONLY);
-    return ONLY;
+    NameResolverRegistry.getDefaultRegistry().register(INSTANCE);
+    return INSTANCE;
   }
 
-  /// The node that is known as `host` is at `ip` now: whoever connects to it does so there.
+  /// Records that `host` is now at `ip`, and redirects connections to it.
   public void tell(String host, InetAddress ip) {
-    told.put(host, new Told(ip, System.nanoTime()));
+    announcements.put(host, new Announcement(ip, System.nanoTime()));
     resolvers.forEach(PeerNameResolver::refresh);
   }
 
-  /// Goes back to DNS for `host`, unless another address than `ip` was announced meanwhile.
+  /// Reverts to DNS for `host`, unless an address other than `ip` was announced in the meantime.
   public void forget(String host, InetAddress ip) {
-    told.computeIfPresent(host, (_, one) -> one.ip.equals(ip) ? null : one);
+    announcements.computeIfPresent(host, (_, announced) -> announced.ip.equals(ip) ? null : announced);
     resolvers.forEach(PeerNameResolver::refresh);
   }
 
   /// Returns whether `ip` is used for `host` instead of DNS.
   public boolean overrides(String host, InetAddress ip) {
-    Told one = told.get(host);
-    return one != null && one.isFresh() && one.ip.equals(ip);
+    Announcement announced = announcements.get(host);
+    return announced != null && announced.isFresh() && announced.ip.equals(ip);
   }
 
-  /// `address` with the IP address in the place of a name whose node has told it lately.
+  /// Returns `address` with its host name replaced by a recently announced IP address, if any.
   public NodeAddress located(NodeAddress address) {
-    Told one = told.get(address.host());
-    return one != null && one.isFresh() ? address.at(one.ip) : address;
+    Announcement announced = announcements.get(address.host());
+    return announced != null && announced.isFresh() ? address.at(announced.ip) : address;
   }
 
-  /// The same of an address as text; what isn't `host:port` comes back as it is.
+  /// Like [#located(NodeAddress)], for text. Returns text that isn't `host:port` unchanged.
   public String located(String address) {
     return ADDRESS.matcher(address).matches()
         ? located(NodeAddress.of(address)).toString()
         : address;
   }
 
-  /// Where to connect to for `address`, the best first. May ask a name server.
+  /// Resolves `address`, best candidate first. May query DNS.
   public Set<InetSocketAddress> lookUp(NodeAddress address) throws UnknownHostException {
     return Arrays.stream(InetAddress.getAllByName(located(address).host()))
         .map(ip -> new InetSocketAddress(ip, address.port()))
@@ -98,7 +99,8 @@ public final class PeerNames extends NameResolverProvider {
     return resolver;
   }
 
-  /// With a sign that no host name has: else a node of that name couldn't be found.
+  /// Contains a character that is invalid in host names, so that no host is mistaken for the
+  /// scheme.
   @Override
   public String getDefaultScheme() {
     return "peer+name";

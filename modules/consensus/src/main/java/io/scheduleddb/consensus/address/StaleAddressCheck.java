@@ -9,12 +9,13 @@ import java.net.UnknownHostException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Decides whether DNS has overtaken the IP address that a member announced.
+/// Decides whether the IP address that a member announced is now older than its DNS record.
 ///
-/// A node that comes back with an empty volume isn't a member, so it can't announce its address;
-/// only DNS knows it. A failed connection alone proves nothing, because DNS may still be the stale
-/// one, and a successful one doesn't either, because another pod may have the old address by now.
-/// So both addresses are asked who they are. Nothing is sent while DNS agrees.
+/// A node that restarts with an empty volume isn't a member, so it can't announce its address; only
+/// DNS has it. A failed connection proves nothing, because the DNS record may be the stale one.
+/// Neither does a successful connection, because another pod may have the old address by now. The
+/// check therefore requests the peer ID at both addresses. It sends nothing while DNS agrees with
+/// the announcement.
 public record StaleAddressCheck(PeerLink link) {
   /// Returns whether `peer` is gone from `announced`, and DNS leads to a node of its host name. May
   /// block.

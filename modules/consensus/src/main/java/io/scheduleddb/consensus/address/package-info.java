@@ -1,2 +1,2 @@
-/// Where the other nodes are, also those that have just moved.
+/// Resolves the addresses of other nodes, including nodes that have just moved.
 package io.scheduleddb.consensus.address;

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What goes into the audit log, in the log: `AuditedRequest` and `NoteAudit` of `log.proto`.
+/// Encodes `AuditedRequest` and `NoteAudit` of `log.proto`.
 final class AuditCommandCodec {
   private AuditCommandCodec() {}
 

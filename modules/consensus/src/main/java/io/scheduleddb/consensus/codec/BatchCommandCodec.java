@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Jobs that come many at a time, in the log: `CreateJobs` and `UseKey` of `log.proto`.
+/// Encodes `CreateJobs` and `UseKey` of `log.proto`.
 final class BatchCommandCodec {
   private BatchCommandCodec() {}
 

@@ -9,8 +9,8 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Calendars, and what follows when they change, in the log: `RescheduleJob`, and from
-/// `PutCalendar` on in `log.proto`.
+/// Encodes `RescheduleJob`, `PutCalendar`, `DeleteCalendar`, `FollowCalendar` and `Reckoned` of
+/// `log.proto`.
 final class CalendarCommandCodec {
   private CalendarCommandCodec() {}
 

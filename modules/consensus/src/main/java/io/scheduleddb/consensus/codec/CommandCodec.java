@@ -6,10 +6,10 @@ import io.scheduleddb.api.codec.ProtoWriter;
 import io.scheduleddb.api.log.Command;
 import org.jspecify.annotations.Nullable;
 
-/// Which command a message of the log is: `Command` of `log.proto`. The number of the field that is
-/// present says it.
+/// Encodes `Command` of `log.proto`. The number of the field that is present identifies the
+/// command.
 public final class CommandCodec {
-  /// The request that a command is from. Versions that keep no audit log pass over it.
+  /// The field for the audited request of a command. Versions without an audit log skip it.
   private static final int REQUEST = 90;
 
   private CommandCodec() {}

@@ -11,16 +11,16 @@ import java.util.List;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.jspecify.annotations.Nullable;
 
-/// One entry of the log and its bytes: `Entry` of `log.proto`. The schema and its rules are there.
-/// Records are written and read without classes in between. No state; any thread.
+/// Encodes a log entry: `Entry` of `log.proto`, which also states the compatibility rules. Records
+/// are written and read directly, without generated classes. Stateless and thread-safe.
 public final class EntryCodec {
   private EntryCodec() {}
 
-  /// What an entry says.
+  /// The content of an entry.
   ///
-  /// @param term the term in which it was proposed; 0 in entries that don't say it
-  /// @param origins whose requests the commands are, in their order; may be empty
-  /// @param format in which it is written; entries without a term have format 1
+  /// @param term the term in which it was proposed, or 0 if the entry doesn't record it
+  /// @param origins the requests that the commands belong to, in order; may be empty
+  /// @param format the log format; entries without a term have format 1
   public record Content(
       Instant time, List<Command> commands, long term, List<RequestOrigin> origins, int format) {
     public Content {
@@ -28,8 +28,7 @@ public final class EntryCodec {
       origins = List.copyOf(origins);
     }
 
-    /// The same without its commands when the log has it under another term than it was proposed
-    /// in.
+    /// Returns this content, without its commands if it was proposed in a term other than `logged`.
     public Content in(long logged) {
       return term == 0 || term == logged
           ? this
@@ -37,7 +36,7 @@ public final class EntryCodec {
     }
   }
 
-  /// Begins an entry; [#append] adds its commands, [#end] what is said of them together.
+  /// Begins an entry. [#append] adds the commands, and [#end] adds the remaining fields.
   public static ProtoWriter begin(Instant time, int format) {
     ProtoWriter out = new ProtoWriter();
     out.number(1, format);
@@ -75,7 +74,7 @@ public final class EntryCodec {
     return new RequestOrigin(process, first, count);
   }
 
-  /// Adds a command; when it can't be written it leaves `out` as it was and throws.
+  /// Adds a command. If the command can't be encoded, throws and leaves `out` unchanged.
   public static void append(ProtoWriter out, Command command) {
     int before = out.size();
     try {
@@ -86,7 +85,9 @@ public final class EntryCodec {
     }
   }
 
-  /// Reads an entry back; throws [UnreadableMessageException] when any of it isn't understood.
+  /// Decodes an entry.
+  ///
+  /// @throws UnreadableMessageException if any part of it is invalid or unsupported
   public static Content read(ByteString bytes) {
     try {
       return content(new ProtoReader(bytes.toByteArray()));
@@ -95,8 +96,7 @@ public final class EntryCodec {
     }
   }
 
-  /// The index up to which the log was committed when the entry was proposed; -1 when it doesn't
-  /// say so.
+  /// Returns the commit index at the time the entry was proposed, or -1 if it isn't recorded.
   public static long committed(ByteString bytes) {
     ProtoReader in = new ProtoReader(bytes.toByteArray());
     long committed = -1;
@@ -127,16 +127,16 @@ public final class EntryCodec {
       }
     }
     supported(format);
-    return new Content(time, commands, term, fitting(origins, commands.size()), format);
+    return new Content(time, commands, term, checkOrigins(origins, commands.size()), format);
   }
 
-  private static List<RequestOrigin> fitting(List<RequestOrigin> origins, int commands) {
-    long said = 0;
+  private static List<RequestOrigin> checkOrigins(List<RequestOrigin> origins, int commands) {
+    long requests = 0;
     for (RequestOrigin origin : origins) {
-      said += origin.count() < 0 ? Integer.MAX_VALUE : origin.count();
+      requests += origin.count() < 0 ? Integer.MAX_VALUE : origin.count();
     }
-    if (said > 0 && said != commands) {
-      throw new UnreadableMessageException(said + " requests, but " + commands + " commands");
+    if (requests > 0 && requests != commands) {
+      throw new UnreadableMessageException("the entry has " + requests + " requests but " + commands + " commands");
     }
     return origins;
   }
@@ -144,13 +144,13 @@ public final class EntryCodec {
   private static int supported(long format) {
     if (format < 1 || format > LogFormat.NEWEST) {
       throw new UnreadableMessageException(
-          "it has format %d of the log, this version reads up to %d: a newer version has written it"
+          "the entry has log format %d, but this version reads only up to %d; a newer version wrote it"
               .formatted(format, LogFormat.NEWEST));
     }
     return (int) format;
   }
 
-  /// What a message can't do without.
+  /// Returns the value of a required field, or throws if it is missing.
   static <T> T required(@Nullable T value, String what) {
     if (value == null) {
       throw new UnreadableMessageException("no " + what);

@@ -13,7 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// How clients change what runs, in the log: from `ReplaceJob` on in `log.proto`.
+/// Encodes `ReplaceJob`, `Conditional` and `TriggerJob` of `log.proto`.
 final class JobChangeCommandCodec {
   private JobChangeCommandCodec() {}
 

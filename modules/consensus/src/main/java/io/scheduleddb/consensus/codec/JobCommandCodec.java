@@ -11,7 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What clients ask for, in the log: `CreateJob` to `ResumeJob` of `log.proto`.
+/// Encodes `CreateJob`, `CancelJob`, `DeleteJob` and `ResumeJob` of `log.proto`.
 final class JobCommandCodec {
   private JobCommandCodec() {}
 
@@ -80,7 +80,7 @@ final class JobCommandCodec {
     return new Command.ResumeJob(new JobId(id), nextDue);
   }
 
-  /// The fields that cancelling and deleting have in common.
+  /// The fields that `CancelJob` and `DeleteJob` share.
   private record Stop(
       String id, @Nullable String reason, List<Instant> inFlight, List<Instant> passed) {}
 

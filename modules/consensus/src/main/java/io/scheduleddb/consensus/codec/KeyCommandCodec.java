@@ -9,7 +9,7 @@ import io.scheduleddb.api.log.Command;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// API keys, in the log: from `CreateKey` on in `log.proto`.
+/// Encodes `CreateKey`, `RotateKey`, `DeleteKey` and `NoteKeyUse` of `log.proto`.
 final class KeyCommandCodec {
   private KeyCommandCodec() {}
 

@@ -12,7 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What became of occurrences, in the log: `RecordAttempt` to `PurgeHistory` of `log.proto`.
+/// Encodes `RecordAttempt`, `SkipOccurrences` and `PurgeHistory` of `log.proto`.
 final class LedgerCommandCodec {
   private LedgerCommandCodec() {}
 

@@ -9,7 +9,7 @@ import io.scheduleddb.api.namespace.Quota;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/// Namespaces, in the log: `PutNamespace` and `DeleteNamespace` of `log.proto`.
+/// Encodes `PutNamespace` and `DeleteNamespace` of `log.proto`.
 final class NamespaceCommandCodec {
   private NamespaceCommandCodec() {}
 

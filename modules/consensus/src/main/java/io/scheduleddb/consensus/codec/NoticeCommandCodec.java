@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Notices, in the log: `SendNotices` and `SetDefaultNotices` of `log.proto`.
+/// Encodes `SendNotices` and `SetDefaultNotices` of `log.proto`.
 final class NoticeCommandCodec {
   private NoticeCommandCodec() {}
 
@@ -66,7 +66,7 @@ final class NoticeCommandCodec {
     return new Command.SetDefaultNotices(notices(onFailure, onSuccess));
   }
 
-  /// The two rules, in the field `first` and the next.
+  /// Writes the failure rule to field `first` and the success rule to the next field.
   static void write(ProtoWriter out, int first, JobNotices notices) {
     NoticeRule onFailure = notices.onFailure();
     NoticeRule onSuccess = notices.onSuccess();

@@ -9,8 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What becomes of occurrences that overlap, in the log: `DeferOccurrence` and `ReplaceOccurrences`
-/// of `log.proto`.
+/// Encodes `DeferOccurrence` and `ReplaceOccurrences` of `log.proto`.
 final class OverlapCommandCodec {
   private OverlapCommandCodec() {}
 

@@ -11,7 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// How jobs stop for a while, in the log: `PauseJob`, `EndPause` and `PassPause` of `log.proto`.
+/// Encodes `PauseJob`, `EndPause` and `PassPause` of `log.proto`.
 final class PauseCommandCodec {
   private PauseCommandCodec() {}
 

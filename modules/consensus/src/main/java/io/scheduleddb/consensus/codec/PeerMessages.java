@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What nodes ask each other: the messages of `link.proto`, where they are told, and their bytes.
+/// The messages between nodes and their encoding. `link.proto` documents the fields.
 public final class PeerMessages {
   private PeerMessages() {}
 
@@ -18,12 +18,14 @@ public final class PeerMessages {
 
   public record Propose(String cluster, long term, long process, List<Item> items) {}
 
-  /// @param problem null when another leader may take it, or this one later
+  /// A command that was definitely not logged.
+  ///
+  /// @param problem null if the command can be retried, with this leader or another
   public record Turned(long number, @Nullable Problem problem, String why) {}
 
   public record Read(String cluster, boolean unconfirmed) {}
 
-  /// @param time what the leader's clock shows; the epoch when it can't tell whether that is right
+  /// @param time the leader's time, or the epoch if the leader hasn't verified its clock
   public record Pulse(
       String cluster,
       long term,
@@ -35,17 +37,17 @@ public final class PeerMessages {
       long committed,
       Formats formats) {}
 
-  /// Of the log, see [LogFormat].
+  /// The leader's [LogFormat] versions.
   ///
-  /// @param reads the newest that the leader reads
-  /// @param used what the log has come to
+  /// @param reads the newest format that the leader can read
+  /// @param used the current format of the log
   public record Formats(int reads, int used) {
-    /// Of a leader that doesn't tell them.
+    /// The formats assumed for a leader that doesn't report them.
     public static final Formats UNTOLD = new Formats(LogFormat.FIRST, LogFormat.FIRST);
   }
 
-  /// @param time what the clock of the machine shows
-  /// @param reads the newest format of the log that it reads
+  /// @param time the member's system time
+  /// @param reads the newest log format that the member can read
   public record PulseAnswer(
       String peer,
       long term,
@@ -78,7 +80,7 @@ public final class PeerMessages {
     }
   }
 
-  /// From the scheduler of a member to that of the leader.
+  /// A message from a member's scheduler to the leader's.
   public record Calls(String cluster, byte[] message) {}
 
   public static byte[] write(Calls calls) {
@@ -111,7 +113,7 @@ public final class PeerMessages {
     return out;
   }
 
-  /// Throws when the command can't be written, and may have written a part of it then.
+  /// Adds an item. Throws if the command can't be encoded, possibly after a partial write.
   public static void append(ProtoWriter out, long number, Command command) {
     out.message(
         4,
@@ -195,7 +197,7 @@ public final class PeerMessages {
     return new Turned(number, kind.isEmpty() ? null : Problem.of(kind(kind), detail), detail);
   }
 
-  /// A kind that this version doesn't know comes from a newer leader.
+  /// Maps an unknown kind, which comes from a newer leader, to `UNAVAILABLE`.
   private static Problem.Kind kind(String name) {
     for (Problem.Kind kind : Problem.Kind.values()) {
       if (kind.name().equals(name)) {

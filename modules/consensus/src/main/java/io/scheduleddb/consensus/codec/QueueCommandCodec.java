@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// Queues and who stands in line, in the log: from `PutQueue` on in `log.proto`.
+/// Encodes the queue commands of `log.proto`, from `PutQueue` to `HoldQueue`.
 final class QueueCommandCodec {
   private QueueCommandCodec() {}
 

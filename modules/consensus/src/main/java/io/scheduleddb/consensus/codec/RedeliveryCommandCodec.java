@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// How clients make up for the past, in the log: from `RedeliverOccurrence` on in `log.proto`.
+/// Encodes `RedeliverOccurrence`, `RedeliverOccurrences` and `BackfillJob` of `log.proto`.
 final class RedeliveryCommandCodec {
   private RedeliveryCommandCodec() {}
 

@@ -1,13 +1,13 @@
 package io.scheduleddb.consensus.codec;
 
-/// Whose requests some commands of an entry are, `count` of them in a row: the requests `first` and
-/// those that follow of a process. Every node sees them when it applies the entry; the one that has
-/// somebody waiting answers.
+/// Identifies `count` consecutive commands of an entry as the requests of one process, numbered
+/// from `first`. Every node sees the origins when it applies the entry, and completes its own
+/// requests.
 ///
-/// @param process drawn by each process when it starts, so that a restarted one doesn't take the
-///   answers of the one before it for its own
+/// @param process a random number chosen at startup, so that a restarted process doesn't mistake
+///   its predecessor's requests for its own
 public record RequestOrigin(long process, long first, int count) {
-  /// Whether `number` of `process` comes next.
+  /// Returns whether request `number` of `process` directly follows this range.
   public boolean continues(long process, long number) {
     return this.process == process && first + count == number;
   }

@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Secrets, in the log: `PutSecret` and `DeleteSecret` of `log.proto`.
+/// Encodes `PutSecret` and `DeleteSecret` of `log.proto`.
 final class SecretCommandCodec {
   private SecretCommandCodec() {}
 

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What the scheduler decides about slots, in the log: `GrantSlot` to `AdvanceJob` of `log.proto`.
+/// Encodes `GrantSlot`, `CloseSlot`, `ReleaseGrants` and `AdvanceJob` of `log.proto`.
 final class SlotCommandCodec {
   private SlotCommandCodec() {}
 

@@ -1,2 +1,2 @@
-/// The bytes of log entries and of messages between nodes.
+/// Encodes log entries and the messages between nodes.
 package io.scheduleddb.consensus.codec;

@@ -7,60 +7,59 @@ import java.util.Collection;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// The clock of this node, as far as it can be trusted. Everything that is due is due by it.
+/// This node's clock, protected against jumps. It determines when jobs are due.
 ///
-/// A clock that is set an hour ahead would deliver an hour's jobs early, and nothing could call
-/// them back. So a sudden change of the machine's clock (more than half a second against the
-/// monotonic clock) isn't followed: time goes on by the monotonic clock until most machines have
-/// the new time too, or until this node turns out to be alone and has nobody to ask. Slewing, as
-/// time daemons do it, is followed at once.
+/// A system clock that is set an hour ahead would irreversibly deliver an hour of jobs early. A
+/// jump of the system clock (more than half a second relative to the monotonic clock) is therefore
+/// ignored: time advances by the monotonic clock until a majority of the machines has the new time,
+/// or until this node turns out to be the only voter. Gradual corrections, such as NTP slewing, are
+/// followed immediately.
 ///
-/// What members tell each other is what their machines' clocks show, not the time that they keep:
-/// else all would wait for each other after a jump that all have made, such as the suspension of
-/// the machine that they all run on. The leader finds out what most have ([#compare]); the others
-/// go by the leader ([#told]).
+/// Members report their system time, not this clock's time. Otherwise they would all wait for each
+/// other after a shared jump, such as the suspension of a host that runs all of them. The leader
+/// determines the majority's time ([#compare]), and the followers adopt the leader's ([#told]).
 ///
-/// A leader that has at most half of the members on one side of it, and the others within reach or
-/// on the other side, has the median of their clocks, and some node always has that. One whose time
-/// isn't the median is [Standing#ASTRAY]: it logs and starts nothing (`ClockGate`).
+/// A leader's clock counts as the median unless more than half of the voters are ahead of it, or
+/// more than half are behind it, beyond the tolerance. Some node always meets that condition. A
+/// leader that doesn't is [Standing#ASTRAY], and it appends no commands and starts no calls
+/// (`ClockGate`).
 ///
-/// Any thread.
+/// Thread-safe.
 public final class ClusterClock implements InstantSource {
-  /// The largest difference that is taken for none.
+  /// The largest difference at which two clocks count as equal.
   public static final Duration TOLERANCE = Duration.ofMillis(500);
 
-  private static final Duration BACK = TOLERANCE.negated();
+  private static final Duration NEGATIVE_TOLERANCE = TOLERANCE.negated();
 
-  /// So often in a row must a leader have another time before a jump is followed, or trouble is
-  /// told: a message that took long looks the same.
-  private static final int FOLLOWED_AFTER = 2;
+  /// How many consecutive times the leader must report a different time before this node follows a
+  /// jump, and before it reports skew. A single delayed message looks the same as skew.
+  private static final int MISMATCHES_TO_FOLLOW = 2;
 
-  private static final int TOLD_AFTER = 3;
+  private static final int MISMATCHES_TO_REPORT = 3;
 
   private final InstantSource wall;
   private final LongSupplier nanos;
   private volatile Base base;
   private volatile @Nullable String trouble;
-  private int unlike;
+  private int mismatches;
 
-  /// How the time of this node compares with that of the members.
+  /// How this node's time compares with that of the other voters.
   public enum Standing {
-    /// Too few have told theirs.
+    /// Too few voters have reported their time.
     UNSURE,
-    /// Most have the same, or all have told and it is the median.
+    /// A majority has the same time, or all voters have reported and this time is the median.
     AGREES,
-    /// Most are ahead of it, or most are behind it.
+    /// A majority is ahead of this clock, or a majority is behind it.
     ASTRAY
   }
 
-  /// A moment by both clocks of the machine, and by how much time was corrected at it.
+  /// A reference point: this clock's time and the monotonic time at the same moment.
   ///
-  /// @param ignored how far the machine's clock is ahead of the time that is kept; zero while it is
-  ///   followed
+  /// @param ignored how far the system clock is ahead of this clock; zero while it is followed
   private record Base(Instant time, long nanos, Duration ignored) {}
 
-  /// @param wall the machine's clock
-  /// @param nanos its monotonic clock, in ns
+  /// @param wall the system clock
+  /// @param nanos the monotonic clock, in nanoseconds
   public ClusterClock(InstantSource wall, LongSupplier nanos) {
     this.wall = wall;
     this.nanos = nanos;
@@ -74,37 +73,37 @@ public final class ClusterClock implements InstantSource {
     Instant kept = from.time.plusNanos(now - from.nanos);
     Instant told = wall.instant().minus(from.ignored);
     Duration step = Duration.between(kept, told);
-    if (isSmall(step)) {
+    if (isWithinTolerance(step)) {
       follow(from, told, now);
       return told;
     }
     return jumped(from).time;
   }
 
-  /// What the machine's clock shows, right or wrong.
+  /// Returns the uncorrected system time.
   public Instant wall() {
     return wall.instant();
   }
 
-  /// Moves the base along now and then, so that slow drifts don't add up to a jump.
+  /// Advances the base periodically, so that slow drift doesn't add up to a jump.
   private void follow(Base from, Instant told, long now) {
     if (now - from.nanos > TOLERANCE.toNanos()) {
       replace(from, new Base(told, now, from.ignored));
     }
   }
 
-  /// The machine's clock has jumped: away, or back to the time that was kept.
+  /// Handles a jump of the system clock, either away from this clock's time or back to it.
   private Base jumped(Base from) {
     long now = nanos.getAsLong();
     Instant told = wall.instant();
     Instant kept = from.time.plusNanos(now - from.nanos);
     Duration ahead = Duration.between(kept, told);
     return replace(
-        from, isSmall(ahead) ? new Base(told, now, Duration.ZERO) : new Base(kept, now, ahead));
+        from, isWithinTolerance(ahead) ? new Base(told, now, Duration.ZERO) : new Base(kept, now, ahead));
   }
 
-  /// Puts `next` in the place of `from` unless another was faster; what is there then.
-  @SuppressWarnings("ReferenceEquality") // whether it is still this one
+  /// Replaces `from` with `next` unless another thread was first. Returns the current base.
+  @SuppressWarnings("ReferenceEquality") // compare-and-set by identity
   private synchronized Base replace(Base from, Base next) {
     if (base == from) {
       base = next;
@@ -112,70 +111,70 @@ public final class ClusterClock implements InstantSource {
     return base;
   }
 
-  /// Compares with the other members, as their leader.
+  /// Compares this clock with those of the other voters. Called on the leader.
   ///
-  /// @param offsets how far the machines' clocks of those that answered are ahead of [#instant]
-  /// @param voters how many members vote, this one included
+  /// @param offsets how far each responding voter's system clock is ahead of [#instant]
+  /// @param voters the number of voters, including this node
   public synchronized Standing compare(Collection<Duration> offsets, int voters) {
     Duration ignored = base.ignored;
-    long near = offsets.stream().filter(ClusterClock::isSmall).count();
-    long nearWall = offsets.stream().filter(each -> isSmall(each.minus(ignored))).count();
+    long near = offsets.stream().filter(ClusterClock::isWithinTolerance).count();
+    long nearWall = offsets.stream().filter(each -> isWithinTolerance(each.minus(ignored))).count();
     if (!ignored.isZero() && nearWall + 1 > near && 2 * (nearWall + 1) > voters) {
       followJump();
       return Standing.AGREES;
     }
-    long ahead = offsets.stream().filter(each -> !isSmall(each) && each.isPositive()).count();
+    long ahead = offsets.stream().filter(each -> !isWithinTolerance(each) && each.isPositive()).count();
     long behind = offsets.size() - near - ahead;
     if (2 * Math.max(ahead, behind) > voters) {
-      trouble = "the clock of this node is more than 500 ms off those of most members";
+      trouble = "this node's clock differs from the majority's by more than 500 ms";
       return Standing.ASTRAY;
     }
-    trouble = notFollowed(ignored);
+    trouble = describeJump(ignored);
     boolean all = offsets.size() + 1 >= voters;
     return all || 2 * (near + 1) > voters ? Standing.AGREES : Standing.UNSURE;
   }
 
-  /// The leader says that it is `time`, having compared its clock with those of the members.
+  /// Compares this clock with the leader's `time`, which the leader has verified with the voters.
   public synchronized void told(Instant time) {
     Duration offset = Duration.between(instant(), time);
     Duration ignored = base.ignored;
-    if (isSmall(offset)) {
-      unlike = 0;
-      trouble = notFollowed(ignored);
+    if (isWithinTolerance(offset)) {
+      mismatches = 0;
+      trouble = describeJump(ignored);
       return;
     }
-    unlike++;
-    if (unlike >= FOLLOWED_AFTER && !ignored.isZero() && isSmall(offset.minus(ignored))) {
+    mismatches++;
+    if (mismatches >= MISMATCHES_TO_FOLLOW && !ignored.isZero() && isWithinTolerance(offset.minus(ignored))) {
       followJump();
-    } else if (unlike >= TOLD_AFTER) {
-      trouble = "the clock of this node is more than 500 ms off that of the leader";
+    } else if (mismatches >= MISMATCHES_TO_REPORT) {
+      trouble = "this node's clock differs from the leader's by more than 500 ms";
     }
   }
 
   private void followJump() {
     base = new Base(wall.instant(), nanos.getAsLong(), Duration.ZERO);
-    unlike = 0;
+    mismatches = 0;
     trouble = null;
   }
 
-  /// What was found by comparing doesn't count any more: this node compares with nobody now.
+  /// Discards the results of earlier comparisons. An ignored jump is still reported.
   public synchronized void forget() {
-    trouble = notFollowed(base.ignored);
+    trouble = describeJump(base.ignored);
   }
 
-  private static @Nullable String notFollowed(Duration ignored) {
+  private static @Nullable String describeJump(Duration ignored) {
     return ignored.isZero()
         ? null
-        : "the clock of this node jumped by " + ignored + ": not followed";
+        : "this node's clock jumped by " + ignored + "; the jump is being ignored";
   }
 
-  /// What is wrong with this node's clock; null when nothing is.
+  /// Returns the problem with this node's clock, or null if there is none.
   public @Nullable String trouble() {
     return trouble;
   }
 
-  /// Every call asks for the time, and `Duration.abs` reckons with decimal numbers.
-  private static boolean isSmall(Duration difference) {
-    return difference.compareTo(TOLERANCE) <= 0 && difference.compareTo(BACK) >= 0;
+  /// Avoids `Duration.abs`, which uses `BigDecimal`, because this is on the hot path.
+  private static boolean isWithinTolerance(Duration difference) {
+    return difference.compareTo(TOLERANCE) <= 0 && difference.compareTo(NEGATIVE_TOLERANCE) >= 0;
   }
 }

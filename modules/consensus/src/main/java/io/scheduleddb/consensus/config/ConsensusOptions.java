@@ -11,19 +11,20 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
-/// How a node takes part in the log.
+/// The settings with which a node participates in the replicated log.
 ///
-/// @param self this node; its peer id stays the same for as long as `raftDirectory` exists, its
-///   addresses are stable over restarts
-/// @param cluster the id of the cluster; nodes of different clusters never talk
-/// @param founder whether a node without a log starts the cluster, alone; otherwise it is silent
-///   until it is added
-/// @param listens whether a node without a log joins as a listener, because the cluster has its
-///   voters; a listener can be made a voter, but only who starts as one listens
-/// @param bindHost where the Raft port listens
-/// @param raftDirectory the log, the term and the vote of this node; `<DATA_DIR>/raft`
-/// @param clock what entries are stamped with
-/// @param certificates by which nodes know each other; null: they don't, and speak in the clear
+/// @param self this node. Its peer ID lasts as long as `raftDirectory`, and its addresses are
+///   stable across restarts
+/// @param cluster the cluster ID; nodes of different clusters reject each other
+/// @param founder whether a node without a log starts a single-node cluster. Otherwise it stays
+///   passive until it is added
+/// @param listens whether a node without a log joins as a listener, because the cluster has enough
+///   voters. A listener can be promoted to a voter, but a node can be a listener only if it starts
+///   as one
+/// @param bindHost the address to which the Raft port is bound
+/// @param raftDirectory `<DATA_DIR>/raft`, which holds this node's log, term and vote
+/// @param clock the source of entry timestamps
+/// @param certificates the certificates for mutual TLS, or null for unauthenticated plaintext
 public record ConsensusOptions(
     Peer self,
     UUID cluster,
@@ -38,14 +39,14 @@ public record ConsensusOptions(
     ClusterClock clock,
     @Nullable Certificates certificates) {
 
-  /// The largest entry. Never lower it: what is in a log above it can't be read any more.
+  /// The maximum size of an entry. Never lower it: existing larger entries would become unreadable.
   public static final int ENTRY_BYTES = 4 << 20;
 
-  /// @param own shows who this node is
-  /// @param trusted says whom it believes
+  /// @param own this node's certificate and key
+  /// @param trusted verifies the certificates of other nodes
   public record Certificates(KeyManager own, TrustManager trusted) {}
 
-  /// Nodes that speak in the clear.
+  /// Creates options without TLS.
   public ConsensusOptions(
       Peer self,
       UUID cluster,
@@ -73,7 +74,7 @@ public record ConsensusOptions(
         null);
   }
 
-  /// The same for nodes that know each other by certificates; null: they don't.
+  /// Returns a copy that uses the given certificates, or no TLS if they are null.
   public ConsensusOptions knownBy(@Nullable Certificates others) {
     return new ConsensusOptions(
         self,
@@ -94,32 +95,33 @@ public record ConsensusOptions(
     Invariant.check(port > 0 && port < 65_536, "raft port", port);
   }
 
-  /// The id of clusters that were made before ids were drawn: it follows from the name.
+  /// Derives a cluster ID from a name, for clusters that were created before IDs were random.
   public static UUID clusterNamed(String name) {
     return UUID.nameUUIDFromBytes(("scheduled-db/" + name).getBytes(StandardCharsets.UTF_8));
   }
 
-  /// Where Ratis keeps the segments of the log.
+  /// Returns the directory in which Ratis keeps the log segments.
   public Path segments() {
     return raftDirectory.resolve(cluster.toString()).resolve("current");
   }
 
-  /// What may wait and how much is taken at once.
+  /// Limits on queues, batches and the size of the log.
   ///
-  /// @param waitingCommands client commands that wait to be proposed; about a second of work, so
-  ///   that an answer comes before its client has given up
-  /// @param waitingBytes what they may weigh together, in memory
-  /// @param batchCommands commands in one entry
-  /// @param batchBytes an entry takes no further command above this size; with one command more it
-  ///   stays below the 4 MB that Ratis can append
-  /// @param commandBytes the largest command
-  /// @param batchesInFlight entries that are appended and not yet applied; few, so that what
-  ///   arrives meanwhile becomes one entry. Only the last of them may not be committed yet
-  /// @param checkpointEntries applied entries after which the log is cut
-  /// @param checkpointBytes applied bytes after which the log is cut, so that it stays small also
-  ///   when entries are large
-  /// @param keptEntries entries that stay in the log when it is cut, for nodes that were away
-  ///   shortly
+  /// @param waitingCommands the maximum number of client commands waiting to be proposed. About a
+  ///   second of work, so that clients get a response before they time out
+  /// @param waitingBytes the maximum memory that those commands may use
+  /// @param batchCommands the maximum number of commands in an entry
+  /// @param batchBytes the size at which an entry accepts no further command. With one more command
+  ///   it still stays below the 4 MB that Ratis can append
+  /// @param commandBytes the maximum size of a command
+  /// @param batchesInFlight the maximum number of entries that are appended but not yet applied. It
+  ///   is small, so that commands arriving meanwhile share an entry. Only the last of them can be
+  ///   uncommitted
+  /// @param checkpointEntries the number of applied entries after which the log is compacted
+  /// @param checkpointBytes the number of applied bytes after which the log is compacted, so that
+  ///   it stays small even with large entries
+  /// @param keptEntries the number of entries that compaction keeps for nodes that were briefly
+  ///   down
   public record Limits(
       int waitingCommands,
       long waitingBytes,
@@ -147,34 +149,33 @@ public record ConsensusOptions(
     }
   }
 
-  /// How patient nodes are with each other.
+  /// Timeouts and intervals.
   ///
-  /// @param request how long a client's command may be on its way: longer than it takes to elect a
-  ///   leader, shorter than clients wait
-  /// @param fence how long after a majority was asked a leader may start deliveries
-  /// @param check how often replicas are compared
+  /// @param request the timeout for a client command: longer than an election, shorter than the
+  ///   clients' own timeouts
+  /// @param fence the duration of the leader's lease, measured from when it polled a majority
+  /// @param check the interval between replica comparisons
   public record Pace(Duration request, Duration fence, Duration check) {
-    /// 10 s, 2 s, an hour.
     public static final Pace DEFAULT =
         new Pace(Duration.ofSeconds(10), Duration.ofSeconds(2), Duration.ofHours(1));
 
     public Pace {
-      Invariant.check(request.isPositive(), "patience with requests", request);
+      Invariant.check(request.isPositive(), "request timeout", request);
       Invariant.check(fence.isPositive(), "fence window", fence);
       Invariant.check(check.isPositive(), "time between checks", check);
     }
   }
 
-  /// How long a node waits for a leader before it stands for election; drawn between both values.
+  /// Election timeouts. Each is chosen at random between its minimum and maximum.
   ///
-  /// @param firstMin after the start, before any leader was heard; who knows that it is the only
-  ///   voter doesn't wait
-  /// @param min also sets the heartbeat, to half of it
+  /// @param firstMin applies after startup, until a leader is seen. A node that knows that it is
+  ///   the only voter doesn't wait
+  /// @param min also determines the heartbeat interval, which is half of it
   public record Timing(Duration firstMin, Duration firstMax, Duration min, Duration max) {
-    /// Several nodes, which may be short of CPU: another leader within a second or two.
+    /// Elects a new leader within a second or two, and tolerates nodes that are short of CPU.
     public static final Timing DEFAULT = of(Duration.ofMillis(500));
 
-    /// With this much silence of the leader, up to twice as much, before another is elected.
+    /// Returns timeouts that start an election after one to two times `election` without a leader.
     public static Timing of(Duration election) {
       return new Timing(election.dividedBy(2), election, election, election.multipliedBy(2));
     }

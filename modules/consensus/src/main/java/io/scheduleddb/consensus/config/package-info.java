@@ -1,2 +1,2 @@
-/// How a node takes part in the log, and the clock that it goes by.
+/// The settings of the replicated log, and the cluster clock.
 package io.scheduleddb.consensus.config;

@@ -5,33 +5,34 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/// Whether a leader may stamp entries with the time of its clock, and start what is due by it. The
-/// time of the log never goes back: what one leader stamps too far ahead, every later one would
-/// have to go on from. So a new leader stamps nothing before it has compared its clock with those
-/// of the members, which takes one round trip. When that can't be told, because too few say their
-/// time, it goes on after a second; but not when it was found astray before, which only another
-/// comparison undoes. What was found in one term doesn't count in the next.
+/// Decides whether a leader may use its clock to timestamp entries and to start due calls.
 ///
-/// Any thread.
+/// Log time never goes back, so a timestamp that is too far ahead would bind every later leader. A
+/// new leader therefore stamps nothing until it has compared its clock with those of the members,
+/// which takes one round trip. If too few members report their time, it proceeds after a second. A
+/// clock that was found skewed, however, is trusted again only after a successful comparison.
+/// Results don't carry over to the next term.
+///
+/// Thread-safe.
 public final class ClockGate {
-  private static final Duration PATIENCE = Duration.ofSeconds(1);
-  private static final Duration STEP = Duration.ofMillis(2);
+  private static final Duration COMPARISON_TIMEOUT = Duration.ofSeconds(1);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(2);
 
   private final BooleanSupplier alone;
   private long term = Leadership.NONE;
   private long since;
   private Standing last = Standing.UNSURE;
 
-  /// @param alone whether this node is the only member
+  /// @param alone returns whether this node is the only member
   public ClockGate(BooleanSupplier alone) {
     this.alone = alone;
   }
 
-  /// The leader of `term`, this node, has compared its clock.
+  /// Records the result of a clock comparison that this node made as the leader of `term`.
   public synchronized void compared(long term, Standing found) {
     enter(term);
-    boolean news = this.term == term && found != Standing.UNSURE;
-    last = news ? found : last;
+    boolean conclusive = this.term == term && found != Standing.UNSURE;
+    last = conclusive ? found : last;
   }
 
   private void enter(long entered) {
@@ -42,7 +43,7 @@ public final class ClockGate {
     }
   }
 
-  /// Whether the leader of `term`, this node, may stamp.
+  /// Returns whether this node, as the leader of `term`, may timestamp entries.
   public synchronized boolean isOpen(long term) {
     enter(term);
     if (this.term != term) {
@@ -50,27 +51,27 @@ public final class ClockGate {
     }
     return switch (last) {
       case AGREES -> true;
-      case UNSURE -> alone.getAsBoolean() || System.nanoTime() - since > PATIENCE.toNanos();
+      case UNSURE -> alone.getAsBoolean() || System.nanoTime() - since > COMPARISON_TIMEOUT.toNanos();
       case ASTRAY -> alone.getAsBoolean();
     };
   }
 
-  /// Whether the clock was last found to be that of most members, in `term`.
+  /// Returns whether the last conclusive comparison in `term` found the clock correct.
   public synchronized boolean agrees(long term) {
     return this.term == term && last == Standing.AGREES;
   }
 
-  /// Whether it was last found not to be.
+  /// Returns whether the last conclusive comparison in `term` found the clock skewed.
   public synchronized boolean isAstray(long term) {
     return this.term == term && last == Standing.ASTRAY;
   }
 
-  /// Waits until it is open for the term that this node leads in; returns that term,
-  /// [Leadership#NONE] when it doesn't lead.
+  /// Waits until the gate is open for the term in which this node leads. Returns that term, or
+  /// [Leadership#NONE] if this node isn't the leader.
   public long await(Leadership leadership) throws InterruptedException {
     long leads = leadership.term();
     while (leads != Leadership.NONE && !isOpen(leads)) {
-      LockSupport.parkNanos(this, STEP.toNanos());
+      LockSupport.parkNanos(this, POLL_INTERVAL.toNanos());
       if (Thread.interrupted()) {
         throw new InterruptedException();
       }

@@ -5,9 +5,9 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.function.LongSupplier;
 
-/// How much time has passed since this was made: as much as that clock of the machine shows which
-/// went on further. `System.nanoTime` doesn't care for the clock being set, but stands still while
-/// the machine is suspended; its clock shows how long that was. Any thread.
+/// Measures the time since its creation, using for each interval whichever of the two clocks
+/// advanced more. `System.nanoTime` is unaffected by clock adjustments but stops while the machine
+/// is suspended; the system clock covers suspensions. Thread-safe.
 final class ElapsedTime {
   private final InstantSource wall;
   private final LongSupplier nanos;
@@ -15,8 +15,8 @@ final class ElapsedTime {
   private long lastNanos;
   private long elapsed;
 
-  /// @param wall the machine's clock
-  /// @param nanos its monotonic clock, in ns
+  /// @param wall the system clock
+  /// @param nanos the monotonic clock, in nanoseconds
   ElapsedTime(InstantSource wall, LongSupplier nanos) {
     this.wall = wall;
     this.nanos = nanos;

@@ -4,8 +4,8 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// The time that entries are stamped with: whole milliseconds that never go back, whatever the
-/// machine's clock does and whoever stamped the entry before. Any thread.
+/// The source of entry timestamps: whole milliseconds that never go back, regardless of the system
+/// clock and of which leader stamped the previous entry. Thread-safe.
 public final class EntryClock {
   private final InstantSource source;
   private final AtomicLong newest = new AtomicLong();
@@ -14,17 +14,17 @@ public final class EntryClock {
     this.source = source;
   }
 
-  /// The stamp of the next entry.
+  /// Returns the timestamp for the next entry.
   public Instant stamp() {
     return Instant.ofEpochMilli(newest.accumulateAndGet(source.millis(), Math::max));
   }
 
-  /// An entry of the log carries `time`: no later one is stamped earlier.
+  /// Records the timestamp of an existing entry, so that no later entry gets an earlier one.
   public void saw(Instant time) {
     newest.accumulateAndGet(time.toEpochMilli(), Math::max);
   }
 
-  /// The newest time that was stamped or seen.
+  /// Returns the newest timestamp that was issued or seen.
   public Instant newest() {
     return Instant.ofEpochMilli(newest.get());
   }

@@ -14,58 +14,59 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The format that the log is written in ([LogFormat]): the newest that all members read. The
-/// leader learns from their answers to its pulse what each reads; one that says nothing runs a
-/// version that didn't know of this. The format rises when the last of them was upgraded, and never
-/// falls, because every entry tells it: so a member that is down later holds nothing up.
+/// Determines the [LogFormat] to write: the newest that all members can read.
 ///
-/// Any thread.
+/// Members report their newest format in their poll responses; one that reports none runs a version
+/// without format negotiation. The format rises when the last member has been upgraded. It never
+/// falls, because every entry records it, so a member that goes down later blocks nothing.
+///
+/// Thread-safe.
 public final class FormatNegotiation {
-  /// How long a new leader waits for the answers of all before it says that somebody is silent.
-  private static final Duration FIRST_ANSWERS = Duration.ofSeconds(3);
+  /// How long a new leader waits for all responses before it reports a member as unreachable.
+  private static final Duration FIRST_RESPONSE_TIMEOUT = Duration.ofSeconds(3);
 
   private final Supplier<Collection<String>> others;
-  private final Map<String, Integer> told = new ConcurrentHashMap<>();
+  private final Map<String, Integer> reported = new ConcurrentHashMap<>();
   private final Map<String, Integer> joining = new LinkedHashMap<>();
   private volatile int used = LogFormat.FIRST;
-  private volatile long begun = System.nanoTime();
+  private volatile long termStartNanos = System.nanoTime();
   private volatile Leader leader = new Leader(Leadership.NONE, LogFormat.FIRST);
 
   private record Leader(long term, int reads) {}
 
-  /// @param others the peer ids of all other members
+  /// @param others supplies the peer IDs of all other members
   public FormatNegotiation(Supplier<Collection<String>> others) {
     this.others = others;
   }
 
-  /// The log is written in this format, or an entry of it is.
+  /// Records that the log, or one of its entries, uses this format.
   public synchronized void saw(int format) {
     used = Math.max(used, format);
   }
 
-  /// The leader of `term` reads formats up to this one.
+  /// Records the newest format that the leader of `term` can read.
   public void leads(long term, int reads) {
     leader = new Leader(term, reads);
   }
 
-  /// This node begins to lead: what members told an earlier leader doesn't count.
+  /// Discards the formats that members reported in an earlier term.
   public void begin() {
-    told.clear();
-    begun = System.nanoTime();
+    reported.clear();
+    termStartNanos = System.nanoTime();
   }
 
-  /// A member reads formats up to this one.
+  /// Records the newest format that a member can read.
   public void heard(String peer, int reads) {
-    told.put(peer, reads);
+    reported.put(peer, reads);
   }
 
-  /// The format for the next entry. Leader only.
+  /// Returns the format for the next entry. Called only on the leader.
   public int next() {
     if (used < LogFormat.NEWEST) {
       Collection<String> members = others.get();
       int least =
           members.stream()
-              .mapToInt(each -> told.getOrDefault(each, LogFormat.FIRST))
+              .mapToInt(each -> reported.getOrDefault(each, LogFormat.FIRST))
               .reduce(LogFormat.NEWEST, Math::min);
       rise(members, least);
     }
@@ -77,13 +78,13 @@ public final class FormatNegotiation {
     used = Math.max(used, joining.values().stream().reduce(least, Math::min));
   }
 
-  /// The format that the log has come to, as far as this node knows.
+  /// Returns the current format of the log, as far as this node knows.
   public int used() {
     return used;
   }
 
-  /// Makes a node a member by `change`, unless it can't read the log. The format doesn't rise above
-  /// what it reads meanwhile.
+  /// Runs `change` to add a member, unless that node can't read the log. During the change, the
+  /// format doesn't rise above `reads`.
   public void admit(String peer, int reads, Runnable change) {
     begin(peer, reads);
     try {
@@ -100,15 +101,15 @@ public final class FormatNegotiation {
     if (reads < used) {
       throw new ProblemException(
           Problem.Kind.CONFLICT,
-          "%s runs a version that reads the log up to format %d, and the log has format %d: upgrade it before it joins"
+          "%s supports log formats up to %d, but the cluster uses format %d; upgrade it before it joins"
               .formatted(peer, reads, used));
     }
     joining.put(peer, reads);
   }
 
-  /// Why this node, which leads and writes `format`, can't log `command`; null when it can.
+  /// Returns why this leader can't log `command` in `format`, or null if it can.
   public @Nullable Problem objection(Command command, int format) {
-    // Nothing needs more than the newest, and finding out what a command needs takes time.
+    // Every command fits the newest format, and computing the required format is slow.
     int needed = format >= LogFormat.NEWEST ? LogFormat.FIRST : LogFormat.of(command);
     return needed <= format ? null : objection(needed);
   }
@@ -116,21 +117,21 @@ public final class FormatNegotiation {
   private Problem objection(int needed) {
     Collection<String> members = others.get();
     List<String> behind =
-        members.stream().filter(each -> told.getOrDefault(each, needed) < needed).toList();
+        members.stream().filter(each -> reported.getOrDefault(each, needed) < needed).toList();
     if (!behind.isEmpty()) {
       return behind(names(behind), needed);
     }
-    List<String> silent = members.stream().filter(each -> !told.containsKey(each)).toList();
-    return silent.isEmpty() || System.nanoTime() - begun < FIRST_ANSWERS.toNanos()
-        ? Problem.of(Problem.Kind.UNAVAILABLE, "not all members have told their version yet")
+    List<String> silent = members.stream().filter(each -> !reported.containsKey(each)).toList();
+    return silent.isEmpty() || System.nanoTime() - termStartNanos < FIRST_RESPONSE_TIMEOUT.toNanos()
+        ? Problem.of(Problem.Kind.UNAVAILABLE, "not all members have reported their version yet")
         : Problem.of(
             Problem.Kind.NOT_UPGRADED,
-            "%s can't be reached, and may run a version that doesn't understand this yet (format %d of the log): start or remove it, then ask again"
+            "%s is unreachable and may run a version that doesn't support this request (log format %d); start or remove it, then retry"
                 .formatted(names(silent), needed));
   }
 
-  /// Why the leader of `term` can't be asked for `command`: it would take it for something else.
-  /// Null when it can; of kind `UNAVAILABLE` while this node hasn't heard of it.
+  /// Returns why `command` can't be forwarded to the leader of `term`, which would misread it, or
+  /// null if it can. The problem is `UNAVAILABLE` until that leader has reported its format.
   public @Nullable Problem objection(Command command, long term, String node) {
     Leader known = leader;
     int reads = known.term == term ? known.reads : LogFormat.FIRST;
@@ -140,13 +141,13 @@ public final class FormatNegotiation {
     }
     return known.term == term
         ? behind(node, needed)
-        : Problem.of(Problem.Kind.UNAVAILABLE, "the leader hasn't told its version yet");
+        : Problem.of(Problem.Kind.UNAVAILABLE, "the leader has not reported its version yet");
   }
 
   private static Problem behind(String nodes, int needed) {
     return Problem.of(
         Problem.Kind.NOT_UPGRADED,
-        "%s runs a version that doesn't understand this yet (format %d of the log): upgrade it, then ask again"
+        "%s runs a version that doesn't support this request (log format %d); upgrade it, then retry"
             .formatted(nodes, needed));
   }
 

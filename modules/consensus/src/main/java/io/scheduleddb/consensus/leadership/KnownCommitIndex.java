@@ -2,24 +2,23 @@ package io.scheduleddb.consensus.leadership;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/// How far the log is committed, as the leader has told it. Ratis tells a follower no more than
-/// what the follower's own log reaches, so one that is far behind would look as if it had caught
-/// up. Any thread.
+/// The commit index that the leader last reported. Ratis caps a follower's commit index at the end
+/// of its own log, so by that index a lagging follower would appear to have caught up. Thread-safe.
 public final class KnownCommitIndex {
   private final AtomicLong newest = new AtomicLong(-1);
-  private volatile boolean told;
+  private volatile boolean reported;
 
   public void saw(long index) {
     newest.accumulateAndGet(index, Math::max);
-    told = true;
+    reported = true;
   }
 
-  /// Whether any leader, this node included, has told it since the start.
+  /// Returns whether any leader, including this node, has reported an index since startup.
   public boolean isTold() {
-    return told;
+    return reported;
   }
 
-  /// -1 for nothing.
+  /// Returns the index, or -1 if none is known.
   public long index() {
     return newest.get();
   }

@@ -4,8 +4,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.jspecify.annotations.Nullable;
 
-/// Who leads, as this node learns it: tells when that is another than the one before. To lose a
-/// leader and to find the same again is no change, and neither is the first one. Any thread.
+/// Runs a callback when this node learns of a different leader. Neither the first leader nor the
+/// return of the same leader counts as a change. Thread-safe.
 public final class LeaderChangeListener {
   private final Runnable onChange;
   private final AtomicReference<@Nullable RaftPeerId> last = new AtomicReference<>();
@@ -14,7 +14,7 @@ public final class LeaderChangeListener {
     this.onChange = onChange;
   }
 
-  /// Whether there has been any since the start.
+  /// Returns whether this node has seen a leader since startup.
   boolean isFound() {
     return last.get() != null;
   }

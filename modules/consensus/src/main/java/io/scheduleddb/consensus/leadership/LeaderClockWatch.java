@@ -2,34 +2,34 @@ package io.scheduleddb.consensus.leadership;
 
 import java.time.Duration;
 
-/// Has a leader give way whose clock isn't that of most members ([ClockGate]). One thread.
+/// Transfers leadership when the leader's clock differs from the majority's ([ClockGate]). Not
+/// thread-safe.
 public final class LeaderClockWatch {
-  /// How long such a leader goes on before.
-  private static final Duration ASTRAY = Duration.ofSeconds(2);
+  /// How long the skew must last before the transfer.
+  private static final Duration MAX_SKEW_DURATION = Duration.ofSeconds(2);
 
-  /// How long it waits before it tries again.
-  private static final Duration AGAIN = Duration.ofSeconds(10);
+  private static final Duration RETRY_INTERVAL = Duration.ofSeconds(10);
 
   private final Leadership leadership;
   private final ClockGate gate;
-  private final Runnable giveWay;
-  private long astraySince = System.nanoTime();
-  private long giveWayAt = astraySince;
+  private final Runnable transfer;
+  private long skewedSinceNanos = System.nanoTime();
+  private long nextTransferNanos = skewedSinceNanos;
 
-  /// @param giveWay hands the leadership over to one whose clock is right; may block
-  public LeaderClockWatch(Leadership leadership, ClockGate gate, Runnable giveWay) {
+  /// @param transfer transfers leadership to a node with a correct clock; may block
+  public LeaderClockWatch(Leadership leadership, ClockGate gate, Runnable transfer) {
     this.leadership = leadership;
     this.gate = gate;
-    this.giveWay = giveWay;
+    this.transfer = transfer;
   }
 
   public void look() {
     long now = System.nanoTime();
     if (!gate.isAstray(leadership.term())) {
-      astraySince = now;
-    } else if (now - astraySince > ASTRAY.toNanos() && now - giveWayAt > 0) {
-      giveWayAt = now + AGAIN.toNanos();
-      Thread.ofVirtual().name("give-way").start(giveWay);
+      skewedSinceNanos = now;
+    } else if (now - skewedSinceNanos > MAX_SKEW_DURATION.toNanos() && now - nextTransferNanos > 0) {
+      nextTransferNanos = now + RETRY_INTERVAL.toNanos();
+      Thread.ofVirtual().name("give-way").start(transfer);
     }
   }
 }

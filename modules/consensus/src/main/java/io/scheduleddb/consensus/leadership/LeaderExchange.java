@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/// Between the leader and the members that make calls for it. Any thread.
+/// The channel between the leader and the members that make calls for it. Thread-safe.
 public final class LeaderExchange implements CallExchange {
   private final String cluster;
   private final MemberRoutes routes;
@@ -20,7 +20,7 @@ public final class LeaderExchange implements CallExchange {
   private final Supplier<List<String>> others;
   private final ElapsedTime time;
 
-  /// @param others the peer ids of the other members
+  /// @param others supplies the peer IDs of the other members
   public LeaderExchange(
       ConsensusOptions options,
       MemberRoutes routes,
@@ -42,7 +42,7 @@ public final class LeaderExchange implements CallExchange {
   }
 
   @Override
-  public CompletableFuture<byte[]> ask(byte[] message, Duration patience) {
+  public CompletableFuture<byte[]> ask(byte[] message, Duration timeout) {
     MemberRoutes.Leader leader = routes.leader();
     return leader == null
         ? CompletableFuture.failedFuture(new PeerLinkException("there is no leader", true))
@@ -50,7 +50,7 @@ public final class LeaderExchange implements CallExchange {
             leader.address(),
             PeerLink.Topic.CALLS,
             PeerMessages.write(new PeerMessages.Calls(cluster, message)),
-            patience);
+            timeout);
   }
 
   @Override

@@ -6,20 +6,21 @@ import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 
-/// Until when this node may start deliveries as the leader: for a window from the moment at which a
-/// majority was asked, and confirmed, that it still leads. It measures by two clocks, and whichever
-/// is over first shuts it: by `System.nanoTime`, which goes on while the process is stopped and
-/// doesn't care for the clock being set; and by the machine's clock, which shows after a suspension
-/// of the machine how long that was, where the other one has stood still. Any thread.
+/// The period in which this node may start calls as the leader. It lasts for a fixed window from
+/// the moment the node sent a poll that a majority then confirmed.
+///
+/// The lease expires as soon as either of two clocks has passed its end. `System.nanoTime` keeps
+/// running while the process is stopped and is unaffected by clock adjustments. The system clock
+/// covers a suspension of the machine, during which `System.nanoTime` stops. Thread-safe.
 public final class LeaderLease {
   private final Duration window;
   private final Leadership leadership;
   private final InstantSource wall;
   private final LongSupplier nanos;
-  private final AtomicInteger holds = new AtomicInteger();
+  private final AtomicInteger suspensions = new AtomicInteger();
   private volatile Lease lease = new Lease(Leadership.NONE, new Moment(Instant.MIN, 0));
 
-  /// A moment by both clocks.
+  /// A point in time according to both clocks.
   public record Moment(Instant wall, long nanos) {
     private Moment plus(Duration span) {
       return new Moment(wall.plus(span), nanos + span.toNanos());
@@ -28,8 +29,8 @@ public final class LeaderLease {
 
   private record Lease(long term, Moment until) {}
 
-  /// @param wall the machine's clock
-  /// @param nanos its monotonic clock, in ns
+  /// @param wall the system clock
+  /// @param nanos the monotonic clock, in nanoseconds
   public LeaderLease(
       Duration window, Leadership leadership, InstantSource wall, LongSupplier nanos) {
     this.window = window;
@@ -42,7 +43,7 @@ public final class LeaderLease {
     return new Moment(wall.instant(), nanos.getAsLong());
   }
 
-  /// A majority confirmed `term`, having been asked at `asked`.
+  /// Extends the lease after a majority confirmed `term` in a poll that was sent at `asked`.
   public synchronized void confirmed(long term, Moment asked) {
     Moment until = asked.plus(window);
     if (lease.term != term || until.nanos - lease.until.nanos > 0) {
@@ -50,16 +51,16 @@ public final class LeaderLease {
     }
   }
 
-  /// Keeps it shut, whatever a majority confirms, until [#release] was called as often.
+  /// Suspends the lease, regardless of confirmations, until a matching call to [#release].
   void hold() {
-    holds.incrementAndGet();
+    suspensions.incrementAndGet();
   }
 
   void release() {
-    holds.decrementAndGet();
+    suspensions.decrementAndGet();
   }
 
-  /// For how many nanoseconds it stays open if nobody confirms it again; zero when it is shut.
+  /// Returns the remaining time in nanoseconds, or zero if the lease is expired or suspended.
   long left() {
     Moment until = lease.until;
     if (!isOpen()) {
@@ -69,13 +70,13 @@ public final class LeaderLease {
     return Math.max(0, Math.min(until.nanos - nanos.getAsLong(), byWall));
   }
 
-  /// Whether it is open now.
+  /// Returns whether the lease is valid now.
   public boolean isOpen() {
-    Lease lent = lease;
-    return holds.get() == 0
+    Lease current = lease;
+    return suspensions.get() == 0
         && leadership.leads()
-        && leadership.term() == lent.term
-        && nanos.getAsLong() - lent.until.nanos < 0
-        && wall.instant().isBefore(lent.until.wall);
+        && leadership.term() == current.term
+        && nanos.getAsLong() - current.until.nanos < 0
+        && wall.instant().isBefore(current.until.wall);
   }
 }

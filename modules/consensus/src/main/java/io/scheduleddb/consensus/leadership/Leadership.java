@@ -3,69 +3,72 @@ package io.scheduleddb.consensus.leadership;
 import io.scheduleddb.api.log.StateMachine;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Tells the state machine whether this node leads, so that it never believes so for longer than
-/// Ratis does. Won on the thread that applies, after everything of earlier terms; lost on any
-/// thread, at once, also while the winning is still being told. The lock puts what the state
-/// machine is told in an order; that is quick on its side.
+/// Notifies the state machine of leadership changes, so that it never considers itself the leader
+/// for longer than Ratis does.
+///
+/// A win is reported on the applier thread, after all entries of earlier terms. A loss is reported
+/// immediately on any thread, even while the win is still being reported. The lock orders the
+/// notifications, which the state machine handles quickly.
 public final class Leadership {
-  /// No term: this node doesn't lead.
+  /// The term value that means that this node isn't the leader.
   public static final long NONE = -1;
 
   private final StateMachine stateMachine;
-  private final AtomicLong won = new AtomicLong(NONE);
-  private volatile long told = NONE;
+  private final AtomicLong wonTerm = new AtomicLong(NONE);
+  private volatile long notifiedTerm = NONE;
   private volatile Runnable onWin = () -> {};
 
   public Leadership(StateMachine stateMachine) {
     this.stateMachine = stateMachine;
   }
 
-  /// Ratis made this node leader of `term`; [#tell] follows when everything before is applied.
+  /// Records that this node was elected in `term`. [#tell] follows once earlier entries are
+  /// applied.
   public void win(long term) {
-    won.set(term);
+    wonTerm.set(term);
     onWin.run();
   }
 
-  /// Passes the leadership of `term` on, unless it has been lost meanwhile.
+  /// Notifies the state machine that it leads in `term`, unless leadership was lost meanwhile.
   public void tell(long term) {
     synchronized (this) {
-      if (won.get() != term) {
+      if (wonTerm.get() != term) {
         return;
       }
       stateMachine.leading(term);
-      told = term;
-      if (won.get() != term) {
-        told = NONE;
+      notifiedTerm = term;
+      if (wonTerm.get() != term) {
+        notifiedTerm = NONE;
         stateMachine.following();
       }
     }
   }
 
-  /// Sets what to do when Ratis has made this node the leader; quick.
+  /// Sets the action to run when this node is elected. It must not block.
   public void onWin(Runnable action) {
     onWin = action;
   }
 
-  /// This node doesn't lead any more. Says nothing when a later win has been told by now: that took
-  /// the place of what was before.
+  /// Records the loss of leadership. Doesn't notify the state machine if a later win has already
+  /// been reported, because that supersedes the loss.
   public void lose() {
-    won.set(NONE);
+    wonTerm.set(NONE);
     synchronized (this) {
-      if (told == NONE || told != won.get()) {
-        told = NONE;
+      if (notifiedTerm == NONE || notifiedTerm != wonTerm.get()) {
+        notifiedTerm = NONE;
         stateMachine.following();
       }
     }
   }
 
-  /// The term that this node leads in; [#NONE] when it doesn't.
+  /// Returns the term in which this node leads, or [#NONE].
   public long term() {
-    return won.get();
+    return wonTerm.get();
   }
 
-  /// Whether this node leads and has applied everything that was acknowledged before its term.
+  /// Returns whether this node is the leader and has applied all entries of earlier terms.
   public boolean leads() {
-    long term = told;
-    return term != NONE && won.get() == term;
+    long term = notifiedTerm;
+    return term != NONE && wonTerm.get() == term;
   }
 }

@@ -4,46 +4,46 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/// What comes before the leadership is given to another: no delivery starts any more, and those
-/// under way get a moment to end and to be recorded, because what isn't recorded the successor
-/// repeats. Several may overlap. Any thread.
+/// Prepares a leadership transfer: stops new calls, and briefly waits for the calls in flight to
+/// finish and be recorded, because the successor repeats unrecorded calls. Transfers may overlap.
+/// Thread-safe.
 public final class LeadershipTransfer {
-  /// Long enough for receivers that answer; what falls due meanwhile is late by as much.
-  private static final Duration PATIENCE = Duration.ofSeconds(2);
+  /// Long enough for responsive receivers. Calls that become due meanwhile are delayed by as much.
+  private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(2);
 
-  private static final Duration STEP = Duration.ofMillis(20);
-  private static final Duration PAUSE = Duration.ofMillis(5);
+  private static final Duration REGISTRATION_DELAY = Duration.ofMillis(20);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 
-  private final LeaderLease fence;
-  private volatile BooleanSupplier settled = () -> true;
+  private final LeaderLease lease;
+  private volatile BooleanSupplier allRecorded = () -> true;
 
-  public LeadershipTransfer(LeaderLease fence) {
-    this.fence = fence;
+  public LeadershipTransfer(LeaderLease lease) {
+    this.lease = lease;
   }
 
-  /// Sets what tells whether every delivery that was started has been recorded.
-  public void onlyWhen(BooleanSupplier settled) {
-    this.settled = settled;
+  /// Sets the check that every started call has been recorded.
+  public void onlyWhen(BooleanSupplier allRecorded) {
+    this.allRecorded = allRecorded;
   }
 
-  /// Does `handing` after that; deliveries start again when it has failed.
-  public void run(Runnable handing) {
-    fence.hold();
+  /// Drains the calls in flight and runs `transfer`. Calls resume if the transfer fails.
+  public void run(Runnable transfer) {
+    lease.hold();
     try {
-      settle();
-      handing.run();
+      drain();
+      transfer.run();
     } finally {
-      fence.release();
+      lease.release();
     }
   }
 
-  /// Waits until everything is recorded, or patience is over.
-  private void settle() {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
-    // One that passed the fence just before it was shut shows a step later.
-    LockSupport.parkNanos(this, STEP.toNanos());
-    while (!settled.getAsBoolean() && System.nanoTime() - deadline < 0) {
-      LockSupport.parkNanos(this, PAUSE.toNanos());
+  /// Waits until all calls are recorded or the timeout expires.
+  private void drain() {
+    long deadline = System.nanoTime() + DRAIN_TIMEOUT.toNanos();
+    // A call that passed the lease check just before the suspension needs a moment to register.
+    LockSupport.parkNanos(this, REGISTRATION_DELAY.toNanos());
+    while (!allRecorded.getAsBoolean() && System.nanoTime() - deadline < 0) {
+      LockSupport.parkNanos(this, POLL_INTERVAL.toNanos());
     }
   }
 }

@@ -11,43 +11,43 @@ import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 
-/// Where the members are, and which of them leads, as this node knows. Any thread.
+/// The members' addresses and the current leader, as known to this node. Thread-safe.
 public final class MemberRoutes {
-  /// When all nodes start at once, one of them leads by then.
-  private static final Duration ELECTED = Duration.ofSeconds(1);
+  /// Enough time for an election when all nodes start together.
+  private static final Duration FIRST_ELECTION = Duration.ofSeconds(1);
 
   private final RaftServer.Division division;
-  private final LeaderChangeListener known;
-  private final long since = System.nanoTime();
+  private final LeaderChangeListener leaderChanges;
+  private final long startNanos = System.nanoTime();
   private final Map<RaftPeerId, String> learned = new ConcurrentHashMap<>();
 
-  public MemberRoutes(RaftServer.Division division, LeaderChangeListener known) {
-    this.known = known;
+  public MemberRoutes(RaftServer.Division division, LeaderChangeListener leaderChanges) {
+    this.leaderChanges = leaderChanges;
     this.division = division;
   }
 
-  /// The leader of `term`, at its HTTP address.
+  /// The leader of `term` and its HTTP address.
   ///
-  /// @param node its name
+  /// @param node its node name
   public record Leader(long term, String node, String address) {}
 
-  /// The leader that this node follows; null when it knows none, or leads itself.
+  /// Returns the leader that this node follows, or null if none is known or this node leads.
   public @Nullable Leader leader() {
     DivisionInfo info = division.getInfo();
-    // The term first: should both change in between, the leader refuses the older term.
+    // Read the term first: if both change in between, the leader rejects the older term.
     long term = info.getCurrentTerm();
     RaftPeerId leader = info.getLeaderId();
     String address = leader == null || leader.equals(division.getId()) ? null : address(leader);
     return address == null ? null : new Leader(term, Peer.nodeOf(String.valueOf(leader)), address);
   }
 
-  /// Whether this node has looked for a leader since it started, for a second at least, and found
-  /// none: somebody else may well know one.
+  /// Returns whether this node has been up for at least a second without finding any leader.
+  /// Another node may still know one.
   public boolean isLost() {
-    return !known.isFound() && System.nanoTime() - since > ELECTED.toNanos();
+    return !leaderChanges.isFound() && System.nanoTime() - startNanos > FIRST_ELECTION.toNanos();
   }
 
-  /// The Raft address of a member; null when it is none.
+  /// Returns the Raft address of a member, or null if `id` isn't a member.
   public @Nullable String raftAddress(RaftPeerId id) {
     RaftPeer peer = member(id);
     return peer == null ? null : peer.getAddress();
@@ -57,14 +57,14 @@ public final class MemberRoutes {
     return division.getRaftConf().getPeer(id, RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER);
   }
 
-  /// The HTTP address under which a member is known; null when none is.
+  /// Returns the HTTP address of a member, or null if it is unknown.
   public @Nullable String address(RaftPeerId id) {
     RaftPeer peer = member(id);
     String stored = peer == null ? null : peer.getClientAddress();
     return stored == null || stored.isEmpty() ? learned.get(id) : stored;
   }
 
-  /// A member said where it is: for those whose address the log doesn't have.
+  /// Records a member's own report of its HTTP address, for use if the configuration has none.
   public void learn(String id, String address) {
     if (!id.isEmpty() && !address.isEmpty()) {
       learned.put(RaftPeerId.valueOf(id), address);

@@ -7,22 +7,21 @@ import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 
-/// Tells in the log whom this node follows, or that it leads: each change in one line. Looks at how
-/// things are whenever something may have changed, so that what is told last is how they are,
-/// whatever the order in which threads come here; and twice a second, because nobody tells that a
-/// leader fell silent. Any thread.
+/// Logs one line for each change of this node's role or leader. It reads the current state on every
+/// call, so the last line is correct in whatever order threads arrive. The watchdog also calls it
+/// periodically, because Ratis doesn't report that a leader has stopped responding. Thread-safe.
 public final class RoleReport {
   private final Leadership leadership;
-  private @Nullable State told;
+  private @Nullable State reported;
 
   private sealed interface State {
-    /// What belongs to this node and has applied all of earlier terms.
+    /// This node is the leader and has applied all entries of earlier terms.
     record Leads(long term) implements State {}
 
     /// @param role `follower` or `listener`
     record Follows(String leader, long term, String role) implements State {}
 
-    /// One election after the other is one and the same.
+    /// Has no term, so that consecutive failed elections are logged once.
     record Leaderless() implements State {}
   }
 
@@ -35,31 +34,31 @@ public final class RoleReport {
     RaftPeerId leader = info.getLeaderId();
     boolean own = division.getId().equals(leader);
     if (leadership.leads()) {
-      tell(new State.Leads(leadership.term()), info);
-    } else if (leader == null || own && told instanceof State.Leads) {
-      tell(new State.Leaderless(), info);
+      report(new State.Leads(leadership.term()), info);
+    } else if (leader == null || own && reported instanceof State.Leads) {
+      report(new State.Leaderless(), info);
     } else if (!own) {
       String role = info.isListener() ? "listener" : "follower";
-      tell(new State.Follows(Peer.nodeOf(leader.toString()), info.getCurrentTerm(), role), info);
+      report(new State.Follows(Peer.nodeOf(leader.toString()), info.getCurrentTerm(), role), info);
     }
   }
 
-  private void tell(State now, DivisionInfo info) {
-    if (now.equals(told)) {
+  private void report(State now, DivisionInfo info) {
+    if (now.equals(reported)) {
       return;
     }
-    boolean first = told == null;
-    told = now;
+    boolean first = reported == null;
+    reported = now;
     switch (now) {
       case State.Leads leads ->
-          Event.of("leads").with("term", leads.term).info("this node leads the cluster");
+          Event.of("leads").with("term", leads.term).info("this node is now the leader");
       case State.Follows follows ->
           Event.of("follows")
               .with("term", follows.term)
               .with("leader", follows.leader)
               .with("role", follows.role)
-              .info("this node follows another");
-      // At the start there is nothing yet that could have been lost.
+              .info("this node is following a leader");
+      // Having no leader at startup is normal.
       case State.Leaderless _ when first -> {}
       case State.Leaderless _ ->
           Event.of("no-leader").with("term", info.getCurrentTerm()).info("there is no leader");

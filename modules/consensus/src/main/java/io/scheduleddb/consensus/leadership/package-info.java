@@ -1,2 +1,2 @@
-/// Who leads, for how long, by which clock and in which format of the log.
+/// Leadership, the leader's lease, entry timestamps and log format negotiation.
 package io.scheduleddb.consensus.leadership;

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 
 /// Records durably that this node's store was copied from another node, until a content check finds
 /// all voters equal. Such a store agrees with its source whether or not the source is correct, so
-/// it must not help to outvote a third replica. Any thread.
+/// it must not help to outvote a third replica. Thread-safe.
 public final class CopyMark {
   private final Path directory;
   private final Path file;
@@ -28,7 +28,7 @@ public final class CopyMark {
       Files.write(file, new byte[0]);
       DirectorySync.sync(directory);
     } catch (IOException e) {
-      throw new UncheckedIOException(file + " can't be written", e);
+      throw new UncheckedIOException("cannot write " + file, e);
     }
   }
 

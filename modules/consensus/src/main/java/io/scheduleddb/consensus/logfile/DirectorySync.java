@@ -11,20 +11,20 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Makes changes of the log directory durable at once. Ratis writes its vote to a new file, syncs
-/// that and renames it, but never syncs the directory: after a power cut the old vote can be back,
-/// and the node votes a second time in the same term. The attribute `D` has the file system sync
-/// every change of a directory; Java can't set it, so `chattr` does.
+/// Makes changes to the log directory durable immediately. Ratis writes its vote to a new file,
+/// syncs the file and renames it, but never syncs the directory. After a power failure the old vote
+/// can reappear, and the node can vote twice in one term. The `D` attribute makes the file system
+/// sync every directory change. Java can't set it, so this class runs `chattr`.
 public final class DirectorySync {
-  // Logs show this name: it stays when the class gets another.
+  // The logger name appears in logs, so it is independent of the class name.
   private static final Logger LOG =
       LoggerFactory.getLogger("io.scheduleddb.consensus.DirectorySync");
-  private static final int PATIENCE_SECONDS = 5;
+  private static final int TIMEOUT_SECONDS = 5;
 
   private DirectorySync() {}
 
-  /// Makes `directory` and asks for the attribute on it and what is below; what will be made there
-  /// inherits it. Where that can't be had it warns: losing the power is then less safe.
+  /// Creates `directory` and sets the attribute on it recursively; new subdirectories inherit it.
+  /// Logs a warning if that fails, because a power failure is then less safe.
   public static void prepare(Path directory) {
     try {
       Files.createDirectories(directory);
@@ -32,17 +32,17 @@ public final class DirectorySync {
       String problem = chattr(directory);
       if (!problem.isEmpty()) {
         LOG.warn(
-            "Directory changes in {} are not synced at once ({}). A power cut may undo a vote of this"
-                + " node. Use ext4 or another file system that knows chattr +D, or mount it dirsync.",
+            "Directory changes in {} are not synced immediately ({}). A power failure may undo a vote of this"
+                + " node. Use ext4 or another file system that supports chattr +D, or mount with dirsync.",
             directory,
             problem);
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("the log directory " + directory + " can't be made", e);
+      throw new UncheckedIOException("cannot create the log directory " + directory, e);
     }
   }
 
-  /// Makes the names in `directory` durable.
+  /// Makes the entries of `directory` durable.
   public static void sync(Path directory) throws IOException {
     try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
       channel.force(true);
@@ -56,13 +56,13 @@ public final class DirectorySync {
               .redirectErrorStream(true)
               .start();
       process.getOutputStream().close();
-      if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+      if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
         process.destroyForcibly();
-        return "chattr doesn't end";
+        return "chattr timed out";
       }
-      String said =
+      String output =
           new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-      return process.exitValue() == 0 ? "" : said.lines().findFirst().orElse("chattr failed");
+      return process.exitValue() == 0 ? "" : output.lines().findFirst().orElse("chattr failed");
     } catch (IOException e) {
       return String.valueOf(e.getMessage());
     } catch (InterruptedException e) {

@@ -12,8 +12,8 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.jspecify.annotations.Nullable;
 
-/// What Ratis keeps of one cluster, `<raftDirectory>/<cluster id>`, looked at from outside while
-/// Ratis isn't running.
+/// The directory in which Ratis stores one cluster, `<raftDirectory>/<cluster id>`, for access
+/// while Ratis isn't running.
 public record GroupDirectory(Path raftDirectory, UUID cluster) {
   private static final String CONFIGURATION = "raft-meta.conf";
 
@@ -25,7 +25,7 @@ public record GroupDirectory(Path raftDirectory, UUID cluster) {
     return raftDirectory.resolve(cluster.toString());
   }
 
-  /// Segments of the log, term, vote and configuration.
+  /// Returns the directory that holds the log segments, term, vote and configuration.
   public Path current() {
     return root().resolve("current");
   }
@@ -34,14 +34,13 @@ public record GroupDirectory(Path raftDirectory, UUID cluster) {
     return current().resolve(CONFIGURATION);
   }
 
-  /// Whether this node has never been part of the cluster: neither has it a log nor knows it who
-  /// else is in.
+  /// Returns whether this node has never been a member: it has no log and no configuration.
   public boolean isBlank() {
-    return !Files.exists(configurationFile()) && !holds(current(), "log_");
+    return !Files.exists(configurationFile()) && !containsFile(current(), "log_");
   }
 
-  /// The configuration that was last applied or installed, with its place in the log; null when
-  /// there is none that can be read. The log may hold newer ones.
+  /// Returns the last applied or installed configuration with its log position, or null if none is
+  /// readable. The log may contain newer ones.
   public @Nullable LogEntryProto configuration() {
     if (!Files.exists(configurationFile())) {
       return null;
@@ -54,8 +53,7 @@ public record GroupDirectory(Path raftDirectory, UUID cluster) {
     }
   }
 
-  /// Whether the last configuration had one voter, so that there is nobody to wait for at the
-  /// start.
+  /// Returns whether the last configuration had one voter, so that startup needn't wait for others.
   public boolean isAlone() {
     LogEntryProto entry = configuration();
     if (entry == null) {
@@ -65,8 +63,8 @@ public record GroupDirectory(Path raftDirectory, UUID cluster) {
     return members.getPeersCount() == 1 && members.getOldPeersCount() == 0;
   }
 
-  /// Refuses a directory with the log of another cluster: Ratis would take part in both, with one
-  /// store.
+  /// Throws if the directory contains another cluster's log. Ratis would participate in both
+  /// clusters with the same store.
   public void requireNoOther() {
     if (!Files.isDirectory(raftDirectory)) {
       return;
@@ -78,11 +76,11 @@ public record GroupDirectory(Path raftDirectory, UUID cluster) {
           .findFirst()
           .ifPresent(name -> {
             throw new IllegalStateException(
-                "%s holds the log of the cluster %s, but this node is to be in %s: start it with the data directory, or the cluster name, that it had"
+                "%s contains the log of cluster %s, but this node is configured for cluster %s; start it with its original data directory or cluster name"
                     .formatted(raftDirectory, name, cluster));
           });
     } catch (IOException e) {
-      throw new UncheckedIOException(raftDirectory + " can't be read", e);
+      throw new UncheckedIOException("cannot read " + raftDirectory, e);
     }
   }
 
@@ -94,14 +92,14 @@ public record GroupDirectory(Path raftDirectory, UUID cluster) {
     }
   }
 
-  private static boolean holds(Path directory, String prefix) {
+  private static boolean containsFile(Path directory, String prefix) {
     if (!Files.isDirectory(directory)) {
       return false;
     }
     try (Stream<Path> all = Files.list(directory)) {
       return all.anyMatch(each -> each.getFileName().toString().startsWith(prefix));
     } catch (IOException e) {
-      throw new UncheckedIOException(directory + " can't be read", e);
+      throw new UncheckedIOException("cannot read " + directory, e);
     }
   }
 }

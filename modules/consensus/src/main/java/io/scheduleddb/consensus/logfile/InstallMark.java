@@ -11,14 +11,15 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
-/// Remembers, durably, up to where the store was taken over from another node, or made durable in
-/// order to drop the log. Written before the store is touched, which comes before Ratis drops the
-/// log that the store has overtaken: so a node that finds its log ending before its store can tell
-/// a crash in between, which is nothing, from a lost log, which is the loss of promises.
+/// Durably records the position of the last installed snapshot, which is either a copy of another
+/// node's store or a checkpoint of this node's own.
 ///
-/// It stays until the next one: a log that is empty since the installation is one for as long as
-/// nothing is written. Wrong it can't become, because whatever comes to the store after it comes by
-/// the log.
+/// The mark is written before the store changes, which in turn precedes Ratis dropping the
+/// superseded log. A node whose log ends before its store can therefore distinguish a harmless
+/// crash between those steps from a lost log, which means lost acknowledged entries.
+///
+/// The mark remains until the next installation, because the log stays empty until something is
+/// written. It can't become wrong, since every later change reaches the store through the log.
 public final class InstallMark {
   private final Path file;
 
@@ -27,7 +28,7 @@ public final class InstallMark {
     this.file = directory.resolve("installed");
   }
 
-  /// The newest mark; [LogPosition#START] when there is none.
+  /// Returns the mark, or [LogPosition#START] if there is none.
   public LogPosition read() {
     try {
       String[] words = Files.readString(file, StandardCharsets.US_ASCII).strip().split(" ", -1);
@@ -35,13 +36,13 @@ public final class InstallMark {
     } catch (NoSuchFileException e) {
       return LogPosition.START;
     } catch (IOException e) {
-      throw new UncheckedIOException(file + " can't be read", e);
+      throw new UncheckedIOException("cannot read " + file, e);
     } catch (RuntimeException e) {
-      throw new IllegalStateException(file + " doesn't hold a term and an index", e);
+      throw new IllegalStateException(file + " is invalid: expected a term and an index", e);
     }
   }
 
-  /// On return the mark is durable.
+  /// Writes the mark durably.
   public void write(LogPosition position) {
     Path draft = file.resolveSibling("installed.new");
     try {
@@ -53,7 +54,7 @@ public final class InstallMark {
       Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
       DirectorySync.sync(file.resolveSibling("."));
     } catch (IOException e) {
-      throw new UncheckedIOException(file + " can't be written", e);
+      throw new UncheckedIOException("cannot write " + file, e);
     }
   }
 }

@@ -1,9 +1,8 @@
 package io.scheduleddb.consensus.logfile;
 
-/// How much log lies on the disk; indexes are inclusive, and `last` is below `first` when it is
-/// empty.
+/// The range of the log on disk. Indexes are inclusive; `last` is less than `first` if it is empty.
 ///
-/// @param bytes the size of its files
+/// @param bytes the total size of its files
 public record LogExtent(long first, long last, long bytes) {
   public static final LogExtent EMPTY = new LogExtent(0, -1, 0);
 

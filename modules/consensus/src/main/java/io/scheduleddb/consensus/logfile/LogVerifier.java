@@ -16,27 +16,29 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Looks at the log before Ratis opens it, because Ratis would go on with less than was promised:
-/// what it can't read of the open segment it drops, be it a torn write that was never acknowledged
-/// or damage amid entries that were. Called once, before the start; reads the open segment only.
+/// Verifies the log before Ratis opens it. Ratis silently drops the unreadable rest of the open
+/// segment, whether that is a torn write that was never acknowledged or damage among acknowledged
+/// entries. [#check] is called once before startup and scans only the open segment.
 ///
-/// After a store was taken over from another node ([InstallMark]) the log up to there is
-/// superseded. Ratis drops it, but may have been stopped before it did so, or amid it: what is left
-/// is removed here, so that the log neither ends before the store nor has a hole.
+/// A snapshot supersedes the log up to its position ([InstallMark]). Ratis drops that part, but the
+/// process may have stopped before it finished. The remains are deleted here, so that the log
+/// neither ends before the store nor has a gap.
 public final class LogVerifier {
   private static final Pattern SEGMENT = Pattern.compile("log_(?:inprogress_)?(\\d+)(?:-(\\d+))?");
 
-  // Logs show this name: it stays when the class gets another.
+  // The logger name appears in logs, so it is independent of the class name.
   private static final Logger LOG = LoggerFactory.getLogger("io.scheduleddb.consensus.LogGuard");
 
   private LogVerifier() {}
 
   private record Segment(Path file, long first, long last, boolean open) {}
 
-  /// Says what the log in `directory` holds, or throws a [DamagedReplicaException] when it is
-  /// damaged, or when `applied`, what the store has, is beyond its end or before its beginning.
+  /// Returns the extent of the log in `directory`.
   ///
+  /// @param applied the position of the store
   /// @param installed the newest [InstallMark]
+  /// @throws DamagedReplicaException if the log is damaged, ends before `applied`, or begins too
+  ///   late to continue from it
   public static LogExtent check(Path directory, LogPosition applied, LogPosition installed) {
     try {
       if (!Files.isDirectory(directory)) {
@@ -50,7 +52,7 @@ public final class LogVerifier {
       requireReached(directory, extent, applied, installed);
       return extent;
     } catch (IOException e) {
-      throw new UncheckedIOException("the log in " + directory + " can't be read", e);
+      throw new UncheckedIOException("cannot read the log in " + directory, e);
     }
   }
 
@@ -64,14 +66,14 @@ public final class LogVerifier {
           Files.isDirectory(directory) ? segments(directory) : List.<Segment>of()) {
         long last = SegmentScan.of(segment.file, segment.first).last();
         if (!segment.open && last < segment.last) {
-          throw refusal(segment.file, "entry " + (last + 1) + " can't be read");
+          throw damaged(segment.file, "entry " + (last + 1) + " can't be read");
         }
         if (last >= segment.first && !hasHeader(segment.file)) {
-          throw refusal(segment.file, "its header is invalid");
+          throw damaged(segment.file, "its header is invalid");
         }
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("the log in " + directory + " can't be read", e);
+      throw new UncheckedIOException("cannot read the log in " + directory, e);
     }
   }
 
@@ -86,12 +88,12 @@ public final class LogVerifier {
       Path directory, LogExtent extent, LogPosition applied, LogPosition installed) {
     boolean empty = extent.bytes() == 0;
     if (extent.last() < applied.index() && !(empty && applied.index() <= installed.index())) {
-      throw refusal(
+      throw damaged(
           directory,
           "it ends at index " + extent.last() + ", but the store has applied " + applied.index());
     }
     if (!empty && extent.first() > applied.index() + 1) {
-      throw refusal(
+      throw damaged(
           directory,
           "it begins at index "
               + extent.first()
@@ -100,8 +102,8 @@ public final class LogVerifier {
     }
   }
 
-  /// Removes the segments that end at `installed` or before, the oldest first, so that a crash in
-  /// between leaves no other hole than there was.
+  /// Deletes the segments that end at or before `installed`, oldest first, so that a crash creates
+  /// no new gap.
   private static void dropSuperseded(Path directory, LogPosition installed) throws IOException {
     for (Segment segment : segments(directory)) {
       if (segment.first > installed.index()) {
@@ -109,13 +111,13 @@ public final class LogVerifier {
       }
       long last = segment.open ? SegmentScan.of(segment.file, segment.first).last() : segment.last;
       if (last <= installed.index()) {
-        LOG.info("The store was taken over from another node: {} is superseded", segment.file);
+        LOG.info("Deleting {}, which an installed snapshot has superseded", segment.file);
         Files.delete(segment.file);
       }
     }
   }
 
-  /// The last entry of a log that was checked; [LogPosition#START] when it has none.
+  /// Returns the last position of a verified log, or [LogPosition#START] if it is empty.
   public static LogPosition endOf(Path directory) {
     try {
       for (Segment segment : segments(directory).reversed()) {
@@ -126,7 +128,7 @@ public final class LogVerifier {
       }
       return LogPosition.START;
     } catch (IOException e) {
-      throw new UncheckedIOException("the log in " + directory + " can't be read", e);
+      throw new UncheckedIOException("cannot read the log in " + directory, e);
     }
   }
 
@@ -134,7 +136,7 @@ public final class LogVerifier {
     LogExtent extent = LogExtent.EMPTY;
     for (Segment segment : segments(directory)) {
       if (extent.bytes() > 0 && segment.first != extent.last() + 1) {
-        throw refusal(
+        throw damaged(
             directory, "entries " + (extent.last() + 1) + " to " + segment.first + " are missing");
       }
       long last = segment.open ? lastOf(segment) : segment.last;
@@ -147,13 +149,13 @@ public final class LogVerifier {
   private static long lastOf(Segment segment) throws IOException {
     SegmentScan scan = SegmentScan.of(segment.file, segment.first);
     if (scan.committedBeyond() >= 0) {
-      throw refusal(
+      throw damaged(
           segment.file,
           "entry "
               + (scan.last() + 1)
               + " is damaged at byte "
               + scan.end()
-              + ", and an entry behind it says that it was committed");
+              + ", and a later entry shows that it was committed");
     }
     return scan.last();
   }
@@ -177,8 +179,8 @@ public final class LogVerifier {
     return new Segment(file, Long.parseLong(name.group(1)), last, open);
   }
 
-  private static DamagedReplicaException refusal(Path where, String what) {
+  private static DamagedReplicaException damaged(Path where, String detail) {
     return new DamagedReplicaException(
-        "the log in " + where + " is damaged or doesn't match the store: " + what);
+        "the log in " + where + " is damaged or doesn't match the store: " + detail);
   }
 }

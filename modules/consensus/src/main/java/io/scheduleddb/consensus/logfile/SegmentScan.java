@@ -10,28 +10,29 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
 import org.jspecify.annotations.Nullable;
 
-/// What a segment of the log holds up to its first unreadable record, and whether what comes behind
-/// proves that this record was committed.
+/// The readable prefix of a log segment, and whether later records prove that the first unreadable
+/// record was committed.
 ///
-/// ## The format
+/// ## Format
 ///
-/// `RaftLog1`, then records: the length of an entry as a varint, the entry, and CRC-32C of both in
-/// four bytes, big-endian; then zeros. See `SegmentedRaftLogReader` of Ratis.
+/// A segment consists of `RaftLog1`, the records, and zero padding. A record is the entry's length
+/// as a varint, the entry, and a big-endian four-byte CRC-32C of both. See `SegmentedRaftLogReader`
+/// in Ratis.
 ///
-/// ## A torn tail or a damaged middle
+/// ## Torn tail or damage
 ///
-/// Entries that weren't synced yet may be on the disk in part after a power cut, in any part:
-/// readable records behind an unreadable one prove nothing by themselves. But each says how far the
-/// log was committed when it was proposed; in logs of older versions a metadata entry of Ratis
-/// does, after each commit. One behind the gap that names an index at or behind it means that the
-/// lost record had been synced and acknowledged: the disk has lost it since.
+/// After a power failure, any subset of the unsynced pages may be on disk, so readable records
+/// after an unreadable one prove nothing by themselves. However, each entry records the commit
+/// index at the time it was proposed (in logs of older versions, a Ratis metadata entry follows
+/// each commit instead). If a record after the gap has a commit index at or beyond the gap, the
+/// lost record had been synced and acknowledged, and the disk has lost it since.
 ///
 /// @param last the index of the last readable entry before the gap
-/// @param term its term, 0 when there is none
-/// @param end the byte at which that ends
-/// @param committedBeyond the commit index that proves the damage, -1 when there is none
+/// @param term its term, or 0 if there is no such entry
+/// @param end the byte offset at which it ends
+/// @param committedBeyond the commit index that proves the damage, or -1 if there is none
 record SegmentScan(long last, long term, int end, long committedBeyond) {
-  /// Where the first record begins.
+  /// The byte offset of the first record.
   static final int HEADER = 8;
 
   private static final int CHECKSUM = 4;
@@ -62,7 +63,7 @@ record SegmentScan(long last, long term, int end, long committedBeyond) {
     return -1;
   }
 
-  /// An entry whose checksum is right, and where it ends.
+  /// An entry with a valid checksum, and its end offset.
   private record Framed(LogEntryProto entry, int end) {
 
     static @Nullable Framed at(byte[] bytes, int position) throws IOException {
@@ -85,8 +86,8 @@ record SegmentScan(long last, long term, int end, long committedBeyond) {
       return new Framed(entry, body + length + CHECKSUM);
     }
 
-    /// Whether a length and the tags of a term and an index follow; cheap, for there are many
-    /// places to look at.
+    /// Returns whether a length and a term field follow. This is a cheap filter, because every
+    /// offset after a gap is a candidate.
     private static boolean startsEntry(CodedInputStream in) {
       try {
         return in.readRawVarint32() > 0 && in.readTag() == 8 && in.readInt64() > 0;

@@ -10,15 +10,15 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.protocol.RaftPeer;
 
-/// The configuration of a cluster of one, as Ratis stores it.
+/// Writes the configuration of a single-node cluster in Ratis' storage format.
 public final class SingleVoterConfiguration {
   private SingleVoterConfiguration() {}
 
-  /// Writes `file`, synced: `self` alone votes from `index` on, which is right behind the end of
-  /// the log.
+  /// Writes and syncs `file`, making `self` the only voter as of `index`, which directly follows
+  /// the end of the log.
   ///
-  /// Ratis takes the configuration with the highest index, and the log has none behind its end. The
-  /// first entry of the new leader has this very index, and says the same.
+  /// Ratis uses the configuration with the highest index, so this one overrides those in the log.
+  /// The new leader's first entry gets the same index and content.
   public static void write(Path file, Peer self, long index) throws IOException {
     LogEntryProto alone =
         LogEntryProto.newBuilder()
@@ -36,7 +36,7 @@ public final class SingleVoterConfiguration {
     }
   }
 
-  /// How Ratis knows `peer`, as a voter.
+  /// Converts `peer` to a Ratis voter.
   public static RaftPeer peer(Peer peer, int priority) {
     return RaftPeer.newBuilder()
         .setId(peer.id())

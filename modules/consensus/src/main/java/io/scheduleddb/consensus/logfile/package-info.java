@@ -1,2 +1,2 @@
-/// The files of the log, read and written while Ratis doesn't run.
+/// Reads and writes the log's files while Ratis isn't running.
 package io.scheduleddb.consensus.logfile;

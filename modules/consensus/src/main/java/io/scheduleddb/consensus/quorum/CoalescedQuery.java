@@ -5,50 +5,49 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
-/// A question that many ask at once and one is asked for all of them. Those who come while an
-/// answer is awaited share the next one, because the present one was asked before they came. Any
-/// thread.
+/// Runs one query on behalf of many concurrent callers. Callers that arrive while a query is in
+/// flight share the next one, because the current one started before they arrived. Thread-safe.
 final class CoalescedQuery<T> {
-  private final Supplier<CompletableFuture<T>> question;
+  private final Supplier<CompletableFuture<T>> query;
   private final AtomicReference<CompletableFuture<T>> next =
       new AtomicReference<>(new CompletableFuture<>());
-  private final AtomicBoolean asking = new AtomicBoolean();
+  private final AtomicBoolean inFlight = new AtomicBoolean();
 
-  CoalescedQuery(Supplier<CompletableFuture<T>> question) {
-    this.question = question;
+  CoalescedQuery(Supplier<CompletableFuture<T>> query) {
+    this.query = query;
   }
 
-  /// The answer to a question that is asked after this call.
+  /// Returns the result of a query that starts after this call.
   CompletableFuture<T> ask() {
     CompletableFuture<T> joined = next.get().copy();
     start();
     return joined;
   }
 
-  private CompletableFuture<T> asked() {
+  private CompletableFuture<T> runQuery() {
     try {
-      return question.get();
+      return query.get();
     } catch (RuntimeException e) {
       return CompletableFuture.failedFuture(e);
     }
   }
 
   private void start() {
-    if (!asking.compareAndSet(false, true)) {
+    if (!inFlight.compareAndSet(false, true)) {
       return;
     }
     CompletableFuture<T> round = next.getAndSet(new CompletableFuture<>());
     // Completes the round either way.
     var _ =
-        asked()
-            .whenComplete((answer, failure) -> {
-              asking.set(false);
+        runQuery()
+            .whenComplete((result, failure) -> {
+              inFlight.set(false);
               if (failure == null) {
-                round.complete(answer);
+                round.complete(result);
               } else {
                 round.completeExceptionally(failure);
               }
-              // Whoever joined before `asking` was reset found it set, and relies on this.
+              // Callers that arrived before `inFlight` was reset rely on this to start their query.
               if (next.get().getNumberOfDependents() > 0) {
                 start();
               }

@@ -13,14 +13,13 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/// Says when a read of this node's store misses no more than the reader allows: asks the leader how
-/// far the log must be applied, and waits until it is. While there is no leader it goes on asking.
-/// Any thread.
+/// Determines when this node's store is recent enough for a read: gets the read index from the
+/// leader and waits until it is applied. Retries while there is no leader. Thread-safe.
 public final class ConsistentReads {
-  private static final Duration PAUSE = Duration.ofMillis(20);
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final Duration RETRY_DELAY = Duration.ofMillis(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-  private final ReadIndex own;
+  private final ReadIndex readIndex;
   private final LogApplier applier;
   private final Leadership leadership;
   private final MemberRoutes routes;
@@ -30,39 +29,39 @@ public final class ConsistentReads {
 
   public ConsistentReads(
       ConsensusOptions options,
-      ReadIndex own,
+      ReadIndex readIndex,
       LogApplier applier,
       Leadership leadership,
       MemberRoutes routes,
       PeerLink link) {
     this.cluster = options.cluster().toString();
-    this.own = own;
+    this.readIndex = readIndex;
     this.applier = applier;
     this.leadership = leadership;
     this.routes = routes;
     this.link = link;
   }
 
-  /// As [io.scheduleddb.api.log.Replicator#readable].
+  /// Implements [io.scheduleddb.api.log.Replicator#readable].
   public CompletableFuture<Long> readable(Consistency consistency) {
     return consistency == Consistency.LOCAL
         ? CompletableFuture.completedFuture(applier.applied().index())
-        : index(consistency, System.nanoTime() + PATIENCE.toNanos())
-            .thenCompose(index -> reached(index, PATIENCE));
+        : index(consistency, System.nanoTime() + TIMEOUT.toNanos())
+            .thenCompose(index -> reached(index, TIMEOUT));
   }
 
-  /// As [io.scheduleddb.api.log.Replicator#reached].
-  public CompletableFuture<Long> reached(long index, Duration patience) {
+  /// Implements [io.scheduleddb.api.log.Replicator#reached].
+  public CompletableFuture<Long> reached(long index, Duration timeout) {
     CompletableFuture<Long> reached = applier.reached(index);
     return reached.isDone()
         ? reached
         : reached
-            .orTimeout(patience.toNanos(), TimeUnit.NANOSECONDS)
+            .orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS)
             .exceptionallyCompose(failure ->
                 CompletableFuture.failedFuture(
                     new ProblemException(
                         Problem.Kind.UNAVAILABLE,
-                        "this node has applied the log up to %d only, not yet up to %d"
+                        "this node has applied the log only up to index %d, but the request needs index %d"
                             .formatted(applier.applied().index(), index))));
   }
 
@@ -70,7 +69,7 @@ public final class ConsistentReads {
     return attempt(consistency)
         .exceptionallyCompose(failure ->
             System.nanoTime() - deadline < 0 && !routes.isLost()
-                ? pause().thenCompose(_ -> index(consistency, deadline))
+                ? retryDelay().thenCompose(_ -> index(consistency, deadline))
                 : CompletableFuture.failedFuture(
                     new ProblemException(
                         Problem.Kind.UNAVAILABLE, "there is no leader to read from")));
@@ -79,7 +78,7 @@ public final class ConsistentReads {
   private CompletableFuture<Long> attempt(Consistency consistency) {
     boolean linearizable = consistency == Consistency.LINEARIZABLE;
     if (leadership.leads()) {
-      return linearizable ? own.confirmed() : own.unconfirmed();
+      return linearizable ? readIndex.confirmed() : readIndex.unconfirmed();
     }
     return linearizable ? confirmed.ask() : askLeader(true);
   }
@@ -95,8 +94,8 @@ public final class ConsistentReads {
         .thenApply(PeerMessages::readIndex);
   }
 
-  private static CompletableFuture<Void> pause() {
+  private static CompletableFuture<Void> retryDelay() {
     return CompletableFuture.runAsync(
-        () -> {}, CompletableFuture.delayedExecutor(PAUSE.toMillis(), TimeUnit.MILLISECONDS));
+        () -> {}, CompletableFuture.delayedExecutor(RETRY_DELAY.toMillis(), TimeUnit.MILLISECONDS));
   }
 }

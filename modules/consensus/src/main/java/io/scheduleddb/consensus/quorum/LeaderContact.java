@@ -31,7 +31,7 @@ public final class LeaderContact {
   private volatile @Nullable String lastFailure;
   private boolean warned;
 
-  /// What this node knows of the leader.
+  /// This node's view of the leader.
   public interface Cluster {
     boolean leads();
 

@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 
-/// Probes the leader by asking for its commit index, which every version answers from memory.
+/// Probes the leader by requesting its commit index, which every version serves from memory.
 public record LeaderProbe(
     UUID cluster, RaftServer.Division division, MemberRoutes routes, PeerLink link)
     implements LeaderContact.Cluster {

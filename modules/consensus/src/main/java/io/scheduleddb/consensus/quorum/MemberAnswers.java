@@ -13,22 +13,22 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 
-/// What the members have answered to this leader lately. Any thread.
+/// The members' recent responses to this leader's poll. Thread-safe.
 public final class MemberAnswers {
-  /// What a member told longer ago doesn't count.
-  private static final Duration FRESH = Duration.ofSeconds(3);
+  /// Older responses are ignored.
+  private static final Duration MAX_AGE = Duration.ofSeconds(3);
 
   private final RaftServer.Division division;
   private final FormatNegotiation formats;
   private final Map<RaftPeerId, Answer> newest = new ConcurrentHashMap<>();
 
-  /// @param at when the member's clock showed what it told, in the time of `System.nanoTime`
+  /// @param at the estimated `System.nanoTime` at which the member read its clock
   record Answer(PulseAnswer told, long at) {
     private boolean isFresh() {
-      return System.nanoTime() - at < FRESH.toNanos();
+      return System.nanoTime() - at < MAX_AGE.toNanos();
     }
 
-    /// How far the member's clock is ahead of `clock`.
+    /// Returns how far the member's clock is ahead of `clock`.
     Duration ahead(ClusterClock clock) {
       Instant theirs = told.time().plusNanos(System.nanoTime() - at);
       return Duration.between(clock.instant(), theirs);
@@ -40,10 +40,10 @@ public final class MemberAnswers {
     this.formats = formats;
   }
 
-  /// One that took long tells which formats the member reads, and nothing else: nobody knows what
-  /// time it was there.
+  /// Records a response. A slow response contributes only the member's log format, because its
+  /// clock reading is too imprecise.
   ///
-  /// @param sent when the member was asked, in the time of `System.nanoTime`
+  /// @param sent the `System.nanoTime` at which the request was sent
   void add(RaftPeerId peer, PulseAnswer answer, long sent) {
     formats.heard(peer.toString(), answer.reads());
     long took = System.nanoTime() - sent;
@@ -52,18 +52,18 @@ public final class MemberAnswers {
     }
   }
 
-  /// Another term has begun: what was told before doesn't count.
+  /// Discards the responses of an earlier term.
   void forget() {
     newest.clear();
     formats.begin();
   }
 
-  /// Who votes at present, this node included.
+  /// Returns the current voters, including this node.
   Collection<RaftPeer> voters() {
     return division.getRaftConf().getCurrentPeers();
   }
 
-  /// The fresh answers of those among `voters` that gave one.
+  /// Returns the recent responses of `voters`, omitting voters that have none.
   Map<RaftPeerId, Answer> of(Collection<RaftPeer> voters) {
     Map<RaftPeerId, Answer> fresh = new LinkedHashMap<>();
     for (RaftPeer voter : voters) {

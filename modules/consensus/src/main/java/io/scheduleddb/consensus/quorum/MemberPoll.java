@@ -8,9 +8,9 @@ import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.protocol.RaftPeer;
 
-/// What the leader asks the members all the time, and who learns from the answers: the
-/// [LeaderLease] that it still leads, [VoterClocks] how their clocks stand, [VoterCapacity] whether
-/// their disks have room, and [ReplicaCheck] whether their content is equal.
+/// Polls the members on the leader and distributes the responses: [LeaderLease] is extended,
+/// [VoterClocks] compares clocks, [VoterCapacity] tracks disk space, and [ReplicaCheck] compares
+/// digests.
 public final class MemberPoll {
   private final Leadership leadership;
   private final LeaderLease lease;
@@ -18,10 +18,10 @@ public final class MemberPoll {
   private final MemberAnswers answers;
   private final VoterClocks clocks;
   private final VoterCapacity capacity;
-  private final ReplicaCheck contents;
-  private long polled = Leadership.NONE;
+  private final ReplicaCheck replicaCheck;
+  private long polledTerm = Leadership.NONE;
 
-  /// @param answers where `quorum` puts them
+  /// @param answers the responses that `quorum` collects
   public MemberPoll(
       Leadership leadership,
       LeaderLease lease,
@@ -29,41 +29,40 @@ public final class MemberPoll {
       MemberAnswers answers,
       VoterClocks clocks,
       VoterCapacity capacity,
-      ReplicaCheck contents) {
+      ReplicaCheck replicaCheck) {
     this.leadership = leadership;
     this.lease = lease;
     this.quorum = quorum;
     this.answers = answers;
     this.clocks = clocks;
     this.capacity = capacity;
-    this.contents = contents;
+    this.replicaCheck = replicaCheck;
   }
 
-  /// One round, if this node leads: asks all, and draws conclusions from what was answered so far.
-  /// Twice a second, one thread.
+  /// Starts one round if this node is the leader. Called twice a second by one thread.
   public void ask() {
     long term = leadership.term();
-    if (term != polled) {
-      polled = term;
+    if (term != polledTerm) {
+      polledTerm = term;
       answers.forget();
       clocks.forget();
       capacity.forget();
-      contents.forget();
+      replicaCheck.forget();
     }
     if (term != Leadership.NONE) {
-      // What comes of it is told to those that learn from it.
+      // The result is consumed through its side effects.
       var _ = confirmed(term);
     }
   }
 
-  /// Asks whether this node still leads, and extends the lease when it does. Any thread.
+  /// Checks whether this node is still the leader, and if so extends the lease. Thread-safe.
   public CompletableFuture<Boolean> confirmed(long term) {
     LeaderLease.Moment asked = lease.now();
     return quorum
         .ask(term)
         .thenApply(yes -> {
           if (yes && leadership.term() == term) {
-            conclude(term);
+            evaluate(term);
             if (clocks.isTrusted(term)) {
               lease.confirmed(term, asked);
             }
@@ -72,11 +71,11 @@ public final class MemberPoll {
         });
   }
 
-  private void conclude(long term) {
+  private void evaluate(long term) {
     Collection<RaftPeer> voters = answers.voters();
     Collection<Answer> told = answers.of(voters).values();
     clocks.compare(term, told, voters.size());
     capacity.told(told);
-    contents.compare(told.stream().map(one -> one.told().content()).toList(), voters.size());
+    replicaCheck.compare(told.stream().map(one -> one.told().content()).toList(), voters.size());
   }
 }

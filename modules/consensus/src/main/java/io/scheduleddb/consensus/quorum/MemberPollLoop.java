@@ -8,9 +8,8 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/// Does the [MemberPoll], and what else is to be done as often, twice a second on the thread
-/// `pulse`. A new leader doesn't wait for its first round, because nothing is logged or delivered
-/// before it.
+/// Runs the [MemberPoll] and other periodic tasks twice a second on the thread `pulse`. An election
+/// triggers a round immediately, because a new leader can't log or deliver before its first poll.
 public final class MemberPollLoop implements AutoCloseable {
   private static final Duration PERIOD = Duration.ofMillis(500);
 
@@ -23,7 +22,7 @@ public final class MemberPollLoop implements AutoCloseable {
     CLOSE
   }
 
-  /// @param tasks done one after the other; quick
+  /// @param tasks run in order; they must not block
   public MemberPollLoop(Leadership leadership, List<Runnable> tasks, FatalErrors failure) {
     this.tasks = List.copyOf(tasks);
     this.failure = failure;
@@ -39,7 +38,7 @@ public final class MemberPollLoop implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException | Error e) {
-      failure.fail("the pulse has stopped, without which nothing is delivered", e);
+      failure.fail("the member poll failed, so this node cannot make calls", e);
     }
   }
 

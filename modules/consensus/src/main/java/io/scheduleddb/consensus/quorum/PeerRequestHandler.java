@@ -18,14 +18,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/// Answers what other nodes ask of the log. Any thread.
+/// Handles requests from other nodes. Thread-safe.
 public final class PeerRequestHandler implements PeerLink.Handler {
   private final String cluster;
   private final Proposer proposer;
   private final ReadIndex readIndex;
   private final PollResponder poll;
   private final MemberRoutes routes;
-  private final AddressAnnouncer greeting;
+  private final AddressAnnouncer announcer;
   private final ReachabilityProbe reach;
   private volatile Function<byte[], CompletableFuture<byte[]>> calls = _ -> starting();
   private volatile Supplier<CompletableFuture<Void>> scan = PeerRequestHandler::starting;
@@ -38,20 +38,20 @@ public final class PeerRequestHandler implements PeerLink.Handler {
       ReadIndex readIndex,
       PollResponder poll,
       MemberRoutes routes,
-      AddressAnnouncer greeting,
+      AddressAnnouncer announcer,
       ReachabilityProbe reach) {
     this.cluster = options.cluster().toString();
     this.proposer = proposer;
     this.readIndex = readIndex;
     this.poll = poll;
     this.routes = routes;
-    this.greeting = greeting;
+    this.announcer = announcer;
     this.reach = reach;
   }
 
-  /// Sets who answers members that make calls for the leader.
-  public void answerCalls(Function<byte[], CompletableFuture<byte[]>> answering) {
-    calls = answering;
+  /// Sets the handler for messages from members that make calls for the leader.
+  public void answerCalls(Function<byte[], CompletableFuture<byte[]>> handler) {
+    calls = handler;
   }
 
   /// Sets the source of the response to [PeerLink.Topic#KEYS].
@@ -73,12 +73,12 @@ public final class PeerRequestHandler implements PeerLink.Handler {
   public CompletableFuture<byte[]> answer(PeerLink.Topic topic, byte[] message) {
     try {
       return switch (topic) {
-        case PROPOSE -> propose(understood(PeerMessages::readPropose, message));
-        case READ -> read(understood(PeerMessages::readRead, message));
-        case PULSE -> pulse(understood(PeerMessages::readPulse, message));
-        case PLACES -> places(understood(PeerAddresses::read, message));
-        case REACH -> reach(understood(PeerAddresses::read, message));
-        case CALLS -> calls(understood(PeerMessages::readCalls, message));
+        case PROPOSE -> propose(decode(PeerMessages::readPropose, message));
+        case READ -> read(decode(PeerMessages::readRead, message));
+        case PULSE -> pulse(decode(PeerMessages::readPulse, message));
+        case PLACES -> places(decode(PeerAddresses::read, message));
+        case REACH -> reach(decode(PeerAddresses::read, message));
+        case CALLS -> calls(decode(PeerMessages::readCalls, message));
         case KEYS -> keys(new String(message, StandardCharsets.US_ASCII));
         case VERIFY -> verify(new String(message, StandardCharsets.US_ASCII));
       };
@@ -87,38 +87,38 @@ public final class PeerRequestHandler implements PeerLink.Handler {
     }
   }
 
-  private static <T> T understood(Function<byte[], T> reading, byte[] message) {
+  private static <T> T decode(Function<byte[], T> decoder, byte[] message) {
     try {
-      return reading.apply(message);
+      return decoder.apply(message);
     } catch (UnreadableMessageException | IllegalArgumentException | IllegalStateException e) {
-      throw new ProblemException(Problem.Kind.INVALID_REQUEST, "not understood: " + e.getMessage());
+      throw new ProblemException(Problem.Kind.INVALID_REQUEST, "invalid message: " + e.getMessage());
     }
   }
 
   private CompletableFuture<byte[]> propose(PeerMessages.Propose propose) {
-    require(propose.cluster());
+    requireCluster(propose.cluster());
     return ForwardedBatch.propose(propose, proposer);
   }
 
   private CompletableFuture<byte[]> read(PeerMessages.Read read) {
-    require(read.cluster());
+    requireCluster(read.cluster());
     return (read.unconfirmed() ? readIndex.unconfirmed() : readIndex.confirmed())
         .thenApply(PeerMessages::write);
   }
 
   private CompletableFuture<byte[]> pulse(PeerMessages.Pulse asked) {
-    require(asked.cluster());
+    requireCluster(asked.cluster());
     routes.learn(asked.leader(), asked.address());
     return CompletableFuture.completedFuture(PeerMessages.write(poll.answer(asked)));
   }
 
   private CompletableFuture<byte[]> places(PeerAddresses theirs) {
-    require(theirs.cluster());
-    return CompletableFuture.completedFuture(greeting.answer(theirs));
+    requireCluster(theirs.cluster());
+    return CompletableFuture.completedFuture(announcer.answer(theirs));
   }
 
   private CompletableFuture<byte[]> reach(PeerAddresses others) {
-    require(others.cluster());
+    requireCluster(others.cluster());
     return reach
         .of(others.all().stream().map(Place::peer).toList())
         .thenApply(reached ->
@@ -126,22 +126,22 @@ public final class PeerRequestHandler implements PeerLink.Handler {
   }
 
   private CompletableFuture<byte[]> calls(PeerMessages.Calls asked) {
-    require(asked.cluster());
+    requireCluster(asked.cluster());
     return calls.apply(asked.message());
   }
 
   private CompletableFuture<byte[]> keys(String theirs) {
-    require(theirs);
+    requireCluster(theirs);
     return keys.get();
   }
 
   /// Confirms the leadership last, so that the confirmation is recent however long the scan takes.
   private CompletableFuture<byte[]> verify(String theirs) {
-    require(theirs);
+    requireCluster(theirs);
     return scan.get().thenCompose(_ -> readIndex.confirmed()).thenApply(PeerMessages::write);
   }
 
-  private void require(String theirs) {
+  private void requireCluster(String theirs) {
     if (!theirs.equals(cluster)) {
       throw new ProblemException(
           Problem.Kind.CONFLICT,

@@ -11,15 +11,15 @@ import io.scheduleddb.consensus.replication.ReplicaCheck;
 import java.time.Instant;
 import org.apache.ratis.server.RaftServer;
 
-/// What this leader asks the members, and tells them along with it: the time, and how far the log
-/// is. [PollResponder] answers. Any thread.
+/// Builds the leader's poll request, which also carries the time and the commit index.
+/// [PollResponder] handles it. Thread-safe.
 public final class PollQuestion {
   private final ConsensusOptions options;
   private final RaftServer.Division division;
   private final ClockGate gate;
   private final EntryClock stamps;
   private final KnownCommitIndex committed;
-  private final ReplicaCheck contents;
+  private final ReplicaCheck replicaCheck;
   private final FormatNegotiation formats;
 
   public PollQuestion(
@@ -28,18 +28,18 @@ public final class PollQuestion {
       ClockGate gate,
       EntryClock stamps,
       KnownCommitIndex committed,
-      ReplicaCheck contents,
+      ReplicaCheck replicaCheck,
       FormatNegotiation formats) {
     this.options = options;
     this.division = division;
     this.gate = gate;
     this.stamps = stamps;
     this.committed = committed;
-    this.contents = contents;
+    this.replicaCheck = replicaCheck;
     this.formats = formats;
   }
 
-  /// The question of the leader of `term`. What it tells of the log, this node keeps in mind too.
+  /// Encodes the request for `term`, and records its commit index on this node too.
   byte[] write(long term) {
     long index = division.getRaftLog().getLastCommittedIndex();
     committed.saw(index);
@@ -49,7 +49,7 @@ public final class PollQuestion {
             term,
             options.self().id(),
             options.self().httpAddress(),
-            contents.majority(),
+            replicaCheck.majority(),
             stamps.newest(),
             Instant.ofEpochMilli(gate.agrees(term) ? options.clock().millis() : 0),
             index,

@@ -13,13 +13,13 @@ import io.scheduleddb.consensus.replication.ReplicaCheck;
 import java.time.Instant;
 import org.apache.ratis.server.RaftServer;
 
-/// Answers the [PollQuestion] of a leader, and learns what it tells. Any thread.
+/// Responds to a leader's [PollQuestion] and records the state that it carries. Thread-safe.
 public final class PollResponder {
   private final ConsensusOptions options;
   private final RaftServer.Division division;
   private final EntryClock stamps;
   private final KnownCommitIndex committed;
-  private final ReplicaCheck contents;
+  private final ReplicaCheck replicaCheck;
   private final Capacity capacity;
   private final FormatNegotiation formats;
 
@@ -28,19 +28,19 @@ public final class PollResponder {
       RaftServer.Division division,
       EntryClock stamps,
       KnownCommitIndex committed,
-      ReplicaCheck contents,
+      ReplicaCheck replicaCheck,
       Capacity capacity,
       FormatNegotiation formats) {
     this.options = options;
     this.division = division;
     this.stamps = stamps;
     this.committed = committed;
-    this.contents = contents;
+    this.replicaCheck = replicaCheck;
     this.capacity = capacity;
     this.formats = formats;
   }
 
-  /// What a leader of an earlier term tells doesn't count.
+  /// Returns this node's response. Records the leader's state only if the terms match.
   PulseAnswer answer(Pulse question) {
     ClusterClock clock = options.clock();
     long term = division.getInfo().getCurrentTerm();
@@ -52,14 +52,14 @@ public final class PollResponder {
         term,
         Instant.ofEpochMilli(clock.wall().toEpochMilli()),
         capacity.shortage(),
-        contents.latest(),
+        replicaCheck.latest(),
         LogFormat.NEWEST,
         capacity.isUnderPressure());
   }
 
   private void learn(Pulse question) {
-    contents.agreed(question.agreed());
-    // A store that was taken over doesn't tell it.
+    replicaCheck.agreed(question.agreed());
+    // An installed snapshot doesn't contain the newest timestamp.
     stamps.saw(question.stamp());
     committed.saw(question.committed());
     formats.leads(question.term(), question.formats().reads());

@@ -15,17 +15,17 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 
-/// Asks the members whether a term is still the highest that they have seen.
+/// Checks whether a term is still the highest that a majority of the members has seen.
 ///
-/// When a majority says so in answers to questions that were sent after some moment, then no leader
-/// of a later term was elected before that moment: such a leader has the votes of a majority, the
-/// two majorities share a member, and a member that has voted in a later term says so. Ratis has a
-/// question of this kind too, but it gives an answer that an earlier question got, which a leader
-/// that was cut off meanwhile must not rely on.
+/// If a majority confirms the term in responses to requests sent after some moment, no leader of a
+/// later term was elected before that moment: such a leader needs the votes of a majority, the two
+/// majorities share a member, and that member would report the later term. Ratis has a similar
+/// check, but it reuses earlier confirmations, which is unsafe for a leader that has been
+/// partitioned since.
 ///
-/// Any thread.
+/// Thread-safe.
 public final class QuorumCheck {
-  private static final Duration PATIENCE = Duration.ofSeconds(1);
+  private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
   private final RaftServer.Division division;
   private final MemberRoutes routes;
@@ -33,7 +33,7 @@ public final class QuorumCheck {
   private final PollQuestion question;
   private final MemberAnswers answers;
 
-  /// @param answers gets every answer
+  /// @param answers receives every response
   public QuorumCheck(
       RaftServer.Division division,
       MemberRoutes routes,
@@ -47,8 +47,8 @@ public final class QuorumCheck {
     this.answers = answers;
   }
 
-  /// Asks now; completes with whether a majority confirmed `term`, this node included. The time
-  /// that counts is that of the call.
+  /// Polls the members, and completes with whether a majority, including this node, confirmed
+  /// `term`. The confirmation is valid as of the time of this call.
   CompletableFuture<Boolean> ask(long term) {
     RaftConfiguration now = division.getRaftConf();
     Round round = new Round(term, now);
@@ -60,7 +60,7 @@ public final class QuorumCheck {
     for (RaftPeer peer : now.getAllPeers(RaftPeerRole.LISTENER)) {
       ask(peer.getId(), message, round);
     }
-    return round.confirmed.completeOnTimeout(false, PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+    return round.confirmed.completeOnTimeout(false, TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   private void ask(RaftPeerId peer, byte[] message, Round round) {
@@ -69,9 +69,9 @@ public final class QuorumCheck {
       return;
     }
     long sent = System.nanoTime();
-    // Whoever doesn't answer doesn't count.
+    // A member that doesn't respond isn't counted.
     var _ =
-        link.send(address, PeerLink.Topic.PULSE, message, PATIENCE)
+        link.send(address, PeerLink.Topic.PULSE, message, TIMEOUT)
             .thenApply(PeerMessages::readPulseAnswer)
             .thenAccept(answer -> {
               if (answer.peer().equals(peer.toString())) {
@@ -97,15 +97,16 @@ public final class QuorumCheck {
 
     void count(RaftPeerId peer, boolean agrees) {
       (agrees ? agreed : denied).add(peer);
-      if (part(current, agreed) > 0 && (previous.isEmpty() || part(previous, agreed) > 0)) {
+      if (compareToHalf(current, agreed) > 0 && (previous.isEmpty() || compareToHalf(previous, agreed) > 0)) {
         confirmed.complete(true);
-      } else if (part(current, denied) >= 0) {
+      } else if (compareToHalf(current, denied) >= 0) {
         confirmed.complete(false);
       }
     }
 
-    /// Positive when more than half of `voters` are among `some`, zero when half of them are.
-    private static int part(Collection<RaftPeer> voters, Set<RaftPeerId> some) {
+    /// Returns a positive number if `some` contains more than half of `voters`, zero if it contains
+    /// exactly half, and a negative number otherwise.
+    private static int compareToHalf(Collection<RaftPeer> voters, Set<RaftPeerId> some) {
       long among = voters.stream().filter(peer -> some.contains(peer.getId())).count();
       return Long.compare(2 * among, voters.size());
     }

@@ -8,9 +8,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 
-/// How far the log must be applied so that a read misses nothing that was acknowledged before it
-/// began: the commit index of a leader that a majority confirms afterwards (Ongaro, "Consensus:
-/// Bridging Theory and Practice", 6.4). The leader's side; any thread.
+/// Computes, on the leader, the index that must be applied for a read to see every previously
+/// acknowledged write. It is the leader's commit index, provided that a majority then confirms the
+/// leader (Ongaro, "Consensus: Bridging Theory and Practice", 6.4). Thread-safe.
 public final class ReadIndex {
   private final Leadership leadership;
   private final LongSupplier commitIndex;
@@ -19,9 +19,9 @@ public final class ReadIndex {
   private final LongFunction<CompletableFuture<Boolean>> confirmation;
   private final CoalescedQuery<Long> question = new CoalescedQuery<>(this::ask);
 
-  /// @param alone whether this node is the only member: then it leads when it thinks so, and nobody
-  ///   knows of anything that isn't applied here
-  /// @param confirmation asks a majority whether a term still is the highest
+  /// @param alone returns whether this node is the only member. In that case it needs no
+  ///   confirmation, and every acknowledged write is already applied here
+  /// @param confirmation checks with a majority whether a term is still the highest
   public ReadIndex(
       Leadership leadership,
       LongSupplier commitIndex,
@@ -35,14 +35,14 @@ public final class ReadIndex {
     this.confirmation = confirmation;
   }
 
-  /// The commit index of this leader, which may have been deposed without knowing.
+  /// Returns the commit index of this leader, which may have been deposed without knowing it.
   CompletableFuture<Long> unconfirmed() {
     LongSupplier index = alone.getAsBoolean() ? appliedIndex : commitIndex;
     return leadership.leads() ? CompletableFuture.completedFuture(index.getAsLong()) : notLeading();
   }
 
-  /// The commit index of this node as the leader, which it certainly still was when this was
-  /// called.
+  /// Returns the commit index, after confirming that this node was the leader at the time of the
+  /// call.
   CompletableFuture<Long> confirmed() {
     return alone.getAsBoolean() || !leadership.leads() ? unconfirmed() : question.ask();
   }
@@ -59,6 +59,6 @@ public final class ReadIndex {
 
   private static CompletableFuture<Long> notLeading() {
     return CompletableFuture.failedFuture(
-        new ProblemException(Problem.Kind.UNAVAILABLE, "this node doesn't lead"));
+        new ProblemException(Problem.Kind.UNAVAILABLE, "this node is not the leader"));
   }
 }

@@ -6,35 +6,34 @@ import io.scheduleddb.consensus.quorum.MemberAnswers.Answer;
 import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
-/// Whether the disks of all voters have room for more jobs, as far as this leader was told. Any
-/// thread.
+/// Tracks on the leader whether every voter has disk space for more jobs. Thread-safe.
 public final class VoterCapacity implements Capacity {
   private final Capacity own;
   private volatile @Nullable String others;
   private volatile boolean othersUnderPressure;
 
-  /// @param own that of this node
+  /// @param own the capacity of this node
   public VoterCapacity(Capacity own) {
     this.own = own;
   }
 
-  /// The voters have told how their disks are.
+  /// Records the disk status from the voters' responses.
   void told(Collection<Answer> answers) {
     others =
         answers.stream()
             .map(Answer::told)
             .filter(each -> each.shortage() != null)
-            .map(VoterCapacity::sentence)
+            .map(VoterCapacity::describe)
             .findFirst()
             .orElse(null);
     othersUnderPressure = answers.stream().anyMatch(each -> each.told().diskPressure());
   }
 
-  private static String sentence(PulseAnswer answer) {
-    return "node of " + answer.peer() + ": " + answer.shortage();
+  private static String describe(PulseAnswer answer) {
+    return "member " + answer.peer() + ": " + answer.shortage();
   }
 
-  /// Another term has begun.
+  /// Discards the reports of an earlier term.
   void forget() {
     others = null;
     othersUnderPressure = false;

@@ -13,8 +13,7 @@ import java.util.Map;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.jspecify.annotations.Nullable;
 
-/// Compares the clock of this leader with those of the voters, and tells the [ClockGate]. Any
-/// thread.
+/// Compares the leader's clock with those of the voters and updates the [ClockGate]. Thread-safe.
 public final class VoterClocks {
   private final ClusterClock clock;
   private final ClockGate gate;
@@ -26,24 +25,24 @@ public final class VoterClocks {
     this.answers = answers;
   }
 
-  /// @param voters how many there are, this node included
-  void compare(long term, Collection<Answer> told, int voters) {
+  /// @param voters the number of voters, including this node
+  void compare(long term, Collection<Answer> responses, int voters) {
     gate.compared(
-        term, clock.compare(told.stream().map(each -> each.ahead(clock)).toList(), voters));
+        term, clock.compare(responses.stream().map(each -> each.ahead(clock)).toList(), voters));
   }
 
-  /// Whether the leader of `term`, this node, may go by its clock.
+  /// Returns whether this node, as the leader of `term`, may use its clock.
   boolean isTrusted(long term) {
     return gate.isOpen(term);
   }
 
-  /// Another term has begun.
+  /// Discards the comparisons of an earlier term.
   void forget() {
     clock.forget();
   }
 
-  /// The voter, other than this node, whose clock is the median of those that are known, or next to
-  /// it: who is to lead when the clock of this node is astray. Null when none is known.
+  /// Returns the other voter whose clock is closest to the median of the known clocks, or null if
+  /// no voter has reported its time. That voter takes over if this node's clock is skewed.
   public @Nullable String steadiest() {
     Map<RaftPeerId, Duration> ahead = new LinkedHashMap<>();
     answers.of(answers.voters()).forEach((peer, one) -> ahead.put(peer, one.ahead(clock)));

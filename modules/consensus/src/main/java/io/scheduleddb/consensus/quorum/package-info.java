@@ -1,2 +1,2 @@
-/// What a majority has to say: that this node still leads, and how new a read must be.
+/// Polls the members to confirm leadership and to serve consistent reads.
 package io.scheduleddb.consensus.quorum;

@@ -32,29 +32,30 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Tells each member once, when this node has started, at which IP address it is, and learns from
-/// the answer where the others are. A node that comes back under its name at another address would
-/// else be looked for at the old one for as long as name servers remember that, and a node that
-/// doesn't lead would notice only when it is elected and reaches no majority.
+/// Announces this node's IP address to each member once after startup, and learns the other
+/// addresses from the responses. Without this, a node that restarts under the same name at a new
+/// address would be unreachable until DNS caches expire, and a follower would notice only after it
+/// was elected and failed to reach a majority.
 ///
-/// What is told counts when the node answers there under its peer id: some addresses are good only
-/// inside of a node's own network. The next start begins with what was known at the end of this one
-/// ([PeerAddressFile]). A node also announces its shutdown ([PlannedShutdowns]). Everything on
-/// virtual threads, [#answer] on any.
+/// An announced address is used only if the node responds there with its peer ID, because some
+/// addresses are valid only inside a node's own network. The known addresses are stored for the
+/// next startup ([PeerAddressFile]). A node also announces its shutdown ([PlannedShutdowns]). The
+/// work runs on virtual threads; [#answer] is thread-safe.
 public final class AddressAnnouncer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(AddressAnnouncer.class);
-  private static final Duration BETWEEN = Duration.ofMillis(500);
+  private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
 
-  /// The same once the members of the start are greeted: only new ones can be left.
-  private static final Duration LATER = Duration.ofSeconds(5);
+  /// The interval after the startup phase, when only new members can still need an announcement.
+  private static final Duration IDLE_INTERVAL = Duration.ofSeconds(5);
 
-  private static final Duration PATIENCE = Duration.ofSeconds(1);
+  private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
-  /// How often a member is greeted that doesn't answer. It is down, and greets when it is back.
+  /// The maximum number of announcements to an unresponsive member. Such a member is down, and will
+  /// announce itself when it restarts.
   private static final int ATTEMPTS = 60;
 
-  /// The most greetings that wait at a time for their senders to become members.
-  private static final int MAX_EARLY_GREETINGS = 64;
+  /// The maximum number of announcements that wait for their senders to become members.
+  private static final int MAX_EARLY_ANNOUNCEMENTS = 64;
 
   private final ConsensusOptions options;
   private final RaftNode raft;
@@ -63,8 +64,8 @@ public final class AddressAnnouncer implements AutoCloseable {
   private final PeerNames names;
   private final PeerAddressFile file;
   private final Map<String, String> places = new ConcurrentHashMap<>();
-  private final Set<String> greeted = ConcurrentHashMap.newKeySet();
-  private final Set<String> greetedEarly = ConcurrentHashMap.newKeySet();
+  private final Set<String> announcedTo = ConcurrentHashMap.newKeySet();
+  private final Set<String> earlySenders = ConcurrentHashMap.newKeySet();
   private final Set<Place> watched = ConcurrentHashMap.newKeySet();
   private final PlannedShutdowns shutdowns = new PlannedShutdowns(System::nanoTime);
   private final CountDownLatch closed = new CountDownLatch(1);
@@ -94,57 +95,57 @@ public final class AddressAnnouncer implements AutoCloseable {
 
   private void run() {
     PeerAddresses before = file.read();
-    int looks = 0;
+    int rounds = 0;
     do {
       for (String peer : raft.others()) {
-        if (greeted.add(peer)) {
-          Thread.ofVirtual().name("greet " + peer).start(() -> greet(peer, before));
+        if (announcedTo.add(peer)) {
+          Thread.ofVirtual().name("greet " + peer).start(() -> announceTo(peer, before));
         }
       }
-      looks++;
-    } while (!isClosedAfter(looks < ATTEMPTS ? BETWEEN : LATER));
+      rounds++;
+    } while (!isClosedAfter(rounds < ATTEMPTS ? RETRY_INTERVAL : IDLE_INTERVAL));
   }
 
-  private boolean isClosedAfter(Duration pause) {
+  private boolean isClosedAfter(Duration delay) {
     try {
-      return closed.await(pause.toNanos(), TimeUnit.NANOSECONDS);
+      return closed.await(delay.toNanos(), TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return true;
     }
   }
 
-  private void greet(String peer, PeerAddresses before) {
+  private void announceTo(String peer, PeerAddresses before) {
     before.all().stream().filter(each -> each.peer().equals(peer)).forEach(this::learn);
     RaftPeerId id = RaftPeerId.valueOf(peer);
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-      if (isAnswered(routes.address(id), routes.raftAddress(id)) || isClosedAfter(BETWEEN)) {
+      if (tryAnnounce(routes.address(id), routes.raftAddress(id)) || isClosedAfter(RETRY_INTERVAL)) {
         return;
       }
     }
   }
 
-  private boolean isAnswered(@Nullable String address, @Nullable String raftAddress) {
+  private boolean tryAnnounce(@Nullable String address, @Nullable String raftAddress) {
     if (address == null || raftAddress == null) {
       return false;
     }
     String self = options.self().id();
     try {
       places.put(self, ownIp(raftAddress));
-      PeerAddresses greeting = new PeerAddresses(options.cluster().toString(), places(), self, "");
-      byte[] answer = link.send(address, PeerLink.Topic.PLACES, greeting.write(), PATIENCE).join();
-      hear(PeerAddresses.read(answer));
+      PeerAddresses announcement = new PeerAddresses(options.cluster().toString(), places(), self, "");
+      byte[] answer = link.send(address, PeerLink.Topic.PLACES, announcement.write(), TIMEOUT).join();
+      receive(PeerAddresses.read(answer));
       return true;
     } catch (CompletionException e) {
-      // A node of the version before doesn't know the question.
+      // A node of an older version rejects the request; don't retry.
       return e.getCause() instanceof ProblemException;
     } catch (IOException e) {
-      LOG.debug("{} isn't found", address, e);
+      LOG.debug("Cannot find a route to {}", address, e);
       return false;
     }
   }
 
-  /// The IP address from which this node reaches another. Sends nothing.
+  /// Returns the local IP address from which this node reaches `other`. Sends no packets.
   private String ownIp(String other) throws IOException {
     try (DatagramSocket socket = new DatagramSocket(new InetSocketAddress(options.bindHost(), 0))) {
       socket.connect(names.lookUp(NodeAddress.of(other)).iterator().next());
@@ -158,13 +159,13 @@ public final class AddressAnnouncer implements AutoCloseable {
         .toList();
   }
 
-  /// What this node answers to the greeting of another.
+  /// Handles another node's announcement and returns the addresses that this node knows.
   public byte[] answer(PeerAddresses theirs) {
-    hear(theirs);
+    receive(theirs);
     return new PeerAddresses(options.cluster().toString(), places()).write();
   }
 
-  private void hear(PeerAddresses theirs) {
+  private void receive(PeerAddresses theirs) {
     List<String> others = raft.others();
     for (Place place : theirs.all()) {
       boolean started = place.peer().equals(theirs.started());
@@ -172,8 +173,8 @@ public final class AddressAnnouncer implements AutoCloseable {
       if (others.contains(place.peer()) && (started || moved)) {
         Thread.ofVirtual().name("find " + place.peer()).start(() -> learn(place));
       } else if (started
-          && greetedEarly.size() < MAX_EARLY_GREETINGS
-          && greetedEarly.add(place.peer())) {
+          && earlySenders.size() < MAX_EARLY_ANNOUNCEMENTS
+          && earlySenders.add(place.peer())) {
         Thread.ofVirtual().name("await " + place.peer()).start(() -> learnOnceMember(place));
       }
     }
@@ -186,20 +187,21 @@ public final class AddressAnnouncer implements AutoCloseable {
     }
   }
 
-  /// A new member can learn of its admission, and send its only greeting, before this node does.
+  /// Waits for the sender to become a member. A new member can learn of its admission, and send its
+  /// only announcement, before this node does.
   private void learnOnceMember(Place place) {
-    for (int attempt = 0; attempt < ATTEMPTS && !isClosedAfter(BETWEEN); attempt++) {
+    for (int attempt = 0; attempt < ATTEMPTS && !isClosedAfter(RETRY_INTERVAL); attempt++) {
       if (raft.others().contains(place.peer())) {
         learn(place);
         break;
       }
     }
-    greetedEarly.remove(place.peer());
+    earlySenders.remove(place.peer());
   }
 
-  /// Connections to where a node was, or to the process that it was, are of no use any more.
+  /// Verifies and records an address, and replaces connections to the old address or process.
   private void learn(Place place) {
-    if (isThere(place)) {
+    if (verifyAndUse(place)) {
       remember(place);
       raft.renewChannel(place.peer());
     }
@@ -213,7 +215,7 @@ public final class AddressAnnouncer implements AutoCloseable {
     }
   }
 
-  private boolean isThere(Place place) {
+  private boolean verifyAndUse(Place place) {
     String stored = routes.address(RaftPeerId.valueOf(place.peer()));
     if (stored == null) {
       return false;
@@ -232,7 +234,7 @@ public final class AddressAnnouncer implements AutoCloseable {
       }
       return true;
     } catch (PeerLinkException | ProblemException | IllegalArgumentException e) {
-      LOG.debug("{} isn't at {}", place.peer(), place.ip(), e);
+      LOG.debug("{} does not respond at {}", place.peer(), place.ip(), e);
       return false;
     }
   }
@@ -240,7 +242,7 @@ public final class AddressAnnouncer implements AutoCloseable {
   /// Checks an announced address for as long as it overrides DNS.
   private void dropIfStale(Place place, NodeAddress address, InetAddress ip) {
     StaleAddressCheck check = new StaleAddressCheck(link);
-    while (!isClosedAfter(PATIENCE) && names.overrides(address.host(), ip)) {
+    while (!isClosedAfter(TIMEOUT) && names.overrides(address.host(), ip)) {
       if (check.isStale(place.peer(), address, ip)) {
         names.forget(address.host(), ip);
       }
@@ -257,7 +259,7 @@ public final class AddressAnnouncer implements AutoCloseable {
         raft.others().stream()
             .map(peer -> routes.address(RaftPeerId.valueOf(peer)))
             .filter(Objects::nonNull)
-            .map(address -> link.send(address, PeerLink.Topic.PLACES, message, PATIENCE))
+            .map(address -> link.send(address, PeerLink.Topic.PLACES, message, TIMEOUT))
             .toArray(CompletableFuture[]::new);
     // A member that misses the announcement only logs more.
     CompletableFuture.allOf(sent).exceptionally(_ -> null).join();

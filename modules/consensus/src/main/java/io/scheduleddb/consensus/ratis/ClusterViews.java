@@ -21,15 +21,15 @@ import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 
-/// Describes the cluster as this node sees it. Reads what Ratis keeps in memory; any thread.
+/// Describes the cluster as this node sees it, from Ratis' in-memory state. Thread-safe.
 public final class ClusterViews {
   private final String node;
   private final RaftNode raft;
   private final LogApplier applier;
   private final NodeTrouble trouble;
-  private final RemovalNotice departure;
+  private final RemovalNotice removal;
   private final KnownCommitIndex committed;
-  private final ReplicaCheck contents;
+  private final ReplicaCheck replicaCheck;
   private final LeaderContact contact;
 
   public ClusterViews(
@@ -38,8 +38,8 @@ public final class ClusterViews {
       LogApplier applier,
       KnownCommitIndex committed,
       NodeTrouble trouble,
-      RemovalNotice departure,
-      ReplicaCheck contents,
+      RemovalNotice removal,
+      ReplicaCheck replicaCheck,
       LeaderContact contact) {
     this.contact = contact;
     this.node = options.self().node();
@@ -47,12 +47,12 @@ public final class ClusterViews {
     this.applier = applier;
     this.committed = committed;
     this.trouble = trouble;
-    this.departure = departure;
-    this.contents = contents;
+    this.removal = removal;
+    this.replicaCheck = replicaCheck;
   }
 
   private ClusterView.@Nullable Content content() {
-    PeerMessages.Content latest = contents.latest();
+    PeerMessages.Content latest = replicaCheck.latest();
     // Only the part that every release computes, so that a mixed cluster shows one value.
     String shown = latest.hash().split("-", 2)[0];
     return latest.index() == 0 ? null : new ClusterView.Content(latest.index(), shown);
@@ -78,7 +78,7 @@ public final class ClusterViews {
   }
 
   private boolean isMember(RaftServer.Division division) {
-    return !departure.hasHappened()
+    return !removal.hasHappened()
         && division
                 .getRaftConf()
                 .getPeer(division.getId(), RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER)

@@ -7,22 +7,22 @@ import java.util.Map;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.server.DivisionInfo;
 
-/// What a leader knows of those it sends the log to, members and such as are being added.
+/// The leader's view of its followers, including nodes that are being added.
 final class FollowerProgress {
   private FollowerProgress() {}
 
-  /// @param matchIndex how much of the log it is known to hold; -1 for nothing
-  /// @param lastContact since when it hasn't been heard of
+  /// @param matchIndex the highest index that the follower is known to have, or -1
+  /// @param lastContact the time since the last contact
   record Known(long matchIndex, Duration lastContact) {
-    private static final Duration LATELY = Duration.ofSeconds(2);
+    private static final Duration RECENT = Duration.ofSeconds(2);
 
     boolean isHeardOf() {
-      return lastContact.compareTo(LATELY) <= 0;
+      return lastContact.compareTo(RECENT) <= 0;
     }
   }
 
-  /// By peer id; empty unless this node leads. Ratis lists the followers and their indexes in the
-  /// same order.
+  /// Returns the progress by peer ID, or an empty map if this node isn't the leader. Relies on
+  /// Ratis listing the followers and their indexes in the same order.
   static Map<String, Known> of(DivisionInfo info) {
     Map<String, Known> byId = new LinkedHashMap<>();
     if (!info.isLeader()) {

@@ -14,66 +14,68 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/// On the leader, looks for followers that it doesn't hear of by Raft. The channel to one whose
-/// address has changed under its name can stay stuck for good: it is made anew after ten seconds of
-/// silence, and every ten seconds from then on. One that is still silent after half a minute, but
-/// has been answering otherwise for ten seconds, would reach another leader: this one hands over.
-/// One that is only starting, after an upgrade for instance, is given these ten seconds to take
-/// part in the log. The watchdog's thread.
+/// Detects, on the leader, followers that don't respond over Raft.
+///
+/// The channel to a follower whose IP address has changed can stay stuck permanently, so it is
+/// recreated after every ten seconds of silence. If a follower is still silent after half a minute
+/// but has been responding over HTTP for ten seconds, another leader could probably reach it, so
+/// this node transfers leadership. Those ten seconds give a follower that is just starting, for
+/// example after an upgrade, time to connect. Runs on the watchdog thread.
 public final class FollowerWatch {
-  // Logs show this name: it stays when the class gets another.
+  // The logger name appears in logs, so it is independent of the class name.
   private static final Logger LOG =
       LoggerFactory.getLogger("io.scheduleddb.consensus.FollowerWatch");
-  private static final Duration SILENT = Duration.ofSeconds(10);
-  private static final Duration LOST = Duration.ofSeconds(30);
-  private static final Duration HAND_OVER = Duration.ofSeconds(3);
+  private static final Duration RESET_AFTER = Duration.ofSeconds(10);
+  private static final Duration TRANSFER_AFTER = Duration.ofSeconds(30);
+  private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(3);
 
   private final Supplier<ClusterView> view;
   private final Channels channels;
-  private final Predicate<Member> answers;
+  private final Predicate<Member> respondsOverHttp;
   private final Predicate<String> stopped;
-  private final Map<String, Duration> acted = new HashMap<>();
-  private final Set<String> answering = new HashSet<>();
+  private final Map<String, Duration> silenceAtLastReset = new HashMap<>();
+  private final Set<String> responding = new HashSet<>();
   private boolean handedOver;
 
-  /// What can be done about it.
+  /// The available remedies.
   public interface Channels {
-    /// Makes the channel to a peer anew.
+    /// Recreates the channel to a peer.
     void reset(String peer);
 
-    /// Gives the leadership to whoever is fit; a [ProblemException] when that fails. Blocks.
-    void handOver(Duration patience);
+    /// Transfers leadership to the best candidate. Blocks, and throws [ProblemException] on
+    /// failure.
+    void handOver(Duration timeout);
   }
 
-  /// @param answers whether a member answers at its HTTP address; may block for two seconds
-  /// @param stopped whether the member with a peer id has announced its shutdown
+  /// @param respondsOverHttp tests whether a member responds at its HTTP address; may block for two seconds
+  /// @param stopped tests whether the member with a peer ID has announced its shutdown
   public FollowerWatch(
       Supplier<ClusterView> view,
       Channels channels,
-      Predicate<Member> answers,
+      Predicate<Member> respondsOverHttp,
       Predicate<String> stopped) {
     this.stopped = stopped;
     this.view = view;
     this.channels = channels;
-    this.answers = answers;
+    this.respondsOverHttp = respondsOverHttp;
   }
 
   public void look() {
     ClusterView now = view.get();
     if (!now.leads()) {
-      acted.clear();
-      answering.clear();
+      silenceAtLastReset.clear();
+      responding.clear();
       handedOver = false;
       return;
     }
     for (Member member : now.members()) {
       Duration silent = member.lastContact();
-      if (silent == null || silent.compareTo(SILENT) < 0) {
-        acted.remove(member.id());
-        answering.remove(member.id());
-      } else if (silent.minus(SILENT).compareTo(acted.getOrDefault(member.id(), Duration.ZERO))
+      if (silent == null || silent.compareTo(RESET_AFTER) < 0) {
+        silenceAtLastReset.remove(member.id());
+        responding.remove(member.id());
+      } else if (silent.minus(RESET_AFTER).compareTo(silenceAtLastReset.getOrDefault(member.id(), Duration.ZERO))
           >= 0) {
-        acted.put(member.id(), silent);
+        silenceAtLastReset.put(member.id(), silent);
         act(member, silent);
       }
     }
@@ -82,29 +84,29 @@ public final class FollowerWatch {
   private void act(Member member, Duration silent) {
     LOG.atLevel(stopped.test(member.id()) ? Level.INFO : Level.WARN)
         .log(
-            "{} hasn't been heard of for {} s: making a new channel to {}",
+            "No contact with {} for {} s; reconnecting to {}",
             member.id(),
             silent.toSeconds(),
             member.address());
     channels.reset(member.id());
-    if (handedOver || silent.compareTo(LOST.minus(SILENT)) < 0) {
+    if (handedOver || silent.compareTo(TRANSFER_AFTER.minus(RESET_AFTER)) < 0) {
       return;
     }
-    if (!answers.test(member)) {
-      answering.remove(member.id());
+    if (!respondsOverHttp.test(member)) {
+      responding.remove(member.id());
       return;
     }
-    if (answering.add(member.id()) || silent.compareTo(LOST) < 0) {
+    if (responding.add(member.id()) || silent.compareTo(TRANSFER_AFTER) < 0) {
       return;
     }
     LOG.warn(
-        "{} answers at {}, but not this leader: handing over", member.id(), member.httpAddress());
-    // Once a term: if the next leader doesn't reach it either, there would be no end.
+        "{} responds at {} but not over Raft; transferring leadership", member.id(), member.httpAddress());
+    // At most once per term, because the next leader may not reach the follower either.
     handedOver = true;
     try {
-      channels.handOver(HAND_OVER);
+      channels.handOver(TRANSFER_TIMEOUT);
     } catch (ProblemException e) {
-      LOG.warn("The leadership was not handed over: {}", e.problem().detail());
+      LOG.warn("Leadership transfer failed: {}", e.problem().detail());
     }
   }
 }

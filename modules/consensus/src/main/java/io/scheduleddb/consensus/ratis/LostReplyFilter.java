@@ -11,18 +11,18 @@ import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 
-/// Has the leader send again what it sent without hearing that it arrived.
+/// Makes the leader resend entries whose acknowledgment was lost.
 ///
-/// When a connection ends, Ratis forgets which entries were on their way, and goes on behind them;
-/// and a heartbeat that is answered confirms no entry. So an entry whose reply was lost counts as
-/// held by this node only when a later one is confirmed. A leader that isn't ready takes no later
-/// one: with one of three nodes down, and another restarted in the moment in which the third was
-/// elected, the cluster would stand still for ever, with a leader that is heard of.
+/// When a connection closes, Ratis forgets which entries were in flight and continues after them,
+/// and a heartbeat response acknowledges no entries. An entry whose reply was lost therefore counts
+/// as replicated only when a later entry is acknowledged. But a leader that isn't ready yet accepts
+/// no later entry. If one of three nodes is down and a second restarts just as the third is
+/// elected, the cluster would stall permanently despite having a live leader.
 ///
-/// Here a heartbeat that names the same uncommitted entry as the two before it is answered as if
-/// that entry were missing. The leader sends it again, with those before it that aren't committed,
-/// and the log confirms what it has. When others are the reason why nothing is committed, this
-/// costs a message now and then. Any thread; the messages of one call come one after the other.
+/// This filter responds to the third consecutive heartbeat that names the same uncommitted entry as
+/// if that entry were missing. The leader resends all uncommitted entries, and the log acknowledges
+/// them. If other nodes are the reason that nothing commits, this costs an occasional extra
+/// message. Thread-safe; the messages of one call arrive sequentially.
 final class LostReplyFilter implements ServerInterceptor {
   private static final int HEARTBEATS = 3;
 
@@ -40,55 +40,55 @@ final class LostReplyFilter implements ServerInterceptor {
     return new SimpleForwardingServerCallListener<>(next.startCall(answering, headers)) {
       @Override
       public void onMessage(Q message) {
-        heartbeats.hear(message);
+        heartbeats.receive(message);
         super.onMessage(message);
       }
     };
   }
 
-  /// What the heartbeats of one connection told last.
+  /// Tracks the most recent heartbeats of one connection.
   private static final class Heartbeats {
     private TermIndexProto named = TermIndexProto.getDefaultInstance();
     private long committed;
-    private int same;
+    private int repeats;
 
-    /// The call whose answer is to ask for entries again, and the first of these.
-    private long asking = -1;
+    /// The ID of the call whose response will request a resend, starting at `missing`.
+    private long resendCallId = -1;
 
     private long missing;
 
-    synchronized void hear(Object message) {
+    synchronized void receive(Object message) {
       if (!(message instanceof AppendEntriesRequestProto append)) {
         return;
       }
       TermIndexProto previous = append.getPreviousLog();
       boolean heartbeat = append.getEntriesCount() == 0 && append.hasPreviousLog();
       if (!heartbeat || previous.getIndex() <= append.getLeaderCommit()) {
-        same = 0;
+        repeats = 0;
         return;
       }
       boolean again = previous.equals(named) && append.getLeaderCommit() == committed;
       named = previous;
       committed = append.getLeaderCommit();
-      same = again ? same + 1 : 1;
-      if (same >= HEARTBEATS) {
-        same = 0;
-        asking = append.getServerRequest().getCallId();
+      repeats = again ? repeats + 1 : 1;
+      if (repeats >= HEARTBEATS) {
+        repeats = 0;
+        resendCallId = append.getServerRequest().getCallId();
         missing = committed + 1;
       }
     }
 
-    @SuppressWarnings("unchecked") // the same type comes back
+    @SuppressWarnings("unchecked") // the result has the type of the argument
     <A> A answer(A message) {
       return message instanceof AppendEntriesReplyProto reply ? (A) answer(reply) : message;
     }
 
     private synchronized AppendEntriesReplyProto answer(AppendEntriesReplyProto reply) {
-      boolean asked = reply.getIsHearbeat() && reply.getServerReply().getCallId() == asking;
+      boolean asked = reply.getIsHearbeat() && reply.getServerReply().getCallId() == resendCallId;
       if (!asked || reply.getResult() != AppendResult.SUCCESS) {
         return reply;
       }
-      asking = -1;
+      resendCallId = -1;
       AppendEntriesReplyProto.Builder again = reply.toBuilder();
       again.setResult(AppendResult.INCONSISTENCY).setNextIndex(missing);
       again.getServerReplyBuilder().setSuccess(false);

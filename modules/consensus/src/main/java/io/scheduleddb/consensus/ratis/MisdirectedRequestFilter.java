@@ -14,18 +14,18 @@ import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.jspecify.annotations.Nullable;
 
-/// Refuses what other nodes send to a peer that this node isn't.
+/// Rejects Raft requests that are addressed to another peer ID.
 ///
-/// A node that lost its disk comes back at its old address as a new peer, and the others go on
-/// sending there what is for the old one until that is removed. Ratis takes anything that comes in,
-/// whoever it is for. The new peer would answer for the old one: it would give a vote that the old
-/// one may have given already, and count for entries that it doesn't have; and, spoken to as a
-/// member that it isn't, it would stand for election, and close itself. Any thread.
+/// A node that lost its disk returns at its old address as a new peer, and the others keep sending
+/// requests for the old peer there until it is removed. Ratis accepts requests regardless of their
+/// addressee, so the new peer would act for the old one: it could cast a second vote in a term and
+/// be counted for entries that it doesn't have. Treated as a member, it would also start an
+/// election and then shut itself down. Thread-safe.
 final class MisdirectedRequestFilter implements ServerInterceptor {
   private final String self;
   private final ByteString selfBytes;
 
-  /// @param self the peer id of this node
+  /// @param self the peer ID of this node
   MisdirectedRequestFilter(String self) {
     this.self = self;
     this.selfBytes = ByteString.copyFromUtf8(self);
@@ -47,7 +47,7 @@ final class MisdirectedRequestFilter implements ServerInterceptor {
     };
   }
 
-  /// Passes the messages of one call on, until one is for somebody else: that ends the call.
+  /// Forwards the messages of one call, and closes the call at the first misdirected one.
   private final class Gatekeeper<Q> extends SimpleForwardingServerCallListener<Q> {
     private final ServerCall<Q, ?> call;
     private boolean refused;
@@ -70,7 +70,7 @@ final class MisdirectedRequestFilter implements ServerInterceptor {
       refused = true;
       String other = envelope.getReplyId().toStringUtf8();
       call.close(
-          Status.UNAVAILABLE.withDescription("here is " + self + ", not " + other), new Metadata());
+          Status.UNAVAILABLE.withDescription("this node is " + self + ", not " + other), new Metadata());
     }
 
     @Override

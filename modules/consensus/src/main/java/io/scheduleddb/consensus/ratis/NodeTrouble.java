@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// Finds the most important reason why this node can't do its work. Thread-safe.
 public final class NodeTrouble {
   private final FatalErrors failure;
-  private final RemovalNotice departure;
+  private final RemovalNotice removal;
   private final KnownCommitIndex committed;
   private final SnapshotInstaller installer;
   private final ClusterClock clock;
@@ -19,12 +19,12 @@ public final class NodeTrouble {
 
   public NodeTrouble(
       FatalErrors failure,
-      RemovalNotice departure,
+      RemovalNotice removal,
       KnownCommitIndex committed,
       SnapshotInstaller installer,
       ClusterClock clock) {
     this.failure = failure;
-    this.departure = departure;
+    this.removal = removal;
     this.committed = committed;
     this.installer = installer;
     this.clock = clock;
@@ -48,7 +48,7 @@ public final class NodeTrouble {
     if (failed != null) {
       return failed;
     }
-    if (departure.hasHappened()) {
+    if (removal.hasHappened()) {
       return "this node was removed from the cluster";
     }
     LifeCycle.State state = info.getLifeCycleState();
@@ -59,10 +59,10 @@ public final class NodeTrouble {
       return noContact;
     }
     if (installer.isUnderWay()) {
-      return "this node takes over the store of another";
+      return "this node is installing a snapshot from the leader";
     }
     return committed.isTold() || info.isLeader()
         ? clock.trouble()
-        : "the leader hasn't told yet how far the log is";
+        : "the leader has not reported its commit index yet";
   }
 }

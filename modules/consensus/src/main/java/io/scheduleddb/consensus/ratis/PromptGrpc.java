@@ -9,7 +9,7 @@ import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 
-/// Ratis over gRPC with [PromptLogAppender]s. Ratis makes one by the name of the class.
+/// Ratis' gRPC transport with [PromptLogAppender]s. Ratis instantiates it by class name.
 public final class PromptGrpc implements RpcType {
   @Override
   public String name() {

@@ -8,12 +8,12 @@ import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.jspecify.annotations.Nullable;
 
-/// Sends the log to a follower, and tells it at once how far that is committed. Ratis' own appender
-/// leaves that to the next entry or heartbeat, so that a follower would apply a lone entry, and
-/// answer whoever asked it for that, hundreds of milliseconds later.
+/// Replicates the log to a follower and sends each new commit index immediately. Ratis' own
+/// appender waits for the next entry or heartbeat, so a follower would apply a single entry, and
+/// respond to its client, hundreds of milliseconds later.
 final class PromptLogAppender extends GrpcLogAppender {
-  /// The commit index that the follower was told. If that message was lost, a heartbeat tells it.
-  private long told;
+  /// The commit index last sent to the follower. If that message is lost, a heartbeat repeats it.
+  private long sentCommitIndex;
 
   PromptLogAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
     super(server, state, follower);
@@ -23,15 +23,15 @@ final class PromptLogAppender extends GrpcLogAppender {
   public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long call, boolean heartbeat)
       throws RaftLogIOException {
     AppendEntriesRequestProto request = super.newAppendEntriesRequest(call, heartbeat);
-    // Behind entries that are under way a heartbeat says nothing of the log.
+    // While entries are in flight, a heartbeat carries no log position.
     if (request == null
-        && getRaftLog().getLastCommittedIndex() > told
+        && getRaftLog().getLastCommittedIndex() > sentCommitIndex
         && !hasPendingDataRequests()) {
       request = super.newAppendEntriesRequest(call, true);
     }
     if (request != null && request.hasPreviousLog()) {
       long end = request.getPreviousLog().getIndex() + request.getEntriesCount();
-      told = Math.min(request.getLeaderCommit(), end);
+      sentCommitIndex = Math.min(request.getLeaderCommit(), end);
     }
     return request;
   }
