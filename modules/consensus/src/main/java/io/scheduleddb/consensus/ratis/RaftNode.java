@@ -48,24 +48,26 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// This node's Ratis server with its one group: starts it, feeds it and cuts its log. Any thread.
+/// This node's Ratis server and its single group. Starts the server, appends entries and compacts
+/// the log. Thread-safe.
 public final class RaftNode implements AutoCloseable {
-  // Logs show this name: it stays when the class gets another.
+  // The logger name appears in logs, so it is independent of the class name.
   private static final Logger LOG = LoggerFactory.getLogger("io.scheduleddb.consensus.RaftNode");
 
-  /// Of the two lacks that Ratis tells with the same exception, the one before it appends.
+  /// Ratis throws `ResourceUnavailableException` in two cases; this message marks the one that
+  /// occurs before the append.
   private static final String NO_PERMIT = "Failed to acquire a pending write request";
 
-  private static final Duration CLOSE = Duration.ofSeconds(10);
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
-  /// How long after its start a member should have answered the leader.
-  private static final Duration ANSWERS = Duration.ofSeconds(2);
+  /// How soon after its startup a member should have responded to the leader.
+  private static final Duration RECONNECT_WAIT = Duration.ofSeconds(2);
 
-  /// How far back to look for the newest entry; between two there are a few of Ratis' own.
+  /// How far back to search for the newest entry with commands, past Ratis' own entries.
   private static final int LOOK_BACK = 1_000;
 
-  /// How much log a leader keeps for members that lag behind; never more than its disk has free.
-  private static final long HELD_BYTES = 1L << 30;
+  /// The most log that a leader retains for lagging members, further limited by free disk space.
+  private static final long MAX_RETAINED_BYTES = 1L << 30;
 
   private final Path segments;
   private final int keptEntries;
@@ -75,10 +77,10 @@ public final class RaftNode implements AutoCloseable {
   private final RaftServer server;
   private final RaftServer.Division division;
 
-  /// @param syncs told how long each sync of the log takes
+  /// @param syncs receives the duration of each log sync
   public RaftNode(
       ConsensusOptions options, RatisStateMachine stateMachine, Consumer<Duration> syncs) {
-    // Ratis would call System.exit on its own; the watchdog looks for that and ends the process.
+    // Keep Ratis from calling System.exit; the watchdog detects the attempt and ends the process.
     ExitUtils.disableSystemExit();
     ExitUtils.clear();
     this.syncs = syncs;
@@ -103,14 +105,18 @@ public final class RaftNode implements AutoCloseable {
               .build();
       division = server.getDivision(group);
     } catch (IOException e) {
-      throw new UncheckedIOException("Ratis can't be set up in " + options.raftDirectory(), e);
+      throw new UncheckedIOException("cannot initialize Ratis in " + options.raftDirectory(), e);
     }
   }
 
-  /// Who Ratis believes is in when nothing on the disk says so. A founder alone; a node that joins
-  /// nobody, so that it is silent and elects nobody until it is added; one that is going to listen
-  /// itself as a listener, because Ratis makes voters of listeners, but not the reverse. Nobody for
-  /// a node that has a log: if that can't be read, silence is safe.
+  /// Returns the members that Ratis assumes if the disk has no configuration.
+  ///
+  /// - A founder starts with itself.
+  /// - A joining voter starts with no members, so it stays passive until it is added.
+  /// - A joining listener starts with itself as a listener, because Ratis can promote a listener
+  ///   but can't demote a voter.
+  /// - A node that has a log starts with no members. If the log is unreadable, staying passive is
+  ///   safe.
   private static RaftGroup firstMembers(ConsensusOptions options) {
     RaftGroupId id = RaftGroupId.valueOf(options.cluster());
     if (!GroupDirectory.of(options).isBlank()) {
@@ -130,12 +136,12 @@ public final class RaftNode implements AutoCloseable {
       server.start();
       RatisMeters.onSync(division.getRaftLog(), syncs);
     } catch (IOException e) {
-      throw new UncheckedIOException("the log can't be opened", e);
+      throw new UncheckedIOException("cannot open the log", e);
     } catch (CompletionException e) {
-      throw new IllegalStateException("the log can't be opened", e.getCause());
+      throw new IllegalStateException("cannot open the log", e.getCause());
     } catch (ExitUtils.ExitException e) {
       throw new IllegalStateException(
-          "can't listen for the other nodes: is the port taken? RAFT_PORT chooses another", e);
+          "cannot bind the Raft port; if it is in use, set RAFT_PORT to a free port", e);
     }
   }
 
@@ -143,8 +149,8 @@ public final class RaftNode implements AutoCloseable {
     return division;
   }
 
-  /// Appends a batch before it returns; calls from one thread keep their order. Ratis runs the
-  /// append on a thread of its own, but waits for it.
+  /// Appends a batch before returning, so calls from one thread keep their order. Ratis runs the
+  /// append on its own thread but waits for it.
   public CompletableFuture<?> append(ProposalBatch batch) {
     RaftClientRequest request =
         RaftClientRequest.newBuilder()
@@ -156,13 +162,13 @@ public final class RaftNode implements AutoCloseable {
             .setType(RaftClientRequest.writeRequestType())
             .build();
     try {
-      return server.submitClientRequestAsync(request).handle(RaftNode::answered);
+      return server.submitClientRequestAsync(request).handle(RaftNode::requireSuccess);
     } catch (IOException | RuntimeException e) {
       return CompletableFuture.failedFuture(refusal(e));
     }
   }
 
-  private static RaftClientReply answered(RaftClientReply reply, Throwable failure) {
+  private static RaftClientReply requireSuccess(RaftClientReply reply, Throwable failure) {
     if (failure != null) {
       throw new CompletionException(refusal(failure));
     }
@@ -172,16 +178,17 @@ public final class RaftNode implements AutoCloseable {
     return reply;
   }
 
-  /// [NotAppendedException] for what Ratis throws before it takes anything. A leader that has lost
-  /// its office says so of requests that it has taken, too; and one that ends has a lack of
-  /// resources for what it appended, for which only the text tells.
+  /// Translates a Ratis failure, to [NotAppendedException] only if nothing can have been appended.
+  /// `NotLeaderException` doesn't qualify, because a deposed leader also uses it for requests that
+  /// it has appended. A leader that is shutting down likewise uses `ResourceUnavailableException`
+  /// for appended requests, and only the message distinguishes that case.
   static RuntimeException refusal(Throwable failure) {
     Throwable cause =
         failure instanceof CompletionException && failure.getCause() != null
             ? failure.getCause()
             : failure;
-    LOG.debug("Ratis refused", cause);
-    String why = "the log took nothing: " + cause.getClass().getSimpleName();
+    LOG.debug("Ratis rejected an append", cause);
+    String why = "the append to the log failed: " + cause.getClass().getSimpleName();
     return cause instanceof LeaderNotReadyException
             || cause instanceof LeaderSteppingDownException
             || cause instanceof ResourceUnavailableException
@@ -190,12 +197,12 @@ public final class RaftNode implements AutoCloseable {
         : new ProblemException(Problem.Kind.UNAVAILABLE, why);
   }
 
-  /// How far the log is committed, as this node knows.
+  /// Returns the commit index as known to this node.
   public long commitIndex() {
     return division.getRaftLog().getLastCommittedIndex();
   }
 
-  /// Whether this node is the only member, and no change of that is under way.
+  /// Returns whether this node is the only member and no membership change is in progress.
   public boolean isAlone() {
     RaftConfiguration now = division.getRaftConf();
     return now.getCurrentPeers().size() == 1
@@ -203,7 +210,7 @@ public final class RaftNode implements AutoCloseable {
         && now.getPreviousPeers().isEmpty();
   }
 
-  /// The peer ids of all members but this node.
+  /// Returns the peer IDs of all other members.
   public List<String> others() {
     RaftConfiguration now = division.getRaftConf();
     return Stream.of(RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER)
@@ -214,7 +221,7 @@ public final class RaftNode implements AutoCloseable {
         .toList();
   }
 
-  /// The newest entry in the log that has commands; null when there is none.
+  /// Returns the newest log entry that has commands, or null if there is none.
   public EntryCodec.@Nullable Content newest() {
     RaftLog log = division.getRaftLog();
     long last = log.getNextIndex() - 1;
@@ -229,25 +236,26 @@ public final class RaftNode implements AutoCloseable {
         }
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("the log can't be read", e);
+      throw new UncheckedIOException("cannot read the log", e);
     }
     return null;
   }
 
-  /// Drops the log up to `index`, except for what is kept for others; whole segments only. A leader
-  /// keeps what members need that are being heard of but lag behind: one that has just downloaded
-  /// the store would else find the log gone on, and download for ever. Up to a size; nothing is
-  /// kept for those who are silent.
+  /// Drops whole log segments up to `index`, except for entries that other nodes may need. Up to a
+  /// size limit, a leader retains the entries that responsive but lagging members need. Otherwise a
+  /// member that has just downloaded a snapshot would find the log compacted again, and would
+  /// download forever. Nothing is retained for unresponsive members.
   ///
-  /// @param keptBytes bounds the newest entries, which are kept for nodes that were briefly away
+  /// @param keptBytes the size limit for the newest entries, which are kept for nodes that were
+  ///   briefly down
   public void cut(long index, long keptBytes) {
-    long maxHeldBytes = Math.min(HELD_BYTES, segments.toFile().getUsableSpace());
-    long needed = sizeOfLog() > maxHeldBytes ? Long.MAX_VALUE : neededByOthers();
+    long maxRetainedBytes = Math.min(MAX_RETAINED_BYTES, segments.toFile().getUsableSpace());
+    long needed = sizeOfLog() > maxRetainedBytes ? Long.MAX_VALUE : neededByOthers();
     long old =
         Math.max(
             division.getRaftLog().getNextIndex() - 1 - keptEntries,
             LogTail.excessThrough(segments, keptBytes));
-    // Ratis logs it when that fails; the next cut drops more.
+    // Ratis logs a failure, and the next compaction makes up for it.
     var _ = division.getRaftLog().purge(Math.min(Math.min(index, old), needed));
   }
 
@@ -263,12 +271,12 @@ public final class RaftNode implements AutoCloseable {
     try (Stream<Path> files = Files.list(segments)) {
       return files.mapToLong(each -> each.toFile().length()).sum();
     } catch (IOException e) {
-      throw new UncheckedIOException("the log can't be measured", e);
+      throw new UncheckedIOException("cannot determine the size of the log", e);
     }
   }
 
-  /// Asks this node for a snapshot in the name of the leader, whose log is said to begin at
-  /// `first`. Does nothing while none is known.
+  /// Sends this node a snapshot notification on behalf of the leader, as if the leader's log began
+  /// at `first`. Does nothing if no leader is known.
   public void askForSnapshot(long first) throws IOException {
     long term = division.getInfo().getCurrentTerm();
     RaftPeerId leader = division.getInfo().getLeaderId();
@@ -288,19 +296,18 @@ public final class RaftNode implements AutoCloseable {
     var _ = server.installSnapshot(request.build());
   }
 
-  /// Forgets the channel to a peer, so that the next message looks up its address and makes
-  /// another.
+  /// Discards the channel to a peer, so that the next message resolves its address and reconnects.
   public void resetChannel(String peer) {
     if (server.getServerRpc() instanceof RaftServerRpcWithProxy<?, ?> rpc) {
       rpc.getProxies().resetProxy(RaftPeerId.valueOf(peer));
     }
   }
 
-  /// Makes a new channel to a peer that has just started. Not at once when this node leads: it has
-  /// connected again already, unless it waits for answers from where the peer was. May block.
+  /// Recreates the channel to a peer that has just started. A leader first waits to see whether it
+  /// has already reconnected, which it has unless it is stuck on the peer's old address. May block.
   void renewChannel(String peer) {
     if (division.getInfo().isLeader()) {
-      LockSupport.parkNanos(this, ANSWERS.toNanos());
+      LockSupport.parkNanos(this, RECONNECT_WAIT.toNanos());
       FollowerProgress.Known known = FollowerProgress.of(division.getInfo()).get(peer);
       if (known != null && known.isHeardOf()) {
         return;
@@ -309,13 +316,14 @@ public final class RaftNode implements AutoCloseable {
     resetChannel(peer);
   }
 
-  /// Closes the log, synced. Bounded, because Ratis waits for entries that may never be applied.
+  /// Syncs and closes the log. Has a timeout, because Ratis waits for entries that may never be
+  /// applied.
   @Override
   public void close() {
     Thread closing = Thread.ofPlatform().name("ratis-close").daemon().start(this::closeServer);
     try {
-      if (!closing.join(CLOSE)) {
-        LOG.warn("Ratis doesn't close, giving up");
+      if (!closing.join(CLOSE_TIMEOUT)) {
+        LOG.warn("Timed out waiting for Ratis to close");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -326,7 +334,7 @@ public final class RaftNode implements AutoCloseable {
     try {
       server.close();
     } catch (IOException e) {
-      LOG.warn("The log was not closed in order", e);
+      LOG.warn("The log was not closed cleanly", e);
     }
   }
 }

@@ -30,46 +30,46 @@ import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 
-/// Changes who takes part in the log, by Ratis' changes of the configuration. Each compares with
-/// the configuration that it was worked out from, so that two changes never undo each other.
-/// Whatever is changed, the entry of this node gets the addresses that it has now.
+/// Changes the cluster's members through Ratis configuration changes. Each change is a
+/// compare-and-set on the configuration that it was derived from, so concurrent changes never undo
+/// each other. Every change also updates this node's own addresses.
 ///
-/// Ratis ignores changes of addresses alone; they get in along with a change of priorities, which
-/// are equal for all and mean nothing else here.
+/// Ratis ignores a change that affects only addresses, so such a change also toggles the
+/// priorities, which are equal for all members and have no other meaning here.
 public final class RatisMembership implements Membership {
   private final ClientId client = ClientId.randomId();
   private final Peer self;
   private final RaftServer.Division division;
   private final LeadershipTransfer handover;
-  private final Runnable touch;
+  private final Runnable appendEmptyEntry;
   private final Supplier<Optional<RaftPeerId>> successor;
-  private final Entrance entrance;
+  private final Admission admission;
 
-  /// Lets nodes in that can read the log.
+  /// Admits only nodes that can read the log.
   @FunctionalInterface
-  public interface Entrance {
+  public interface Admission {
     /// Runs `change`, which makes `peer` a member, or throws a [ProblemException].
     void admit(Peer peer, Runnable change);
   }
 
-  /// @param touch appends an entry that says nothing
-  /// @param successor who is fit to lead after this node
+  /// @param appendEmptyEntry appends an empty entry
+  /// @param successor supplies the best candidate for the next leader
   public RatisMembership(
       Peer self,
       RaftServer.Division division,
       LeadershipTransfer handover,
-      Runnable touch,
+      Runnable appendEmptyEntry,
       Supplier<Optional<RaftPeerId>> successor,
-      Entrance entrance) {
+      Admission admission) {
     this.self = self;
     this.division = division;
     this.handover = handover;
-    this.touch = touch;
+    this.appendEmptyEntry = appendEmptyEntry;
     this.successor = successor;
-    this.entrance = entrance;
+    this.admission = admission;
   }
 
-  /// A configuration in the making.
+  /// A mutable copy of the configuration.
   private final class Draft {
     private final List<RaftPeer> oldVoters;
     private final List<RaftPeer> oldListeners;
@@ -103,7 +103,7 @@ public final class RatisMembership implements Membership {
       }
     }
 
-    /// Gives a member the addresses of `peer`.
+    /// Updates a member's addresses to those of `peer`.
     final void renew(Peer peer) {
       voters.replaceAll(each ->
           isNamed(each, peer.id()) ? SingleVoterConfiguration.peer(peer, priority()) : each);
@@ -113,14 +113,14 @@ public final class RatisMembership implements Membership {
               : each);
     }
 
-    /// Gives all another priority, which is what makes Ratis take new addresses.
-    void stir() {
+    /// Changes the priority of all members, which makes Ratis accept new addresses.
+    void togglePriorities() {
       int priority = priority() == 0 ? 1 : 0;
       voters.replaceAll(each -> RaftPeer.newBuilder(each).setPriority(priority).build());
       listeners.replaceAll(each -> RaftPeer.newBuilder(each).setPriority(priority).build());
     }
 
-    /// Makes a listener a voter; false when it is none.
+    /// Makes a listener a voter. Returns false if `id` isn't a listener.
     boolean promote(String id) {
       RaftPeer listener =
           listeners.stream().filter(each -> isNamed(each, id)).findFirst().orElse(null);
@@ -138,7 +138,7 @@ public final class RatisMembership implements Membership {
     }
   }
 
-  /// The same, not voting.
+  /// Returns a copy of `peer` with the listener role.
   static RaftPeer listening(RaftPeer peer) {
     return RaftPeer.newBuilder(peer).setStartupRole(RaftPeerRole.LISTENER).build();
   }
@@ -152,31 +152,31 @@ public final class RatisMembership implements Membership {
   }
 
   @Override
-  public void add(Peer peer, @Nullable String instead, Duration patience) {
+  public void add(Peer peer, @Nullable String replaced, Duration timeout) {
     Draft draft = new Draft();
     RaftPeer known = find(peer.id());
     if (known != null) {
-      renew(draft, known, peer, patience);
+      renew(draft, known, peer, timeout);
       return;
     }
-    if (instead != null) {
-      draft.without(instead);
+    if (replaced != null) {
+      draft.without(replaced);
     }
     draft.with(peer);
-    entrance.admit(peer, () -> change(draft, patience));
+    admission.admit(peer, () -> change(draft, timeout));
   }
 
-  private void renew(Draft draft, RaftPeer known, Peer peer, Duration patience) {
+  private void renew(Draft draft, RaftPeer known, Peer peer, Duration timeout) {
     if (!peer.id().equals(self.id()) && !known.getAddress().equals(peer.raftAddress())) {
       throw new ProblemException(
           Problem.Kind.CONFLICT,
-          "%s is known at %s, and can't be moved to %s: remove it, empty its data directory, and let it join anew"
+          "%s has the Raft address %s, which cannot be changed to %s; remove the node, empty its data directory, and let it rejoin"
               .formatted(peer.id(), known.getAddress(), peer.raftAddress()));
     }
     if (!peer.httpAddress().equals(known.getClientAddress())) {
       draft.renew(peer);
-      draft.stir();
-      change(draft, patience);
+      draft.togglePriorities();
+      change(draft, timeout);
     }
   }
 
@@ -187,7 +187,7 @@ public final class RatisMembership implements Membership {
   }
 
   @Override
-  public void remove(String id, Duration patience) {
+  public void remove(String id, Duration timeout) {
     Draft draft = new Draft();
     if (!draft.without(id)) {
       throw new ProblemException(Problem.Kind.NOT_FOUND, "there is no member " + id);
@@ -196,28 +196,28 @@ public final class RatisMembership implements Membership {
       throw new ProblemException(Problem.Kind.CONFLICT, id + " is the last voter");
     }
     if (id.equals(division.getId().toString())) {
-      transfer(null, patience);
+      transfer(null, timeout);
       throw new ProblemException(
           Problem.Kind.UNAVAILABLE,
-          "the leader gave its office up before it is removed: ask again");
+          "the node was the leader and has transferred leadership; retry the removal");
     }
-    change(draft, patience);
+    change(draft, timeout);
   }
 
   @Override
-  public void promote(String id, Duration patience) {
+  public void promote(String id, Duration timeout) {
     Draft draft = new Draft();
     if (!draft.promote(id)) {
       throw new ProblemException(Problem.Kind.NOT_FOUND, "there is no listener " + id);
     }
     if (draft.voters.size() > MAX_VOTERS) {
       throw new ProblemException(
-          Problem.Kind.CONFLICT, "there are " + MAX_VOTERS + " voters, which is the most");
+          Problem.Kind.CONFLICT, "the cluster already has the maximum of " + MAX_VOTERS + " voters");
     }
-    change(draft, patience);
+    change(draft, timeout);
   }
 
-  private void change(Draft draft, Duration patience) {
+  private void change(Draft draft, Duration timeout) {
     var request =
         new SetConfigurationRequest(
             client,
@@ -225,21 +225,22 @@ public final class RatisMembership implements Membership {
             division.getGroup().getGroupId(),
             CallId.getAndIncrement(),
             draft.arguments());
-    await(() -> division.getRaftServer().setConfigurationAsync(request), patience);
+    await(() -> division.getRaftServer().setConfigurationAsync(request), timeout);
   }
 
   @Override
-  public void transfer(@Nullable String id, Duration patience) {
-    RaftPeerId to = id == null ? fittest() : RaftPeerId.valueOf(id);
-    handover.run(() -> handOver(to, patience));
+  public void transfer(@Nullable String id, Duration timeout) {
+    RaftPeerId to = id == null ? bestSuccessor() : RaftPeerId.valueOf(id);
+    handover.run(() -> handOver(to, timeout));
   }
 
-  /// Ratis waits until the successor is known to have the whole log, which it learns only along
-  /// with entries: what a restarted follower has, it wouldn't learn while nobody writes.
-  private void handOver(RaftPeerId to, Duration patience) {
+  /// Transfers leadership. Ratis waits until the successor is known to have the whole log, but
+  /// learns a follower's position only by sending entries. In an idle cluster it would never learn
+  /// that of a restarted follower, so an empty entry is appended if necessary.
+  private void handOver(RaftPeerId to, Duration timeout) {
     FollowerProgress.Known known = FollowerProgress.of(division.getInfo()).get(to.toString());
     if (known != null && known.matchIndex() + 1 < division.getRaftLog().getNextIndex()) {
-      touch.run();
+      appendEmptyEntry.run();
     }
     var request =
         new TransferLeadershipRequest(
@@ -248,32 +249,32 @@ public final class RatisMembership implements Membership {
             division.getGroup().getGroupId(),
             CallId.getAndIncrement(),
             to,
-            patience.toMillis());
+            timeout.toMillis());
     long term = division.getInfo().getCurrentTerm();
-    await(() -> division.getRaftServer().transferLeadershipAsync(request), patience);
+    await(() -> division.getRaftServer().transferLeadershipAsync(request), timeout);
     Event.of("leadership-handed-over")
         .with("term", term)
         .with("to", Peer.nodeOf(to.toString()))
-        .info("this node gave the leadership to another");
+        .info("this node transferred leadership");
   }
 
-  private RaftPeerId fittest() {
+  private RaftPeerId bestSuccessor() {
     return successor
         .get()
         .orElseThrow(() ->
             new ProblemException(
                 Problem.Kind.UNAVAILABLE,
-                "this node doesn't lead, or there is no other voter to lead"));
+                "this node is not the leader, or there is no other voter to take over"));
   }
 
   @FunctionalInterface
-  private interface Asking {
-    CompletableFuture<RaftClientReply> ask() throws IOException;
+  private interface AdminCall {
+    CompletableFuture<RaftClientReply> send() throws IOException;
   }
 
-  private static void await(Asking asking, Duration patience) {
+  private static void await(AdminCall call, Duration timeout) {
     try {
-      RaftClientReply reply = asking.ask().get(patience.toMillis(), TimeUnit.MILLISECONDS);
+      RaftClientReply reply = call.send().get(timeout.toMillis(), TimeUnit.MILLISECONDS);
       if (!reply.isSuccess()) {
         throw unavailable(reply.getException());
       }
@@ -288,6 +289,6 @@ public final class RatisMembership implements Membership {
   private static ProblemException unavailable(Throwable e) {
     return new ProblemException(
         Problem.Kind.UNAVAILABLE,
-        "the members couldn't be changed: " + e.getClass().getSimpleName() + ": " + e.getMessage());
+        "the membership or leadership change failed: " + e.getClass().getSimpleName() + ": " + e.getMessage());
   }
 }

@@ -17,20 +17,19 @@ import org.apache.ratis.server.metrics.SegmentedRaftLogMetrics;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.TimeDuration;
 
-/// The meters that Ratis asks for, in the place of its own: those keep samples of whatever it
-/// times, have no sums, and show them by JMX, for which the image has no agent. Of all the times
-/// one is kept, that of the log's syncs.
+/// Replaces Ratis' metrics implementation, which keeps samples of every timer, has no sums, and
+/// publishes through JMX, for which the image has no agent. Only the log sync timer is recorded.
 public final class RatisMeters extends MetricRegistries {
   private static final Timekeeper IGNORED = () -> () -> 0;
 
-  /// Has `told` hear how long each later sync of the open segment of `log` takes, on the thread
-  /// that syncs.
-  public static void onSync(RaftLog log, Consumer<Duration> told) {
+  /// Reports the duration of each later sync of `log`'s open segment to `listener`, on the syncing
+  /// thread.
+  public static void onSync(RaftLog log, Consumer<Duration> listener) {
     if (log.getRaftLogMetrics() instanceof SegmentedRaftLogMetrics metrics
         && metrics.getSyncTimer() instanceof Syncs syncs) {
-      syncs.told = told;
+      syncs.listener = listener;
     } else {
-      throw new IllegalStateException("the log isn't timed by this: " + log);
+      throw new IllegalStateException("the log does not use RatisMeters: " + log);
     }
   }
 
@@ -65,14 +64,14 @@ public final class RatisMeters extends MetricRegistries {
   }
 
   private static final class Syncs implements Timekeeper {
-    private volatile Consumer<Duration> told = took -> {};
+    private volatile Consumer<Duration> listener = took -> {};
 
     @Override
     public Context time() {
       long start = System.nanoTime();
       return () -> {
         long took = System.nanoTime() - start;
-        told.accept(Duration.ofNanos(took));
+        listener.accept(Duration.ofNanos(took));
         return took;
       };
     }
@@ -95,7 +94,7 @@ public final class RatisMeters extends MetricRegistries {
     }
   }
 
-  // Nothing is kept by name, and nobody reports.
+  // Does nothing: there are no named registries and no reporters.
 
   @Override
   public void clear() {}

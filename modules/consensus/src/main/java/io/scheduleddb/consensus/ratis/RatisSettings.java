@@ -21,19 +21,19 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
-/// What Ratis is told, where its defaults don't suit a database that must not lose anything.
+/// Overrides the Ratis defaults that don't suit a database that must not lose data.
 public final class RatisSettings {
   /// Ratis refuses to start with less free space: enough to preallocate a segment.
   public static final long FREE_BYTES = 2 << 20;
 
-  /// The buffer of the log holds the largest entry, with four bytes each for its length and its
-  /// checksum. Ratis needs no more, and all of the buffer takes RAM from the start.
+  /// The write buffer holds the largest entry, plus four bytes each for its length and checksum.
+  /// Ratis needs no more, and the whole buffer is allocated at startup.
   private static final int WRITE_BYTES = ConsensusOptions.ENTRY_BYTES + 8;
 
-  /// A single voter waits for nobody.
-  private static final Duration AT_ONCE = Duration.ofMillis(10);
+  /// The first election timeout of a single voter, which has no other node to wait for.
+  private static final Duration SINGLE_VOTER_TIMEOUT = Duration.ofMillis(10);
 
-  private static final Duration FOR_EVER = Duration.ofDays(3_650);
+  private static final Duration FOREVER = Duration.ofDays(3_650);
 
   private RatisSettings() {}
 
@@ -54,24 +54,24 @@ public final class RatisSettings {
     RaftServerConfigKeys.setRemovedGroupsDir(
         properties, directory.resolveSibling("raft-removed").toFile());
     RaftServerConfigKeys.setStorageFreeSpaceMin(properties, SizeInBytes.valueOf(FREE_BYTES));
-    // How long a node that is being added may be silent; while it downloads the store it isn't.
+    // How long a node that is being added may be unresponsive. It responds during a download.
     RaftServerConfigKeys.setStagingTimeout(properties, seconds(20));
   }
 
-  /// What a pause of the process (SIGSTOP, a suspended machine, swapping) means is found out by
-  /// asking the others, not by its length: a leader that comes back is told of a newer term, or
-  /// misses its majority; a single voter goes on, for nobody can have taken over, and giving up
-  /// would only have it deliver again what it couldn't record.
+  /// Keeps Ratis from reacting to the length of a process pause (SIGSTOP, suspension, swapping). A
+  /// leader that resumes either learns of a newer term or fails to reach a majority. A single voter
+  /// continues, because no other node can have taken over, and stepping down would only make it
+  /// repeat the calls that it couldn't record.
   private static void pauses(RaftProperties properties) {
     RaftServerConfigKeys.setSleepDeviationThreshold(properties, millis(Duration.ofMillis(1_500)));
-    // Ratis would close the server for good, and say nothing.
-    RaftServerConfigKeys.setCloseThreshold(properties, millis(FOR_EVER));
-    RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, millis(FOR_EVER));
+    // Otherwise Ratis would silently and permanently close the server.
+    RaftServerConfigKeys.setCloseThreshold(properties, millis(FOREVER));
+    RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, millis(FOREVER));
   }
 
-  /// The key that says after which pause a leader gives up says too how long one that has lost its
-  /// majority waits before it stands again. The server reads it for the one when it is made, the
-  /// group for the other, later: in between this is to be called.
+  /// Resets a setting that Ratis uses for two purposes. The server reads it first, as the pause
+  /// after which a leader steps down. The group reads it later, as the delay before a leader that
+  /// lost its majority starts an election. This method must be called between the two reads.
   static void betweenServerAndGroup(RaftProperties properties, ConsensusOptions.Timing timing) {
     RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, millis(timing.max()));
   }
@@ -81,9 +81,9 @@ public final class RatisSettings {
     GroupDirectory group = GroupDirectory.of(options);
     boolean alone = group.isAlone() || (group.isBlank() && options.founder());
     RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(
-        properties, millis(alone ? AT_ONCE : timing.firstMin()));
+        properties, millis(alone ? SINGLE_VOTER_TIMEOUT : timing.firstMin()));
     RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(
-        properties, millis(alone ? AT_ONCE.multipliedBy(2) : timing.firstMax()));
+        properties, millis(alone ? SINGLE_VOTER_TIMEOUT.multipliedBy(2) : timing.firstMax()));
     RaftServerConfigKeys.Rpc.setTimeoutMin(properties, millis(timing.min()));
     RaftServerConfigKeys.Rpc.setTimeoutMax(properties, millis(timing.max()));
     RaftServerConfigKeys.Rpc.setRequestTimeout(properties, seconds(5));
@@ -92,23 +92,23 @@ public final class RatisSettings {
   private static void log(RaftProperties properties) {
     RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SizeInBytes.valueOf("8MB"));
     RaftServerConfigKeys.Log.setPreallocatedSize(properties, SizeInBytes.valueOf("1MB"));
-    // A torn tail must not keep the node from starting; LogVerifier tells it from real damage.
+    // A torn tail must not prevent startup; LogVerifier distinguishes it from real damage.
     RaftServerConfigKeys.Log.setCorruptionPolicy(properties, CorruptionPolicy.WARN_AND_RETURN);
-    // Both acknowledge entries that aren't on the disk.
+    // Both options would acknowledge entries that aren't on disk yet.
     RaftServerConfigKeys.Log.setUnsafeFlushEnabled(properties, false);
     RaftServerConfigKeys.Log.setAsyncFlushEnabled(properties, false);
-    // It chains all entries that a follower gets: after one that failed it takes none any more.
+    // This option chains a follower's appends, so that all appends after a failed one fail too.
     RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
-    // It would be an entry, with its own syncs and messages, after each commit. Ours say how far
-    // the log is committed ([SegmentScan]).
+    // This option adds an entry, with its own syncs and messages, after each commit. Our entries
+    // record the commit index instead (see SegmentScan).
     RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
-    // By its default a leader tries a follower that was away only each five seconds after a while.
+    // By default, a leader backs off to one attempt every five seconds while a follower is down.
     RaftServerConfigKeys.Log.Appender.setRetryPolicy(properties, "1ms,10, 200ms,1000000000");
     RaftServerConfigKeys.Log.Appender.setBufferByteLimit(
         properties, SizeInBytes.valueOf(ConsensusOptions.ENTRY_BYTES));
-    // A lagging node downloads the database from the leader, not files by way of Ratis.
+    // A lagging node downloads the database from the leader directly, not through Ratis.
     RaftServerConfigKeys.Log.Appender.setInstallSnapshotEnabled(properties, false);
-    // The applier decides when the log is cut, by entries and by bytes; Ratis counts entries alone.
+    // The applier triggers compaction by entries and by bytes; Ratis counts only entries.
     RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, false);
     RaftServerConfigKeys.Log.setPurgeGap(properties, 1);
     RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(properties, true);
@@ -122,7 +122,7 @@ public final class RatisSettings {
     RaftServerConfigKeys.Log.setSegmentCacheNumMax(properties, 2);
     RaftServerConfigKeys.Log.setSegmentCacheSizeMax(properties, SizeInBytes.valueOf("32MB"));
     RaftServerConfigKeys.Write.setByteLimit(properties, SizeInBytes.valueOf("32MB"));
-    // We never send a request twice, and the cache would hold on to what it answered.
+    // Requests are never resubmitted to Ratis, so the cache would only retain replies.
     RaftServerConfigKeys.RetryCache.setExpiryTime(properties, seconds(5));
   }
 
@@ -130,19 +130,20 @@ public final class RatisSettings {
     RaftConfigKeys.Rpc.setType(properties, new PromptGrpc());
     GrpcConfigKeys.Server.setHost(properties, options.bindHost());
     GrpcConfigKeys.Server.setPort(properties, options.port());
-    // Not the port of the nodes, but never opened: see #parameters.
+    // These ports must differ from the Raft port, but are never opened: see #parameters.
     GrpcConfigKeys.Admin.setPort(properties, options.port() == 1 ? 2 : 1);
     GrpcConfigKeys.Client.setPort(properties, options.port() == 3 ? 4 : 3);
     GrpcConfigKeys.setUseEpoll(properties, false);
-    // Its own thread groups (boss-group.size and so on) stay unset: closing them takes two seconds.
+    // Leave Ratis' own thread groups (boss-group.size and so on) unset: closing them takes two
+    // seconds.
   }
 
-  /// What Ratis is given besides. The server of the nodes takes only what is for this one
-  /// ([MisdirectedRequestFilter]). Whoever reached its services for administrators and for clients
-  /// could change the members or write, and it can't leave them out: in the place of their servers
-  /// it gets some without services, on any port of the loopback address.
+  /// Returns the TLS and gRPC parameters. The Raft server accepts only requests addressed to this
+  /// node ([MisdirectedRequestFilter]). Ratis' admin and client services would let any caller
+  /// change the membership or write entries, and they can't be disabled, so their servers are
+  /// replaced with empty ones on ephemeral loopback ports.
   ///
-  /// @param applied the index up to which the log is applied here
+  /// @param applied supplies this node's applied index
   static Parameters parameters(ConsensusOptions options, LongSupplier applied) {
     String self = options.self().id();
     Parameters parameters = new Parameters();
@@ -162,7 +163,7 @@ public final class RatisSettings {
     return parameters;
   }
 
-  /// Of the platform: Ratis would take OpenSSL, which isn't in the image.
+  /// Uses the JDK's TLS provider. Ratis defaults to OpenSSL, which isn't in the image.
   private static GrpcTlsConfig tls(ConsensusOptions.Certificates certificates) {
     GrpcTlsConfig.Builder tls = GrpcTlsConfig.newBuilder();
     tls.setKeyManager(certificates.own());

@@ -39,20 +39,19 @@ import org.apache.ratis.statemachine.impl.FileListSnapshotInfo;
 import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 
-/// What Ratis sees of the store: hands entries to the [LogApplier] and tells [Leadership] and
-/// [FatalErrors] what happens. Nothing here waits or touches the store; no future that Ratis gets
-/// ever fails, for it would pass over the entry and go on. Entries, configurations and
-/// `notifyLeaderReady` come on one thread of Ratis, in the order of the log; the rest on any
-/// thread.
+/// Adapts the store to Ratis: passes entries to the [LogApplier], and events to [Leadership] and
+/// [FatalErrors]. It never touches the store itself. The futures of applied entries never fail,
+/// because Ratis would skip the entry and continue. Entries, configurations and `notifyLeaderReady`
+/// arrive on one Ratis thread in log order; other callbacks arrive on any thread.
 public final class RatisStateMachine extends BaseStateMachine {
   private final LogApplier applier;
   private final Leadership leadership;
   private final EntryStamper stamper;
   private final FatalErrors failure;
   private final SnapshotInstaller installer;
-  private final RemovalNotice departure;
+  private final RemovalNotice removal;
   private final RoleReport roles;
-  private final LeaderChangeListener knownLeader;
+  private final LeaderChangeListener leaderChanges;
   private volatile TermIndex configuration = TermIndex.INITIAL_VALUE;
 
   public RatisStateMachine(
@@ -61,17 +60,17 @@ public final class RatisStateMachine extends BaseStateMachine {
       EntryStamper stamper,
       FatalErrors failure,
       SnapshotInstaller installer,
-      RemovalNotice departure,
+      RemovalNotice removal,
       RoleReport roles,
-      LeaderChangeListener knownLeader) {
+      LeaderChangeListener leaderChanges) {
     this.applier = applier;
     this.leadership = leadership;
     this.stamper = stamper;
     this.failure = failure;
     this.installer = installer;
-    this.departure = departure;
+    this.removal = removal;
     this.roles = roles;
-    this.knownLeader = knownLeader;
+    this.leaderChanges = leaderChanges;
   }
 
   @Override
@@ -87,7 +86,8 @@ public final class RatisStateMachine extends BaseStateMachine {
     return TermIndex.valueOf(applied.term(), applied.index());
   }
 
-  /// The store is the snapshot: Ratis begins to apply behind it. Called very often.
+  /// Returns the store as the snapshot, so that Ratis applies only later entries. Called very
+  /// often.
   @Override
   public @Nullable SnapshotInfo getLatestSnapshot() {
     TermIndex applied = getLastAppliedTermIndex();
@@ -115,7 +115,7 @@ public final class RatisStateMachine extends BaseStateMachine {
         own.commit();
       }
     } catch (UnreadableMessageException e) {
-      failure.fail("entry " + logged.getIndex() + " can't be read", e);
+      failure.fail("cannot read log entry " + logged.getIndex(), e);
     }
     return done;
   }
@@ -139,9 +139,9 @@ public final class RatisStateMachine extends BaseStateMachine {
     configuration = TermIndex.valueOf(term, index);
   }
 
-  /// An entry of Ratis itself. Elections and configurations are worth a transaction; metadata,
-  /// which a leader of an older version logs after each commit, is not: its position goes along
-  /// with the next.
+  /// Handles one of Ratis' own entries. Elections and configuration changes get a transaction.
+  /// Metadata entries, which older leaders log after each commit, don't: their position is stored
+  /// with the next transaction.
   @Override
   public void notifyTermIndexUpdated(long term, long index) {
     LogEntry entry = new LogEntry(new LogPosition(term, index), stamper.newest(), List.of());
@@ -149,8 +149,9 @@ public final class RatisStateMachine extends BaseStateMachine {
     applier.add(new Step.Entry(entry, List.of(), null, 0, new CompletableFuture<>(), moves));
   }
 
-  /// Called while the first entry of the term is being applied, after everything before it was
-  /// added. The office may be lost by now, and that told; Ratis changes the role before it tells.
+  /// Called while the term's first entry is being applied, after all earlier entries were queued.
+  /// Leadership may already be lost and the loss reported, so the role is checked again; Ratis
+  /// changes the role before it reports a loss.
   @Override
   public void notifyLeaderReady() {
     long term = configuration.getTerm();
@@ -174,7 +175,7 @@ public final class RatisStateMachine extends BaseStateMachine {
     try {
       return getServer().join().getDivision(getGroupId());
     } catch (IOException e) {
-      throw new UncheckedIOException("Ratis doesn't know its own group", e);
+      throw new UncheckedIOException("cannot find this node's Raft group", e);
     }
   }
 
@@ -186,7 +187,7 @@ public final class RatisStateMachine extends BaseStateMachine {
 
   @Override
   public void notifyLeaderChanged(RaftGroupMemberId member, RaftPeerId leader) {
-    knownLeader.is(leader);
+    leaderChanges.is(leader);
     if (!member.getPeerId().equals(leader)) {
       leadership.lose();
       roles.look(division());
@@ -195,13 +196,14 @@ public final class RatisStateMachine extends BaseStateMachine {
 
   @Override
   public void notifyLogFailed(Throwable cause, LogEntryProto failedEntry) {
-    failure.fail("the log can't be written", cause);
+    failure.fail("cannot write the log", cause);
   }
 
-  /// The leader doesn't have in its log what this node needs next. The future completes with what
-  /// the store holds then, or null when the leader is to send the log from its beginning.
+  /// Called when the leader's log no longer has the entries that this node needs. The future
+  /// completes with the store's new position, or with null if the leader should send its log from
+  /// the beginning.
   @Override
-  @SuppressWarnings("NullAway") // Ratis has no annotations; null is one of its answers.
+  @SuppressWarnings("NullAway") // Ratis has no annotations; it accepts null here.
   public CompletableFuture<@Nullable TermIndex> notifyInstallSnapshotFromLeader(
       RoleInfoProto role, TermIndex firstInLog) {
     RaftPeerProto leader = role.getFollowerInfo().getLeaderInfo().getId();
@@ -214,16 +216,15 @@ public final class RatisStateMachine extends BaseStateMachine {
     installer.taken();
   }
 
-  /// A snapshot is installed. Under the lock of Ratis, on any of its threads, so nothing waits
-  /// here.
+  /// Called during a snapshot installation. Must not block, because Ratis holds its lock.
   @Override
   public void pause() {
     getLifeCycle().transition(LifeCycle.State.PAUSING);
     getLifeCycle().transition(LifeCycle.State.PAUSED);
   }
 
-  /// On the updater thread, which begins again behind what the store has applied when this returns:
-  /// so nothing that it has handed over may still wait.
+  /// Waits until all queued entries are applied, because the calling updater thread then resumes
+  /// from the store's position.
   @Override
   public void reinitialize() {
     applier.drained().join();
@@ -233,10 +234,10 @@ public final class RatisStateMachine extends BaseStateMachine {
   @Override
   public void notifyServerShutdown(RoleInfoProto role, boolean allServer) {
     if (!allServer) {
-      departure.told();
+      removal.told();
       return;
     }
-    failure.fail("Ratis has shut down", new IllegalStateException("at role " + role.getRole()));
+    failure.fail("Ratis has shut down", new IllegalStateException("in role " + role.getRole()));
   }
 
   @Override

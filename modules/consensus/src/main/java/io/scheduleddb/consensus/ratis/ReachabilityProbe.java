@@ -17,13 +17,12 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Finds out which of the other members this node would reach by Raft if it were elected. It asks
-/// them for a pre-vote, which changes nothing, over the channels that it would use then; so these
-/// are also open when it is elected right after that. A channel on which nothing comes back is made
-/// anew. Any thread.
+/// Determines which members this node could reach over Raft if it were elected. It requests a
+/// pre-vote, which has no effect, over the channels that it would use as the leader; this also
+/// opens them for an imminent election. Channels that don't respond are recreated. Thread-safe.
 public final class ReachabilityProbe {
   private static final Logger LOG = LoggerFactory.getLogger(ReachabilityProbe.class);
-  private static final Duration PATIENCE = Duration.ofMillis(500);
+  private static final Duration TIMEOUT = Duration.ofMillis(500);
   private static final Executor THREADS = task -> Thread.ofVirtual().name("reach").start(task);
 
   private final RaftNode raft;
@@ -32,8 +31,7 @@ public final class ReachabilityProbe {
     this.raft = raft;
   }
 
-  /// Completes with those members of `asked` that have answered, within half a second. Doesn't
-  /// block.
+  /// Completes with the members of `asked` that respond within half a second. Doesn't block.
   public CompletableFuture<List<String>> of(List<String> asked) {
     List<String> peers = raft.others().stream().filter(asked::contains).toList();
     Set<String> answered = ConcurrentHashMap.newKeySet();
@@ -42,7 +40,7 @@ public final class ReachabilityProbe {
             .map(peer -> CompletableFuture.runAsync(() -> ask(peer, answered), THREADS))
             .toArray(CompletableFuture[]::new);
     return CompletableFuture.allOf(all)
-        .completeOnTimeout(null, PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
+        .completeOnTimeout(null, TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
         .thenApply(_ -> {
           List<String> reached = peers.stream().filter(answered::contains).toList();
           peers.stream()
@@ -70,7 +68,7 @@ public final class ReachabilityProbe {
       division.getRaftServer().getServerRpc().requestVote(question.build());
       answered.add(peer);
     } catch (IOException | RuntimeException e) {
-      LOG.debug("{} isn't reached by Raft", peer, e);
+      LOG.debug("Cannot reach {} over Raft", peer, e);
     }
   }
 }

@@ -2,20 +2,20 @@ package io.scheduleddb.consensus.ratis;
 
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/// Whether this node was removed from the cluster. Ratis then closes its group, which is no
-/// failure: the process stays up to say what has happened. Any thread.
+/// Tracks whether this node was removed from the cluster. Ratis then closes its group, which isn't
+/// a failure: the process stays up to report the removal. Thread-safe.
 public final class RemovalNotice {
-  private final Runnable announcement;
+  private final Runnable onRemoved;
   private final AtomicBoolean happened = new AtomicBoolean();
   private volatile boolean told;
 
-  /// @param announcement called once, when it is certain
-  public RemovalNotice(Runnable announcement) {
-    this.announcement = announcement;
+  /// @param onRemoved called once, when the removal is confirmed
+  public RemovalNotice(Runnable onRemoved) {
+    this.onRemoved = onRemoved;
   }
 
-  /// Ratis closes the group because a leader refused this node as no member, or because this node
-  /// itself knows that it isn't one.
+  /// Records that Ratis is closing the group because this node isn't a member, according to either
+  /// a leader or its own configuration.
   void told() {
     told = true;
   }
@@ -24,10 +24,10 @@ public final class RemovalNotice {
     return told;
   }
 
-  /// It is certain.
+  /// Confirms the removal.
   void happened() {
     if (happened.compareAndSet(false, true)) {
-      announcement.run();
+      onRemoved.run();
     }
   }
 

@@ -27,43 +27,44 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Brings in a node that the leader's log doesn't reach back to: downloads a copy of the leader's
-/// store and puts it in the place of this node's, on the thread `snapshot-installer`, one at a
-/// time.
+/// Catches up a node that is behind the start of the leader's log, by replacing its store with a
+/// copy of the leader's. Runs one installation at a time on the thread `snapshot-installer`.
 ///
-/// ## The order
+/// ## Order of steps
 ///
-/// When Ratis hears that a snapshot is installed it drops the log up to there at once, beside
-/// everything else. Entries of that log may have been acknowledged, so the store that replaces them
-/// has to be durable before: first the mark ([InstallMark]), then the store, then the news. What
-/// the thread of Ratis has handed to the applier meanwhile is older than the copy, and skipped.
+/// As soon as Ratis learns that a snapshot is installed, it asynchronously drops the log up to that
+/// position. Those entries may have been acknowledged, so the store that replaces them must be
+/// durable first. The order is therefore: write the [InstallMark], replace the store, notify Ratis.
+/// Entries that Ratis has queued for the applier in the meantime are older than the copy and are
+/// skipped.
 ///
-/// ## A leader that has just what is missing
+/// ## When no download is needed
 ///
-/// Ratis asks for a snapshot, too, when this node has the first entry of the leader's log but not
-/// the leader what is before it to compare. Then nothing needs to be downloaded: this node names
-/// its own store as the snapshot. One that ends right before that entry needs a copy
+/// Ratis also requests a snapshot if this node has the first entry of the leader's log, but the
+/// leader lacks the preceding entry for its consistency check. This node then reports its own store
+/// as the snapshot. A store that ends right before that first entry does need a copy
 /// ([SnapshotNoticeFilter]).
 ///
-/// ## A leader that doesn't ask again
+/// ## When the leader changes
 ///
-/// Ratis looks at what came of it only when a leader asks for a snapshot once more, and refuses all
-/// entries until then. Another leader, elected meanwhile, whose log reaches further back, never
-/// does. So this node asks itself in the leader's name ([Asking]), until Ratis has taken what is
-/// there.
+/// Ratis checks the result of an installation only when a leader repeats the request, and rejects
+/// all entries until then. A newly elected leader whose log reaches further back never sends one.
+/// This node therefore repeats the request on the leader's behalf ([Requester]) until Ratis has
+/// accepted the result.
 public final class SnapshotInstaller implements AutoCloseable {
-  // Logs show this name: it stays when the class gets another.
+  // The logger name appears in logs, so it is independent of the class name.
   private static final Logger LOG =
       LoggerFactory.getLogger("io.scheduleddb.consensus.SnapshotInstaller");
 
-  /// Between a failure and the next attempt, which Ratis asks for as soon as this one has failed.
-  private static final int PAUSE_SECONDS = 2;
+  /// The delay before a failure is reported, because Ratis retries immediately afterward.
+  private static final int RETRY_DELAY_SECONDS = 2;
 
-  /// The same when this node has no room, because each attempt makes the leader read its store.
-  private static final int NO_ROOM_PAUSE_SECONDS = 15;
+  /// The delay if the disk is full. It is longer because each attempt makes the leader read its
+  /// store.
+  private static final int NO_ROOM_RETRY_DELAY_SECONDS = 15;
 
-  /// Leaders ask again within milliseconds.
-  private static final int LEADER_SECONDS = 1;
+  /// How long to wait for the leader to repeat its request, which normally takes milliseconds.
+  private static final int LEADER_WAIT_SECONDS = 1;
 
   private final StateMachine stateMachine;
   private final LogApplier applier;
@@ -72,12 +73,12 @@ public final class SnapshotInstaller implements AutoCloseable {
   private final CopyMark copied;
   private final Path incoming;
   private final CountDownLatch closed = new CountDownLatch(1);
-  private volatile Asking asking = _ -> {};
+  private volatile Requester requester = _ -> {};
   private volatile Consumer<NoRoomForCopyException> noRoom = _ -> {};
-  private volatile boolean underWay;
+  private volatile boolean inProgress;
 
-  /// Asks Ratis for a snapshot, as the leader does.
-  public interface Asking {
+  /// Sends Ratis a snapshot request, as the leader does.
+  public interface Requester {
     /// @param first the first entry that the leader could send
     void ask(long first) throws IOException;
   }
@@ -97,31 +98,31 @@ public final class SnapshotInstaller implements AutoCloseable {
     noRoom = handler;
   }
 
-  /// Sets how Ratis is asked.
-  public void askBy(Asking way) {
-    asking = way;
+  /// Sets how snapshot requests are sent to Ratis.
+  public void askBy(Requester sender) {
+    requester = sender;
   }
 
-  /// Whether this node gets no entries of the log because its store is being taken over.
+  /// Returns whether an installation is in progress, during which this node receives no entries.
   boolean isUnderWay() {
-    return underWay;
+    return inProgress;
   }
 
-  /// Ratis goes on behind what was installed.
+  /// Records that Ratis has accepted the snapshot and continues after it.
   void taken() {
-    underWay = false;
+    inProgress = false;
   }
 
-  /// Sees to it that this node can go on with a log that begins at `first`. Completes with what its
-  /// store holds then; with null when the log can be sent from its beginning. Ratis asks again only
-  /// after the future has completed. Doesn't block.
+  /// Prepares this node to continue with a log that begins at `first`. Completes with the store's
+  /// new position, or with null if the log can be sent from its beginning. Ratis doesn't call again
+  /// until the future has completed. Doesn't block.
   ///
   /// @param leader the HTTP address of the leader
   public CompletableFuture<@Nullable TermIndex> install(String leader, long first) {
     if (first <= 0) {
       return CompletableFuture.completedFuture(null);
     }
-    underWay = true;
+    inProgress = true;
     CompletableFuture<@Nullable TermIndex> installed = new CompletableFuture<>();
     Thread.ofPlatform()
         .name("snapshot-installer")
@@ -134,32 +135,32 @@ public final class SnapshotInstaller implements AutoCloseable {
       String leader, long first, CompletableFuture<@Nullable TermIndex> installed) {
     try {
       LogPosition now =
-          applier.applied().index() + 1 >= first ? offerOwn() : takeOver(leader, first);
+          applier.applied().index() + 1 >= first ? checkpointOwnStore() : installCopy(leader, first);
       installed.complete(TermIndex.valueOf(now.term(), now.index()));
-      awaitTaken(now.index() + 1);
+      awaitAccepted(now.index() + 1);
     } catch (NoRoomForCopyException e) {
       Event.of("snapshot-no-room")
           .with("from", leader)
           .with("missing_bytes", e.missingBytes())
           .warn(String.valueOf(e.getMessage()));
       noRoom.accept(e);
-      var _ = isClosedAfter(NO_ROOM_PAUSE_SECONDS);
-      underWay = false;
+      var _ = isClosedAfter(NO_ROOM_RETRY_DELAY_SECONDS);
+      inProgress = false;
       installed.completeExceptionally(e);
     } catch (RuntimeException | IOException e) {
-      LOG.warn("The store of {} can't be had, trying again soon: {}", leader, e.toString());
-      var _ = isClosedAfter(PAUSE_SECONDS);
-      underWay = false;
+      LOG.warn("Cannot install a snapshot from {}; retrying shortly: {}", leader, e.toString());
+      var _ = isClosedAfter(RETRY_DELAY_SECONDS);
+      inProgress = false;
       installed.completeExceptionally(e);
     }
   }
 
-  private void awaitTaken(long next) {
-    while (!isClosedAfter(LEADER_SECONDS) && underWay) {
+  private void awaitAccepted(long next) {
+    while (!isClosedAfter(LEADER_WAIT_SECONDS) && inProgress) {
       try {
-        asking.ask(next);
+        requester.ask(next);
       } catch (IOException | RuntimeException e) {
-        LOG.debug("Ratis doesn't take what was installed yet", e);
+        LOG.debug("Ratis has not accepted the installed snapshot yet", e);
       }
     }
   }
@@ -173,10 +174,10 @@ public final class SnapshotInstaller implements AutoCloseable {
     }
   }
 
-  private LogPosition offerOwn() {
+  private LogPosition checkpointOwnStore() {
     return onApplier(() -> {
-      // Entries without commands don't move the store, and the leader may have cut the log behind
-      // one: what it is told must reach up to there, or it would ask for ever.
+      // Entries without commands don't advance the store, and the leader may have compacted its log
+      // up to one. The reported position must include them, or the leader would ask forever.
       LogPosition applied = applier.applied();
       if (stateMachine.applied().index() < applied.index()) {
         stateMachine.apply(List.of(new LogEntry(applied, Instant.EPOCH, List.of())));
@@ -187,29 +188,29 @@ public final class SnapshotInstaller implements AutoCloseable {
     });
   }
 
-  private LogPosition takeOver(String leader, long first) throws IOException {
+  private LogPosition installCopy(String leader, long first) throws IOException {
     Files.deleteIfExists(incoming);
-    LOG.info("The leader's log begins at {}: getting its store from {}", first, leader);
+    LOG.info("The leader's log begins at index {}; downloading a snapshot from {}", first, leader);
     LogPosition copy = link.download(leader, incoming);
     if (copy.index() + 1 < first) {
       Files.deleteIfExists(incoming);
-      throw new IllegalStateException("the copy holds " + copy + ", the log begins at " + first);
+      throw new IllegalStateException("the snapshot ends at " + copy + ", but the leader's log begins at " + first);
     }
-    LogPosition now = onApplier(() -> takeOver(copy));
+    LogPosition now = onApplier(() -> installCopy(copy));
     if (!now.equals(copy)) {
-      // From a leader of the past. Never back: what is applied here was answered.
-      throw new IllegalStateException("the copy holds " + copy + ", applied is " + now);
+      // The copy is from a stale leader. Never roll back: applied entries were acknowledged.
+      throw new IllegalStateException("the snapshot ends at " + copy + ", but this node has already applied " + now);
     }
     Event.of("snapshot-installed")
         .with("term", copy.term())
         .with("index", copy.index())
         .with("from", leader)
-        .info("the store of another node was taken over");
+        .info("installed a snapshot from the leader");
     return copy;
   }
 
-  /// Returns what is applied then, which is more than the copy holds when that is too old.
-  private LogPosition takeOver(LogPosition copy) {
+  /// Installs the copy unless it is older than the store. Returns the resulting applied position.
+  private LogPosition installCopy(LogPosition copy) {
     LogPosition applied = applier.applied();
     if (copy.index() < applied.index()) {
       return applied;
@@ -223,8 +224,8 @@ public final class SnapshotInstaller implements AutoCloseable {
     return copy;
   }
 
-  /// Runs `work` on the thread that applies, behind everything that was handed over before. What it
-  /// throws ends the process, as everything that goes wrong there does.
+  /// Runs `work` on the applier thread, after all queued steps. An exception ends the process, like
+  /// any other failure on that thread.
   private LogPosition onApplier(Supplier<LogPosition> work) {
     CompletableFuture<LogPosition> done = new CompletableFuture<>();
     applier.add(new Step.Action(() -> done.complete(work.get())));

@@ -9,22 +9,22 @@ import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 
-/// Lets a node whose store ends right before the leader's log begins get the leader's store.
+/// Lets a node whose store ends right before the start of the leader's log get a snapshot.
 ///
-/// The leader can't send it the first entry of its log, because it doesn't know the one before any
-/// more, and has it install a snapshot; Ratis on this side answers that all before that entry is
-/// there already; and so on for ever (RATIS-2500), while nothing is replicated to this node. It is
-/// no rare case: the log begins where a term does, as each begins a segment, and a leader that was
-/// killed ends right before the term of its successor. So here the notice says that the log begins
-/// one entry later, which is no lie, for the first one can't be had: then Ratis asks for a snapshot
-/// ([SnapshotInstaller]).
+/// The leader can't send its first entry, because it no longer has the preceding one, so it
+/// requests a snapshot installation. Ratis on this node responds that it already has everything
+/// before that entry. This repeats forever, and nothing is replicated to the node (RATIS-2500). The
+/// case is common: each term begins a segment, so a compacted log often begins with a term, and the
+/// log of a killed leader ends right before its successor's term.
 ///
-/// What was said once of an entry is said again: Ratis compares. Any thread.
+/// This filter rewrites the notification so that the leader's log appears to begin one entry later,
+/// which is effectively true. Ratis then installs a snapshot ([SnapshotInstaller]). Later
+/// notifications for the same index are rewritten too, because Ratis compares them. Thread-safe.
 final class SnapshotNoticeFilter implements ServerInterceptor {
   private final LongSupplier applied;
-  private volatile long moved = -1;
+  private volatile long rewrittenIndex = -1;
 
-  /// @param applied the index up to which the log is applied here
+  /// @param applied supplies this node's applied index
   SnapshotNoticeFilter(LongSupplier applied) {
     this.applied = applied;
   }
@@ -35,24 +35,24 @@ final class SnapshotNoticeFilter implements ServerInterceptor {
     return new SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
       @Override
       public void onMessage(Q message) {
-        super.onMessage(read(message));
+        super.onMessage(rewrite(message));
       }
     };
   }
 
-  @SuppressWarnings("unchecked") // the same type comes back
-  private <Q> Q read(Q message) {
+  @SuppressWarnings("unchecked") // the result has the type of the argument
+  private <Q> Q rewrite(Q message) {
     return message instanceof InstallSnapshotRequestProto install && install.hasNotification()
-        ? (Q) read(install)
+        ? (Q) rewrite(install)
         : message;
   }
 
-  private InstallSnapshotRequestProto read(InstallSnapshotRequestProto notice) {
+  private InstallSnapshotRequestProto rewrite(InstallSnapshotRequestProto notice) {
     TermIndexProto first = notice.getNotification().getFirstAvailableTermIndex();
     if (first.getIndex() > 0 && first.getIndex() == applied.getAsLong() + 1) {
-      moved = first.getIndex();
+      rewrittenIndex = first.getIndex();
     }
-    if (first.getIndex() != moved) {
+    if (first.getIndex() != rewrittenIndex) {
       return notice;
     }
     InstallSnapshotRequestProto.Builder later = notice.toBuilder();

@@ -16,12 +16,13 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 
-/// Chooses who is to lead after this node: a voter that has been heard of lately, reaches most of
-/// the others, and has most of the log, in this order. Whether it reaches them only it can tell
-/// ([ReachabilityProbe]); one that doesn't could decide nothing once this node is gone. Any thread.
+/// Chooses the next leader among the voters. In order of importance, it prefers recent contact,
+/// reachability of the other voters, and the longest log. Only the candidate itself can determine
+/// which voters it reaches ([ReachabilityProbe]); one that reaches too few couldn't commit anything
+/// once this node is gone. Thread-safe.
 public final class SuccessorSelector {
-  /// More than a node takes to find out.
-  private static final Duration PATIENCE = Duration.ofSeconds(1);
+  /// Longer than the timeout of the candidate's own probe.
+  private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
   private final String cluster;
   private final RaftServer.Division division;
@@ -43,7 +44,8 @@ public final class SuccessorSelector {
             .thenComparingLong(each -> each.known.matchIndex());
   }
 
-  /// Empty unless this node leads and there is another voter. Blocks, for a second at most.
+  /// Returns the best candidate, or empty if this node isn't the leader or is the only voter.
+  /// Blocks for at most a second.
   public Optional<RaftPeerId> fittest() {
     RaftConfiguration now = division.getRaftConf();
     Map<String, FollowerProgress.Known> followers = FollowerProgress.of(division.getInfo());
@@ -65,14 +67,14 @@ public final class SuccessorSelector {
     return reaches(peer, others).thenApply(count -> new Candidate(peer, known, count));
   }
 
-  /// How many of `others` the member reaches; 0 when it doesn't say.
+  /// Returns how many of `others` the member reaches, or 0 if it doesn't respond.
   private CompletableFuture<Integer> reaches(RaftPeerId id, List<String> others) {
     String address = routes.address(id);
     if (others.isEmpty() || address == null) {
       return CompletableFuture.completedFuture(0);
     }
     PeerAddresses question = new PeerAddresses(cluster, others.stream().map(Place::of).toList());
-    return link.send(address, PeerLink.Topic.REACH, question.write(), PATIENCE)
+    return link.send(address, PeerLink.Topic.REACH, question.write(), TIMEOUT)
         .thenApply(answer -> PeerAddresses.read(answer).all().size())
         .exceptionally(_ -> 0);
   }

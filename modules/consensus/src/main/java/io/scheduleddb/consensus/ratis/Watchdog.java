@@ -10,40 +10,39 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.ExitUtils;
 import org.apache.ratis.util.LifeCycle;
 
-/// Looks every second whether Ratis still works, on the thread `consensus-watchdog`. Ratis closes
-/// itself after an exception, asks to end the process for others, and can lock itself up; all
-/// without telling anybody. It also closes itself when this node was removed, which is found out
-/// here, too.
+/// Checks every second, on the thread `consensus-watchdog`, that Ratis still works. Without any
+/// notification, Ratis closes itself after some exceptions, tries to exit the process after others,
+/// and can deadlock. It also closes itself when this node is removed, which is detected here too.
 public final class Watchdog implements AutoCloseable {
   private static final int PERIOD_MILLIS = 1_000;
 
-  /// Between two attempts to take the lock of Ratis.
+  /// The interval between attempts to acquire Ratis' lock.
   private static final int PROBE_MILLIS = 5_000;
 
-  /// Looks after the end of Ratis until its reason must be known.
-  private static final int MAX_LOOKS_CLOSED = 3;
+  /// The number of checks to wait for a reason after Ratis has closed.
+  private static final int MAX_CHECKS_CLOSED = 3;
 
-  /// Looks during which nobody may get the lock of Ratis: a minute. They are counted, not timed,
-  /// because the whole process may have been stopped.
-  private static final int MAX_LOOKS_LOCKED = 60;
+  /// The number of checks, a minute's worth, for which Ratis' lock may be unavailable. Checks are
+  /// counted instead of timed because the whole process may have been paused.
+  private static final int MAX_CHECKS_LOCKED = 60;
 
   private final RaftServer.Division division;
   private final FatalErrors failure;
-  private final RemovalNotice departure;
-  private final Runnable others;
-  private final AtomicLong unlocked = new AtomicLong();
+  private final RemovalNotice removal;
+  private final Runnable otherChecks;
+  private final AtomicLong lockAcquisitions = new AtomicLong();
   private final CountDownLatch closed = new CountDownLatch(1);
-  private long unlockedBefore;
-  private int looksLocked;
-  private int looksClosed;
+  private long lastLockAcquisitions;
+  private int checksLocked;
+  private int checksClosed;
 
-  /// @param others what else is to be looked at as often
+  /// @param otherChecks additional checks to run at the same interval
   public Watchdog(
-      RaftServer.Division division, FatalErrors failure, RemovalNotice departure, Runnable others) {
+      RaftServer.Division division, FatalErrors failure, RemovalNotice removal, Runnable otherChecks) {
     this.division = division;
     this.failure = failure;
-    this.departure = departure;
-    this.others = others;
+    this.removal = removal;
+    this.otherChecks = otherChecks;
     Thread.ofPlatform().name("consensus-watchdog").daemon().start(this::run);
     Thread.ofPlatform().name("consensus-lock-probe").daemon().start(this::probe);
   }
@@ -51,42 +50,42 @@ public final class Watchdog implements AutoCloseable {
   private void run() {
     try {
       while (!closed.await(PERIOD_MILLIS, TimeUnit.MILLISECONDS)) {
-        look();
+        check();
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException e) {
-      failure.fail("Ratis can't be asked how it is", e);
+      failure.fail("cannot check the state of Ratis", e);
     }
   }
 
-  private void look() {
+  private void check() {
     LifeCycle.State state = division.getInfo().getLifeCycleState();
     if (state.isClosingOrClosed() || state == LifeCycle.State.EXCEPTION) {
       ended(state);
       return;
     }
     if (ExitUtils.isTerminated()) {
-      failure.fail("Ratis wants to end the process", ExitUtils.getFirstExitException());
+      failure.fail("Ratis tried to exit the process", ExitUtils.getFirstExitException());
     }
-    looksLocked = unlocked.get() == unlockedBefore ? looksLocked + 1 : 0;
-    unlockedBefore = unlocked.get();
-    if (looksLocked >= MAX_LOOKS_LOCKED) {
-      failure.fail("Ratis is locked up", new IllegalStateException("for a minute"));
+    checksLocked = lockAcquisitions.get() == lastLockAcquisitions ? checksLocked + 1 : 0;
+    lastLockAcquisitions = lockAcquisitions.get();
+    if (checksLocked >= MAX_CHECKS_LOCKED) {
+      failure.fail("Ratis is deadlocked", new IllegalStateException("its lock was held for a minute"));
     }
     if (!votes() && listens() && division.getInfo().isFollower()) {
       failure.fail(
-          "this node listens, and must be started as a listener",
+          "this node is a listener and must be started as one",
           new IllegalStateException("it was added as a listener, but joined as a voter"));
     }
-    others.run();
+    otherChecks.run();
   }
 
-  /// Ratis has closed the group. The reason may come a moment later than the state.
+  /// Handles a closed group. The reason may be reported slightly after the state changes.
   private void ended(LifeCycle.State state) {
-    if (departure.isTold() || !(votes() || listens())) {
-      departure.happened();
-    } else if (++looksClosed >= MAX_LOOKS_CLOSED) {
+    if (removal.isTold() || !(votes() || listens())) {
+      removal.happened();
+    } else if (++checksClosed >= MAX_CHECKS_CLOSED) {
       failure.fail("Ratis has stopped", new IllegalStateException("state " + state));
     }
   }
@@ -100,12 +99,12 @@ public final class Watchdog implements AutoCloseable {
     return division.getRaftConf().getPeer(division.getId(), RaftPeerRole.LISTENER) != null;
   }
 
-  /// Takes the lock of Ratis' group, under which all that matters happens there, again and again.
+  /// Periodically acquires the lock of the Ratis group, which guards all its important operations.
   private void probe() {
     try {
       while (!closed.await(PROBE_MILLIS, TimeUnit.MILLISECONDS)) {
         synchronized (division) {
-          unlocked.incrementAndGet();
+          lockAcquisitions.incrementAndGet();
         }
       }
     } catch (InterruptedException e) {

@@ -1,2 +1,2 @@
-/// All that adapts Ratis to a database that must not lose anything.
+/// Adapts Ratis to a database that must not lose data.
 package io.scheduleddb.consensus.ratis;

@@ -5,14 +5,15 @@ import io.scheduleddb.api.store.Capacity;
 import io.scheduleddb.consensus.config.ConsensusOptions;
 import io.scheduleddb.consensus.logfile.LogExtent;
 
-/// Keeps the log short: after so many entries or bytes the state machine makes durable what it has,
-/// and the log up to there is dropped. Counting begins with what the log holds at the start, so
-/// that a node that is restarted often cuts its log too. Only on the thread that applies.
+/// Keeps the log short. After a configured number of entries or bytes, the state machine makes its
+/// state durable and the log up to that position is dropped. The counts start at the size of the
+/// existing log, so a node that restarts often compacts its log too. Confined to the applier
+/// thread.
 public final class Checkpoints {
-  /// The most log that is kept after a cut, for nodes that were briefly away.
+  /// The most log that compaction keeps for nodes that were briefly down.
   private static final long KEPT_BYTES = 32 << 20;
 
-  /// Under disk pressure the log is cut after this many bytes, and one segment is kept.
+  /// Under disk pressure, the log is compacted after this many bytes, and one segment is kept.
   private static final long PRESSURE_BYTES = 8 << 20;
 
   private final ConsensusOptions.Limits limits;
@@ -29,7 +30,7 @@ public final class Checkpoints {
     void upTo(long index, long keptBytes);
   }
 
-  /// @param capacity of this node's disk
+  /// @param capacity the capacity of this node's disk
   public Checkpoints(
       ConsensusOptions.Limits limits,
       StateMachine stateMachine,
@@ -44,7 +45,7 @@ public final class Checkpoints {
     this.bytes = log.bytes();
   }
 
-  /// Counts newly applied entries, and cuts the log if it is due.
+  /// Counts newly applied entries, and compacts the log if that is due.
   void applied(int moreEntries, long moreBytes) {
     entries += moreEntries;
     bytes += moreBytes;

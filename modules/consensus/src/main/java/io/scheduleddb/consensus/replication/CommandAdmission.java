@@ -8,15 +8,15 @@ import io.scheduleddb.consensus.leadership.FormatNegotiation;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Whether the leader takes a command at present. Quick; any thread.
+/// Decides whether the leader currently accepts a command. Thread-safe and fast.
 public final class CommandAdmission {
   private final FormatNegotiation formats;
   private final Capacity capacity;
   private final Supplier<@Nullable String> holdsBack;
 
-  /// @param capacity of all voters: none may run out of disk by new data
-  /// @param holdsBack why clients' commands must wait although this node leads; null when they
-  ///   needn't
+  /// @param capacity the capacity of all voters, since new data must not fill any voter's disk
+  /// @param holdsBack returns why client commands must wait even though this node is the leader, or
+  ///   null if they can proceed
   public CommandAdmission(
       FormatNegotiation formats, Capacity capacity, Supplier<@Nullable String> holdsBack) {
     this.formats = formats;
@@ -24,14 +24,14 @@ public final class CommandAdmission {
     this.holdsBack = holdsBack;
   }
 
-  /// Why it doesn't; null when it does.
+  /// Returns why the command is rejected, or null if it is accepted.
   ///
-  /// @param format that of the entry which the command is to be in
+  /// @param format the format of the entry that would contain the command
   /// @param machine determines whether the command needs disk space
   @Nullable Problem objection(Command command, int format, StateMachine machine) {
-    Problem unread = formats.objection(command, format);
-    if (unread != null) {
-      return unread;
+    Problem unsupported = formats.objection(command, format);
+    if (unsupported != null) {
+      return unsupported;
     }
     String shortage = storesData(command) ? capacity.shortage() : null;
     if (shortage != null && machine.grows(command)) {

@@ -26,18 +26,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/// Brings the commands of this node to whoever leads: to the [Proposer] of this node, or, those of
-/// clients, over the link to another. What waits when the thread `forwarder` is free goes in one
-/// message. A command that certainly wasn't logged is tried again until its time is up.
+/// Routes this node's commands to the leader: to the local [Proposer] or, for client commands, over
+/// the peer link. All commands that are waiting when the thread `forwarder` becomes free share one
+/// message. A client command that was definitely not logged is retried until it times out.
 public final class CommandForwarder implements AutoCloseable {
-  /// How long to wait before asking again who leads.
-  private static final Duration PAUSE = Duration.ofMillis(20);
+  /// The delay before a retry, or before checking again for a leader.
+  private static final Duration RETRY_DELAY = Duration.ofMillis(20);
 
-  /// Messages to the leader that aren't answered; few, so that what comes meanwhile shares one.
-  private static final int MESSAGES_AT_ONCE = 2;
+  /// The maximum number of unanswered messages. It is small, so that waiting commands share one.
+  private static final int MAX_MESSAGES_IN_FLIGHT = 2;
 
-  /// Another node may well take it.
-  private static final String LOST = "this node has just started, and hasn't found the leader yet";
+  /// Rejects a command immediately, so that the client can try another node.
+  private static final String NO_LEADER_YET = "this node has just started and has not found the leader yet";
 
   private final ConsensusOptions.Limits limits;
   private final String cluster;
@@ -47,14 +47,14 @@ public final class CommandForwarder implements AutoCloseable {
   private final MemberRoutes routes;
   private final FormatNegotiation formats;
   private final PeerLink link;
-  private final Duration patience;
+  private final Duration timeout;
   private final FatalErrors failure;
   private final BlockingQueue<PendingRequest> queue = new LinkedBlockingQueue<>();
-  private final Semaphore room = new Semaphore(MESSAGES_AT_ONCE);
+  private final Semaphore messagePermits = new Semaphore(MAX_MESSAGES_IN_FLIGHT);
   private final Thread thread;
   private volatile boolean closed;
 
-  /// @param proposer of this node, for the commands that come while it leads itself
+  /// @param proposer the local proposer, which is used while this node is the leader
   public CommandForwarder(
       ConsensusOptions options,
       PendingRequests requests,
@@ -66,7 +66,7 @@ public final class CommandForwarder implements AutoCloseable {
       FatalErrors failure) {
     this.limits = options.limits();
     this.cluster = options.cluster().toString();
-    this.patience = options.pace().request();
+    this.timeout = options.pace().request();
     this.requests = requests;
     this.leadership = leadership;
     this.proposer = proposer;
@@ -77,27 +77,27 @@ public final class CommandForwarder implements AutoCloseable {
     this.thread = Thread.ofPlatform().name("forwarder").daemon().start(this::run);
   }
 
-  /// As [io.scheduleddb.api.log.Replicator#submit].
+  /// Implements [io.scheduleddb.api.log.Replicator#submit].
   public CompletableFuture<Reply> submit(Command command) {
     PendingRequest request = requests.add(command);
     if (closed) {
-      requests.refuse(request, unavailable("this node stops"));
+      requests.refuse(request, unavailable("this node is shutting down"));
     } else if (leadership.term() != Leadership.NONE || !request.isClients()) {
       propose(request);
     } else if (routes.isLost()) {
-      requests.refuse(request, unavailable(LOST));
+      requests.refuse(request, unavailable(NO_LEADER_YET));
     } else if (queue.size() >= limits.waitingCommands()) {
-      requests.refuse(request, unavailable("too many requests wait for a leader"));
+      requests.refuse(request, unavailable("too many requests are waiting for a leader"));
     } else {
       queue.add(request);
     }
     return request.answer();
   }
 
-  /// An entry of `term` was applied: sends again what was lost with earlier terms.
+  /// Resends the requests that were lost with earlier terms, after an entry of `term` was applied.
   public void reached(long term) {
     for (PendingRequest lost : requests.lostBefore(term)) {
-      again(lost, "the leader that it was sent to lost its office");
+      retry(lost, "the leader changed before the request was committed");
     }
   }
 
@@ -109,10 +109,10 @@ public final class CommandForwarder implements AutoCloseable {
             requests.process(),
             request.number(),
             Proposal.ANY,
-            new Own(request)));
+            new LocalOutcome(request)));
   }
 
-  private void again(PendingRequest request, String why) {
+  private void retry(PendingRequest request, String why) {
     if (closed || !request.isClients()) {
       requests.refuse(request, unavailable(why));
     } else {
@@ -123,18 +123,18 @@ public final class CommandForwarder implements AutoCloseable {
   private void run() {
     try {
       while (true) {
-        bring(queue.take());
+        forward(queue.take());
       }
     } catch (InterruptedException e) {
-      // Closed: what waits is refused with all other requests.
+      // Closed. Queued requests are rejected together with all other pending requests.
       Thread.currentThread().interrupt();
     } catch (RuntimeException | Error e) {
-      failure.fail("commands can't be sent on to the leader", e);
+      failure.fail("cannot forward commands to the leader", e);
     }
   }
 
-  /// Waits with it until somebody leads: who came first is sent first.
-  private void bring(PendingRequest first) throws InterruptedException {
+  /// Waits for a leader and sends `first` to it. Blocking here preserves the order of requests.
+  private void forward(PendingRequest first) throws InterruptedException {
     while (!first.answer().isDone()) {
       if (leadership.term() != Leadership.NONE) {
         propose(first);
@@ -142,15 +142,15 @@ public final class CommandForwarder implements AutoCloseable {
       }
       MemberRoutes.Leader leader = routes.leader();
       if (leader != null) {
-        room.acquire();
+        messagePermits.acquire();
         send(leader, collect(first));
         return;
       }
       if (routes.isLost()) {
-        requests.refuse(first, unavailable(LOST));
+        requests.refuse(first, unavailable(NO_LEADER_YET));
         return;
       }
-      LockSupport.parkNanos(this, PAUSE.toNanos());
+      LockSupport.parkNanos(this, RETRY_DELAY.toNanos());
       if (Thread.interrupted()) {
         throw new InterruptedException();
       }
@@ -175,17 +175,17 @@ public final class CommandForwarder implements AutoCloseable {
   private void send(MemberRoutes.Leader leader, List<PendingRequest> batch) {
     ProtoWriter out = PeerMessages.beginPropose(cluster, leader.term(), requests.process());
     for (PendingRequest request : batch) {
-      if (isUnderstood(request, leader)) {
+      if (checkSupported(request, leader)) {
         request.trace().sentTo(leader.node());
         append(out, request, leader.term());
       }
     }
     byte[] message = out.toBytes();
-    // The answer is about what wasn't logged; the rest is answered by the log.
+    // The response lists only rejected commands; the others complete when they are applied.
     var _ =
-        link.send(leader.address(), PeerLink.Topic.PROPOSE, message, patience)
+        link.send(leader.address(), PeerLink.Topic.PROPOSE, message, timeout)
             .whenComplete((answer, failure) -> {
-              room.release();
+              messagePermits.release();
               if (failure == null) {
                 turned(leader.term(), batch, PeerMessages.readProposed(answer));
               } else {
@@ -194,18 +194,19 @@ public final class CommandForwarder implements AutoCloseable {
             });
   }
 
-  /// Whether the leader reads this command; when it doesn't, ends it, or tries again in a moment.
-  private boolean isUnderstood(PendingRequest request, MemberRoutes.Leader leader) {
+  /// Returns whether the leader can read this command. If not, rejects it or schedules a retry.
+  private boolean checkSupported(PendingRequest request, MemberRoutes.Leader leader) {
     Problem objection = formats.objection(request.command(), leader.term(), leader.node());
     if (objection != null && objection.kind() == Problem.Kind.UNAVAILABLE) {
-      later(request, objection.detail());
+      retryLater(request, objection.detail());
     } else if (objection != null) {
       requests.refuse(request, objection);
     }
     return objection == null;
   }
 
-  /// Adds a command that is still wanted; one that can't be written is refused as by the leader.
+  /// Adds a command unless it was withdrawn. One that can't be encoded fails as it would on the
+  /// leader.
   private void append(ProtoWriter out, PendingRequest request, long term) {
     int before = out.size();
     try {
@@ -215,7 +216,7 @@ public final class CommandForwarder implements AutoCloseable {
       }
     } catch (RuntimeException e) {
       out.truncate(before);
-      requests.fail(request, new IllegalStateException("can't be logged: " + e, e));
+      requests.fail(request, new IllegalStateException("cannot encode the command: " + e, e));
     }
   }
 
@@ -229,7 +230,7 @@ public final class CommandForwarder implements AutoCloseable {
       PendingRequest request = byNumber.get(each.number());
       if (request != null && request.unsent(term)) {
         if (each.problem() == null) {
-          later(request, each.why());
+          retryLater(request, each.why());
         } else {
           requests.refuse(request, each.problem());
         }
@@ -242,28 +243,28 @@ public final class CommandForwarder implements AutoCloseable {
         failure instanceof CompletionException && failure.getCause() != null
             ? failure.getCause()
             : failure;
-    boolean surelyNot =
+    boolean notLogged =
         cause instanceof ProblemException
             || (cause instanceof PeerLinkException lost && !lost.sent());
     for (PendingRequest request : batch) {
-      if (surelyNot && request.unsent(term)) {
-        later(request, String.valueOf(cause.getMessage()));
+      if (notLogged && request.unsent(term)) {
+        retryLater(request, String.valueOf(cause.getMessage()));
       }
     }
   }
 
-  /// Tries again in a moment: the answer came at once, and the next would too.
-  private void later(PendingRequest request, String why) {
-    CompletableFuture.delayedExecutor(PAUSE.toMillis(), TimeUnit.MILLISECONDS)
-        .execute(() -> again(request, why));
+  /// Retries after a short delay, because an immediate retry would be rejected again.
+  private void retryLater(PendingRequest request, String why) {
+    CompletableFuture.delayedExecutor(RETRY_DELAY.toMillis(), TimeUnit.MILLISECONDS)
+        .execute(() -> retry(request, why));
   }
 
-  /// Takes no more commands and waits, at most for `patience`, until the others are answered.
-  public void drain(Duration patience) {
+  /// Stops accepting commands, and waits up to `timeout` for the pending ones to complete.
+  public void drain(Duration timeout) {
     closed = true;
-    long deadline = System.nanoTime() + patience.toNanos();
+    long deadline = System.nanoTime() + timeout.toNanos();
     while (!requests.isEmpty() && System.nanoTime() - deadline < 0) {
-      LockSupport.parkNanos(this, PAUSE.toNanos());
+      LockSupport.parkNanos(this, RETRY_DELAY.toNanos());
     }
   }
 
@@ -278,12 +279,12 @@ public final class CommandForwarder implements AutoCloseable {
     return Problem.of(Problem.Kind.UNAVAILABLE, why);
   }
 
-  /// What becomes of a command that this node proposes for itself.
-  private final class Own implements Proposal.Fate {
+  /// Tracks the outcome of a command that this node proposes for itself.
+  private final class LocalOutcome implements Proposal.Fate {
     private final PendingRequest request;
     private volatile long term = Leadership.NONE;
 
-    Own(PendingRequest request) {
+    LocalOutcome(PendingRequest request) {
       this.request = request;
     }
 
@@ -306,18 +307,19 @@ public final class CommandForwarder implements AutoCloseable {
     public void turnedAway(String why) {
       if (term == Leadership.NONE || request.unsent(term)) {
         if (request.isClients() && !closed) {
-          later(request, why);
+          retryLater(request, why);
         } else {
           requests.refuse(request, unavailable(why));
         }
       }
     }
 
-    /// The scheduler's own commands may be applied twice and are better sent again than waited for.
+    /// Fails the scheduler's own commands right away: they are idempotent, so resending is better
+    /// than waiting.
     @Override
     public void ended() {
       if (!request.isClients() && !request.answer().isDone()) {
-        requests.refuse(request, unavailable("this node lost the leadership: outcome unknown"));
+        requests.refuse(request, unavailable("this node lost leadership; the outcome is unknown"));
       }
     }
   }

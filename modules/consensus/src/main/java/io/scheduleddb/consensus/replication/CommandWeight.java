@@ -5,13 +5,13 @@ import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.schedule.Exclusions;
 
-/// Roughly what a waiting command takes in memory, in bytes. Cheap: only what can be large is
-/// counted.
+/// Estimates the memory that a waiting command uses, in bytes. Counts only fields that can be
+/// large.
 final class CommandWeight {
-  /// Objects and everything that is short.
+  /// Covers object overhead and all short fields.
   private static final int BASE = 512;
 
-  /// A date, span or rule of a calendar.
+  /// The size of one date, range or rule of a calendar.
   private static final int EXCLUSION = 100;
 
   private CommandWeight() {}

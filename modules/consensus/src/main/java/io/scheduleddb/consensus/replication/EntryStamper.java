@@ -8,8 +8,8 @@ import io.scheduleddb.consensus.leadership.Leadership;
 import java.time.Instant;
 import java.util.function.LongSupplier;
 
-/// Gives each entry what it says besides its commands: its time, the term in which it is proposed,
-/// the format of the log, and how far that is committed. Any thread.
+/// Supplies the metadata of each entry: its timestamp, the term in which it is proposed, the log
+/// format and the commit index. Thread-safe.
 public final class EntryStamper {
   private final EntryClock clock;
   private final ClockGate gate;
@@ -17,7 +17,7 @@ public final class EntryStamper {
   private final FormatNegotiation formats;
   private final LongSupplier committed;
 
-  /// @param committed the index up to which the log is committed
+  /// @param committed supplies the commit index
   public EntryStamper(
       EntryClock clock,
       ClockGate gate,
@@ -31,28 +31,27 @@ public final class EntryStamper {
     this.committed = committed;
   }
 
-  /// An entry of the log, from whichever leader: no later one gets an earlier time or an older
-  /// format.
+  /// Records an entry from any leader, so that no later entry gets an earlier time or older format.
   public void saw(EntryCodec.Content entry) {
     clock.saw(entry.time());
     formats.saw(entry.format());
   }
 
-  /// The newest time that was stamped or seen.
+  /// Returns the newest timestamp that was issued or seen.
   public Instant newest() {
     return clock.newest();
   }
 
-  /// Begins the next entry. Waits until this node, if it leads, may go by its clock; the term is
-  /// [Leadership#NONE] when it doesn't lead.
+  /// Begins the next entry. On the leader, waits until the clock is trusted. On any other node, the
+  /// entry's term is [Leadership#NONE].
   ProposalBatch.Builder begin() throws InterruptedException {
     long term = gate.await(leadership);
     Instant time = term == Leadership.NONE ? clock.newest() : clock.stamp();
     return builder(time, term);
   }
 
-  /// An entry without commands. It needs no right time: a leader may append it although its clock
-  /// is astray.
+  /// Returns an entry without commands. It reuses the newest timestamp, so a leader may append it
+  /// even if its clock is skewed.
   public ProposalBatch empty() {
     return builder(clock.newest(), leadership.term()).build();
   }

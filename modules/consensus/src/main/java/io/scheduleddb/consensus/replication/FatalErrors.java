@@ -4,9 +4,8 @@ import io.scheduleddb.api.FailStop;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/// Ends the process on the first thing that this node can't recover from, unless it is being
-/// stopped anyway. Ratis itself never does: after one failed sync it stays up, silent and useless.
-/// Any thread.
+/// Ends the process on the first unrecoverable error, unless the node is already shutting down.
+/// Ratis doesn't: after one failed sync it keeps running but does nothing. Thread-safe.
 public final class FatalErrors {
   private final FailStop failStop;
   private final AtomicReference<@Nullable String> first = new AtomicReference<>();
@@ -16,7 +15,7 @@ public final class FatalErrors {
     this.failStop = failStop;
   }
 
-  /// From now on the end of Ratis is what was asked for.
+  /// Ignores all later errors, because the node is shutting down.
   public void stopping() {
     stopping = true;
   }
@@ -27,7 +26,7 @@ public final class FatalErrors {
     }
   }
 
-  /// What failed, null while nothing has.
+  /// Returns the description of the first error, or null if there was none.
   public @Nullable String first() {
     return first.get();
   }

@@ -6,18 +6,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/// Commands of another node on their way into the log; the answer to it is complete when each has
-/// met its fate. Any thread.
+/// Tracks the commands that another node forwarded. The response is sent once every command has an
+/// outcome. Thread-safe.
 public final class ForwardedBatch {
-  private final CompletableFuture<byte[]> answer = new CompletableFuture<>();
+  private final CompletableFuture<byte[]> response = new CompletableFuture<>();
   private final List<PeerMessages.Turned> turned = new ArrayList<>();
-  private int open;
+  private int remaining;
 
   private ForwardedBatch(int commands) {
-    open = commands;
+    remaining = commands;
   }
 
-  /// Has the leader log what another node proposes; completes with what it hasn't.
+  /// Proposes the forwarded commands, and completes with those that were rejected.
   public static CompletableFuture<byte[]> propose(PeerMessages.Propose propose, Proposer proposer) {
     ForwardedBatch batch = new ForwardedBatch(propose.items().size() + 1);
     for (PeerMessages.Item item : propose.items()) {
@@ -28,21 +28,21 @@ public final class ForwardedBatch {
               propose.process(),
               item.number(),
               propose.term(),
-              batch.new One(item.number())));
+              batch.new ItemOutcome(item.number())));
     }
     batch.ended();
-    return batch.answer;
+    return batch.response;
   }
 
   private void ended() {
     List<PeerMessages.Turned> all = null;
     synchronized (this) {
-      if (--open == 0) {
+      if (--remaining == 0) {
         all = List.copyOf(turned);
       }
     }
     if (all != null) {
-      answer.complete(PeerMessages.write(all));
+      response.complete(PeerMessages.write(all));
     }
   }
 
@@ -50,10 +50,10 @@ public final class ForwardedBatch {
     turned.add(one);
   }
 
-  private final class One implements Proposal.Fate {
+  private final class ItemOutcome implements Proposal.Fate {
     private final long number;
 
-    One(long number) {
+    ItemOutcome(long number) {
       this.number = number;
     }
 

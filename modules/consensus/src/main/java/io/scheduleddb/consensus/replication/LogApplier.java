@@ -21,17 +21,17 @@ import java.util.concurrent.Semaphore;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/// Applies the log, in order, on the thread `applier`, which is the only one that the state machine
-/// sees for it: as many entries as wait go into one transaction, and their answers leave after it.
-/// Steps come from the one updater thread of Ratis, which blocks when too many wait; those that
-/// take over a store, from the installer.
+/// Applies the log in order on the thread `applier`, the only thread that applies entries to the
+/// state machine. Waiting entries share one transaction, and their requests complete after it.
+/// Steps come from Ratis' updater thread, which blocks when the queue is full, and from the
+/// snapshot installer.
 public final class LogApplier implements AutoCloseable {
-  /// Steps that may wait; a transaction takes half of them.
+  /// The capacity of the queue. A transaction takes at most half of it.
   private static final int QUEUED_STEPS = 64;
 
-  /// Bytes of the entries that wait or are being applied, as large as one may be: read, and with
-  /// what is made of them, they take several times as much, and a node that catches up has a
-  /// thousand of them before it.
+  /// The maximum total size of the entries that are queued or being applied: that of one maximal
+  /// entry. Decoded entries need several times as much memory, and a node that is catching up has a
+  /// thousand of them pending.
   private static final int QUEUED_BYTES = ConsensusOptions.ENTRY_BYTES;
 
   private static final int TRANSACTION_ENTRIES = 32;
@@ -42,24 +42,24 @@ public final class LogApplier implements AutoCloseable {
   private final FatalErrors failure;
   private final Checkpoints checkpoints;
   private final PendingRequests requests;
-  private final ReplicaCheck contents;
+  private final ReplicaCheck replicaCheck;
 
   private final BlockingQueue<Step> steps = new ArrayBlockingQueue<>(QUEUED_STEPS);
-  private final Semaphore room = new Semaphore(QUEUED_BYTES);
+  private final Semaphore bytePermits = new Semaphore(QUEUED_BYTES);
   private final Queue<Reader> readers = new ConcurrentLinkedQueue<>();
   private final Thread thread;
   private volatile LogPosition applied;
   private volatile LongConsumer termReached = _ -> {};
   private volatile boolean closed;
 
-  /// What the thread does next.
+  /// A unit of work for the applier thread.
   public sealed interface Step {
-    /// An entry of the log.
+    /// A log entry.
     ///
-    /// @param origins whose requests its commands are
-    /// @param batch itself, on the node that proposed it
-    /// @param done completed when it is applied
-    /// @param moves whether it is worth a transaction of its own
+    /// @param origins the requests that its commands belong to
+    /// @param batch the original batch if this node proposed it; null otherwise
+    /// @param done completed when the entry is applied
+    /// @param moves whether the entry justifies a transaction by itself
     record Entry(
         LogEntry entry,
         List<RequestOrigin> origins,
@@ -68,18 +68,18 @@ public final class LogApplier implements AutoCloseable {
         CompletableFuture<?> done,
         boolean moves)
         implements Step {
-      /// What it takes of the room.
-      private int taken() {
+      /// Returns the number of byte permits that this entry holds.
+      private int permits() {
         return Math.min(bytes, QUEUED_BYTES);
       }
 
-      /// Whether the content is to be looked at as it is behind it.
+      /// Returns whether the content must be checked right after this entry.
       boolean checks() {
         return entry.commands().stream().anyMatch(Command.CheckContent.class::isInstance);
       }
     }
 
-    /// Something to be done when everything before is applied.
+    /// An action to run once all earlier steps are applied.
     record Action(Runnable action) implements Step {}
   }
 
@@ -91,13 +91,13 @@ public final class LogApplier implements AutoCloseable {
       FatalErrors failure,
       Checkpoints checkpoints,
       PendingRequests requests,
-      ReplicaCheck contents) {
+      ReplicaCheck replicaCheck) {
     this.stateMachine = stateMachine;
     this.telemetry = telemetry;
     this.failure = failure;
     this.checkpoints = checkpoints;
     this.requests = requests;
-    this.contents = contents;
+    this.replicaCheck = replicaCheck;
     this.applied = stateMachine.applied();
     this.thread = Thread.ofPlatform().name("applier").daemon().unstarted(this::run);
     thread.start();
@@ -107,16 +107,16 @@ public final class LogApplier implements AutoCloseable {
     return applied;
   }
 
-  /// Sets what to tell, after each transaction, the term of the last entry that was applied.
-  public void onTerm(LongConsumer told) {
-    termReached = told;
+  /// Sets the listener that receives the term of the last applied entry after each transaction.
+  public void onTerm(LongConsumer listener) {
+    termReached = listener;
   }
 
-  /// Adds a step, waits while too many do.
+  /// Adds a step, blocking while the queue is full.
   public void add(Step step) {
     try {
       if (step instanceof Step.Entry entry) {
-        room.acquire(entry.taken());
+        bytePermits.acquire(entry.permits());
       }
       steps.put(step);
     } catch (InterruptedException e) {
@@ -124,15 +124,15 @@ public final class LogApplier implements AutoCloseable {
     }
   }
 
-  /// Completes when everything that was added before is applied, unless this fails or is closed.
+  /// Completes when all earlier steps are applied. Never completes if the applier fails or is
+  /// closed.
   public CompletableFuture<Void> drained() {
     CompletableFuture<Void> drained = new CompletableFuture<>();
     add(new Step.Action(() -> drained.complete(null)));
     return drained;
   }
 
-  /// The store holds everything up to `position` now, taken over from another node. Only in an
-  /// action.
+  /// Records that a snapshot advanced the store to `position`. Must be called from a [Step.Action].
   public void jumped(LogPosition position) {
     requests.passedOver();
     applied = position;
@@ -140,8 +140,8 @@ public final class LogApplier implements AutoCloseable {
     termReached.accept(position.term());
   }
 
-  /// Completes with the applied index when the log is applied up to `index`. Who doesn't want to
-  /// wait any longer completes it, and it is forgotten.
+  /// Completes with the applied index once the log is applied up to `index`. To stop waiting,
+  /// complete the future; it is then discarded.
   public CompletableFuture<Long> reached(long index) {
     Reader reader = new Reader(index, new CompletableFuture<>());
     if (applied.index() >= index) {
@@ -170,7 +170,7 @@ public final class LogApplier implements AutoCloseable {
     } catch (InterruptedException e) {
       failure.fail("the applier was interrupted", e);
     } catch (RuntimeException | Error e) {
-      failure.fail("the log can't be applied after index " + applied.index(), e);
+      failure.fail("cannot apply the log after index " + applied.index(), e);
     }
   }
 
@@ -180,7 +180,7 @@ public final class LogApplier implements AutoCloseable {
     for (Step step : taken) {
       switch (step) {
         case Step.Entry entry when entry.entry.position().index() <= applied.index() ->
-            passOver(entry);
+            skip(entry);
         case Step.Entry entry -> {
           run.add(entry);
           commands += entry.entry.commands().size();
@@ -190,7 +190,7 @@ public final class LogApplier implements AutoCloseable {
             commands = 0;
           }
           if (checks) {
-            contents.look(stateMachine.freeze());
+            replicaCheck.look(stateMachine.freeze());
           }
         }
         case Step.Action(Runnable action) -> {
@@ -203,13 +203,13 @@ public final class LogApplier implements AutoCloseable {
     apply(run);
   }
 
-  /// The store was taken over from a node that has applied it.
-  private void passOver(Step.Entry entry) {
+  /// Skips an entry that an installed snapshot already contains.
+  private void skip(Step.Entry entry) {
     if (entry.batch != null) {
       entry.batch.abandon(stateMachine);
     }
     entry.done.complete(null);
-    room.release(entry.taken());
+    bytePermits.release(entry.permits());
   }
 
   private void apply(List<Step.Entry> run) {
@@ -231,7 +231,7 @@ public final class LogApplier implements AutoCloseable {
     }
     run.forEach(entry -> {
       entry.done.complete(null);
-      room.release(entry.taken());
+      bytePermits.release(entry.permits());
     });
     release();
     termReached.accept(last.term());
@@ -253,8 +253,8 @@ public final class LogApplier implements AutoCloseable {
     return replies;
   }
 
-  /// Stops when the present transaction is over; what still waits is applied after the next start.
-  /// No interrupt: it would close the files that the state machine has open.
+  /// Stops after the current transaction; queued entries are applied after the next startup.
+  /// Doesn't interrupt the thread, because that would close the state machine's open files.
   @Override
   public void close() {
     closed = true;

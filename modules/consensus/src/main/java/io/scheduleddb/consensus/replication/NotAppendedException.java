@@ -1,6 +1,6 @@
 package io.scheduleddb.consensus.replication;
 
-/// The log refused a batch before it took any of it: nothing of it will ever be applied.
+/// Indicates that the log rejected a batch before appending it, so it will never be applied.
 public final class NotAppendedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -6,7 +6,7 @@ import io.scheduleddb.api.telemetry.Tracing;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// A command that somebody on this node waits for. Any thread.
+/// A command whose result a caller on this node is waiting for. Thread-safe.
 public final class PendingRequest {
   private static final long UNSENT = -1;
   private static final long WITHDRAWN = -2;
@@ -19,7 +19,7 @@ public final class PendingRequest {
   private final CompletableFuture<Reply> answer = new CompletableFuture<>();
   private final AtomicLong sentIn = new AtomicLong(UNSENT);
 
-  /// @param deadline in the time of `System.nanoTime`
+  /// @param deadline a `System.nanoTime` value
   PendingRequest(long number, Command command, Tracing.Proposal trace, long deadline) {
     this.number = number;
     this.command = command;
@@ -48,7 +48,7 @@ public final class PendingRequest {
     return answer;
   }
 
-  /// Whether it is a client's: only those are passed on, and sent again in another term.
+  /// Returns whether this is a client command. Only those are forwarded, or resent in a later term.
   boolean isClients() {
     return command.isClients();
   }
@@ -57,29 +57,29 @@ public final class PendingRequest {
     return now - deadline > 0;
   }
 
-  /// Notes that from now on the leader of `term` may have logged it; false when it is no longer
-  /// wanted.
+  /// Records that the leader of `term` may log the command from now on. Returns false if the
+  /// command was withdrawn or is already sent.
   public boolean sent(long term) {
     return sentIn.compareAndSet(UNSENT, term);
   }
 
-  /// Whether somebody may have logged it.
+  /// Returns whether a leader may have logged the command.
   boolean mayBeLogged() {
     return sentIn.get() >= 0;
   }
 
-  /// Takes it back; false when somebody may have logged it.
+  /// Withdraws the command. Returns false if a leader may have logged it.
   boolean withdraw() {
     return sentIn.compareAndSet(UNSENT, WITHDRAWN);
   }
 
-  /// Notes that the leader of `term` certainly hasn't logged it and never will; false when that was
-  /// noted before, or it has been sent in another term since.
+  /// Records that the leader of `term` has not logged the command and never will. Returns false if
+  /// that is already recorded, or if the command has since been sent in another term.
   boolean unsent(long term) {
     return sentIn.compareAndSet(term, UNSENT);
   }
 
-  /// Notes that nobody has logged it if it was sent in a term before `term`; false when it wasn't.
+  /// Marks the command as unsent if it was sent in a term before `term`. Returns whether it was.
   boolean lostBefore(long term) {
     long sent = sentIn.get();
     return sent >= 0 && sent < term && unsent(sent);

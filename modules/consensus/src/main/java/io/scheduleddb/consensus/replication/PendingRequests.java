@@ -15,47 +15,47 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// The commands that somebody on this node waits for, wherever they are on their way.
+/// The commands whose results callers on this node are waiting for.
 ///
-/// # When it is certain that a command wasn't logged
+/// ## When a command is known to be lost
 ///
-/// A request is answered when this node applies the entry that holds it, whoever proposed that. So
-/// the answer doesn't depend on the leader being there to give it. An entry says in which term it
-/// was proposed, and is void in the log of another term. Terms never go down in the log: once an
-/// entry of a later term is applied here, a request that was sent in an earlier term and hasn't
-/// come by will never come. It can be sent again without being done twice, and a change of the
-/// leader costs a client time, not doubt.
+/// A request completes when this node applies the entry that contains it, whichever node proposed
+/// the entry, so the result doesn't depend on the leader surviving. An entry records the term in
+/// which it was proposed, and is void if it is logged in another term. Terms never decrease in the
+/// log. Once an entry of a later term is applied here, a request that was sent in an earlier term
+/// and hasn't appeared never will. It can be resent without being applied twice, so a failover
+/// delays a client but doesn't leave the outcome unknown.
 ///
-/// Any thread.
+/// Thread-safe.
 public final class PendingRequests {
   private final long process = 1 + ThreadLocalRandom.current().nextLong(Long.MAX_VALUE - 1);
   private final AtomicLong last = new AtomicLong();
   private final Map<Long, PendingRequest> open = new ConcurrentHashMap<>();
-  private final Duration patience;
+  private final Duration timeout;
   private final Tracing tracing;
 
-  /// @param patience how long a request may be on its way
-  public PendingRequests(Duration patience, Tracing tracing) {
-    this.patience = patience;
+  /// @param timeout how long a request may be pending
+  public PendingRequests(Duration timeout, Tracing tracing) {
+    this.timeout = timeout;
     this.tracing = tracing;
   }
 
-  /// The number of this process, drawn at its start.
+  /// Returns the random number that identifies this process.
   long process() {
     return process;
   }
 
   public PendingRequest add(Command command) {
-    long deadline = System.nanoTime() + patience.toNanos();
+    long deadline = System.nanoTime() + timeout.toNanos();
     PendingRequest request =
         new PendingRequest(last.incrementAndGet(), command, tracing.proposal(command), deadline);
     open.put(request.number(), request);
     return request;
   }
 
-  /// An entry was applied: answers those of its commands that this process asked for.
+  /// Completes this process's requests in an applied entry.
   ///
-  /// @param took the time of the transaction that the entry was part of
+  /// @param took the duration of the transaction that applied the entry
   void answer(
       List<RequestOrigin> origins, List<Reply> replies, LogPosition position, Duration took) {
     int at = 0;
@@ -73,20 +73,20 @@ public final class PendingRequests {
     }
   }
 
-  /// Ends a request without an answer.
+  /// Fails a request with a problem.
   void refuse(PendingRequest request, Problem problem) {
     fail(request, new ProblemException(problem));
   }
 
-  /// Ends a request that never should have been made.
+  /// Fails a request with an exception.
   void fail(PendingRequest request, RuntimeException failure) {
     open.remove(request.number());
     request.trace().ended(failure);
     request.answer().completeExceptionally(failure);
   }
 
-  /// An entry of `term` was applied: takes back what was sent in earlier terms and hasn't come by,
-  /// and returns it to be sent again.
+  /// Returns the pending requests that were sent before `term`, marked as unsent so that they can
+  /// be resent. Called after an entry of `term` was applied.
   public List<PendingRequest> lostBefore(long term) {
     List<PendingRequest> lost = new ArrayList<>();
     for (PendingRequest request : open.values()) {
@@ -97,38 +97,38 @@ public final class PendingRequests {
     return lost;
   }
 
-  /// Entries were passed over: what was sent may have been among them, so that nobody here will
-  /// learn what came of it. Sending it again could do it twice.
+  /// Fails all sent requests after a snapshot skipped entries. They may be among those entries, so
+  /// their outcome is unknown, and resending them could apply them twice.
   public void passedOver() {
     Problem unknown =
         Problem.of(
             Problem.Kind.UNAVAILABLE,
-            "this node was too far behind to see the outcome: it may or may not take effect");
+            "this node was too far behind to see the request's outcome; it may or may not take effect");
     open.values().stream()
         .filter(PendingRequest::mayBeLogged)
         .forEach(request -> refuse(request, unknown));
   }
 
-  /// Ends what has waited too long.
+  /// Fails the requests that have timed out.
   public void expire() {
     long now = System.nanoTime();
     for (PendingRequest request : open.values()) {
       if (request.isLate(now)) {
-        refuse(request, Problem.of(Problem.Kind.UNAVAILABLE, late(request)));
+        refuse(request, Problem.of(Problem.Kind.UNAVAILABLE, timeoutMessage(request)));
       }
     }
   }
 
-  private String late(PendingRequest request) {
+  private String timeoutMessage(PendingRequest request) {
     return request.withdraw()
-        ? "no leader took it within " + patience.toSeconds() + " s: it takes no effect"
-        : "not answered within " + patience.toSeconds() + " s: it may or may not take effect";
+        ? "no leader accepted the request within " + timeout.toSeconds() + " s; it had no effect"
+        : "the request was not confirmed within " + timeout.toSeconds() + " s; it may or may not take effect";
   }
 
-  /// Ends everything: this node stops.
+  /// Fails all requests because this node is shutting down.
   void close() {
-    Problem stops = Problem.of(Problem.Kind.UNAVAILABLE, "this node stops");
-    open.values().forEach(request -> refuse(request, stops));
+    Problem shuttingDown = Problem.of(Problem.Kind.UNAVAILABLE, "this node is shutting down");
+    open.values().forEach(request -> refuse(request, shuttingDown));
   }
 
   boolean isEmpty() {

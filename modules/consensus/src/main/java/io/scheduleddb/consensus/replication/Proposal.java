@@ -3,27 +3,27 @@ package io.scheduleddb.consensus.replication;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.log.Command;
 
-/// A command that is to be logged by this node as the leader, for itself or for another node.
+/// A command for this node to log as the leader, on its own behalf or for another node.
 ///
-/// @param process and `number`: whose request it is, see `RequestOrigin`
-/// @param term the only term in which it may be logged; [#ANY] when it doesn't matter
+/// @param process identifies the request, together with `number`; see `RequestOrigin`
+/// @param term the only term in which the command may be logged, or [#ANY]
 record Proposal(Command command, int weight, long process, long number, long term, Fate fate) {
   static final long ANY = -1;
 
-  /// What becomes of it. Quick; on any thread.
+  /// Receives the outcome of a proposal. Called on any thread; must not block.
   interface Fate {
-    /// It is about to be appended in `term`: from here on it may be in the log. False when it is no
-    /// longer wanted; then it isn't appended, and nothing more is told.
+    /// Called just before the command is appended in `term`; from then on it may be in the log.
+    /// Returning false withdraws the command, and no further callbacks follow.
     boolean sent(long term);
 
-    /// It can't be logged, and certainly isn't.
+    /// Called if the command is rejected. It is definitely not in the log.
     void refused(Problem problem);
 
-    /// It certainly isn't in the log and never will be, but another leader may take it, or this one
-    /// later.
+    /// Called if the command is definitely not in the log but can be retried, with this leader or
+    /// another.
     void turnedAway(String why);
 
-    /// It is applied, or nobody knows what becomes of it.
+    /// Called when the command is applied, or when its outcome is unknown.
     void ended();
   }
 }

@@ -16,9 +16,9 @@ import org.apache.ratis.protocol.Message;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 
-/// Commands that go into the log together, and what is to become of them. On the node that proposed
-/// it, the batch itself comes back from the log, so nothing is decoded there. Immutable but for
-/// having been settled; any thread.
+/// The commands of one log entry, with their callbacks. On the proposing node, Ratis returns this
+/// object itself for applying, so nothing is decoded there. Immutable except for its completion
+/// state, and thread-safe.
 public final class ProposalBatch implements Message {
   private final EntryCodec.Content content;
   private final List<Proposal> proposals;
@@ -36,24 +36,27 @@ public final class ProposalBatch implements Message {
     return content;
   }
 
-  /// The entry as it lies in the log.
+  /// Returns the encoded entry.
   @Override
   public ByteString getContent() {
     return bytes;
   }
 
-  /// A majority has it on disk, and it is about to be applied here; or it has ended in another way.
+  /// Signals that the entry is committed and about to be applied here, or that the append has
+  /// ended.
   public void commit() {
     committed.complete(null);
   }
 
-  /// Completes with [#commit].
+  /// Returns a future that [#commit] completes.
   CompletableFuture<Void> committed() {
     return committed;
   }
 
-  /// So many of its commands were applied: all, or, where the log has it under another term, none.
-  /// Does nothing if it was given up before.
+  /// Completes the batch unless it was abandoned.
+  ///
+  /// @param applied the number of applied commands: all of them, or none if the entry was logged in
+  ///   another term
   void ended(StateMachine stateMachine, int applied) {
     if (applied < content.commands().size()) {
       abandon(stateMachine);
@@ -62,7 +65,7 @@ public final class ProposalBatch implements Message {
     }
   }
 
-  /// Gives it up: nobody knows whether it takes effect. Does nothing if it was applied.
+  /// Abandons the batch with an unknown outcome. Does nothing if it was applied.
   void abandon(StateMachine stateMachine) {
     if (settled.compareAndSet(false, true)) {
       content.commands().forEach(stateMachine::abandoned);
@@ -70,7 +73,7 @@ public final class ProposalBatch implements Message {
     }
   }
 
-  /// Gives it up: the log certainly hasn't taken it.
+  /// Abandons the batch because it was definitely not appended.
   void turnAway(StateMachine stateMachine, String why) {
     if (settled.compareAndSet(false, true)) {
       content.commands().forEach(stateMachine::abandoned);
@@ -78,7 +81,7 @@ public final class ProposalBatch implements Message {
     }
   }
 
-  /// Gathers a batch, in order. One thread.
+  /// Collects the commands of a batch in order. Not thread-safe.
   public static final class Builder {
     private final Instant time;
     private final long term;
@@ -89,8 +92,8 @@ public final class ProposalBatch implements Message {
     private final List<Proposal> proposals = new ArrayList<>();
     private final List<RequestOrigin> origins = new ArrayList<>();
 
-    /// @param format of the log; see `FormatNegotiation`
-    /// @param committed the index up to which the log is committed
+    /// @param format the log format; see `FormatNegotiation`
+    /// @param committed the commit index
     public Builder(Instant time, long term, int format, long committed) {
       this.time = time;
       this.term = term;
@@ -99,7 +102,7 @@ public final class ProposalBatch implements Message {
       this.out = EntryCodec.begin(time, format);
     }
 
-    /// Adds a command, `prepared` from what was proposed, or throws and leaves the batch as it was.
+    /// Adds the `prepared` form of a proposal's command, or throws and leaves the batch unchanged.
     void add(Command prepared, Proposal proposal, int maxBytes) {
       int before = out.size();
       EntryCodec.append(out, prepared);
@@ -108,16 +111,16 @@ public final class ProposalBatch implements Message {
         out.truncate(before);
         throw new ProblemException(
             Problem.Kind.TOO_LARGE,
-            "the command has " + size + " bytes, " + maxBytes + " can be logged");
+            "the command is " + size + " bytes, but the maximum is " + maxBytes);
       }
       commands.add(prepared);
       proposals.add(proposal);
-      note(proposal.process(), proposal.number());
+      addOrigin(proposal.process(), proposal.number());
     }
 
-    private void note(long process, long number) {
-      boolean goesOn = !origins.isEmpty() && origins.getLast().continues(process, number);
-      if (goesOn) {
+    private void addOrigin(long process, long number) {
+      boolean consecutive = !origins.isEmpty() && origins.getLast().continues(process, number);
+      if (consecutive) {
         origins.add(origins.removeLast().longer());
       } else {
         origins.add(new RequestOrigin(process, number, 1));

@@ -16,11 +16,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Makes entries out of commands, while this node leads. Whatever has come in while the entry
-/// before was on its way to the disks of a majority goes into the next one: a lone command leaves
-/// at once, and under load an entry carries hundreds, which share the messages to other nodes and
-/// the syncs of all logs. The next one leaves while this one is being applied. The thread
-/// `proposer` alone takes from the queue, so the order of submission is the order of the log.
+/// Batches commands into log entries while this node is the leader.
+///
+/// All commands that arrive while one entry is being committed go into the next. A single command
+/// is therefore appended immediately, while under load an entry carries hundreds, which share the
+/// network messages and disk syncs. The next entry is replicated while the previous one is being
+/// applied. Only the thread `proposer` reads the queue, so commands are logged in submission order.
 public final class Proposer implements AutoCloseable {
   private final ConsensusOptions.Limits limits;
   private final StateMachine stateMachine;
@@ -32,13 +33,14 @@ public final class Proposer implements AutoCloseable {
   private final BlockingQueue<Proposal> queue = new LinkedBlockingQueue<>();
   private final AtomicInteger waitingClients = new AtomicInteger();
   private final AtomicLong waitingBytes = new AtomicLong();
-  private final Semaphore room;
+  private final Semaphore batchPermits;
   private final Semaphore uncommitted = new Semaphore(1);
   private final Thread thread;
   private volatile boolean closed;
 
-  /// @param log appends a batch before it returns; the future ends when the batch is applied, or
-  ///   fails when that isn't known, or with [NotAppendedException] when it certainly won't be
+  /// @param log appends a batch before it returns. Its future completes when the batch is applied.
+  ///   It fails with [NotAppendedException] if the batch will never be applied, and with another
+  ///   exception if the outcome is unknown
   public Proposer(
       ConsensusOptions.Limits limits,
       StateMachine stateMachine,
@@ -52,16 +54,16 @@ public final class Proposer implements AutoCloseable {
     this.admission = admission;
     this.failure = failure;
     this.log = log;
-    this.room = new Semaphore(limits.batchesInFlight());
+    this.batchPermits = new Semaphore(limits.batchesInFlight());
     this.thread = Thread.ofPlatform().name("proposer").daemon().start(this::run);
   }
 
-  /// Takes a command to be logged; tells its fate, refused perhaps before this returns.
+  /// Queues a command. Its callback may be invoked with a rejection before this method returns.
   void offer(Proposal proposal) {
     if (closed) {
-      proposal.fate().turnedAway("this node stops");
+      proposal.fate().turnedAway("this node is shutting down");
     } else if (proposal.command().isClients() && !reserve(proposal.weight())) {
-      proposal.fate().refused(unavailable("too many requests wait to be written"));
+      proposal.fate().refused(unavailable("too many requests are waiting to be written"));
     } else {
       queue.add(proposal);
     }
@@ -86,16 +88,16 @@ public final class Proposer implements AutoCloseable {
     try {
       while (true) {
         Proposal first = queue.take();
-        room.acquire();
+        batchPermits.acquire();
         uncommitted.acquire();
         propose(collect(first, stamper.begin()));
       }
     } catch (InterruptedException e) {
       for (Proposal left; (left = queue.poll()) != null; ) {
-        left.fate().turnedAway("this node stops");
+        left.fate().turnedAway("this node is shutting down");
       }
     } catch (RuntimeException | Error e) {
-      failure.fail("commands can't be proposed", e);
+      failure.fail("cannot propose commands", e);
     }
   }
 
@@ -116,7 +118,7 @@ public final class Proposer implements AutoCloseable {
   private void add(ProposalBatch.Builder batch, Proposal next) {
     long term = batch.term();
     if (term == Leadership.NONE || (next.term() != Proposal.ANY && next.term() != term)) {
-      next.fate().turnedAway("this node doesn't lead");
+      next.fate().turnedAway("this node is not the leader");
       return;
     }
     Problem objection = admission.objection(next.command(), batch.format(), stateMachine);
@@ -133,11 +135,11 @@ public final class Proposer implements AutoCloseable {
     } catch (ProblemException e) {
       refuse(prepared, next, e.problem());
     } catch (RuntimeException e) {
-      refuse(prepared, next, Problem.of(Problem.Kind.INTERNAL, "can't be logged: " + e));
+      refuse(prepared, next, Problem.of(Problem.Kind.INTERNAL, "cannot encode the command: " + e));
     }
   }
 
-  /// What can't be done now may be possible in a moment: it goes back to where it came from.
+  /// Rejects a proposal. A temporary problem is reported as retryable.
   private static void refuse(Proposal proposal, Problem objection) {
     if (objection.kind() == Problem.Kind.UNAVAILABLE) {
       proposal.fate().turnedAway(objection.detail());
@@ -154,7 +156,7 @@ public final class Proposer implements AutoCloseable {
   private void propose(ProposalBatch batch) {
     if (batch.content().commands().isEmpty()) {
       uncommitted.release();
-      room.release();
+      batchPermits.release();
       return;
     }
     var _ = batch.committed().thenRun(uncommitted::release);
@@ -163,7 +165,7 @@ public final class Proposer implements AutoCloseable {
 
   private void ended(ProposalBatch batch, @Nullable Throwable why) {
     batch.commit();
-    room.release();
+    batchPermits.release();
     Throwable cause =
         why instanceof CompletionException && why.getCause() != null ? why.getCause() : why;
     if (cause instanceof NotAppendedException) {
@@ -173,7 +175,7 @@ public final class Proposer implements AutoCloseable {
     }
   }
 
-  /// Takes no more; what waits is turned away.
+  /// Stops accepting commands, and rejects the queued ones as retryable.
   @Override
   public void close() {
     closed = true;

@@ -55,13 +55,13 @@ public final class ReplicaCheck {
       latest = new Content(frozen.position().index(), frozen.schema(), frozen.hash(), copy.isSet());
       telemetry.verified(Duration.ofNanos(System.nanoTime() - start));
     } catch (RuntimeException | Error e) {
-      failure.fail("the content can't be read for a check", e);
+      failure.fail("cannot read the store for a content check", e);
     } finally {
       busy.set(false);
     }
   }
 
-  /// The newest digest of this replica.
+  /// Returns this replica's newest digest.
   public Content latest() {
     return latest;
   }
@@ -108,23 +108,23 @@ public final class ReplicaCheck {
     return one.isComparableTo(other) && !one.matches(other);
   }
 
-  /// What a majority has, by the last comparison; [Content#NONE] when that isn't known.
+  /// Returns the majority's digest from the last comparison, or [Content#NONE] if it is unknown.
   public Content majority() {
     return majority;
   }
 
-  /// Another term has begun: what was compared before doesn't count.
+  /// Discards the comparisons of an earlier term.
   public void forget() {
     majority = Content.NONE;
     telemetry.replicasDiffer(false);
   }
 
-  /// A majority has this content at its index.
+  /// Compares this replica with the majority's digest, and ends the process if they differ.
   public void agreed(Content agreed) {
     Content own = latest;
     if (differ(own, agreed)) {
       failure.fail(
-          "this replica is not equal to the others",
+          "this replica differs from the majority",
           new DamagedReplicaException(
               "at index %d this replica has the digest %s, but the majority has %s"
                   .formatted(own.index(), own.hash(), agreed.hash())));

@@ -4,7 +4,7 @@ import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Replicator;
 import java.time.Duration;
 
-/// Has a leader compare the replicas now and then ([ReplicaCheck]). One thread.
+/// Periodically starts a [ReplicaCheck] on the leader. Not thread-safe.
 public final class ReplicaCheckTimer {
   private final Duration period;
   private final Replicator replicator;
@@ -20,7 +20,8 @@ public final class ReplicaCheckTimer {
     if (System.nanoTime() - next >= 0) {
       next = System.nanoTime() + period.toNanos();
       if (replicator.view().leads()) {
-        // What comes of it is told by the poll; one that isn't logged is made up for by the next.
+        // The poll reports the result. If the command isn't logged, the next period makes up for
+        // it.
         var _ = replicator.submit(new Command.CheckContent());
       }
     }

@@ -1,2 +1,2 @@
-/// Takes commands from their submission to their application.
+/// Takes commands from submission through replication to the state machine.
 package io.scheduleddb.consensus.replication;
