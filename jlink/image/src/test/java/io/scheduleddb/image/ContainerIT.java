@@ -120,7 +120,7 @@ class ContainerIT {
       for (String line : readOnly.log().lines().toList()) {
         assertTrue(line.startsWith("{\"time\":"), line);
         assertFalse(line.contains("\"level\":\"error\""), line);
-        assertFalse(line.contains("not synced at once"), line);
+        assertFalse(line.contains("not synced immediately"), line);
       }
     }
   }

@@ -32,14 +32,14 @@ class DiskFaultIT {
   @Test
   void endsWhenTheLogCanNotBeSynced() throws Exception {
     try (NodeUnderTest test = nodeWithAJob()) {
-      endsAndLosesNothing(test, openSegment(), "fdatasync", "EIO", "the log can't be written");
+      endsAndLosesNothing(test, openSegment(), "fdatasync", "EIO", "cannot write the log");
     }
   }
 
   @Test
   void endsWhenTheDiskOfTheLogIsFull() throws Exception {
     try (NodeUnderTest test = nodeWithAJob()) {
-      endsAndLosesNothing(test, openSegment(), "write", "ENOSPC", "the log can't be written");
+      endsAndLosesNothing(test, openSegment(), "write", "ENOSPC", "cannot write the log");
     }
   }
 

@@ -140,7 +140,14 @@ public final class RatisReplicator implements Replicator {
         new RaftNode(
             options,
             new RatisStateMachine(
-                applier, leadership, stamper, fatalErrors, installer, removal, roles, leaderChanges),
+                applier,
+                leadership,
+                stamper,
+                fatalErrors,
+                installer,
+                removal,
+                roles,
+                leaderChanges),
             builder.telemetry::synced);
     installer.onNoRoom(builder.noRoom);
     installer.askBy(raft::askForSnapshot);
@@ -160,7 +167,8 @@ public final class RatisReplicator implements Replicator {
             System::nanoTime);
     trouble = new NodeTrouble(fatalErrors, removal, committed, installer, options.clock());
     views =
-        new ClusterViews(options, raft, applier, committed, trouble, removal, replicaCheck, contact);
+        new ClusterViews(
+            options, raft, applier, committed, trouble, removal, replicaCheck, contact);
     exchange = new LeaderExchange(options, routes, link, lease, this::others);
     announcer = new AddressAnnouncer(options, raft, routes, link, names);
     members =
@@ -211,7 +219,13 @@ public final class RatisReplicator implements Replicator {
             proposer,
             readIndex,
             new PollResponder(
-                options, raft.division(), clock, committed, replicaCheck, builder.capacity, formats),
+                options,
+                raft.division(),
+                clock,
+                committed,
+                replicaCheck,
+                builder.capacity,
+                formats),
             routes,
             announcer,
             new ReachabilityProbe(raft));
@@ -222,7 +236,8 @@ public final class RatisReplicator implements Replicator {
                 poll::ask,
                 contact::look,
                 requests::expire,
-                new LeaderClockWatch(leadership, gate, () -> transferLeadership(clocks.steadiest()))::look,
+                new LeaderClockWatch(leadership, gate, () -> transferLeadership(clocks.steadiest()))
+                    ::look,
                 new ReplicaCheckTimer(options.pace().check(), this)::look),
             fatalErrors);
     FollowerWatch followers =

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Three real nodes, each with a clock that is wrong in its own way.
+/// Tests three real nodes whose clocks are skewed in different ways.
 @Timeout(90)
 class ClocksTest {
   private static final Duration HOUR = Duration.ofHours(1);
@@ -49,7 +49,7 @@ class ClocksTest {
   }
 
   @Test
-  void aJumpOfOneIsNotFollowedWhoeverLeads() {
+  void aJumpOnOneNodeIsIgnoredRegardlessOfTheLeader() {
     try (Company company = new Company(directory, ConsensusOptions.Limits.DEFAULT)) {
       company.form("n1~x", "n2~x", "n3~x");
       for (String one : List.of(company.leader().self.id(), company.members().getLast())) {
@@ -65,7 +65,7 @@ class ClocksTest {
   }
 
   @Test
-  void aLeaderWhoseClockWasWrongFromTheStartLogsNothingAndGivesWay() {
+  void aLeaderThatStartsWithASkewedClockLogsNothingAndStepsDown() {
     try (Company company = new Company(directory, ConsensusOptions.Limits.DEFAULT)) {
       company.form("n1~x", "n2~x", "n3~x");
       company.write(0, 1);
@@ -87,22 +87,22 @@ class ClocksTest {
     }
   }
 
-  /// Gives it the leadership if it hasn't had it; Ratis may have no channel to a node that has just
-  /// been started, and says so.
+  /// Transfers leadership to the node unless it has already led. The transfer can fail while Ratis
+  /// has no channel to a node that has just started.
   private static boolean hasLed(Company company, Company.Seat seat) {
     try {
       if (seat.machine.terms.isEmpty() && !seat.leads()) {
         company.leader().node().membership().transfer(seat.self.id(), Duration.ofSeconds(2));
       }
     } catch (ProblemException e) {
-      // Tried again.
+      // The caller retries.
     }
     return !seat.machine.terms.isEmpty();
   }
 
-  /// Whoever leads first: the two with the wrong clock don't only hand it to each other.
+  /// Whichever node leads first, the two skewed nodes don't just pass leadership back and forth.
   @Test
-  void theLeadershipComesToOneOfThoseWhoseClocksAreRight() {
+  void leadershipEndsUpOnANodeWithACorrectClock() {
     try (Company company = new Company(directory, ConsensusOptions.Limits.DEFAULT)) {
       company.form("n1~x", "n2~x", "n3~x", "n4~x", "n5~x");
       company.write(0, 1);

@@ -51,7 +51,7 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Draws any command there can be, each field from its whole range.
+/// Generates random commands of every type, with each field drawn from its whole range.
 public final class Commands {
   private final Random random;
 
@@ -411,7 +411,7 @@ public final class Commands {
     return Duration.ofMillis(random.nextLong(1L << (1 + random.nextInt(50))));
   }
 
-  /// Text of every UTF-8 length, without what a header may not hold.
+  /// Returns text with UTF-8 sequences of every length, but no characters that headers forbid.
   private String text() {
     int length = random.nextInt(21) == 0 ? random.nextInt(40_000) : random.nextInt(12);
     boolean ascii = random.nextBoolean();

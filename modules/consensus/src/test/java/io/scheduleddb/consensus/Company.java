@@ -23,7 +23,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Real nodes in one process that join and leave, on one link.
+/// An in-process cluster of real nodes that can join and leave, connected by one [DirectLink].
 public final class Company implements AutoCloseable {
   public static final Duration PATIENCE = Duration.ofSeconds(20);
 
@@ -38,7 +38,7 @@ public final class Company implements AutoCloseable {
     this.limits = limits;
   }
 
-  /// Limits under which the log is cut after every few entries.
+  /// Returns limits under which the log is compacted every few entries.
   static ConsensusOptions.Limits tiny() {
     return new ConsensusOptions.Limits(10_000, 32L << 20, 1, 1 << 20, 2 << 20, 1, 10, 64L << 20, 1);
   }
@@ -52,10 +52,10 @@ public final class Company implements AutoCloseable {
     final AtomicInteger leaderChanges = new AtomicInteger();
     private final int port;
 
-    /// How far the clock of its machine is ahead of that of the others.
+    /// How far this node's system clock is ahead of the others'.
     volatile Duration ahead = Duration.ZERO;
 
-    /// Those of the others, unless a test says otherwise before the start.
+    /// The cluster's limits, unless a test overrides them before the start.
     ConsensusOptions.Limits limits = Company.this.limits;
 
     ClusterClock clock = newClock();
@@ -114,7 +114,7 @@ public final class Company implements AutoCloseable {
       return node != null && node.division().getInfo().isLeaderReady();
     }
 
-    /// Without handing anything over.
+    /// Stops the node without a leadership transfer.
     void crash() throws Exception {
       RatisReplicator crashed = node();
       crashed.division().getRaftServer().close();
@@ -132,12 +132,12 @@ public final class Company implements AutoCloseable {
     return seats.computeIfAbsent(id, each -> new Seat(each, TestNodes.freePort()));
   }
 
-  /// A new peer at the address of one that doesn't run any more.
+  /// Returns a new peer at the address of a stopped one.
   Seat seatOf(Seat old, String id) {
     return seats.computeIfAbsent(id, each -> new Seat(each, old.port));
   }
 
-  /// Forms a cluster of these, one by one.
+  /// Forms a cluster by adding these nodes one by one.
   public void form(String... ids) {
     seat(ids[0]).start(true, false);
     for (int i = 1; i < ids.length; i++) {
@@ -159,7 +159,7 @@ public final class Company implements AutoCloseable {
     return leader().node().view().members().stream().map(Member::id).sorted().toList();
   }
 
-  /// Has jobs deleted, each waited for; asks again where that is safe.
+  /// Submits one `DeleteJob` at a time, and retries when that is safe.
   public void write(int from, int to) {
     for (int i = from; i < to; i++) {
       Command command = new Command.DeleteJob(new JobId("j" + i));
@@ -167,7 +167,7 @@ public final class Company implements AutoCloseable {
     }
   }
 
-  /// Makes the log so much longer, in entries that fill a segment by the dozen.
+  /// Appends large entries, about a dozen of which fill a segment.
   void fill(int entries) {
     for (int i = 0; i < entries; i++) {
       Command heavy = new Command.GrantSlot(i, 1, List.of("n".repeat(900 << 10)));
@@ -186,7 +186,7 @@ public final class Company implements AutoCloseable {
     }
   }
 
-  /// Waits until this node has applied the jobs up to `to`, each once at least and in order.
+  /// Waits until the node has applied the deletions up to `to`, in order and each at least once.
   void awaitWritten(String id, int to) {
     List<String> all = IntStream.range(0, to).mapToObj(i -> "j" + i).toList();
     TestNodes.await(() -> seat(id).machine.deleted().stream().distinct().toList().equals(all));
@@ -197,7 +197,7 @@ public final class Company implements AutoCloseable {
     stop();
   }
 
-  /// Stops all, the leader last.
+  /// Stops all nodes, the leader last.
   void stop() {
     seats.values().stream()
         .filter(each -> each.node != null)

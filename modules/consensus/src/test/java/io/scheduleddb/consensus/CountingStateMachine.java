@@ -17,7 +17,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// Remembers what was applied, in memory: handed to the next start it is what a disk would be.
+/// Records applied commands in memory. Reusing it for a restart simulates a durable store.
 public class CountingStateMachine implements StateMachine {
   public final List<Command> commands = Collections.synchronizedList(new ArrayList<>());
   final List<Instant> times = Collections.synchronizedList(new ArrayList<>());
@@ -32,7 +32,7 @@ public class CountingStateMachine implements StateMachine {
     return applied;
   }
 
-  /// As a store that has lost what came after `position`.
+  /// Simulates a store that has lost everything after `position`.
   public void forgetBack(LogPosition position) {
     applied = position;
   }

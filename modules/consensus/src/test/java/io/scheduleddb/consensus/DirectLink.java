@@ -20,18 +20,18 @@ import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferExce
 import org.apache.ratis.thirdparty.com.google.protobuf.UnknownFieldSet;
 import org.jspecify.annotations.Nullable;
 
-/// The link between nodes of one process: hands messages over, unless a test has cut the way.
+/// An in-process link that delivers messages directly, unless a test has cut the connection.
 public final class DirectLink implements PeerLink {
   private final Map<String, Handler> handlers = new ConcurrentHashMap<>();
   private final Map<String, FileStateMachine> stores = new ConcurrentHashMap<>();
 
-  /// How many copies were downloaded.
+  /// The number of completed downloads.
   final AtomicInteger downloads = new AtomicInteger();
 
-  /// How many were tried.
+  /// The number of attempted downloads.
   final AtomicInteger attempts = new AtomicInteger();
 
-  /// What happens between the copying and the end of a download.
+  /// Runs after the store is copied and before the download completes.
   volatile Runnable onTheWay = () -> {};
 
   private final Set<String> cut = ConcurrentHashMap.newKeySet();
@@ -41,12 +41,12 @@ public final class DirectLink implements PeerLink {
     handlers.put(address, handler);
   }
 
-  /// From now on `address` hands out copies of this store.
+  /// Makes `address` serve copies of this store.
   void serve(String address, FileStateMachine stateMachine) {
     stores.put(address, stateMachine);
   }
 
-  /// From now on nothing reaches `address`.
+  /// Makes `address` unreachable.
   void cut(String address) {
     cut.add(address);
   }
@@ -55,7 +55,7 @@ public final class DirectLink implements PeerLink {
     cut.remove(address);
   }
 
-  /// From now on the node at `address` is of a version that tells no format of the log.
+  /// Makes the node at `address` act like a version that doesn't report its log format.
   void age(String address) {
     old.add(address);
   }

@@ -11,9 +11,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Remembers which jobs were deleted, and can be copied to a file and taken over from one.
+/// Records deleted jobs, and can be copied to and restored from a file.
 public class FileStateMachine extends CountingStateMachine {
-  /// The schema that its digests are of.
+  /// The schema version that its digests report.
   public volatile int schema = 1;
 
   @Override
@@ -28,7 +28,7 @@ public class FileStateMachine extends CountingStateMachine {
     public void close() {}
   }
 
-  /// What [#replaceWith] takes over.
+  /// Writes a snapshot that [#replaceWith] can install.
   LogPosition copyTo(Path file) {
     synchronized (commands) {
       List<String> lines = new ArrayList<>();

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What a follower reports about its leader, which decides whether it is ready.
+/// Tests a follower's contact with its leader, which determines its readiness.
 @Timeout(120)
 class LeaderReachabilityTest {
   @TempDir Path directory;

@@ -16,7 +16,7 @@ class LocatedLinkTest {
   private static final byte[] HERE = {1};
 
   @Test
-  void asksANodeThatHasMovedWhereItIsNow() {
+  void contactsAMovedNodeAtItsNewAddress() {
     DirectLink network = new DirectLink();
     network.connect("127.0.0.7:8080", (_, _) -> CompletableFuture.completedFuture(HERE));
     try (LocatedLink link = new LocatedLink(network)) {

@@ -27,29 +27,29 @@ import org.apache.ratis.thirdparty.com.google.protobuf.DynamicMessage;
 import org.apache.ratis.thirdparty.com.google.protobuf.Message;
 import org.junit.jupiter.api.Test;
 
-/// Holds [LogFormat] against what `log.proto` says of each field, and sees to it that it says it.
+/// Checks that every new field of `log.proto` has a `since` marker that agrees with [LogFormat].
 class LogFormatTest {
   private static final Path SCHEMA = Path.of("src/main/proto/log.proto");
 
-  /// Every field and constant that there was when format 3 was closed. Never changes.
+  /// Every field and constant that existed when format 3 was closed. Never changes.
   private static final Path KNOWN = Path.of("src/test/resources/format-3.txt");
 
   private static final Pattern BLOCK = Pattern.compile("\\b(message|enum|oneof) (\\w+) \\{");
 
-  /// What a field says that older nodes can do without.
+  /// Marks a field that older nodes can safely ignore.
   private static final String SKIPPED = "skipped by older nodes";
 
   private static final int NOT_NEEDED = -1;
 
   private static final Pattern FIELD = Pattern.compile("(\\w+) = \\d+;(?:.*// since (\\d+))?");
 
-  /// The fields and constants of `log.proto` by their names, each with the format that a command
-  /// needs because of it; 0 without one.
+  /// Maps each field and constant of `log.proto` to the format that a command needs if it uses it,
+  /// or to 0 if it has no marker.
   private static Map<String, Integer> needed() throws IOException {
     return schema(true);
   }
 
-  /// The same, each with its `since`.
+  /// Maps each field and constant to its `since` marker.
   private static Map<String, Integer> schema() throws IOException {
     return schema(false);
   }
@@ -74,10 +74,10 @@ class LogFormatTest {
     return since;
   }
 
-  /// When this fails: give the new line the `since` of a format that isn't on the main branch yet,
-  /// raise [LogFormat#NEWEST] to it, and let [LogFormat#of] know of it.
+  /// If this fails, mark the new line with `since` [LogFormat#NEWEST] and update [LogFormat#of]. If
+  /// a release already has that format, raise `NEWEST` first.
   @Test
-  void whateverIsNewInTheLogSaysSinceWhichFormat() throws IOException {
+  void everyNewFieldHasASinceMarker() throws IOException {
     Set<String> known = new HashSet<>(Files.readAllLines(KNOWN));
     Map<String, Integer> schema = schema();
     assertTrue(schema.keySet().containsAll(known), "a field is gone: list it as reserved");
@@ -92,7 +92,7 @@ class LogFormatTest {
   }
 
   @Test
-  void aCommandNeedsTheFormatOfWhatIsWrittenOfIt() throws IOException {
+  void aCommandRequiresTheFormatOfItsEncodedFields() throws IOException {
     Map<String, Integer> schema = needed();
     for (Map.Entry<String, Command> sample : LogSamples.all().entrySet()) {
       assertEquals(

@@ -51,7 +51,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// One command of each kind with every field set, and one with no more than it needs.
+/// Two samples of each command type: one with every field set, and a minimal one.
 public final class LogSamples {
   public static final Instant TIME = Instant.ofEpochMilli(1_790_000_000_123L);
   private static final JobId ID = new JobId("order-17.retry~a_b");
@@ -292,7 +292,7 @@ public final class LogSamples {
     all.put("reckoned", new Command.Reckoned(4_711, create));
   }
 
-  /// One of each kind.
+  /// Returns one exclusion of each kind.
   static Exclusions exclusions(LocalDateTime time, Duration length, @Nullable Instant from) {
     return new Exclusions(
         "Europe/Berlin",

@@ -16,9 +16,8 @@ import org.apache.ratis.thirdparty.com.google.protobuf.Descriptors.Descriptor;
 import org.apache.ratis.thirdparty.com.google.protobuf.Descriptors.DescriptorValidationException;
 import org.apache.ratis.thirdparty.com.google.protobuf.Descriptors.FileDescriptor;
 
-/// Reads `log.proto`, as far as that file goes, so that protobuf's own code can check what the
-/// codec wrote by hand. It knows messages one inside the other, enums, `oneof`, `optional` and
-/// `repeated`.
+/// Parses the subset of protobuf that `log.proto` uses, so that the protobuf library can check the
+/// handwritten codec: nested messages, enums, `oneof`, `optional` and `repeated`.
 public final class LogSchema {
   private static final Pattern LINE =
       Pattern.compile(
@@ -40,12 +39,12 @@ public final class LogSchema {
     lines = LINE.matcher(text);
   }
 
-  /// The message `Entry`.
+  /// Returns the message `Entry`.
   public static Descriptor entry() {
     return message("Entry", "log.proto");
   }
 
-  /// A message of `link.proto`, which uses those of `log.proto`.
+  /// Returns a message of `link.proto`, which depends on `log.proto`.
   public static Descriptor link(String name) {
     return message(name, "log.proto", "link.proto");
   }
@@ -108,7 +107,7 @@ public final class LogSchema {
         }
       }
     }
-    // Each optional field stands in a oneof of its own, behind the real ones.
+    // Each optional field needs its own synthetic oneof, after the real ones.
     for (FieldDescriptorProto field : presence.getFieldList()) {
       int index = message.getOneofDeclCount();
       message.addOneofDecl(OneofDescriptorProto.newBuilder().setName("_" + field.getName()));

@@ -16,9 +16,9 @@ import org.junit.jupiter.api.Test;
 class PassedOverTest {
   private final PendingRequests requests = new PendingRequests(Duration.ofMinutes(1), Tracing.NONE);
 
-  /// Whatever was sent may be in the store that was taken over.
+  /// The installed snapshot may already contain any request that was sent.
   @Test
-  void whatWasSentIsNeverSentAgainAfterEntriesWerePassedOver() {
+  void sentRequestsAreNotResentAfterASnapshotSkippedEntries() {
     PendingRequest sent = requests.add(new Command.DeleteJob(new JobId("sent")));
     PendingRequest waiting = requests.add(new Command.DeleteJob(new JobId("waiting")));
     assertTrue(sent.sent(3));

@@ -22,7 +22,7 @@ class QuorumLossRecoveryTest {
   @TempDir Path directory;
 
   @Test
-  void aSurvivorGoesOnAloneAndTheOthersCantReachIt() throws Exception {
+  void aSurvivorContinuesAloneAndTheOthersCantReachIt() throws Exception {
     try (Company company = new Company(directory, ConsensusOptions.Limits.DEFAULT)) {
       company.form("n1~a", "n2~a", "n3~a");
       company.write(0, 30);
@@ -63,7 +63,7 @@ class QuorumLossRecoveryTest {
   }
 
   @Test
-  void whatACrashBetweenTheMovesHasLeftIsCompleted() throws Exception {
+  void resumesAfterACrashBetweenTheMoves() throws Exception {
     try (Company company = new Company(directory, ConsensusOptions.Limits.DEFAULT)) {
       company.form("n1~a", "n2~a");
       company.write(0, 10);
@@ -86,7 +86,7 @@ class QuorumLossRecoveryTest {
   }
 
   @Test
-  void aNodeThatRunsIsntRecovered() throws Exception {
+  void aRunningNodeIsNotRecovered() throws Exception {
     try (Company company = new Company(directory, ConsensusOptions.Limits.DEFAULT)) {
       company.form("n1~a");
       company.write(0, 3);
@@ -109,7 +109,7 @@ class QuorumLossRecoveryTest {
           String.valueOf(
               assertThrows(IllegalStateException.class, () -> seat.start(false, false))
                   .getMessage());
-      assertTrue(why.contains("holds the log of the cluster"), why);
+      assertTrue(why.contains("contains the log of cluster"), why);
     }
   }
 }

@@ -30,7 +30,7 @@ class RatisMembershipTest {
   }
 
   @Test
-  void growsFromOneToThreeAndGoesOnWithoutItsLeader() throws Exception {
+  void growsFromOneToThreeAndSurvivesTheLossOfItsLeader() throws Exception {
     try (Company company = company()) {
       company.form("n1~a", "n2~a", "n3~a");
       assertEquals(List.of("n1~a", "n2~a", "n3~a"), company.members());
@@ -61,7 +61,7 @@ class RatisMembershipTest {
   }
 
   @Test
-  void aNodeThatLostItsDiskTakesThePlaceOfItsOldSelfInOneStep() throws Exception {
+  void aNodeThatLostItsDiskReplacesItsOldPeerInOneStep() throws Exception {
     try (Company company = company()) {
       company.form("n1~a", "n2~a", "n3~a");
       company.write(0, 10);
@@ -74,9 +74,9 @@ class RatisMembershipTest {
     }
   }
 
-  /// The leader goes on sending to that address what is for the old peer.
+  /// The leader keeps sending requests for the old peer to that address.
   @Test
-  void aNodeThatLostItsDiskAnswersNothingThatIsForItsOldSelf() throws Exception {
+  void aNodeThatLostItsDiskRejectsRequestsForItsOldPeer() throws Exception {
     try (Company company = company()) {
       company.form("n1~a", "n2~a", "n3~a");
       company.write(0, 10);
@@ -103,7 +103,7 @@ class RatisMembershipTest {
   }
 
   @Test
-  void aRemovedNodeStaysUpAndSaysSo() throws Exception {
+  void aRemovedNodeStaysUpAndReportsItsRemoval() throws Exception {
     try (Company company = company()) {
       company.form("n1~a", "n2~a", "n3~a");
       Company.Seat removed =
@@ -137,14 +137,14 @@ class RatisMembershipTest {
   }
 
   @Test
-  void leadershipGoesToWhoIsNamed() throws Exception {
+  void leadershipGoesToTheNamedNode() throws Exception {
     try (Company company = company()) {
       company.form("n1~a", "n2~a", "n3~a");
       for (String id : List.of("n2~a", "n3~a", "n1~a")) {
         company.leader().node().membership().transfer(id, Company.PATIENCE);
         TestNodes.await(() -> company.seat(id).leads());
       }
-      // It may have missed the second of the three.
+      // It may have missed the second of the three leader changes.
       TestNodes.await(() -> company.seat("n1~a").leaderChanges.get() >= 2);
       assertThrows(
           ProblemException.class,
@@ -179,7 +179,7 @@ class RatisMembershipTest {
   }
 
   @Test
-  void aNewHttpAddressIsTakenOverByAll() throws Exception {
+  void aNewHttpAddressReachesAllMembers() throws Exception {
     try (Company company = company()) {
       company.form("n1~a", "n2~a");
       Peer known = company.seat("n2~a").self;
@@ -194,7 +194,7 @@ class RatisMembershipTest {
   }
 
   @Test
-  void refusesWhatCantBeDone() {
+  void rejectsInvalidChanges() {
     try (Company company = company()) {
       company.form("n1~a", "n2~a");
       var membership = company.leader().node().membership();

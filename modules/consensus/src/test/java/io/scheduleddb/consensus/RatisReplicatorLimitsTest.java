@@ -85,7 +85,7 @@ class RatisReplicatorLimitsTest {
     machine.terms.take();
     CompletableFuture<Reply> answer = replicator.submit(TestNodes.numbered(1));
     assertTrue(failed.get().contains("disk on fire"), failed.get());
-    assertTrue(String.valueOf(replicator.view().trouble()).contains("can't be applied"));
+    assertTrue(String.valueOf(replicator.view().trouble()).contains("cannot apply the log"));
     assertEquals(false, answer.isDone());
   }
 

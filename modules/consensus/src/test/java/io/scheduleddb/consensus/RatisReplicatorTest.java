@@ -36,7 +36,7 @@ class RatisReplicatorTest {
   }
 
   @Test
-  void tellsHowLongEachSyncOfTheLogTook() throws Exception {
+  void reportsTheDurationOfEachLogSync() throws Exception {
     BlockingQueue<Duration> syncs = new LinkedBlockingQueue<>();
     Telemetry.Log telemetry =
         new Telemetry.Log() {
@@ -70,7 +70,7 @@ class RatisReplicatorTest {
   }
 
   @Test
-  void putsWhatWaitsIntoFewEntries() throws Exception {
+  void batchesWaitingCommandsIntoFewEntries() throws Exception {
     try (RatisReplicator replicator = TestNodes.startLeading(directory, machine)) {
       LongStream.range(0, 5_000)
           .mapToObj(i -> submit(replicator, i))
@@ -81,7 +81,7 @@ class RatisReplicatorTest {
   }
 
   @Test
-  void replaysNothingAfterAnOrderlyStop() throws Exception {
+  void replaysNothingAfterAGracefulShutdown() throws Exception {
     for (int i = 0; i < 3; i++) {
       try (RatisReplicator replicator = TestNodes.startLeading(directory, machine)) {
         submit(replicator, i).get();

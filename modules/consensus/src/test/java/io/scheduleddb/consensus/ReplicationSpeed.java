@@ -21,8 +21,9 @@ import java.util.TreeMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Prints how long a start takes and how many commands a node alone replicates; not a test.
-/// Arguments: threads, seconds, directory; property `inFlight`. See DESIGN.md for how to run it.
+/// Measures the startup time and command throughput of a single node; not a test. The arguments are
+/// threads, seconds and a directory, and `inFlight` is a system property. DESIGN.md shows how to
+/// run it.
 final class ReplicationSpeed {
   private ReplicationSpeed() {}
 
@@ -92,7 +93,7 @@ final class ReplicationSpeed {
     return count;
   }
 
-  /// About 300 bytes in the log.
+  /// Returns a command that takes about 300 bytes in the log.
   static Command.CreateJob command() {
     Instant due = Instant.ofEpochMilli(1_790_000_000_123L);
     Target target =

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Three nodes, some of which are of a version that tells no format of the log.
+/// Tests three nodes, some of which act like a version that doesn't report its log format.
 @Timeout(90)
 class RollingUpgradeTest {
   private static final Command OLD = new Command.DeleteJob(new JobId("a"));
@@ -39,7 +39,7 @@ class RollingUpgradeTest {
   }
 
   @Test
-  void whatAMemberDoesNotUnderstandWaitsUntilItIsUpgraded() {
+  void aNewCommandIsRejectedUntilEveryMemberIsUpgraded() {
     try (Company company = form("n2~x")) {
       for (Company.Seat seat : company.seats.values()) {
         Problem problem = refusal(seat, NEW);
@@ -67,7 +67,7 @@ class RollingUpgradeTest {
   }
 
   @Test
-  void aLeaderThatWouldPassOverAFieldIsNotAsked() {
+  void aCommandIsNotForwardedToALeaderThatWouldIgnoreAField() {
     try (Company company = form("n1~x")) {
       assertEquals("n1~x", company.leader().self.id());
       Problem problem = refusal(company.seat("n2~x"), NEW);

@@ -12,10 +12,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A cluster whose store was there before its log.
+/// Tests a cluster that starts from an existing store.
 @Timeout(90)
 class SeededLogTest {
-  /// As far out as microseconds since 1970 are.
+  /// The index is as large as a timestamp in microseconds since the Unix epoch.
   private static final LogPosition SEED = new LogPosition(41, 1_790_000_000_000_000L);
 
   @TempDir Path directory;
@@ -33,7 +33,7 @@ class SeededLogTest {
   }
 
   @Test
-  void goesOnBehindTheStoreInALaterTermAndTakesInOthers() throws Exception {
+  void continuesAfterTheStoreInALaterTermAndAdmitsOtherNodes() throws Exception {
     try (Company company = new Company(directory, ConsensusOptions.Limits.DEFAULT)) {
       Company.Seat first = company.seat("n1~a");
       seed(first, company, 20);
@@ -55,7 +55,7 @@ class SeededLogTest {
   }
 
   @Test
-  void startsAgainBeforeAnythingWasWritten() throws Exception {
+  void restartsBeforeAnythingWasWritten() throws Exception {
     try (Company company = new Company(directory, ConsensusOptions.Limits.DEFAULT)) {
       Company.Seat first = company.seat("n1~a");
       seed(first, company, 5);

@@ -36,7 +36,7 @@ class SnapshotInstallerTest {
   }
 
   @Test
-  void aNodeThatWasAwayTooLongTakesOverTheLeadersStoreAndRestarts() throws Exception {
+  void aNodeThatWasDownTooLongInstallsASnapshotAndRestarts() throws Exception {
     try (Company company = new Company(directory, Company.tiny())) {
       company.form("n1~a", "n2~a", "n3~a");
       company.write(0, 20);
@@ -45,7 +45,7 @@ class SnapshotInstallerTest {
       company.write(20, 60);
       restart(company, "n1~a");
       restart(company, "n2~a");
-      // The log is kept for members that have just been heard of.
+      // The leader retains the log for members that it had contact with recently.
       TestNodes.await(() -> silence(company, "n3~a").toSeconds() > 2);
       company.write(60, 100);
       int before = company.link.downloads.get();
@@ -76,7 +76,7 @@ class SnapshotInstallerTest {
     }
   }
 
-  /// The term of its successor begins right behind what it has, and so does the log when it is cut.
+  /// Its log ends right before its successor's term, which is where the compacted log begins.
   @Test
   void aLeaderThatWasKilledComesBackAfterTheLogWasCut() throws Exception {
     try (Company company = new Company(directory, Company.tiny())) {
@@ -90,10 +90,10 @@ class SnapshotInstallerTest {
         company.write(written + 20, written + 25);
         TestNodes.await(() -> silence(company, killed.self.id()).toSeconds() > 2);
         company.write(written + 25, written + 65);
-        // Its store ends there, whatever entries of Ratis came last.
+        // Make its store end there, regardless of Ratis' own trailing entries.
         long begins = company.leader().node().division().getRaftLog().getStartIndex();
         long term = killed.machine.applied().term();
-        // On a busy machine there may have been another election, and the log begins later.
+        // On a busy machine there may have been another election, so that the log begins later.
         killed.machine.forgetBack(new LogPosition(term, Math.min(begins - 1, last)));
         killed.start(false, false);
         written += 65;
@@ -103,7 +103,7 @@ class SnapshotInstallerTest {
   }
 
   @Test
-  void theLeaderGoesOnWhileItsStoreIsDownloadedAndKeepsTheLogForWhoDownloads() throws Exception {
+  void theLeaderKeepsWritingAndRetainsTheLogDuringADownload() throws Exception {
     try (Company company = new Company(directory, Company.tiny())) {
       company.form("n1~a", "n2~a");
       company.write(0, 50);
@@ -129,7 +129,7 @@ class SnapshotInstallerTest {
     }
   }
 
-  /// Its successor, whose log was never cut, has no reason to ask for a snapshot.
+  /// The new leader's log was never compacted, so it has no reason to request a snapshot.
   @Test
   void aNodeGetsTheLogAgainWhenTheLeadershipMovesWhileItDownloads() throws Exception {
     try (Company company = new Company(directory, Company.tiny())) {
@@ -138,7 +138,7 @@ class SnapshotInstallerTest {
       company.write(0, 20);
       company.awaitWritten("n3~a", 20);
       company.seat("n3~a").stop();
-      // Each term begins a segment, and the log is cut by segments.
+      // Each term begins a segment, and compaction drops whole segments.
       lead(company, "n2~a");
       lead(company, "n1~a");
       TestNodes.await(() -> silence(company, "n3~a").toSeconds() > 2);
@@ -149,7 +149,7 @@ class SnapshotInstallerTest {
       company.link.onTheWay =
           () -> {
             lead(company, "n2~a");
-            TestNodes.await(() -> away.node != null && isTakingOver(away.node()));
+            TestNodes.await(() -> away.node != null && isInstalling(away.node()));
           };
       RatisReplicator node = away.start(false, false);
       company.awaitWritten("n3~a", 60);
@@ -160,9 +160,9 @@ class SnapshotInstallerTest {
     }
   }
 
-  /// Which keeps it from being ready.
-  private static boolean isTakingOver(RatisReplicator node) {
-    return "this node takes over the store of another".equals(node.view().trouble());
+  /// Returns whether the node is unready because it is installing a snapshot.
+  private static boolean isInstalling(RatisReplicator node) {
+    return "this node is installing a snapshot from the leader".equals(node.view().trouble());
   }
 
   private static void lead(Company company, String id) {
@@ -175,7 +175,7 @@ class SnapshotInstallerTest {
   }
 
   @Test
-  void aDownloadThatFailsIsRepeated() throws Exception {
+  void aFailedDownloadIsRetried() throws Exception {
     try (Company company = new Company(directory, Company.tiny())) {
       company.form("n1~a");
       company.write(0, 50);

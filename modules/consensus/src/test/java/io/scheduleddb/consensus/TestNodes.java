@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/// Starts real nodes for tests, each alone on a free port.
+/// Starts real single-node clusters on free ports.
 public final class TestNodes {
   private static final int FIRST_PORT = 10_000;
   private static final int PORTS = 10_000;
@@ -40,7 +40,7 @@ public final class TestNodes {
     return options(self, cluster, new Role(true, false), port, directory.resolve("raft"), limits);
   }
 
-  /// As what a node starts.
+  /// The role in which a node starts.
   record Role(boolean founder, boolean listens) {}
 
   static ConsensusOptions options(
@@ -94,7 +94,7 @@ public final class TestNodes {
     return replicator;
   }
 
-  /// A command that is told from others by its number.
+  /// Returns a command that its number identifies.
   public static Command numbered(long number) {
     return new Command.CloseSlot(number, 1);
   }
@@ -109,8 +109,8 @@ public final class TestNodes {
     }
   }
 
-  /// Below the ports that the kernel gives to connections: one of those could take the port of a
-  /// node that is down for a moment.
+  /// Returns a free port below the ephemeral range. An outgoing connection could otherwise take the
+  /// port of a node that is briefly down.
   static int freePort() {
     for (int tries = 0; tries < PORTS; tries++) {
       int port = FIRST_PORT + Math.floorMod(NEXT_PORT.getAndIncrement(), PORTS);
@@ -118,7 +118,7 @@ public final class TestNodes {
         socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
         return port;
       } catch (IOException e) {
-        // Somebody else has it.
+        // The port is in use.
       }
     }
     throw new IllegalStateException("no port is free from " + FIRST_PORT + " on");

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
-/// Writes down what is told of proposals.
+/// Records the trace events of proposals.
 public final class ToldProposals implements Tracing, Tracing.Proposal {
   private final List<String> all = new CopyOnWriteArrayList<>();
 

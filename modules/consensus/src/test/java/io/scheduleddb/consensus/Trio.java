@@ -4,7 +4,7 @@ import io.scheduleddb.consensus.config.ConsensusOptions;
 import java.nio.file.Path;
 import java.util.List;
 
-/// A [Company] of three nodes, by number: 0, 1, 2.
+/// A [Company] of three nodes, numbered 0 to 2.
 public final class Trio implements AutoCloseable {
   public final Company company;
   final List<FileStateMachine> machines;
@@ -17,7 +17,7 @@ public final class Trio implements AutoCloseable {
     nodes = company.seats.values().stream().map(Company.Seat::node).toList();
   }
 
-  /// Nobody reaches anybody any more over HTTP; Raft still does.
+  /// Cuts all HTTP connections between the nodes. Raft still works.
   void cut() {
     company.seats.values().forEach(seat -> company.link.cut(seat.self.httpAddress()));
   }

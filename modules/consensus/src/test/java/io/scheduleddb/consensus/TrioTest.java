@@ -65,7 +65,7 @@ class TrioTest {
   }
 
   @Test
-  void aCommandUnderWayOutlivesItsLeaderAndIsAppliedOnce() throws Exception {
+  void aCommandInFlightSurvivesAFailoverAndIsAppliedOnce() throws Exception {
     try (Trio trio = new Trio(directory)) {
       List<CompletableFuture<Reply>> answers = new ArrayList<>();
       RatisReplicator follower = trio.follower();
@@ -85,9 +85,9 @@ class TrioTest {
     }
   }
 
-  /// A client would wait for ten seconds, while another node may know the leader.
+  /// Otherwise a client would wait ten seconds, although another node may know the leader.
   @Test
-  void aNodeThatFindsNoLeaderAfterItsStartSaysSoAtOnce() throws Exception {
+  void aNodeThatFindsNoLeaderAfterStartupRejectsCommandsImmediately() throws Exception {
     try (Company company = new Company(directory, ConsensusOptions.Limits.DEFAULT)) {
       company.form("n1~x", "n2~x");
       company.stop();
@@ -98,14 +98,14 @@ class TrioTest {
           assertThrows(
               CompletionException.class, () -> node.readable(Consistency.LINEARIZABLE).join());
       assertEquals(
-          "UNAVAILABLE: this node has just started, and hasn't found the leader yet",
+          "UNAVAILABLE: this node has just started and has not found the leader yet",
           write.getCause().getMessage());
       assertInstanceOf(ProblemException.class, read.getCause());
     }
   }
 
   @Test
-  void aStoppedNodeTellsThePortsOfAll() throws Exception {
+  void theStoredConfigurationHasThePortsOfAllMembers() throws Exception {
     Company company;
     try (Trio trio = new Trio(directory)) {
       company = trio.company;

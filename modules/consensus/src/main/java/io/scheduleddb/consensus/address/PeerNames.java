@@ -20,10 +20,10 @@ import org.apache.ratis.thirdparty.io.grpc.NameResolverRegistry;
 ///
 /// A node that restarts at another IP address keeps its name, and DNS may return the old address
 /// for half a minute. The address that the node announces therefore takes precedence, for
-/// [#ANNOUNCEMENT_TTL] or until it proves stale ([StaleAddressCheck]). Ratis connects through gRPC, which
-/// resolves names here ([PeerNameResolver]); gRPC's own resolver would repeat a lookup only after
-/// 30 s or after a connection failure. This class is a singleton because gRPC has one registry per
-/// process. Thread-safe.
+/// [#ANNOUNCEMENT_TTL] or until it proves stale ([StaleAddressCheck]). Ratis connects through gRPC,
+/// which resolves names here ([PeerNameResolver]); gRPC's own resolver would repeat a lookup only
+/// after 30 s or after a connection failure. This class is a singleton because gRPC has one
+/// registry per process. Thread-safe.
 public final class PeerNames extends NameResolverProvider {
   /// Longer than DNS servers and the JVM cache an address.
   private static final Duration ANNOUNCEMENT_TTL = Duration.ofMinutes(2);
@@ -61,7 +61,8 @@ public final class PeerNames extends NameResolverProvider {
 
   /// Reverts to DNS for `host`, unless an address other than `ip` was announced in the meantime.
   public void forget(String host, InetAddress ip) {
-    announcements.computeIfPresent(host, (_, announced) -> announced.ip.equals(ip) ? null : announced);
+    announcements.computeIfPresent(
+        host, (_, announced) -> announced.ip.equals(ip) ? null : announced);
     resolvers.forEach(PeerNameResolver::refresh);
   }
 

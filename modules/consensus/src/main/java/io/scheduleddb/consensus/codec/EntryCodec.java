@@ -136,7 +136,8 @@ public final class EntryCodec {
       requests += origin.count() < 0 ? Integer.MAX_VALUE : origin.count();
     }
     if (requests > 0 && requests != commands) {
-      throw new UnreadableMessageException("the entry has " + requests + " requests but " + commands + " commands");
+      throw new UnreadableMessageException(
+          "the entry has " + requests + " requests but " + commands + " commands");
     }
     return origins;
   }

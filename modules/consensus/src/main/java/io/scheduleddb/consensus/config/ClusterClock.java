@@ -99,7 +99,8 @@ public final class ClusterClock implements InstantSource {
     Instant kept = from.time.plusNanos(now - from.nanos);
     Duration ahead = Duration.between(kept, told);
     return replace(
-        from, isWithinTolerance(ahead) ? new Base(told, now, Duration.ZERO) : new Base(kept, now, ahead));
+        from,
+        isWithinTolerance(ahead) ? new Base(told, now, Duration.ZERO) : new Base(kept, now, ahead));
   }
 
   /// Replaces `from` with `next` unless another thread was first. Returns the current base.
@@ -123,7 +124,8 @@ public final class ClusterClock implements InstantSource {
       followJump();
       return Standing.AGREES;
     }
-    long ahead = offsets.stream().filter(each -> !isWithinTolerance(each) && each.isPositive()).count();
+    long ahead =
+        offsets.stream().filter(each -> !isWithinTolerance(each) && each.isPositive()).count();
     long behind = offsets.size() - near - ahead;
     if (2 * Math.max(ahead, behind) > voters) {
       trouble = "this node's clock differs from the majority's by more than 500 ms";
@@ -144,7 +146,9 @@ public final class ClusterClock implements InstantSource {
       return;
     }
     mismatches++;
-    if (mismatches >= MISMATCHES_TO_FOLLOW && !ignored.isZero() && isWithinTolerance(offset.minus(ignored))) {
+    if (mismatches >= MISMATCHES_TO_FOLLOW
+        && !ignored.isZero()
+        && isWithinTolerance(offset.minus(ignored))) {
       followJump();
     } else if (mismatches >= MISMATCHES_TO_REPORT) {
       trouble = "this node's clock differs from the leader's by more than 500 ms";

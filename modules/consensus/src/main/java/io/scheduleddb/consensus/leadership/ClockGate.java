@@ -51,7 +51,8 @@ public final class ClockGate {
     }
     return switch (last) {
       case AGREES -> true;
-      case UNSURE -> alone.getAsBoolean() || System.nanoTime() - since > COMPARISON_TIMEOUT.toNanos();
+      case UNSURE ->
+          alone.getAsBoolean() || System.nanoTime() - since > COMPARISON_TIMEOUT.toNanos();
       case ASTRAY -> alone.getAsBoolean();
     };
   }

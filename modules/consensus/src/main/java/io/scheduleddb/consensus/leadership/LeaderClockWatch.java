@@ -27,7 +27,8 @@ public final class LeaderClockWatch {
     long now = System.nanoTime();
     if (!gate.isAstray(leadership.term())) {
       skewedSinceNanos = now;
-    } else if (now - skewedSinceNanos > MAX_SKEW_DURATION.toNanos() && now - nextTransferNanos > 0) {
+    } else if (now - skewedSinceNanos > MAX_SKEW_DURATION.toNanos()
+        && now - nextTransferNanos > 0) {
       nextTransferNanos = now + RETRY_INTERVAL.toNanos();
       Thread.ofVirtual().name("give-way").start(transfer);
     }

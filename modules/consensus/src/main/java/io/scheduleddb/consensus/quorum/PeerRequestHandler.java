@@ -91,7 +91,8 @@ public final class PeerRequestHandler implements PeerLink.Handler {
     try {
       return decoder.apply(message);
     } catch (UnreadableMessageException | IllegalArgumentException | IllegalStateException e) {
-      throw new ProblemException(Problem.Kind.INVALID_REQUEST, "invalid message: " + e.getMessage());
+      throw new ProblemException(
+          Problem.Kind.INVALID_REQUEST, "invalid message: " + e.getMessage());
     }
   }
 

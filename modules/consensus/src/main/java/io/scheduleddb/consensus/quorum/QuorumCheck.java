@@ -97,7 +97,8 @@ public final class QuorumCheck {
 
     void count(RaftPeerId peer, boolean agrees) {
       (agrees ? agreed : denied).add(peer);
-      if (compareToHalf(current, agreed) > 0 && (previous.isEmpty() || compareToHalf(previous, agreed) > 0)) {
+      if (compareToHalf(current, agreed) > 0
+          && (previous.isEmpty() || compareToHalf(previous, agreed) > 0)) {
         confirmed.complete(true);
       } else if (compareToHalf(current, denied) >= 0) {
         confirmed.complete(false);

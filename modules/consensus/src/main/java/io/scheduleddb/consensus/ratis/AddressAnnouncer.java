@@ -119,7 +119,8 @@ public final class AddressAnnouncer implements AutoCloseable {
     before.all().stream().filter(each -> each.peer().equals(peer)).forEach(this::learn);
     RaftPeerId id = RaftPeerId.valueOf(peer);
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-      if (tryAnnounce(routes.address(id), routes.raftAddress(id)) || isClosedAfter(RETRY_INTERVAL)) {
+      if (tryAnnounce(routes.address(id), routes.raftAddress(id))
+          || isClosedAfter(RETRY_INTERVAL)) {
         return;
       }
     }
@@ -132,8 +133,10 @@ public final class AddressAnnouncer implements AutoCloseable {
     String self = options.self().id();
     try {
       places.put(self, ownIp(raftAddress));
-      PeerAddresses announcement = new PeerAddresses(options.cluster().toString(), places(), self, "");
-      byte[] answer = link.send(address, PeerLink.Topic.PLACES, announcement.write(), TIMEOUT).join();
+      PeerAddresses announcement =
+          new PeerAddresses(options.cluster().toString(), places(), self, "");
+      byte[] answer =
+          link.send(address, PeerLink.Topic.PLACES, announcement.write(), TIMEOUT).join();
       receive(PeerAddresses.read(answer));
       return true;
     } catch (CompletionException e) {

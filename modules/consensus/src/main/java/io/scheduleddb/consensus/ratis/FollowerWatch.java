@@ -47,7 +47,8 @@ public final class FollowerWatch {
     void handOver(Duration timeout);
   }
 
-  /// @param respondsOverHttp tests whether a member responds at its HTTP address; may block for two seconds
+  /// @param respondsOverHttp tests whether a member responds at its HTTP address; may block for two
+  ///   seconds
   /// @param stopped tests whether the member with a peer ID has announced its shutdown
   public FollowerWatch(
       Supplier<ClusterView> view,
@@ -73,7 +74,9 @@ public final class FollowerWatch {
       if (silent == null || silent.compareTo(RESET_AFTER) < 0) {
         silenceAtLastReset.remove(member.id());
         responding.remove(member.id());
-      } else if (silent.minus(RESET_AFTER).compareTo(silenceAtLastReset.getOrDefault(member.id(), Duration.ZERO))
+      } else if (silent
+              .minus(RESET_AFTER)
+              .compareTo(silenceAtLastReset.getOrDefault(member.id(), Duration.ZERO))
           >= 0) {
         silenceAtLastReset.put(member.id(), silent);
         act(member, silent);
@@ -100,7 +103,9 @@ public final class FollowerWatch {
       return;
     }
     LOG.warn(
-        "{} responds at {} but not over Raft; transferring leadership", member.id(), member.httpAddress());
+        "{} responds at {} but not over Raft; transferring leadership",
+        member.id(),
+        member.httpAddress());
     // At most once per term, because the next leader may not reach the follower either.
     handedOver = true;
     try {

@@ -70,7 +70,8 @@ final class MisdirectedRequestFilter implements ServerInterceptor {
       refused = true;
       String other = envelope.getReplyId().toStringUtf8();
       call.close(
-          Status.UNAVAILABLE.withDescription("this node is " + self + ", not " + other), new Metadata());
+          Status.UNAVAILABLE.withDescription("this node is " + self + ", not " + other),
+          new Metadata());
     }
 
     @Override

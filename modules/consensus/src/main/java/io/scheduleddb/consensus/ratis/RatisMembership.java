@@ -212,7 +212,8 @@ public final class RatisMembership implements Membership {
     }
     if (draft.voters.size() > MAX_VOTERS) {
       throw new ProblemException(
-          Problem.Kind.CONFLICT, "the cluster already has the maximum of " + MAX_VOTERS + " voters");
+          Problem.Kind.CONFLICT,
+          "the cluster already has the maximum of " + MAX_VOTERS + " voters");
     }
     change(draft, timeout);
   }
@@ -289,6 +290,9 @@ public final class RatisMembership implements Membership {
   private static ProblemException unavailable(Throwable e) {
     return new ProblemException(
         Problem.Kind.UNAVAILABLE,
-        "the membership or leadership change failed: " + e.getClass().getSimpleName() + ": " + e.getMessage());
+        "the membership or leadership change failed: "
+            + e.getClass().getSimpleName()
+            + ": "
+            + e.getMessage());
   }
 }

@@ -135,7 +135,9 @@ public final class SnapshotInstaller implements AutoCloseable {
       String leader, long first, CompletableFuture<@Nullable TermIndex> installed) {
     try {
       LogPosition now =
-          applier.applied().index() + 1 >= first ? checkpointOwnStore() : installCopy(leader, first);
+          applier.applied().index() + 1 >= first
+              ? checkpointOwnStore()
+              : installCopy(leader, first);
       installed.complete(TermIndex.valueOf(now.term(), now.index()));
       awaitAccepted(now.index() + 1);
     } catch (NoRoomForCopyException e) {
@@ -194,12 +196,14 @@ public final class SnapshotInstaller implements AutoCloseable {
     LogPosition copy = link.download(leader, incoming);
     if (copy.index() + 1 < first) {
       Files.deleteIfExists(incoming);
-      throw new IllegalStateException("the snapshot ends at " + copy + ", but the leader's log begins at " + first);
+      throw new IllegalStateException(
+          "the snapshot ends at " + copy + ", but the leader's log begins at " + first);
     }
     LogPosition now = onApplier(() -> installCopy(copy));
     if (!now.equals(copy)) {
       // The copy is from a stale leader. Never roll back: applied entries were acknowledged.
-      throw new IllegalStateException("the snapshot ends at " + copy + ", but this node has already applied " + now);
+      throw new IllegalStateException(
+          "the snapshot ends at " + copy + ", but this node has already applied " + now);
     }
     Event.of("snapshot-installed")
         .with("term", copy.term())

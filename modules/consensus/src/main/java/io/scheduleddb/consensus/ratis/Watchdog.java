@@ -38,7 +38,10 @@ public final class Watchdog implements AutoCloseable {
 
   /// @param otherChecks additional checks to run at the same interval
   public Watchdog(
-      RaftServer.Division division, FatalErrors failure, RemovalNotice removal, Runnable otherChecks) {
+      RaftServer.Division division,
+      FatalErrors failure,
+      RemovalNotice removal,
+      Runnable otherChecks) {
     this.division = division;
     this.failure = failure;
     this.removal = removal;
@@ -71,7 +74,8 @@ public final class Watchdog implements AutoCloseable {
     checksLocked = lockAcquisitions.get() == lastLockAcquisitions ? checksLocked + 1 : 0;
     lastLockAcquisitions = lockAcquisitions.get();
     if (checksLocked >= MAX_CHECKS_LOCKED) {
-      failure.fail("Ratis is deadlocked", new IllegalStateException("its lock was held for a minute"));
+      failure.fail(
+          "Ratis is deadlocked", new IllegalStateException("its lock was held for a minute"));
     }
     if (!votes() && listens() && division.getInfo().isFollower()) {
       failure.fail(

@@ -37,7 +37,8 @@ public final class CommandForwarder implements AutoCloseable {
   private static final int MAX_MESSAGES_IN_FLIGHT = 2;
 
   /// Rejects a command immediately, so that the client can try another node.
-  private static final String NO_LEADER_YET = "this node has just started and has not found the leader yet";
+  private static final String NO_LEADER_YET =
+      "this node has just started and has not found the leader yet";
 
   private final ConsensusOptions.Limits limits;
   private final String cluster;

@@ -179,8 +179,7 @@ public final class LogApplier implements AutoCloseable {
     int commands = 0;
     for (Step step : taken) {
       switch (step) {
-        case Step.Entry entry when entry.entry.position().index() <= applied.index() ->
-            skip(entry);
+        case Step.Entry entry when entry.entry.position().index() <= applied.index() -> skip(entry);
         case Step.Entry entry -> {
           run.add(entry);
           commands += entry.entry.commands().size();

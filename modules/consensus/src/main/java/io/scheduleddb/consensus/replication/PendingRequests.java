@@ -122,7 +122,9 @@ public final class PendingRequests {
   private String timeoutMessage(PendingRequest request) {
     return request.withdraw()
         ? "no leader accepted the request within " + timeout.toSeconds() + " s; it had no effect"
-        : "the request was not confirmed within " + timeout.toSeconds() + " s; it may or may not take effect";
+        : "the request was not confirmed within "
+            + timeout.toSeconds()
+            + " s; it may or may not take effect";
   }
 
   /// Fails all requests because this node is shutting down.

@@ -13,14 +13,14 @@ class PeerAddressFileTest {
   @TempDir Path directory;
 
   @Test
-  void tellsTheNextStartWhereNodesWere() {
+  void keepsAddressesForTheNextStartup() {
     PeerAddresses places = new PeerAddresses("c", List.of(new Place("n1~a", "10.0.0.1")));
     new PeerAddressFile(directory).write(places);
     assertEquals(places, new PeerAddressFile(directory).read());
   }
 
   @Test
-  void nothingAndNonsenseAreNoPlaces() throws Exception {
+  void aMissingOrCorruptFileHasNoAddresses() throws Exception {
     assertEquals(PeerAddresses.NONE, new PeerAddressFile(directory).read());
     Files.writeString(directory.resolve("places"), "n1 is over there");
     assertEquals(PeerAddresses.NONE, new PeerAddressFile(directory).read());

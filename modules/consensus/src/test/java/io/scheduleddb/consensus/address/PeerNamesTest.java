@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(30)
 class PeerNamesTest {
-  /// Every machine knows it, and no other test writes it so.
+  /// Resolves on every machine, and no other test uses this capitalization.
   private static final String HOST = "LocalHost";
 
   private final PeerNames names = PeerNames.registered();
@@ -31,7 +31,7 @@ class PeerNamesTest {
   }
 
   @Test
-  void aChannelFollowsANodeThatTellsWhereItIs() throws Exception {
+  void aChannelFollowsAnAnnouncedAddress() throws Exception {
     try (ServerSocket first = listen(2, 0);
         ServerSocket second = listen(3, first.getLocalPort())) {
       names.tell(HOST, ip(2));
@@ -41,7 +41,7 @@ class PeerNamesTest {
         var _ = channel.getState(true);
         try (Socket before = first.accept()) {
           assertEquals(ip(2), before.getLocalAddress());
-          // It never says a word of HTTP/2: the channel is still connecting.
+          // The server never speaks HTTP/2, so the channel is still connecting.
           names.tell(HOST, ip(3));
           second.accept().close();
         }
@@ -52,7 +52,7 @@ class PeerNamesTest {
   }
 
   @Test
-  void anAddressIsWhereItsNodeWasLast() {
+  void aNameResolvesToTheLastAnnouncedAddress() {
     names.tell(HOST, ip(4));
     assertEquals("127.0.0.4:7000", names.located(HOST + ":7000"));
     assertEquals("n9:7000", names.located("n9:7000"));
@@ -64,7 +64,7 @@ class PeerNamesTest {
   }
 
   @Test
-  void knowsAddressesFromNames() {
+  void distinguishesIpAddressesFromNames() {
     assertEquals(new NodeAddress("[::1]", 80), NodeAddress.of("[::1]:80"));
     assertEquals(true, NodeAddress.of("[::1]:80").isLiteral());
     assertEquals(true, NodeAddress.of("127.0.0.1:80").isLiteral());

@@ -32,8 +32,8 @@ import org.junit.jupiter.api.Test;
 class EntryCodecTest {
   private static final Path GOLDEN = Path.of("src/test/resources/entries");
 
-  /// `-Dgolden.update` writes the files of new samples. Those that are there never change: logs
-  /// which exist couldn't be read any more.
+  /// `-Dgolden.update` writes the files for new samples. Existing files must never change, or
+  /// existing logs would become unreadable.
   @Test
   void writesAndReadsTheGoldenFiles() throws IOException {
     for (Map.Entry<String, Command> sample : LogSamples.all().entrySet()) {
@@ -90,7 +90,7 @@ class EntryCodecTest {
   }
 
   @Test
-  void tellsInWhichTermItWasProposedWhoAskedAndWhatWasCommitted() throws IOException {
+  void recordsTheTermTheOriginsAndTheCommitIndex() throws IOException {
     List<Command> commands = List.copyOf(LogSamples.all().values()).subList(0, 5);
     List<RequestOrigin> origins = List.of(new RequestOrigin(7, 1, 2), new RequestOrigin(-9, 40, 3));
     ProtoWriter out = EntryCodec.begin(LogSamples.TIME, 2);
@@ -155,7 +155,7 @@ class EntryCodecTest {
   }
 
   @Test
-  void refusesWhatIsCutOff() {
+  void rejectsATruncatedEntry() {
     byte[] bytes = write(LogSamples.TIME, List.copyOf(LogSamples.all().values()));
     for (int length = 10; length < bytes.length; length++) {
       byte[] cut = Arrays.copyOf(bytes, length);
@@ -163,13 +163,13 @@ class EntryCodecTest {
         int commands = read(cut).commands().size();
         assertTrue(commands < LogSamples.all().size(), "cut at " + length);
       } catch (UnreadableMessageException expected) {
-        // At the border between two commands what is left is an entry too.
+        // A prefix that ends between two commands is a valid entry.
       }
     }
   }
 
   @Test
-  void anythingElseIsReadOrRefused() {
+  void arbitraryBytesAreDecodedOrRejected() {
     long seed = System.nanoTime();
     Random random = new Random(seed);
     byte[] good = write(LogSamples.TIME, List.copyOf(LogSamples.all().values()));
@@ -181,7 +181,7 @@ class EntryCodecTest {
       try {
         read(bytes);
       } catch (UnreadableMessageException expected) {
-        // Refused.
+        // Rejection is acceptable.
       } catch (RuntimeException e) {
         throw new AssertionError("seed " + seed, e);
       }
@@ -189,7 +189,7 @@ class EntryCodecTest {
   }
 
   @Test
-  void refusesToWriteWhatWouldNotComeBackEqual() {
+  void rejectsValuesThatWouldNotRoundTrip() {
     Instant micros = LogSamples.TIME.plusNanos(1_000);
     assertThrows(IllegalStateException.class, () -> write(micros, List.of()));
     assertThrows(

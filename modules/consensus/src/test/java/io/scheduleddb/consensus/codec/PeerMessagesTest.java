@@ -43,7 +43,7 @@ class PeerMessagesTest {
   }
 
   @Test
-  void proposalsComeBackEqualAndFitTheSchema() throws Exception {
+  void proposalsRoundTripAndMatchTheSchema() throws Exception {
     List<Item> items = new ArrayList<>();
     LogSamples.all().values().forEach(command -> items.add(new Item(items.size() + 7, command)));
     Propose propose = new Propose(CLUSTER, 12, -5, items);
@@ -53,7 +53,7 @@ class PeerMessagesTest {
   }
 
   @Test
-  void placesComeBackEqualAndFitTheSchema() throws Exception {
+  void addressesRoundTripAndMatchTheSchema() throws Exception {
     List<PeerAddresses.Place> all =
         List.of(new PeerAddresses.Place("n1~a", "10.0.0.1"), PeerAddresses.Place.of("n2~a"));
     PeerAddresses places = new PeerAddresses(CLUSTER, all, "n1~a", "n2~b");
@@ -63,7 +63,7 @@ class PeerMessagesTest {
   }
 
   @Test
-  void tellsWhatWasTurnedAwayAndWhatRefused() throws Exception {
+  void distinguishesRetryableFromFinalRejections() throws Exception {
     List<Turned> turned =
         List.of(
             new Turned(3, null, "this node doesn't lead"),
@@ -75,7 +75,7 @@ class PeerMessagesTest {
   }
 
   @Test
-  void questionsAndAnswersComeBackEqualAndFitTheSchema() throws Exception {
+  void requestsAndResponsesRoundTripAndMatchTheSchema() throws Exception {
     Read read = new Read(CLUSTER, true);
     assertFits("Read", PeerMessages.write(read));
     assertEquals(read, PeerMessages.readRead(PeerMessages.write(read)));
@@ -103,9 +103,9 @@ class PeerMessagesTest {
     }
   }
 
-  /// The first version ends a replica whose digest differs, of whatever schema it is.
+  /// The first version stops a replica whose digest differs, regardless of its schema.
   @Test
-  void nodesOfTheFirstVersionNeitherTellNorAreToldADigest() {
+  void nodesOfTheFirstVersionExchangeNoDigest() {
     Content content = new Content(9, 2, "00ff");
     Pulse pulse = new Pulse(CLUSTER, 3, "n1~a", "n1:8080", content, MINUTE, MINUTE, 4711, FORMATS);
     PulseAnswer answer = new PulseAnswer("n2~b", 3, MINUTE, null, content, 4, false);
@@ -131,7 +131,7 @@ class PeerMessagesTest {
   }
 
   @Test
-  void anythingElseIsReadOrRefused() {
+  void arbitraryBytesAreDecodedOrRejected() {
     List<Item> items = new ArrayList<>();
     LogSamples.all().values().forEach(command -> items.add(new Item(items.size(), command)));
     byte[] good = write(new Propose(CLUSTER, 12, -5, items));
@@ -144,7 +144,7 @@ class PeerMessagesTest {
       try {
         PeerMessages.readPropose(bytes);
       } catch (UnreadableMessageException | IllegalArgumentException | IllegalStateException e) {
-        // Refused.
+        // Rejection is acceptable.
       } catch (RuntimeException e) {
         throw new AssertionError("seed " + seed, e);
       }

@@ -93,7 +93,7 @@ class ClusterClockTest {
   }
 
   @Test
-  void followsAJumpToWhatTheLeaderSays() {
+  void followsAJumpToTheLeadersTime() {
     wall = wall.plus(HOUR);
     Instant kept = clock.instant();
     clock.told(kept);
@@ -107,7 +107,7 @@ class ClusterClockTest {
   }
 
   @Test
-  void complainsWhenTheLeadersTimeIsAnotherThreeTimes() {
+  void reportsSkewAfterThreeMismatchesWithTheLeader() {
     for (int i = 0; i < 2; i++) {
       clock.told(wall.plus(HOUR));
       assertNull(clock.trouble());
@@ -146,7 +146,7 @@ class ClusterClockTest {
   }
 
   @Test
-  void forgetsWhatItFoundAsALeaderButNotItsJump() {
+  void forgetsItsComparisonsButNotItsJump() {
     clock.compare(List.of(HOUR, HOUR), 3);
     clock.forget();
     assertNull(clock.trouble());
@@ -172,7 +172,7 @@ class ClusterClockTest {
   }
 
   @Test
-  void isUnsureWhenTooFewHaveTold() {
+  void isUnsureWhenTooFewVotersHaveReported() {
     assertEquals(Standing.UNSURE, clock.compare(List.of(HOUR), 3));
     assertEquals(Standing.UNSURE, clock.compare(List.of(NONE), 5));
     assertEquals(Standing.AGREES, clock.compare(List.of(NONE), 3));

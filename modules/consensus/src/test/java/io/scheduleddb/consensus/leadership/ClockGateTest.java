@@ -27,7 +27,7 @@ class ClockGateTest {
   }
 
   @Test
-  void opensInTimeWhenTooFewTell() throws Exception {
+  void opensAfterATimeoutWhenTooFewVotersReport() throws Exception {
     Leadership leadership = new Leadership(new CountingStateMachine());
     leadership.win(3);
     assertEquals(3, gate.await(leadership));
@@ -60,7 +60,7 @@ class ClockGateTest {
   }
 
   @Test
-  void whatWasFoundInAnotherTermCountsForNothing() {
+  void ignoresComparisonsFromAnotherTerm() {
     gate.compared(3, Standing.AGREES);
     assertFalse(gate.isOpen(4));
     gate.compared(3, Standing.AGREES);
@@ -72,7 +72,7 @@ class ClockGateTest {
   }
 
   @Test
-  void isOpenForWhoIsAlone() {
+  void isOpenOnASingleNode() {
     alone = true;
     assertTrue(gate.isOpen(3));
   }

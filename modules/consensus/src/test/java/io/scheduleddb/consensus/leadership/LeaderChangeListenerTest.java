@@ -16,7 +16,7 @@ final class LeaderChangeListenerTest {
   }
 
   @Test
-  void anotherLeaderIsAChangeTheFirstAndTheSameAgainAreNot() {
+  void onlyADifferentLeaderCountsAsAChange() {
     assertEquals(0, after("n1~a"));
     assertEquals(0, after("n1~a"));
     assertEquals(1, after("n2~a"));

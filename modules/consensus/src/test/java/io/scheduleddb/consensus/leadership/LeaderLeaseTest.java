@@ -24,7 +24,7 @@ class LeaderLeaseTest {
   }
 
   @Test
-  void isOpenForTheWindowFromTheQuestion() {
+  void lastsForTheWindowFromTheStartOfThePoll() {
     LeaderLease.Moment asked = fence.now();
     wall = wall.plusMillis(500);
     nanos += 500_000_000;
@@ -54,7 +54,7 @@ class LeaderLeaseTest {
   }
 
   @Test
-  void anAnswerToAnEarlierQuestionShortensNothing() {
+  void aResponseToAnEarlierPollDoesNotShortenIt() {
     LeaderLease.Moment early = fence.now();
     wall = wall.plusSeconds(1);
     nanos += 1_000_000_000;
@@ -78,7 +78,7 @@ class LeaderLeaseTest {
   }
 
   @Test
-  void staysShutWhileOneHandoverOfTwoGoesOn() {
+  void staysSuspendedUntilBothOverlappingTransfersEnd() {
     fence.confirmed(7, fence.now());
     fence.hold();
     fence.hold();

@@ -29,7 +29,7 @@ class LeadershipTest {
           });
 
   @Test
-  void leadsOnlyWhenItHasBeenTold() {
+  void leadsOnlyAfterTheStateMachineWasNotified() {
     leadership.win(3);
     assertFalse(leadership.leads());
     leadership.tell(3);
@@ -40,7 +40,7 @@ class LeadershipTest {
   }
 
   @Test
-  void neverTellsWhatWasLostBefore() {
+  void neverReportsAWinThatWasAlreadyLost() {
     leadership.win(3);
     leadership.lose();
     leadership.tell(3);
@@ -49,7 +49,7 @@ class LeadershipTest {
   }
 
   @Test
-  void saysFollowingLastWhenItIsLostWhileBeingTold() {
+  void reportsTheLossLastIfItOccursWhileTheWinIsReported() {
     whileLeading = leadership::lose;
     leadership.win(3);
     leadership.tell(3);

@@ -32,7 +32,7 @@ class LogVerifierTest {
     write(50);
     List<?> acknowledged = machine.applications();
     Path segment = openSegment();
-    // A power cut may leave the beginning of a record that was being written.
+    // A power failure can leave a partially written record.
     byte[] log = Files.readAllBytes(segment);
     int end = endOf(log);
     byte[] bytes = Arrays.copyOf(log, end + 20);
@@ -108,7 +108,7 @@ class LogVerifierTest {
   }
 
   @Test
-  void keepsTheLogWhenAnInstallationDidntComeToTheStore() throws Exception {
+  void keepsTheLogIfAnInstallationStoppedBeforeReplacingTheStore() throws Exception {
     write(20);
     ConsensusOptions options = TestNodes.options(directory, ConsensusOptions.Limits.DEFAULT);
     new InstallMark(options.raftDirectory()).write(new LogPosition(1, 1_000));

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 class CoalescedQueryTest {
 
   @Test
-  void whoComesLateSharesTheNextQuestion() {
+  void lateCallersShareTheNextQuery() {
     List<CompletableFuture<Integer>> asked = new ArrayList<>();
     CoalescedQuery<Integer> question =
         new CoalescedQuery<>(() -> {

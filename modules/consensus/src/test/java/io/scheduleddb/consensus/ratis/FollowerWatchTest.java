@@ -57,7 +57,7 @@ class FollowerWatchTest {
   }
 
   @Test
-  void handsOverOnceWhenASilentFollowerAnswersOtherwise() {
+  void transfersLeadershipOnceIfASilentFollowerRespondsOverHttp() {
     pass(35);
     assertEquals(List.of("reset n2~a", "reset n2~a", "reset n2~a"), done);
     answers = true;
@@ -76,7 +76,7 @@ class FollowerWatchTest {
   }
 
   @Test
-  void handsOverAfterHalfAMinuteWhenAFollowerAnswersOtherwiseAllTheTime() {
+  void transfersLeadershipAfterHalfAMinuteOfHttpResponsesOnly() {
     answers = true;
     pass(29);
     assertEquals(List.of("reset n2~a", "reset n2~a"), done);
@@ -85,7 +85,7 @@ class FollowerWatchTest {
   }
 
   @Test
-  void leavesOthersFollowersAlone() {
+  void doesNothingOnAFollower() {
     role = Role.FOLLOWER;
     pass(60);
     assertEquals(List.of(), done);

@@ -33,7 +33,7 @@ class LostReplyFilterTest {
   }
 
   @Test
-  void whatIsCommittedIsNotAskedFor() {
+  void committedEntriesAreNotRequestedAgain() {
     for (int i = 0; i < 5; i++) {
       heartbeat(133, 133);
     }
@@ -41,7 +41,7 @@ class LostReplyFilterTest {
   }
 
   @Test
-  void aLogThatGoesOnIsLeftAlone() {
+  void aLogThatAdvancesIsLeftAlone() {
     for (int i = 0; i < 4; i++) {
       heartbeat(133, 131);
       heartbeat(133, 131);
@@ -92,7 +92,7 @@ class LostReplyFilterTest {
     return replies.stream().map(AppendEntriesReplyProto::getResult).toList();
   }
 
-  /// A connection to a log that answers each request at once.
+  /// Returns a connection to a log that responds to each request immediately.
   private ServerCall.Listener<AppendEntriesRequestProto> connect() {
     return new LostReplyFilter()
         .interceptCall(

@@ -15,7 +15,7 @@ class RaftNodeTest {
   }
 
   @Test
-  void isCertainOfWhatWasNotAppendedOnlyIfRatisTookNothing() {
+  void reportsNotAppendedOnlyIfRatisRejectedBeforeAppending() {
     assertInstanceOf(NotAppendedException.class, refusal(new LeaderSteppingDownException("goes")));
     assertInstanceOf(
         NotAppendedException.class,

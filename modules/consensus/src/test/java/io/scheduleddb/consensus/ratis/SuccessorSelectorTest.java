@@ -18,7 +18,7 @@ class SuccessorSelectorTest {
 
   @TempDir Path directory;
 
-  /// What one node asks another by Raft gets lost.
+  /// Drops the Raft requests from one node to another.
   private static void cut(String from, String to) {
     CodeInjectionForTesting.put(
         SENDING,
@@ -40,7 +40,7 @@ class SuccessorSelectorTest {
   }
 
   @Test
-  void theLeadershipGoesToWhoReachesTheOthers() throws Exception {
+  void leadershipGoesToTheVoterThatReachesTheOthers() throws Exception {
     try (Company company = new Company(directory, ConsensusOptions.Limits.DEFAULT)) {
       company.form("n1~a", "n2~a", "n3~a");
       cut("n2~a", "n3~a");

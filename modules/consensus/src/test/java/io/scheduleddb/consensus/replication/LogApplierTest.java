@@ -64,7 +64,7 @@ class LogApplierTest {
   }
 
   @Test
-  void forgetsWhoDoesNotWaitAnyLonger() {
+  void discardsReadersThatStoppedWaiting() {
     WeakReference<CompletableFuture<Long>> gone = givenUp(applier.reached(Long.MAX_VALUE));
     apply(0, false);
     TestNodes.await(() -> {

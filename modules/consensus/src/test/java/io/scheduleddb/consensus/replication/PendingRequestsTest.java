@@ -26,7 +26,7 @@ class PendingRequestsTest {
   private final Command command = new Command.DeleteJob(new JobId("a"));
 
   @Test
-  void answersWhatAnEntryHoldsOfItsOwn() {
+  void completesOnlyItsOwnRequestsInAnEntry() {
     PendingRequest one = requests.add(command);
     PendingRequest two = requests.add(command);
     List<RequestOrigin> origins =
@@ -42,7 +42,7 @@ class PendingRequestsTest {
   }
 
   @Test
-  void isCertainOfWhatWasLostOnlyInALaterTerm() {
+  void treatsARequestAsLostOnlyInALaterTerm() {
     PendingRequest request = requests.add(command);
     assertTrue(request.sent(4));
     assertEquals(List.of(), requests.lostBefore(4));
@@ -53,19 +53,19 @@ class PendingRequestsTest {
   }
 
   @Test
-  void takesBackWhatNobodyGotAndCanNotBeSentAfterwards() {
+  void anExpiredUnsentRequestIsWithdrawnPermanently() {
     PendingRequests hasty = new PendingRequests(Duration.ofNanos(1), told);
     PendingRequest waiting = hasty.add(command);
     PendingRequest sent = hasty.add(command);
     assertTrue(sent.sent(1));
     hasty.expire();
-    assertTrue(refusal(waiting).contains("takes no effect"), refusal(waiting));
+    assertTrue(refusal(waiting).contains("had no effect"), refusal(waiting));
     assertTrue(refusal(sent).contains("may or may not"), refusal(sent));
     assertFalse(waiting.sent(2));
   }
 
   @Test
-  void tellsWhereAndHowLongEachWasApplied() {
+  void tracesThePositionAndDurationOfEachRequest() {
     PendingRequest request = requests.add(command);
     requests.answer(
         List.of(new RequestOrigin(requests.process(), request.number(), 1)),
@@ -76,7 +76,7 @@ class PendingRequestsTest {
   }
 
   @Test
-  void tellsWhatWasNotAnswered() {
+  void tracesFailedRequests() {
     requests.refuse(requests.add(command), Problem.of(Problem.Kind.UNAVAILABLE, "stops"));
     assertTrue(told.all().getFirst().startsWith("ended") && told.all().size() == 1);
     assertTrue(told.all().getFirst().contains("stops"), told.all().toString());

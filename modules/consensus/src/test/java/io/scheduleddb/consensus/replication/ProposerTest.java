@@ -60,7 +60,7 @@ class ProposerTest {
   }
 
   @Test
-  void sharesTheNextEntryAmongWhatComesBeforeTheCommit() throws Exception {
+  void commandsThatArriveBeforeTheCommitShareTheNextEntry() throws Exception {
     offer(1);
     ProposalBatch first = log.take();
     assertEquals(List.of(command(1)), first.content().commands());
@@ -72,7 +72,7 @@ class ProposerTest {
   }
 
   @Test
-  void appendsNoMoreThanTwoThatArentApplied() throws Exception {
+  void appendsAtMostTwoUnappliedEntries() throws Exception {
     offer(1);
     log.take().commit();
     offer(2);
@@ -84,7 +84,7 @@ class ProposerTest {
   }
 
   @Test
-  void goesOnAfterTheLogRefusedAnEntry() throws Exception {
+  void continuesAfterTheLogRejectedAnEntry() throws Exception {
     offer(1);
     log.take();
     applied.take().completeExceptionally(new NotAppendedException("full"));

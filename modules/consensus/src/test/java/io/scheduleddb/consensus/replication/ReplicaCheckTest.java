@@ -30,7 +30,7 @@ class ReplicaCheckTest {
   @TempDir Path directory;
 
   @Test
-  void aMajorityIsMoreThanHalfOfAllWhoVote() {
+  void aMajorityIsMoreThanHalfOfAllVoters() {
     assertEquals(PROVISIONAL, ReplicaCheck.majority(List.of(OTHER, ONE, ONE), 3));
     assertEquals(PROVISIONAL, ReplicaCheck.majority(List.of(ONE, ONE), 3));
     assertEquals(ONE, ReplicaCheck.majority(List.of(ONE, ONE, ONE), 3));
@@ -57,7 +57,7 @@ class ReplicaCheckTest {
       marks.forEach(CopyMark::set);
       check(trio);
       TestNodes.await(() -> marks.stream().noneMatch(CopyMark::isSet));
-      nobodyEnds(trio);
+      assertNoNodeStops(trio);
     }
   }
 
@@ -68,28 +68,29 @@ class ReplicaCheckTest {
       new CopyMark(directory.resolve(trio.company.leader().self.id()).resolve("raft")).set();
       check(trio);
       TestNodes.await(() -> trio.nodes.stream().allMatch(node -> node.view().content() != null));
-      // A consistent read makes the leader poll the members: once to compare, once to tell them.
+      // A consistent read makes the leader poll the members: once to compare, once to send the
+      // result.
       for (int poll = 0; poll < 3; poll++) {
         trio.company.leader().node().readable(Consistency.LINEARIZABLE).join();
       }
-      nobodyEnds(trio);
+      assertNoNodeStops(trio);
     }
   }
 
   @Test
-  void aReplicaThatIsNotEqualToTheOthersEndsItself() throws Exception {
+  void aReplicaThatDiffersFromTheMajorityStops() throws Exception {
     try (Trio trio = new Trio(directory)) {
       Company.Seat stray = stray(trio);
       check(trio);
       TestNodes.await(stray.failed::isDone);
-      assertTrue(stray.failed.join().contains("not equal to the others"), stray.failed.join());
+      assertTrue(stray.failed.join().contains("differs from the majority"), stray.failed.join());
       assertEquals(
           1, trio.company.seats.values().stream().filter(each -> each.failed.isDone()).count());
     }
   }
 
   @Test
-  void equalReplicasGoOnAndTellOneDigest() throws Exception {
+  void equalReplicasKeepRunningAndReportTheSameDigest() throws Exception {
     try (Trio trio = new Trio(directory)) {
       trio.company.write(0, 3);
       check(trio);
@@ -97,7 +98,7 @@ class ReplicaCheckTest {
       List<ClusterView.Content> told =
           trio.nodes.stream().map(node -> Objects.requireNonNull(node.view().content())).toList();
       assertEquals(1, told.stream().distinct().count(), told.toString());
-      nobodyEnds(trio);
+      assertNoNodeStops(trio);
     }
   }
 
@@ -107,11 +108,11 @@ class ReplicaCheckTest {
       stray(trio).machine.schema = 2;
       check(trio);
       TestNodes.await(() -> trio.nodes.stream().allMatch(node -> node.view().content() != null));
-      nobodyEnds(trio);
+      assertNoNodeStops(trio);
     }
   }
 
-  /// A follower whose content isn't that of the others.
+  /// Returns a follower whose content differs from the others'.
   private static Company.Seat stray(Trio trio) {
     Company.Seat leader = trio.company.leader();
     Company.Seat stray =
@@ -127,8 +128,8 @@ class ReplicaCheckTest {
     trio.company.leader().node().submit(new Command.CheckContent()).join();
   }
 
-  /// Two digests, one after the other: the first had been compared by all when the second was.
-  private static void nobodyEnds(Trio trio) {
+  /// Runs two checks in sequence. Once the second is done, every node has compared the first.
+  private static void assertNoNodeStops(Trio trio) {
     long first = index(trio.company.leader().node());
     check(trio);
     TestNodes.await(() -> trio.nodes.stream().allMatch(node -> index(node) > first));
