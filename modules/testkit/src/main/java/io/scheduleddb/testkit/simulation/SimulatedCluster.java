@@ -113,8 +113,12 @@ public final class SimulatedCluster implements AutoCloseable {
   }
 
   boolean hasMajority(SimulatedNode node) {
-    return node.isReachable()
-        && isMajority(nodes.stream().filter(SimulatedNode::isReachable).count());
+    // Every step of a leader asks this, so it avoids a stream.
+    int reachable = 0;
+    for (SimulatedNode each : nodes) {
+      reachable += each.isReachable() ? 1 : 0;
+    }
+    return node.isReachable() && isMajority(reachable);
   }
 
   private boolean isMajority(long count) {

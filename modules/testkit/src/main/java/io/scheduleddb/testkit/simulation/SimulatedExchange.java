@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// How the scheduler of a simulated node reaches that of its leader: messages take their time, get
@@ -96,6 +97,7 @@ final class SimulatedExchange implements CallExchange {
 
   @Override
   public long nanos() {
-    return Duration.between(Instant.EPOCH, cluster.now()).toNanos();
+    Instant now = cluster.now();
+    return TimeUnit.SECONDS.toNanos(now.getEpochSecond()) + now.getNano();
   }
 }

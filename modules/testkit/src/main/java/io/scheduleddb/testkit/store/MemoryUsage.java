@@ -51,7 +51,7 @@ record MemoryUsage(Tables tables) {
             : tables.numbers.getOrDefault(name.value(), -1L) >> MemoryNamespaces.BITS;
     Predicate<Long> owned = job -> job >> MemoryNamespaces.BITS == number;
     return switch (kind) {
-      case JOBS -> sizes(tables.jobs, owned, job -> StoredSize.of(job.spec()));
+      case JOBS -> sizes(tables.jobs, owned, job -> tables.size(job.spec()));
       case HISTORY ->
           Stream.concat(
               sizes(

@@ -12,6 +12,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.log.LogPosition;
@@ -20,8 +21,10 @@ import io.scheduleddb.api.schedule.Calendar;
 import io.scheduleddb.api.secret.Secret;
 import io.scheduleddb.api.store.CalendarStore;
 import io.scheduleddb.api.store.JobStore.KeyUse;
+import io.scheduleddb.api.store.StoredSize;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -67,6 +70,9 @@ final class Tables {
   final NavigableMap<String, DeliveryState> deliveryState = new TreeMap<>();
   final NavigableMap<Long, String> reckonedBy = new TreeMap<>();
 
+  /// A cache, not content: computing a size encodes the spec.
+  private final IdentityHashMap<JobSpec, Long> sizes = new IdentityHashMap<>();
+
   /// An occurrence of a job.
   record Occurrence(long job, Instant due) implements Comparable<Occurrence> {
     static Occurrence of(SlotEntry entry) {
@@ -82,12 +88,10 @@ final class Tables {
 
   /// An attempt of an occurrence.
   record Try(Occurrence occurrence, int number) implements Comparable<Try> {
-    private static final Comparator<Try> ORDER =
-        Comparator.comparing(Try::occurrence).thenComparingInt(Try::number);
-
     @Override
     public int compareTo(Try other) {
-      return ORDER.compare(this, other);
+      int order = occurrence.compareTo(other.occurrence);
+      return order != 0 ? order : Integer.compare(number, other.number);
     }
   }
 
@@ -131,6 +135,10 @@ final class Tables {
         zoneData,
         deliveryState,
         reckonedBy);
+  }
+
+  long size(JobSpec spec) {
+    return sizes.computeIfAbsent(spec, StoredSize::of);
   }
 
   DeliveryState deliveryState() {
