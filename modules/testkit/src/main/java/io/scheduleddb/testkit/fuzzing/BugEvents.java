@@ -5,8 +5,8 @@ import java.util.Set;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 
-/// Ends a history in which the product tells what only a fault of its own can have brought about,
-/// and what it has repaired. Everything else that it tells goes unheard.
+/// Fails a history when the product logs that it recovered from one of its own bugs. All other log
+/// events are ignored.
 final class BugEvents extends Handler {
   private static final Set<String> BUGS = Set.of("entry-misplaced");
 

@@ -70,7 +70,7 @@ final class DiskPressureHistory implements AutoCloseable {
 
   /// Runs the history of a seed, if it has one.
   ///
-  /// @param reader is given each line of the trace; null for no trace
+  /// @param reader receives each line of the trace; null for no trace
   /// @throws FailedHistoryException if a promise is broken
   static void run(long seed, SchedulerFactory schedulers, @Nullable Consumer<String> reader) {
     if (seed % SEEDS_PER_HISTORY != 0) {

@@ -4,8 +4,7 @@ import io.scheduleddb.testkit.promises.BrokenPromiseException;
 import java.time.Instant;
 import java.util.List;
 
-/// A history in which a promise was broken: by which seed it is played again, when it happened, and
-/// what had come before.
+/// Reports a broken promise, with the seed that reproduces it, the time and the preceding events.
 public final class FailedHistoryException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
@@ -29,7 +28,7 @@ public final class FailedHistoryException extends RuntimeException {
     return seed;
   }
 
-  /// The promise that was broken; what the product itself found wrong counts as `Invariant`.
+  /// Returns the name of the broken promise, or `Invariant` if the product detected the failure.
   public String promise() {
     return getCause() instanceof BrokenPromiseException broken ? broken.promise() : "Invariant";
   }

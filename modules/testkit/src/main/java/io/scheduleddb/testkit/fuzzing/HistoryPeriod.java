@@ -6,23 +6,23 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Random;
 
-/// When and where a history plays: often as the clocks of a zone are changed.
+/// The time and zone of a history, usually around a daylight saving time transition.
 ///
-/// @param change the moment about which it plays
+/// @param change the instant around which the history runs
 record HistoryPeriod(ZoneId zone, Instant change) {
   private static final List<HistoryPeriod> ALL =
       List.of(
           of("UTC", SimulatedCluster.START.plusSeconds(60).toString()),
           of("Asia/Kolkata", "2026-02-28T18:30:00Z"),
-          // Forward and back, by an hour.
+          // One-hour transitions, forward and back.
           of("Europe/Berlin", "2026-03-29T01:00:00Z"),
           of("Europe/Berlin", "2026-10-25T01:00:00Z"),
           of("America/New_York", "2026-03-08T07:00:00Z"),
           of("America/New_York", "2026-11-01T06:00:00Z"),
-          // By half an hour.
+          // Half-hour transitions.
           of("Australia/Lord_Howe", "2026-10-03T15:30:00Z"),
           of("Australia/Lord_Howe", "2026-04-04T15:00:00Z"),
-          // At midnight.
+          // A transition at midnight.
           of("America/Santiago", "2026-09-06T04:00:00Z"));
 
   private static HistoryPeriod of(String zone, String change) {
@@ -33,7 +33,7 @@ record HistoryPeriod(ZoneId zone, Instant change) {
     return ALL.get(random.nextInt(ALL.size()));
   }
 
-  /// When the history begins, for the change to come in its midst.
+  /// Returns a start time such that the transition occurs during the history.
   Instant start(Random random) {
     return change.minusMillis(5_000 + random.nextInt(70_000));
   }

@@ -30,18 +30,18 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Draws jobs: soon due or late, by any kind of schedule, with any policies and bounds. A new kind
-/// gets a method here, and a line in [#once] or [#recurring].
+/// Generates random jobs, with any kind of schedule, policies and bounds. To add a kind of
+/// schedule, write a method and call it from [#once] or [#recurring].
 final class JobGenerator {
-  /// They are called `q0`, `q1` and so on.
+  /// The number of queues, which are named `q0`, `q1` and so on.
   static final int QUEUES = 2;
 
-  /// So few that calls wait for each other.
+  /// Few enough that calls compete for hosts.
   private static final int HOSTS = 3;
 
   static final List<String> CALENDARS = List.of("closed", "strike");
 
-  /// What says when a job is due.
+  /// The fields that determine when a job is due.
   private static final List<JobField<?>> TIMES =
       List.of(
           JobSchema.TIMESTAMP,
@@ -95,8 +95,8 @@ final class JobGenerator {
         NamespaceName.of(id));
   }
 
-  /// What may take the place of a job: due at other instants, with another call, or both. Its
-  /// policies stay, so that what the ledger says can be judged.
+  /// Returns a replacement for a job, with a new target and possibly a new schedule. The policies
+  /// stay the same, so that the checkers can still evaluate the job's ledger.
   JobDraft instead(JobDraft draft, Instant now) {
     boolean same = random.nextInt(3) == 0;
     JobValues other = isOnce(draft.values()) ? once(now) : recurring(now);
@@ -150,7 +150,7 @@ final class JobGenerator {
     }
   }
 
-  /// Half of the jobs have nothing to do with each other.
+  /// Assigns a queue, concurrency key and priority to about half of the jobs.
   private void lineUp(JobValues job) {
     boolean alone = random.nextBoolean();
     job.set(JobSchema.QUEUE, alone || random.nextInt(3) == 0 ? null : queue());
@@ -159,13 +159,13 @@ final class JobGenerator {
     job.set(JobSchema.PRIORITY, alone ? null : (Long) (long) random.nextInt(10));
   }
 
-  /// The name of a queue.
+  /// Returns the name of a random queue.
   String queue() {
     return "q" + random.nextInt(QUEUES);
   }
 
-  /// The job's share of it ends early in a second, so that no occurrence is on its way when a
-  /// history is over.
+  /// Returns a jitter for which the job's offset falls early in a second, so that no occurrence is
+  /// in flight when the history ends.
   private Duration jitter(JobId id, JobValues when) {
     Duration jitter;
     do {
@@ -174,7 +174,7 @@ final class JobGenerator {
     return jitter;
   }
 
-  /// The least time between two occurrences of such a schedule.
+  /// Returns the minimum interval between two occurrences of this kind of schedule.
   private static Duration longestJitter(JobValues job) {
     return Duration.ofSeconds(job.get(JobSchema.CRON_EXPRESSION) == null ? 2 : 60);
   }
@@ -187,7 +187,7 @@ final class JobGenerator {
     return random.nextInt(4) == 0 ? delay() : timestamp(now);
   }
 
-  /// What a calendar excludes: some spans about now, or one that outlasts the history.
+  /// Returns random calendar content: periods around `now`, some of which outlast the history.
   Exclusions exclusions(Instant now) {
     StringBuilder text = new StringBuilder("zone UTC");
     for (int i = random.nextInt(4); i > 0; i--) {
@@ -243,7 +243,7 @@ final class JobGenerator {
         .set(JobSchema.ANCHOR, second(now, random.nextInt(20) - 10));
   }
 
-  /// Due once in a history, on the day of the clock change when there is one.
+  /// Returns a schedule that is due once per history, on the day of the DST transition, if any.
   private JobValues days(Instant now) {
     Period days = Period.ofDays(1 + random.nextInt(3));
     Instant anchor = second(now, 5 + random.nextInt(60));
@@ -254,7 +254,8 @@ final class JobGenerator {
         .set(JobSchema.ANCHOR, local.minus(days).atZone(epoch.zone()).toInstant());
   }
 
-  /// Every minute or some minutes about the time of the history, at any hour or the hours about it.
+  /// Returns a cron schedule for every minute or some minutes near the history's time, in every
+  /// hour or some hours near it.
   private JobValues cron() {
     ZoneId zone = epoch.zone();
     LocalDateTime middle = LocalDateTime.ofInstant(epoch.change(), zone);
@@ -276,7 +277,7 @@ final class JobGenerator {
         .set(JobSchema.DST_OVERLAP, any(DstRules.Overlap.ONCE, DstRules.Overlap.TWICE));
   }
 
-  /// Some of the numbers from `from` to `to`, at least one, around a clock of `modulus`.
+  /// Returns a non-empty random subset of `from` to `to`, modulo `modulus`.
   private String numbers(int from, int to, int modulus) {
     int sure = from + random.nextInt(to - from + 1);
     return IntStream.rangeClosed(from, to)
@@ -309,7 +310,7 @@ final class JobGenerator {
     job.set(JobSchema.TIMEOUT, Duration.ofSeconds(2 + random.nextInt(12)));
   }
 
-  /// A quarter of the jobs leaves it to the product how long they are tried.
+  /// Sets the retry policy. A quarter of the jobs use the default policy.
   private void retry(JobValues job) {
     boolean unsaid = random.nextInt(4) == 0;
     job.set(JobSchema.MAX_ATTEMPTS, unsaid ? null : (Long) (1L + random.nextInt(3)));
@@ -331,7 +332,7 @@ final class JobGenerator {
     };
   }
 
-  /// One of them; null, which leaves it to the product, once in a while.
+  /// Returns a random value, or occasionally null, which selects the default.
   @SafeVarargs
   private <E> @Nullable E any(E... values) {
     int drawn = random.nextInt(values.length * 3 + 1);

@@ -6,7 +6,7 @@ import io.scheduleddb.testkit.simulation.SimulatedNode;
 import java.time.Duration;
 import java.util.List;
 
-/// What is left when every job is over: nothing, and the same on every node.
+/// Checks that no work remains after all jobs have ended, and that all replicas are equal.
 final class LeftoverCheck {
   private static final Duration GRANTED_AT_ONCE = Duration.ofSeconds(6);
 

@@ -11,14 +11,15 @@ import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 
-/// `scripts/mutate`: puts each [Mutation] into a copy of its module, and looks how many histories
-/// it takes until a promise is broken. The exit code is 1 when one of them isn't found.
+/// Implements `scripts/mutate`: applies each [Mutation] to a copy of its module and reports the
+/// first seed that breaks a promise. The exit code is 1 if a mutation goes undetected.
 ///
-/// Arguments: the names of mutations, none for all; `--seeds FROM-TO`, 1-20000 else.
+/// The arguments are the names of mutations (default: all) and `--seeds FROM-TO` (default:
+/// 1-20000).
 public final class Mutate {
   private static final Path PROJECT = Path.of("");
 
-  /// Its tests know how it is simulated.
+  /// The module whose tests contain the simulation's entry point.
   private static final String SCHEDULER = "io.scheduleddb.scheduler";
 
   private static final Path WORK = Path.of("target/mutations");
@@ -62,14 +63,14 @@ public final class Mutate {
     return broken;
   }
 
-  /// Returns what the histories print, with the fault in the product.
+  /// Runs the simulation against the mutated classes and returns its output.
   private String play(Mutation mutation, Path classes) throws IOException, InterruptedException {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     Process process =
         new ProcessBuilder(
                 java,
                 "-XX:+UseParallelGC",
-                // Most are found in seconds: nothing gets hot enough for the slower compiler.
+                // Most mutations are found in seconds, too soon for C2 to pay off.
                 "-XX:TieredStopAtLevel=1",
                 "-p",
                 classes + ":" + modulePath,
@@ -91,7 +92,7 @@ public final class Mutate {
     return output;
   }
 
-  /// Compiles the module of a mutation, with the fault in it; whether the compiler takes it.
+  /// Compiles the mutated module and returns whether compilation succeeded.
   private boolean compile(Mutation mutation, Path classes) throws IOException {
     Path sources = sources(mutation.source());
     Path copy = WORK.resolve(mutation.name()).resolve("src");
@@ -110,7 +111,7 @@ public final class Mutate {
     return javac.run(System.out, System.err, words.toArray(String[]::new)) == 0;
   }
 
-  /// The folder that holds a module's sources.
+  /// Returns the source root of the module that contains `source`.
   private static Path sources(Path source) {
     int depth = 0;
     while (!source.subpath(0, depth + 1).endsWith("src/main/java")) {

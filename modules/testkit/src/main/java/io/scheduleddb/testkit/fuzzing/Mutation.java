@@ -7,20 +7,21 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// A deliberate fault: a piece of one source file, and what takes its place.
+/// A planted fault: a fragment of one source file and its replacement.
 ///
-/// Kept as a text file: its first line says what is wrong, the second which source it is, and after
-/// lines of `---` follow the piece, as it stands there exactly once, and its replacement.
+/// A mutation is stored as a text file. The first line describes the fault and the second names the
+/// source file. The fragment and its replacement follow, each after a `---` line. The fragment must
+/// occur exactly once in the source.
 ///
-/// @param name of the file, without its ending
-/// @param source below the top of the project
+/// @param name the file name without its extension
+/// @param source the path relative to the project root
 public record Mutation(String name, String what, Path source, String piece, String replacement) {
-  /// Where they are kept, below the top of the project.
+  /// The directory of the mutation files, relative to the project root.
   public static final Path FOLDER = Path.of("modules/testkit/src/mutations");
 
   private static final String ENDING = ".mutation";
 
-  /// All there are, by name.
+  /// Returns all mutations, sorted by name.
   public static List<Mutation> all(Path project) {
     try (Stream<Path> files = Files.list(project.resolve(FOLDER))) {
       return files
@@ -51,9 +52,9 @@ public record Mutation(String name, String what, Path source, String piece, Stri
     }
   }
 
-  /// The source with the fault in it.
+  /// Returns the mutated source text.
   ///
-  /// @throws IllegalStateException when the source has changed so that the piece isn't in it
+  /// @throws IllegalStateException if the fragment doesn't occur exactly once in the source
   public String apply(Path project) {
     String original = text(project.resolve(source));
     int at = original.indexOf(piece);

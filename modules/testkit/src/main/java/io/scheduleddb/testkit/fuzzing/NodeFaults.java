@@ -8,7 +8,7 @@ import io.scheduleddb.testkit.simulation.SimulationSettings;
 import java.time.Duration;
 import java.util.Random;
 
-/// What befalls nodes. A new kind gets a method here, and a line in [#step].
+/// Injects node faults. To add a kind of fault, write a method and call it from [#step].
 final class NodeFaults {
   private final SimulatedCluster cluster;
   private final Random random;
@@ -18,7 +18,7 @@ final class NodeFaults {
     this.random = cluster.random();
   }
 
-  /// Something, or nothing.
+  /// Injects at most one random fault.
   void step() {
     switch (random.nextInt(28)) {
       case 0, 1 -> crash(leader());
@@ -65,14 +65,14 @@ final class NodeFaults {
     }
   }
 
-  /// The power of all nodes goes.
+  /// Occasionally cuts the power to all nodes.
   private void blackout() {
     if (random.nextInt(3) == 0) {
       cluster.nodes().forEach(this::cutPower);
     }
   }
 
-  /// Starts a node again, which may by then be so far behind that it gets the content of another.
+  /// Restarts a node after a delay. If it lags, it may install a snapshot from the leader.
   private void bootAfter(SimulatedNode node, Duration pause) {
     cluster.expectElection();
     cluster.after(
@@ -108,8 +108,8 @@ final class NodeFaults {
     cluster.after(millis(8_000), node::heal);
   }
 
-  /// As a server stops: it waits for what is under way for two seconds, gives back what it holds,
-  /// and hands the leadership on.
+  /// Shuts a node down gracefully, like the server: waits two seconds for calls in flight, releases
+  /// the grants and transfers leadership.
   private void stop(SimulatedNode node) {
     if (!node.isUp()) {
       return;

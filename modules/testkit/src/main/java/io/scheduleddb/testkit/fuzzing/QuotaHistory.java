@@ -85,9 +85,9 @@ final class QuotaHistory implements AutoCloseable {
         };
   }
 
-  /// Plays the history of this seed, if it is one of those that have one.
+  /// Runs the history of a seed, if it has one.
   ///
-  /// @param reader is given each line of the trace; null: no trace
+  /// @param reader receives each line of the trace; null for no trace
   static void runIfSelected(
       long seed, SchedulerFactory schedulers, @Nullable Consumer<String> reader) {
     if (seed % EVERY_NTH_SEED == 0) {

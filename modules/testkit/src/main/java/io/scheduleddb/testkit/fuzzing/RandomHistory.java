@@ -19,8 +19,8 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// One random history of a cluster: a time of trouble, then quiet, then the reckoning. It follows
-/// from its seed alone, to the last byte of its trace.
+/// One random history of a cluster: a period with faults, a quiet period and the final checks. The
+/// seed determines every byte of its trace.
 public final class RandomHistory implements AutoCloseable {
   private static final int STEPS = 40;
   private static final int MAX_NOTIFICATION_WAITS = 90;
@@ -38,16 +38,16 @@ public final class RandomHistory implements AutoCloseable {
   private final NodeFaults mishaps;
   private final DeliveryActions deliveryActions;
 
-  /// On stores in memory.
+  /// Creates a history that uses in-memory stores.
   ///
-  /// @param reader is given each line of the trace; null: nobody is
+  /// @param reader receives each line of the trace; null for no trace
   public static RandomHistory inMemory(
       long seed, SchedulerFactory schedulers, @Nullable Consumer<String> reader) {
     MemoryJobStore.Files files = new MemoryJobStore.Files();
     return new RandomHistory(seed, schedulers, _ -> new MemoryJobStore(files), reader);
   }
 
-  /// On stores that are made for each node by its name.
+  /// Creates a history that gets each node's store from `stores`, by node name.
   public RandomHistory(
       long seed,
       SchedulerFactory schedulers,
@@ -75,10 +75,9 @@ public final class RandomHistory implements AutoCloseable {
     cluster.receiver = new RandomReceivers(cluster, chronicle)::receive;
   }
 
-  /// Plays it.
+  /// Runs the history.
   ///
-  /// @throws FailedHistoryException when a promise is broken, or the product finds something wrong
-  ///   itself
+  /// @throws FailedHistoryException if a promise is broken or an invariant of the product fails
   public void run() {
     try {
       play();
@@ -118,13 +117,13 @@ public final class RandomHistory implements AutoCloseable {
     deliveryActions.end(awaitLeader());
     cluster.advance(QUIET);
     awaitRetries();
-    // To the middle between two whole seconds of the leader: no occurrence is on its way then.
+    // Stop halfway between two seconds of the leader's clock, when no occurrence is in flight.
     Instant now = Objects.requireNonNull(cluster.leader()).clock();
     Instant second = Instant.ofEpochSecond(now.getEpochSecond());
     cluster.advance(Duration.between(now, second.plusMillis(1_500)));
   }
 
-  /// One that has only just started may not lead yet.
+  /// Waits for a leader. A node that has just started may not lead yet.
   private SimulatedNode awaitLeader() {
     for (int seconds = 0; seconds < 20; seconds++) {
       SimulatedNode leader = cluster.leader();
@@ -136,7 +135,7 @@ public final class RandomHistory implements AutoCloseable {
     throw new AssertionError("nobody leads");
   }
 
-  /// What has failed often enough waits for minutes.
+  /// Waits for all pending retries. After repeated failures, the backoff lasts minutes.
   private void awaitRetries() {
     SimulatedNode leader = Objects.requireNonNull(cluster.leader());
     for (Instant last = users.lastRetry(leader); last != null; last = users.lastRetry(leader)) {

@@ -12,12 +12,13 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
 
-/// Receivers that fail, are slow, ask for patience, are gone, or hang for a call or for a while.
+/// Receivers that fail, respond slowly, send `Retry-After` or 410, or hang for one call or for a
+/// period.
 final class RandomReceivers {
   private final SimulatedCluster cluster;
   private final EventRecorder chronicle;
 
-  /// Until when a receiver, by its address, keeps all who call it waiting.
+  /// The time until which each receiver hangs, by URL.
   private final Map<String, Instant> hanging = new HashMap<>();
 
   RandomReceivers(SimulatedCluster cluster, EventRecorder chronicle) {

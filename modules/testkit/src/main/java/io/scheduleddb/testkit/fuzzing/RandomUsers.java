@@ -34,11 +34,12 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Users who ask at whatever node, and note in the [EventRecorder] what they asked and were told.
+/// Users who send requests to random nodes and record requests and responses in the
+/// [EventRecorder].
 final class RandomUsers {
   private static final int MOST_JOBS = 14;
 
-  /// Where some of the jobs are.
+  /// The namespace of every fourth job.
   static final NamespaceName TEAM = new NamespaceName("team");
 
   private final SimulatedCluster cluster;
@@ -60,7 +61,7 @@ final class RandomUsers {
     return cluster.now();
   }
 
-  /// Asks for a job that was never asked for before, unless there are enough.
+  /// Creates a new job, unless the maximum number of jobs is reached.
   void draw() {
     if (drafts.size() < MOST_JOBS) {
       drafts.add(shapes.draw(nextId(0), now()));
@@ -68,7 +69,7 @@ final class RandomUsers {
     }
   }
 
-  /// Asks for some jobs together: all or none.
+  /// Creates two jobs in one atomic batch.
   void drawBatch() {
     SimulatedNode node = someNode();
     if (node == null || drafts.size() + 2 > MOST_JOBS) {
@@ -86,7 +87,7 @@ final class RandomUsers {
         });
   }
 
-  /// Puts another job in the place of one.
+  /// Replaces a random job.
   void replace() {
     SimulatedNode node = someNode();
     if (node == null || drafts.isEmpty()) {
@@ -122,13 +123,13 @@ final class RandomUsers {
     return chronicle.history(id);
   }
 
-  /// Gives a calendar another content.
+  /// Replaces the content of a calendar.
   void close(String calendar) {
     Exclusions exclusions = shapes.exclusions(now());
     request(services -> services.calendars().put(calendar, exclusions, null));
   }
 
-  /// Makes the namespace of some jobs, or sets its limits.
+  /// Creates the [#TEAM] namespace or updates its quota.
   void limit(Quota quota) {
     request(services -> services.namespaces().put(TEAM, quota));
   }
@@ -139,12 +140,12 @@ final class RandomUsers {
     return number % 4 == 3 ? TEAM.qualify(id) : id;
   }
 
-  /// The name of some queue.
+  /// Returns the name of a random queue.
   String queue() {
     return shapes.queue();
   }
 
-  /// Has something logged that is about no job.
+  /// Submits a command that concerns no particular job.
   void log(Command command) {
     SimulatedNode node = someNode();
     if (node != null) {
@@ -152,8 +153,8 @@ final class RandomUsers {
     }
   }
 
-  /// Lets queues and namespaces go on that are paused, or let through less than comes, by the log
-  /// itself. Others keep their limits: places that were lost show in the end.
+  /// Removes pauses and rate limits from queues and the namespace by submitting commands directly.
+  /// The remaining concurrency limits stay, so that leaked permits are detected at the end.
   void open(SimulatedNode leader) {
     Namespace team = leader.reader().namespaces().namespace(TEAM);
     Quota quota = new Quota(0, null, null, team == null ? 0 : team.quota().concurrency());
@@ -166,12 +167,13 @@ final class RandomUsers {
     }
   }
 
-  /// Does something a moment later.
+  /// Runs an action after a short random delay.
   void later(Runnable deed) {
     cluster.after(Duration.ofMillis(random().nextInt(1_500)), deed);
   }
 
-  /// Asks for a job once more, as one does who got no answer, unless somebody asked to delete it.
+  /// Repeats a create request, as a client does after a timeout, unless the job may have been
+  /// deleted.
   void askAgain() {
     JobDraft draft = drafts.isEmpty() ? null : drafts.get(random().nextInt(drafts.size()));
     if (draft != null && !chronicle.history(id(draft)).requests().doomed()) {
@@ -188,7 +190,7 @@ final class RandomUsers {
     }
   }
 
-  /// Some job that was asked for; null when there is none.
+  /// Returns a random job that has been requested, or null if there is none.
   @Nullable JobHistory someone() {
     return drafts.isEmpty()
         ? null
@@ -207,12 +209,12 @@ final class RandomUsers {
     return node.isUp() && !node.isFrozen() ? node : null;
   }
 
-  /// Asks something of a job, at whatever node answers.
+  /// Sends a request for a job to a random node, if that node is running.
   void request(JobHistory history, Function<JobService, Object> request) {
     requestServices(history, services -> request.apply(services.jobs()));
   }
 
-  /// The same, of any service.
+  /// Sends a request for a job to any service of a random node.
   void requestServices(JobHistory history, Function<Services, Object> request) {
     SimulatedNode node = someNode();
     if (node != null) {
@@ -220,7 +222,7 @@ final class RandomUsers {
     }
   }
 
-  /// Asks for something that is about no job in particular.
+  /// Sends a request that concerns no particular job.
   void request(Function<Services, Object> request) {
     SimulatedNode node = someNode();
     if (node != null) {
@@ -228,7 +230,7 @@ final class RandomUsers {
     }
   }
 
-  /// All that was asked for.
+  /// Returns the histories of all requested jobs.
   List<JobHistory> all() {
     return drafts.stream().map(draft -> chronicle.history(id(draft))).toList();
   }
@@ -253,7 +255,7 @@ final class RandomUsers {
     }
   }
 
-  /// Looks how a job stands.
+  /// Reads a job from a random node and records the result.
   void read(JobHistory history, Consistency consistency) {
     SimulatedNode node = someNode();
     Asked asked =
@@ -269,9 +271,9 @@ final class RandomUsers {
     }
   }
 
-  /// Puts the instant after it in the place of a job's next one, as when the grounds change on
-  /// which that was reckoned. By the log itself: nobody asks for that. One with calendars would be
-  /// reckoned by what these say then.
+  /// Moves a job's next due time to the following one, as when the inputs of its schedule change.
+  /// Submits the command directly, because no API request does this. Skips jobs with calendars,
+  /// whose due times depend on the calendars' content at that point.
   void reschedule(JobHistory history) {
     SimulatedNode leader = cluster.leader();
     Job job = leader == null ? null : leader.reader().job(history.id());
@@ -285,8 +287,7 @@ final class RandomUsers {
     }
   }
 
-  /// The last instant at which something is to be tried again, of all that is still to come; null
-  /// when there is none.
+  /// Returns the time of the latest future retry, or null if there is none.
   @Nullable Instant lastRetry(SimulatedNode leader) {
     JobStore.Reader reader = leader.reader();
     return drafts.stream()
@@ -300,7 +301,7 @@ final class RandomUsers {
         .orElse(null);
   }
 
-  /// Cancels everything, by the log itself.
+  /// Cancels all jobs by submitting commands directly.
   void end(SimulatedNode leader) {
     for (JobDraft draft : drafts) {
       chronicle.history(id(draft)).requests().askCancel(now());

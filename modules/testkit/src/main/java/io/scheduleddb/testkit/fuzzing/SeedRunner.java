@@ -12,9 +12,9 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.IntStream;
 
-/// Plays the histories of many seeds, on all processors: each history in one thread.
+/// Runs the histories of many seeds on all CPUs. Each history runs on one thread.
 public final class SeedRunner {
-  /// Kept, so that its level is.
+  /// A strong reference, so that the logger keeps its level.
   private static final Logger LOG = Logger.getLogger("scheduled-db");
 
   private final SchedulerFactory schedulers;
@@ -31,9 +31,8 @@ public final class SeedRunner {
     this.enough = enough;
   }
 
-  /// Plays all seeds from `from` to `to`, both included, but no further ones once `enough` have
-  /// failed; returns those, the lowest seed first. Of what the product has to say only [BugEvents]
-  /// are heard.
+  /// Runs the seeds from `from` to `to`, inclusive, and stops once `enough` have failed. Returns
+  /// the failures, lowest seed first. The product's log is discarded, except for [BugEvents].
   public static List<FailedHistoryException> play(
       SchedulerFactory schedulers, long from, long to, int enough) {
     Level before = LOG.getLevel();

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// `scripts/simulate`: plays histories, and tells of those in which a promise was broken.
+/// Implements `scripts/simulate`: runs histories and reports those that break a promise.
 ///
-/// `--seed N` plays one, `--seeds FROM-TO` many; `--trace` prints all that happens in one;
-/// `--enough N` stops after so many failures. The exit code is 1 when a promise was broken, 2 when
-/// the arguments can't be understood.
+/// `--seed N` runs one history and `--seeds FROM-TO` a range. `--trace` prints every event of one
+/// history, and `--enough N` stops after N failures. The exit code is 1 if a promise was broken and
+/// 2 if the arguments are invalid.
 public final class Simulate {
   private final SchedulerFactory schedulers;
   private final long from;
@@ -30,7 +30,7 @@ public final class Simulate {
     trace = options.containsKey("--trace");
   }
 
-  /// Plays histories of these schedulers; returns the exit code.
+  /// Runs histories with these schedulers and returns the exit code.
   public static int run(SchedulerFactory schedulers, String... arguments) {
     Simulate simulate;
     try {
@@ -70,7 +70,7 @@ public final class Simulate {
     }
   }
 
-  /// Where the product itself found something wrong, its stack tells more.
+  /// Prints a failure, with its stack trace if the product itself detected it.
   private static void tell(FailedHistoryException failure) {
     System.out.println(failure.getMessage());
     Throwable cause = failure.getCause();

@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// What users do. A new kind of request gets a method here, and a line in [#step].
+/// The requests that users make. To add a kind of request, write a method and call it from [#step].
 final class UserActions {
   private final RandomUsers users;
   private final SecretActions secrets;
@@ -30,7 +30,7 @@ final class UserActions {
     this.secrets = secrets;
   }
 
-  /// Something, or nothing.
+  /// Performs at most one random action.
   void step() {
     switch (users.random().nextInt(42)) {
       case 0, 1, 2, 3, 4, 5 -> users.draw();
@@ -59,7 +59,7 @@ final class UserActions {
     }
   }
 
-  /// Sets limits for a queue, or takes them back.
+  /// Configures, pauses, resumes or deletes a queue.
   private void limit() {
     Random random = users.random();
     String name = users.queue();
@@ -89,7 +89,7 @@ final class UserActions {
         null);
   }
 
-  /// At one time or another a calendar is changed, also before any job uses it.
+  /// Changes a calendar, whether or not a job uses it yet.
   private void closeSomething() {
     users.close(JobGenerator.CALENDARS.get(users.random().nextInt(JobGenerator.CALENDARS.size())));
   }
@@ -137,7 +137,7 @@ final class UserActions {
             services.pauses().pause(history.id(), until, misfire, "wait", Precondition.none()));
   }
 
-  /// A delivery beside the schedule.
+  /// Triggers an extra execution.
   private void trigger(JobHistory history) {
     int drawn = users.random().nextInt(8);
     Overlap overlap = drawn < Overlap.values().length ? Overlap.values()[drawn] : null;
@@ -146,7 +146,7 @@ final class UserActions {
         history, jobs -> jobs.trigger(history.id(), overlap, "asked", null, Precondition.none()));
   }
 
-  /// Some occurrence that is over, or was lately.
+  /// Redelivers an occurrence that has ended, although it may have been reopened since.
   private void redeliver(JobHistory history) {
     List<Instant> over = history.attempts().over(users.random().nextInt(4));
     if (!over.isEmpty()) {
@@ -189,7 +189,7 @@ final class UserActions {
                     Precondition.none()));
   }
 
-  /// A pause that is taken back soon.
+  /// Pauses a job and resumes it soon afterward.
   private void changeOnesMind(JobHistory history) {
     pause(history);
     users.later(() -> resume(history));
@@ -202,7 +202,7 @@ final class UserActions {
         services -> services.pauses().resume(history.id(), misfire, "enough", Precondition.none()));
   }
 
-  /// What becomes of what a pause leaves behind, or nothing said of it.
+  /// Returns a misfire policy for a pause, or null for the default.
   private @Nullable Misfire misfire() {
     int drawn = users.random().nextInt(5);
     return drawn < Misfire.values().length ? Misfire.values()[drawn] : null;

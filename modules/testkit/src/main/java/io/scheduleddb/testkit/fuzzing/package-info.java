@@ -1,6 +1,6 @@
-/// Random histories of a simulated cluster: a time of trouble, then quiet, then the reckoning.
+/// Random histories of a simulated cluster: a period with faults, a quiet period and the final
+/// checks.
 ///
-/// A [io.scheduleddb.testkit.fuzzing.RandomHistory] follows from its seed alone. What users do is
-/// in `UserActions`, what they ask for in `JobGenerator`, what befalls nodes in `NodeFaults`, what
-/// receivers do in `RandomReceivers`: one method and one line for each.
+/// A [io.scheduleddb.testkit.fuzzing.RandomHistory] is determined by its seed. `UserActions`
+/// generates requests, `JobGenerator` jobs, `NodeFaults` faults, and `RandomReceivers` responses.
 package io.scheduleddb.testkit.fuzzing;

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// What the log has recorded of the attempts of one job, and how its occurrences ended.
+/// The attempts and outcomes that the log has recorded for one job.
 public final class AttemptHistory {
   private final TreeMap<Instant, Instant> retries = new TreeMap<>();
   private final Map<Instant, Set<Integer>> putOff = new HashMap<>();
@@ -33,13 +33,14 @@ public final class AttemptHistory {
     retries.replaceAll((_, at) -> at.isAfter(now) ? now : at);
   }
 
-  /// An occurrence that was over is delivered once more.
+  /// Reopens a finished occurrence for redelivery.
   void reopen(Instant due) {
     outcomes.remove(due);
     retries.remove(due);
   }
 
-  /// How often an occurrence has failed, up to the attempt that is recorded: not by being put off.
+  /// Returns the number of failed attempts of an occurrence, up to and including `record`. A 429
+  /// response with `Retry-After` doesn't count.
   public int failures(Command.RecordAttempt record) {
     int before = record.entry().cause().before();
     int number = record.attempt().number();
@@ -55,12 +56,12 @@ public final class AttemptHistory {
     return result.httpStatus() == 429 && result.retryAfter() != null;
   }
 
-  /// When the next attempt of an occurrence may start at the earliest.
+  /// Returns the earliest start time of an occurrence's next attempt.
   public Instant retryAt(Instant due) {
     return retries.getOrDefault(due, Instant.MIN);
   }
 
-  /// Instants that have an outcome, from the newest but `passed` on.
+  /// Returns the due times that have an outcome, newest first, without the newest `passed`.
   public List<Instant> over(int passed) {
     return outcomes.descendingKeySet().stream().skip(passed).toList();
   }

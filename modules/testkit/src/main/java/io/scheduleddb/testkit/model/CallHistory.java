@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// The calls of one job, as nodes have made them and receivers have seen them.
+/// The calls of one job, as nodes made them and receivers saw them.
 public final class CallHistory {
   private final TreeMap<Instant, List<SeenCall>> started = new TreeMap<>();
   private final TreeMap<Instant, List<SeenCall>> arrived = new TreeMap<>();
@@ -35,28 +35,28 @@ public final class CallHistory {
     answers.computeIfAbsent(due, _ -> new ArrayList<>()).add(status);
   }
 
-  /// A receiver is busy with a call until `end`, as far as it is up to it.
+  /// Records that the receiver handles a call until `end`, unless the call is aborted.
   public void occupy(SeenCall call, Instant end) {
     busy.removeIf(each -> !each.end.isAfter(call.now()));
     busy.add(new Busy(call, end));
   }
 
-  /// The node that was to make a call isn't heard of any more.
+  /// Records that the leader lost contact with the node that was to make a call.
   public void lose(SeenCall call) {
     lost.add(Key.of(call));
   }
 
-  /// Whether a call was given up by its leader while another node may have made it.
+  /// Returns whether the leader gave up on a call that another node may have made.
   public boolean isLost(SeenCall call) {
     return lost.contains(Key.of(call));
   }
 
-  /// A node has broken off its calls.
+  /// Records that a node aborted its calls.
   public void release(String node) {
     busy.removeIf(each -> each.call.maker().equals(node));
   }
 
-  /// The calls that receivers are busy with.
+  /// Returns the calls that receivers are still handling.
   public List<SeenCall> busy(Instant now) {
     return busy.stream().filter(each -> each.end.isAfter(now)).map(Busy::call).toList();
   }
@@ -65,7 +65,7 @@ public final class CallHistory {
     return started.containsKey(due);
   }
 
-  /// Whether a call that has arrived set out before another one did.
+  /// Returns whether `call` started before `other`. Both must have arrived.
   public boolean isOlder(SeenCall call, SeenCall other) {
     return startOf(call).isBefore(startOf(other));
   }

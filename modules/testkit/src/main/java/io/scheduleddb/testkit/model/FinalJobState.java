@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// How one job stands when all is quiet, on the node that leads.
+/// The state of one job on the leader after the quiet period.
 ///
-/// @param stored the job as it is kept; null: there is none
-/// @param seen the job as a user sees it
-/// @param ledger its occurrences, the oldest first
-/// @param now the clock of the node
+/// @param stored the job in the store, or null if it doesn't exist
+/// @param seen the job as the API returns it
+/// @param ledger its occurrences, oldest first
+/// @param now the leader's clock
 public record FinalJobState(
     @Nullable Job stored, @Nullable Job seen, List<Execution> ledger, Instant now) {
   private static final int ALL = 10_000;
@@ -36,7 +36,7 @@ public record FinalJobState(
     return Objects.requireNonNull(stored);
   }
 
-  /// Those that count for `max_occurrences`: what was missed doesn't.
+  /// Returns the due times that count toward `max_occurrences`, which excludes missed ones.
   public List<Instant> counted() {
     return ledger.stream()
         .filter(execution -> execution.outcome() != Outcome.MISSED)

@@ -14,10 +14,10 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// What users, receivers and the log have seen of one job.
+/// Everything that users, receivers and the log have observed about one job.
 public final class JobHistory {
-  /// How long before a cancel is asked for an occurrence may be due that it finds unscheduled, and
-  /// doesn't know of: the clocks of the asker and of the leader may both be off.
+  /// How long before a cancel request an occurrence can be due and still be unknown to that
+  /// request. The clocks of the requesting node and of the leader can both be skewed.
   private static final Duration ASKED = Duration.ofMillis(1_500);
 
   private final JobId id;
@@ -48,8 +48,8 @@ public final class JobHistory {
     return id;
   }
 
-  /// The job was deleted, and a request that was late has created it anew: what was asked before
-  /// may be late, too.
+  /// Returns the history of a job that a delayed request recreated after its deletion. Other
+  /// earlier requests may be delayed, too.
   public JobHistory anew() {
     return new JobHistory(id, calendars, requests.anew());
   }
@@ -61,7 +61,7 @@ public final class JobHistory {
     phases.add(SpecPhase.of(job, Instant.MIN, horizon));
   }
 
-  /// The log has put `job` in the place of what there was; the old schedule holds up to `from`.
+  /// Records that `job` replaced the previous job, whose schedule applies up to `from`.
   public void replace(Job job, Instant from, Instant horizon) {
     waits |= job.spec().placement().waits();
     uncalled |= !job.spec().target().isCalled();
@@ -79,7 +79,7 @@ public final class JobHistory {
     return deviations;
   }
 
-  /// How much later than it is due an occurrence of the schedule starts.
+  /// Returns the job's jitter offset: the delay between a due time and its start.
   public Duration share() {
     return share(phases.getLast());
   }
@@ -88,8 +88,8 @@ public final class JobHistory {
     return NaiveJitter.of(id, phase.job().spec().jitter());
   }
 
-  /// When the first attempt of an occurrence may start, at the earliest: by a schedule that was
-  /// replaced it may have been earlier.
+  /// Returns the earliest start of an occurrence's first attempt under any schedule that the job
+  /// has had.
   public Instant startOf(Instant due) {
     boolean asked = deviations.isTriggered(due) || redeliveries.times(due) > 0;
     return phases.stream()
@@ -99,12 +99,12 @@ public final class JobHistory {
         .orElse(due);
   }
 
-  /// Those of these instants that nobody asked for but the schedule.
+  /// Returns the given due times without those that were triggered.
   public List<Instant> scheduled(List<Instant> dues) {
     return dues.stream().filter(due -> !deviations.isTriggered(due)).toList();
   }
 
-  /// Whether the log has the job.
+  /// Returns whether the job's creation has been applied.
   public boolean isStored() {
     return created != null;
   }
@@ -121,12 +121,12 @@ public final class JobHistory {
     return spec().schedule().recurring();
   }
 
-  /// Whether it stands in line with other jobs, or did: a pause skips what waits there.
+  /// Returns whether the job has ever been queued with others. A pause skips queued occurrences.
   public boolean mayWait() {
     return waits;
   }
 
-  /// Whether it calls nobody, or did: then its occurrences are completed without a call.
+  /// Returns whether the job has ever had no URL, so that occurrences complete without a call.
   public boolean mayBeUncalled() {
     return uncalled;
   }
@@ -135,18 +135,18 @@ public final class JobHistory {
     return phases.getLast().dues();
   }
 
-  /// Whether it is an instant of the schedule, or of one that it had before.
+  /// Returns whether `due` was triggered or belongs to the current or an earlier schedule.
   public boolean isDue(Instant due) {
     return deviations.isTriggered(due)
         || phases.stream().anyMatch(phase -> phase.dues().isDue(due));
   }
 
-  /// What was asked for to make up for its past.
+  /// Returns the job's redeliveries and backfills.
   public RedeliveryHistory redeliveries() {
     return redeliveries;
   }
 
-  /// The log has applied a command of the job.
+  /// Records an applied command of this job.
   public void log(LoggedCommand logged) {
     if (created != null) {
       redeliveries.log(logged, created.number()).forEach(attempts::reopen);
@@ -155,7 +155,7 @@ public final class JobHistory {
         && logged.reply() instanceof Reply.Done) {
       if (mayPause(logged)) {
         requests.disturb();
-        // One of an earlier schedule says nothing of where the job stands in its new one.
+        // An occurrence of an earlier schedule doesn't give the position in the new one.
         pauses.begin(requests.replaced() ? Instant.MIN : record.entry().due().plusMillis(1));
       }
       attempts.log(record);
@@ -205,29 +205,26 @@ public final class JobHistory {
     return streak;
   }
 
-  /// What users asked of it.
   public RequestHistory requests() {
     return requests;
   }
 
-  /// What became of its occurrences.
   public AttemptHistory attempts() {
     return attempts;
   }
 
-  /// The calls that were made for it.
   public CallHistory calls() {
     return calls;
   }
 
-  /// Whether calendars excluded an instant at some time.
+  /// Returns whether a calendar has ever excluded `due`.
   public boolean mayBeExcluded(Instant due) {
     return phases.stream()
         .anyMatch(phase -> calendars.haveExcluded(phase.job().spec().exclude(), due));
   }
 
-  /// The first instant of the schedule after another that nothing excludes now; null when there is
-  /// none up to the horizon.
+  /// Returns the first due time after `instant` that isn't currently excluded, or null if there is
+  /// none before the horizon.
   public @Nullable Instant dueAfter(Instant instant) {
     Instant due = dues().after(instant);
     while (due != null && calendars.excludes(spec().exclude(), due)) {
@@ -236,7 +233,7 @@ public final class JobHistory {
     return due;
   }
 
-  /// The same, but for what the job passed over.
+  /// Like [#dueAfter], but also skips the due times that the job was rescheduled past.
   public @Nullable Instant nextAfter(Instant instant) {
     Instant due = dueAfter(instant);
     while (due != null && deviations.isPassed(due)) {
@@ -245,8 +242,8 @@ public final class JobHistory {
     return due;
   }
 
-  /// Whether an occurrence may lack: it fell into a pause, was excluded or passed over, or the job
-  /// was cancelled before.
+  /// Returns whether an occurrence may be absent from the ledger because of a pause, an exclusion,
+  /// a reschedule or an earlier cancel.
   public boolean mayLack(Instant due, JobStatus status) {
     Instant cancelAsked = requests.cancelAsked();
     boolean cancelled =
@@ -256,7 +253,8 @@ public final class JobHistory {
     return cancelled || mayBeExcluded(due) || deviations.isPassed(due) || pauses.covers(due);
   }
 
-  /// Whoever cancels a job that isn't there yet knows none of the instants that pass until it is.
+  /// Returns whether a cancel may have been requested before the job existed. Such a request knows
+  /// none of the due times that pass in between.
   private boolean wasUnknown(Instant asked) {
     return !created().createdAt().plusMillis(SimulationSettings.CLOCK_OFF_MS).isBefore(asked);
   }

@@ -12,21 +12,21 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A cancel of a job that was behind, because nobody had delivered for a while: it ends instants
-/// that the job never came to. Those that the misfire policy would have dropped are cancelled
-/// instead of missed, and count for `max_occurrences` no more than if they were missed.
+/// The cancellation of a job that had fallen behind during an outage. It ends due times that the
+/// job never reached. Those that the misfire policy would have dropped are recorded as cancelled
+/// instead of missed, but like missed ones they don't count toward `max_occurrences`.
 ///
-/// @param job as the cancel left it
-/// @param passed the instants that the job hadn't come to, the oldest first
-/// @param earliest the earliest that the clock of whoever asked may have shown
-/// @param latest the latest that it may have shown
+/// @param job the job after the cancellation
+/// @param passed the due times that the job hadn't reached, oldest first
+/// @param earliest the lower bound of the requesting node's clock
+/// @param latest the upper bound of the requesting node's clock
 public record LateCancellation(Job job, List<Instant> passed, Instant earliest, Instant latest) {
-  /// Up to this late an occurrence is late; beyond, the misfire policy decides.
+  /// The lateness beyond which an occurrence is a misfire.
   private static final Duration GRACE = Duration.ofSeconds(10);
 
-  /// What a command has cancelled late; null when it hasn't.
+  /// Returns the late cancellation that a command performed, or null if it performed none.
   ///
-  /// @param asked when a cancel of the job was asked for first: the log may have taken long with it
+  /// @param asked the time of the first cancel request, which may be long before its log entry
   public static @Nullable LateCancellation of(LoggedCommand logged, @Nullable Instant asked) {
     if (logged.command() instanceof Command.CancelJob cancel
         && logged.reply() instanceof Reply.Cancelled(Job job, boolean _)
@@ -41,24 +41,23 @@ public record LateCancellation(Job job, List<Instant> passed, Instant earliest, 
     return null;
   }
 
-  /// The same, of a job that has had a pause; null: none.
+  /// Returns this cancellation with the job's last pause, which is null if there was none.
   public LateCancellation after(@Nullable Pause pause) {
     return job.pause() != null
         ? this
         : new LateCancellation(job.with(pause), passed, earliest, latest);
   }
 
-  /// Those of the `recorded` instants of the job that count for `max_occurrences`.
+  /// Returns the `recorded` due times that count toward `max_occurrences`.
   ///
-  /// @param replaced whether the job may have gone on with another schedule: it counts what it came
-  ///   to, and none that passed
-  /// @param now what the clock of whoever asked showed, less how much later than it is due an
-  ///   occurrence starts
+  /// @param replaced whether the job may have continued with another schedule, in which case only
+  ///   the due times that it reached count
+  /// @param now the requesting node's clock minus the job's jitter offset
   public List<Instant> counted(List<Instant> recorded, boolean replaced, Instant now) {
     if (replaced) {
       return recorded.stream().filter(due -> !passed.contains(due)).toList();
     }
-    // The occurrence that was pending was behind, too.
+    // The pending occurrence was overdue, too.
     long before = recorded.stream().filter(due -> due.isBefore(passed.getFirst())).count();
     int pending = (int) Math.max(0, before - 1);
     List<Instant> behind = recorded.subList(pending, recorded.size());
@@ -66,7 +65,7 @@ public record LateCancellation(Job job, List<Instant> passed, Instant earliest, 
     return recorded.stream().filter(due -> !dropped.contains(due)).toList();
   }
 
-  /// How many of these, the oldest first, wouldn't have been delivered at `now`.
+  /// Returns how many of the oldest overdue occurrences would have been dropped at `now`.
   private int dropped(List<Instant> behind, Instant now) {
     Misfire paused = job.missedAt(behind.getFirst());
     if (paused != null) {

@@ -9,16 +9,16 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A command of the log, when it is applied for the first time on any node.
+/// A command at the moment when the first node applies it.
 ///
-/// @param time what its leader stamped
+/// @param time the timestamp that the leader assigned
 public record LoggedCommand(Command command, Reply reply, LogPosition position, Instant time) {
-  /// The job of this id, if it was created; null else.
+  /// Returns the job with this id if the command created it, or null otherwise.
   public @Nullable Job created(JobId id) {
     return stored(reply).stream().filter(job -> job.id().equals(id)).findFirst().orElse(null);
   }
 
-  /// The jobs that were created.
+  /// Returns the jobs that were created.
   public static List<Job> stored(Reply reply) {
     return switch (reply) {
       case Reply.Stored(Job job, boolean created) when created -> List.of(job);

@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// What calendars exclude, and have excluded: every content that the log has given them. They have
-/// periods between instants only, and each is looked at.
+/// A reference model that keeps every version of each calendar. It supports only periods between
+/// two instants, and searches them linearly.
 public final class NaiveCalendars {
   private final Map<String, List<Exclusions>> contents = new TreeMap<>();
 
@@ -21,12 +21,12 @@ public final class NaiveCalendars {
     contents.computeIfAbsent(put.name(), _ -> new ArrayList<>()).add(put.exclusions());
   }
 
-  /// Whether an instant is excluded, as the calendars are now.
+  /// Returns whether the current calendars exclude `due`.
   boolean excludes(JobExclusions exclude, Instant due) {
     return all(exclude).anyMatch(versions -> excludes(versions.getLast(), due));
   }
 
-  /// Whether it was excluded at any time, and so may lack.
+  /// Returns whether any version of the calendars excluded `due`.
   boolean haveExcluded(JobExclusions exclude, Instant due) {
     return all(exclude).flatMap(List::stream).anyMatch(content -> excludes(content, due));
   }

@@ -12,12 +12,12 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 
-/// Cron expressions with `*`, steps and lists in minutes, hours and days of the week, by looking at
-/// every minute.
+/// A reference model of cron that tests every minute. It supports `*`, steps and lists in the
+/// minute, hour and day-of-week fields.
 ///
-/// A local time that a clock change skips is due at the moment of the change, unless the job says
-/// that it is skipped. One that comes twice is due the first time; the second when the job says so,
-/// or says nothing and its hours begin with `*`.
+/// A local time in a DST gap is due at the transition, unless the job specifies that it is skipped.
+/// A repeated local time is due the first time. It is also due the second time if the job specifies
+/// that, or by default if the hour field starts with `*`.
 record NaiveCron(
     BitSet minutes, BitSet hours, BitSet days, boolean twice, boolean skipped, ZoneId zone) {
 
@@ -74,7 +74,7 @@ record NaiveCron(
     return dues;
   }
 
-  /// Whether the clocks have shown this time already, at most three hours ago.
+  /// Returns whether `minute` is the second occurrence of a repeated local time.
   private boolean isSecondPass(LocalDateTime local, Instant minute) {
     var offsets = zone.getRules().getValidOffsets(local);
     return offsets.size() == 2 && !local.toInstant(offsets.getFirst()).equals(minute);

@@ -11,12 +11,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// When a job is due, by the simplest reckoning there is, and not the product's: every instant up
-/// to a horizon is listed.
+/// A reference model of a schedule, independent of the product's code. It lists every due time up
+/// to a horizon.
 ///
-/// @param all due instants within the bounds, but for their count
+/// @param all the due times within the job's dates, ignoring `max_occurrences`
 public record NaiveDues(NavigableSet<Instant> all, Instant horizon) {
-  /// What is listed: as far as a history goes back and forth.
+  /// The period to list, which covers all times that a history can refer to.
   private static final Duration SPAN = Duration.ofMinutes(20);
 
   private static final Pattern RULE =
@@ -42,7 +42,7 @@ public record NaiveDues(NavigableSet<Instant> all, Instant horizon) {
     };
   }
 
-  /// A rule of so many seconds or minutes, and no more.
+  /// Converts a rule that has only a frequency in seconds or minutes to an interval.
   private static Schedule.Every exactly(Schedule.Recurrence rule) {
     Matcher matcher = RULE.matcher(rule.rule());
     if (!matcher.matches()) {
@@ -69,7 +69,7 @@ public record NaiveDues(NavigableSet<Instant> all, Instant horizon) {
     return all.contains(instant) || !instant.isBefore(horizon);
   }
 
-  /// The first after `instant`; null when there is none up to the horizon.
+  /// Returns the first due time after `instant`, or null if there is none before the horizon.
   public @Nullable Instant after(Instant instant) {
     return all.higher(instant);
   }

@@ -6,9 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/// How much later than it is due a job with a jitter starts, by the definition of the two functions
-/// that it follows from (FNV-1a, and the finaliser of MurmurHash3, 64 bits), in whole numbers
-/// without a sign. Not the product's reckoning.
+/// A reference model of the jitter offset, independent of the product's code. It computes 64-bit
+/// FNV-1a and the MurmurHash3 finalizer from their definitions, with unsigned integers.
 public final class NaiveJitter {
   private static final BigInteger SIZE = BigInteger.ONE.shiftLeft(64);
   private static final BigInteger BASIS = new BigInteger("14695981039346656037");
@@ -16,7 +15,7 @@ public final class NaiveJitter {
 
   private NaiveJitter() {}
 
-  /// The share of a job; zero without a jitter.
+  /// Returns the job's offset, or zero if it has no jitter.
   public static Duration of(JobId id, @Nullable Duration jitter) {
     if (jitter == null) {
       return Duration.ZERO;

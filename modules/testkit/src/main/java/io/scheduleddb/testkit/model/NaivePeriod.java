@@ -10,7 +10,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 
-/// Intervals of the calendar, one after the other from the anchor.
+/// A reference model of calendar intervals, which steps forward from the anchor.
 final class NaivePeriod {
   private NaivePeriod() {}
 
@@ -32,7 +32,7 @@ final class NaivePeriod {
     return dues;
   }
 
-  /// The first instant at which the clocks of a zone show a local time, or have passed it.
+  /// Returns the first instant at which the time in `zone` is at or after `local`.
   static Instant instant(LocalDateTime local, ZoneId zone) {
     Instant instant = local.toInstant(ZoneOffset.MAX).truncatedTo(ChronoUnit.MINUTES);
     LocalDateTime shown = local.truncatedTo(ChronoUnit.MINUTES);

@@ -5,18 +5,18 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The times in which a job was paused.
+/// The periods during which a job was paused.
 final class PauseHistory {
   private final List<Pause> pauses = new ArrayList<>();
 
-  /// Occurrences due from `from` on may lack while it is paused, up to `until`; null: still.
+  /// A period whose occurrences may be absent. `until` is null while the job is paused.
   private record Pause(Instant from, @Nullable Instant until) {
     boolean covers(Instant due) {
       return !due.isBefore(from) && (until == null || due.isBefore(until));
     }
   }
 
-  /// Whether an occurrence fell into one of them.
+  /// Returns whether `due` falls within a pause.
   boolean covers(Instant due) {
     return pauses.stream().anyMatch(pause -> pause.covers(due));
   }
@@ -35,22 +35,21 @@ final class PauseHistory {
     }
   }
 
-  /// The job isn't paused, and goes on with `next`.
+  /// Records that the job is not paused and continues at `next`.
   void end(Instant next) {
     if (isPaused()) {
       pauses.add(new Pause(pauses.removeLast().from, next));
     }
   }
 
-  /// Another schedule has taken the place of the one that was paused, and is due at `next`.
+  /// Records that the paused schedule was replaced by one that is due at `next`.
   void replace(Instant next) {
     if (isPausedAfter(next)) {
       pauses.add(new Pause(next, null));
     }
   }
 
-  /// A calendar excludes less than when the job was paused, which is due earlier since: that lacks,
-  /// too.
+  /// Extends the pause backward when a calendar change makes the paused job due earlier.
   void move(@Nullable Instant next) {
     if (next != null && isPausedAfter(next)) {
       pauses.set(pauses.size() - 1, new Pause(next, null));

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// What users asked for to make up for the past of one job, and what came of it.
+/// The redeliveries and backfills that were requested for one job, and their results.
 public final class RedeliveryHistory {
   private final Map<Instant, Integer> asked = new TreeMap<>();
   private final Set<Instant> promised = new HashSet<>();
@@ -21,7 +21,7 @@ public final class RedeliveryHistory {
   private final Map<Instant, Integer> attempts = new TreeMap<>();
   private final Set<Instant> over = new HashSet<>();
 
-  /// Notes a command of the job; returns the instants whose outcome may be taken back by it.
+  /// Records a command of the job and returns the due times whose outcome it may have reset.
   List<Instant> log(LoggedCommand logged, long job) {
     return switch (logged.command()) {
       case Command.RecordAttempt record when logged.reply() instanceof Reply.Done -> {
@@ -51,7 +51,7 @@ public final class RedeliveryHistory {
   }
 
   private List<Instant> ask(List<Instant> dues, boolean taken) {
-    // What is opened again was over, and what came behind it needn't wait once more.
+    // A reopened occurrence had already ended, so later ones don't wait for it again.
     earlier.replaceAll((_, before) -> before.stream().filter(due -> !dues.contains(due)).toList());
     for (Instant due : dues) {
       asked.merge(due, 1, Integer::sum);
@@ -77,23 +77,23 @@ public final class RedeliveryHistory {
     return ask(backfill.dues(), false);
   }
 
-  /// How often an occurrence may have been asked for beside its schedule.
+  /// Returns an upper bound on the number of redeliveries and backfills of an occurrence.
   public int times(Instant due) {
     return asked.getOrDefault(due, 0);
   }
 
-  /// Instants that are delivered, or say why not.
+  /// Returns the due times whose redelivery or backfill was certainly accepted.
   public Set<Instant> promised() {
     return promised;
   }
 
-  /// Whether instants were delivered that the schedule didn't count: those of a time before it, or
-  /// that had been missed in a pause.
+  /// Returns whether the job may have delivered due times that don't count toward its limit: those
+  /// before its start, or those missed during a pause.
   public boolean hasUncounted() {
     return !backfilled.isEmpty() || !asked.isEmpty();
   }
 
-  /// An instant that was asked for together with `due`, comes before it, and isn't over.
+  /// Returns an earlier due time of the same backfill that is still open, or null if there is none.
   public @Nullable Instant before(Instant due) {
     return earlier.getOrDefault(due, List.of()).stream()
         .filter(each -> !over.contains(each))
@@ -101,7 +101,7 @@ public final class RedeliveryHistory {
         .orElse(null);
   }
 
-  /// The number of the last attempt of an occurrence that is recorded; 0 when none is.
+  /// Returns the number of an occurrence's last recorded attempt, or 0 if there is none.
   public int recorded(Instant due) {
     return attempts.getOrDefault(due, 0);
   }

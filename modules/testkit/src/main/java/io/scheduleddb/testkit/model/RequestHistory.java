@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// What users asked of one job, and were told of it.
+/// The requests that users made for one job, and the responses.
 public final class RequestHistory {
   private final List<Instant> createdBy = new ArrayList<>();
   private @Nullable Instant cancelAsked;
@@ -23,8 +23,8 @@ public final class RequestHistory {
   private boolean disturbed;
   private long revision;
 
-  /// Of a job that was deleted, and created anew by a request that was late: what was asked before
-  /// may be late, too.
+  /// Returns the history of a job that a delayed request recreated after its deletion. Other
+  /// earlier requests may be delayed, too.
   RequestHistory anew() {
     RequestHistory anew = new RequestHistory();
     anew.createdBy.addAll(createdBy);
@@ -37,18 +37,18 @@ public final class RequestHistory {
     return anew;
   }
 
-  /// A user asks for the job, at a node whose clock shows `clock`.
+  /// Records a create request at a node whose time is `clock`.
   public void askCreation(Instant clock) {
     createdBy.add(clock);
   }
 
-  /// A cancel is asked for, and may take effect at any time.
+  /// Records a cancel request, which may take effect at any time.
   public void askCancel(Instant now) {
     cancelAsked = cancelAsked == null ? now : cancelAsked;
     disturbed = true;
   }
 
-  /// A delete is asked for, and may take effect at any time.
+  /// Records a delete request, which may take effect at any time.
   public void askDelete() {
     doomed = true;
     deletedById = true;
@@ -65,7 +65,7 @@ public final class RequestHistory {
     return deletedById || deletedInBulk.contains(number);
   }
 
-  /// A user, or a receiver that is gone, may change the course of the job from now on.
+  /// Records that a user or a 410 response may change the job's course from now on.
   public void disturb() {
     disturbed = true;
   }
@@ -74,23 +74,22 @@ public final class RequestHistory {
     return createdBy;
   }
 
-  /// Another job is asked for in the place of this one, and may take it at any time: then one that
-  /// was over may go on.
+  /// Records a replace request. It may take effect at any time and revive a finished job.
   public void askReplacement() {
     replaced = true;
     disturbed = true;
     over = false;
   }
 
-  /// Something of its past is to be made up for, and may be at any time: then a one-time job that
-  /// was over may go on.
+  /// Records a redelivery or backfill request. It may take effect at any time and revive a finished
+  /// one-time job.
   public void askAmends() {
     disturbed = true;
     over = false;
   }
 
-  /// A delivery beside the schedule is asked for, and may take effect at any time: then one that
-  /// was over may go on, and a one-time job has another instant.
+  /// Records a trigger request. It may take effect at any time, revive a finished job, and give a
+  /// one-time job another due time.
   public void askTrigger() {
     triggered = true;
     replaced = true;
@@ -98,22 +97,22 @@ public final class RequestHistory {
     over = false;
   }
 
-  /// Whether a cancel may have ended it, for good or until it was replaced.
+  /// Returns whether the job may have been cancelled, even if it was replaced later.
   public boolean mayBeCancelled() {
     return cancelAsked != null;
   }
 
-  /// When a cancel was asked for first; null when none was.
+  /// Returns the time of the first cancel request, or null if there was none.
   public @Nullable Instant cancelAsked() {
     return cancelAsked;
   }
 
-  /// Whether it may have been another job before.
+  /// Returns whether the job may have been replaced.
   public boolean replaced() {
     return replaced;
   }
 
-  /// Whether deliveries beside the schedule were asked for.
+  /// Returns whether a trigger was requested.
   public boolean triggered() {
     return triggered;
   }
@@ -135,7 +134,7 @@ public final class RequestHistory {
     see(job);
   }
 
-  /// Whoever looks later must not see less.
+  /// Records an observed revision. Later reads must not return an older one.
   public void see(Job job) {
     revision = Math.max(revision, job.revision());
   }
@@ -152,7 +151,7 @@ public final class RequestHistory {
     return over;
   }
 
-  /// Whether it may be gone.
+  /// Returns whether the job may have been deleted.
   public boolean doomed() {
     return doomed;
   }

@@ -16,8 +16,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Where one job left its schedule: for deliveries that users triggered, and for instants that
-/// others took the place of.
+/// The deviations of one job from its schedule: triggered executions and rescheduled due times.
 public final class ScheduleDeviations {
   private final Map<Instant, Overlap> triggered = new HashMap<>();
   private final TreeSet<Instant> passed = new TreeSet<>();
@@ -25,19 +24,20 @@ public final class ScheduleDeviations {
   private final List<Rest> rests = new ArrayList<>();
   private @Nullable Instant last;
 
-  /// The job had had its last occurrence, at `from`, and got another one, because one was missed.
+  /// The gap between a job's last occurrence, at `from`, and an extra one that it got because an
+  /// earlier one was missed.
   private record Rest(Instant from, Instant to) {
     boolean covers(Instant due) {
       return due.isAfter(from) && due.isBefore(to);
     }
 
-    /// What is left of it once the job has come back to `due`.
+    /// Returns the part of the gap that remains after the job has moved back to `due`.
     Rest until(Instant due) {
       return due.isBefore(to) ? new Rest(from, due) : this;
     }
   }
 
-  /// Notes a command of the job, which has this `spec` now.
+  /// Records a command of the job, whose current specification is `spec`.
   void log(LoggedCommand logged, JobSpec spec) {
     if (logged.command() instanceof Command.TriggerJob trigger
         && logged.reply() instanceof Reply.Placed placed) {
@@ -61,7 +61,7 @@ public final class ScheduleDeviations {
     }
   }
 
-  /// An earlier occurrence may still be on its way, and a triggered one isn't of the schedule.
+  /// Records a last occurrence. An earlier one may still be open, and triggered ones don't count.
   private void end(SlotEntry entry) {
     if (entry.cause().origin() == Origin.SCHEDULED) {
       end(entry.due());
@@ -72,7 +72,7 @@ public final class ScheduleDeviations {
     last = last == null || due.isAfter(last) ? due : last;
   }
 
-  /// What lies between the two was passed over, unless the job has come back to it.
+  /// Records a reschedule. Due times in between are skipped, unless the job later moves back.
   private void move(@Nullable Instant from, @Nullable Instant to) {
     if (from != null) {
       passed.add(from);
@@ -89,17 +89,17 @@ public final class ScheduleDeviations {
     return triggered.containsKey(due);
   }
 
-  /// The policy that a user wanted for an occurrence; `usual` for one that nobody triggered.
+  /// Returns the overlap policy of a triggered occurrence, or `usual` if it wasn't triggered.
   public Overlap overlap(Instant due, Overlap usual) {
     return triggered.getOrDefault(due, usual);
   }
 
-  /// Whether an occurrence has come, and has had to wait for an earlier one.
+  /// Returns whether an occurrence had to wait for an earlier one.
   public boolean isDeferred(Instant due) {
     return deferred.contains(due);
   }
 
-  /// Whether the job went on to another instant without coming to this one.
+  /// Returns whether the job was rescheduled past `due`.
   public boolean isPassed(Instant due) {
     return passed.contains(due) || rests.stream().anyMatch(rest -> rest.covers(due));
   }

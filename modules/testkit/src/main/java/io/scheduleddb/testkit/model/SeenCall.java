@@ -3,13 +3,13 @@ package io.scheduleddb.testkit.model;
 import io.scheduleddb.api.delivery.Courier.Delivery;
 import java.time.Instant;
 
-/// A call at the moment when it sets out, or when it arrives.
+/// A call at the moment when it starts or arrives.
 ///
-/// @param node who has started it: the leader that granted its slot
-/// @param maker who makes it
+/// @param node the leader that granted its slot and started it
+/// @param maker the node that makes the call
 /// @param epoch the term of the leader that started it
-/// @param clock what the clock shows of the node that is at work
-/// @param now the time of the simulation
+/// @param clock the clock of the node on which this event occurs
+/// @param now the simulation time
 public record SeenCall(
     String node, String maker, Delivery delivery, long epoch, Instant clock, Instant now) {
   public Instant due() {

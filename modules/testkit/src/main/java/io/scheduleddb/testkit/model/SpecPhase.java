@@ -4,9 +4,9 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
 import java.time.Instant;
 
-/// A job from one replacement to the next: as it was when it took the place, and when it is due.
+/// One version of a job between two replacements, with its due times.
 ///
-/// @param from instants up to this one belong to what was before
+/// @param from due times up to this instant belong to the previous version
 public record SpecPhase(Job job, Instant from, NaiveDues dues) {
   static SpecPhase of(Job job, Instant from, Instant horizon) {
     JobSpec spec = job.spec();

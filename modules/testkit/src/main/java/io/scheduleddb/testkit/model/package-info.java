@@ -1,2 +1,2 @@
-/// What the promises need to know: the history of each job, and simple models to compare with.
+/// The data that promises check against: each job's history, and simple reference models.
 package io.scheduleddb.testkit.model;

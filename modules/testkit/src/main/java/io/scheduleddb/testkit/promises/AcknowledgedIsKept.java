@@ -10,7 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// An acknowledged write is never lost: not by a crash, a power cut, or another leader.
+/// An acknowledged write survives crashes, power cuts and failovers.
 final class AcknowledgedIsKept extends Promise {
   private final Set<JobId> known = new HashSet<>();
 
@@ -42,7 +42,7 @@ final class AcknowledgedIsKept extends Promise {
     check(stored, "acknowledged, but not done", acknowledged, history);
   }
 
-  /// What a node has once it has caught up with everything that is committed.
+  /// Checks a node that has applied all committed entries.
   @Override
   void recovered(SimulatedNode node, List<JobHistory> histories) {
     for (JobHistory history : histories) {

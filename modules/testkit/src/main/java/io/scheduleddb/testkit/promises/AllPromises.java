@@ -2,7 +2,7 @@ package io.scheduleddb.testkit.promises;
 
 import java.util.List;
 
-/// All promises that are watched.
+/// The promises that a random history checks.
 final class AllPromises {
   private AllPromises() {}
 

@@ -14,8 +14,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 
-/// What isn't delivered has a reason that the job's own policies allow, or its user gave; what is
-/// recorded as delivered was.
+/// An occurrence goes undelivered only because of the job's policies or a user's request. An
+/// occurrence that is recorded as completed was delivered.
 final class AtLeastOnce extends Promise {
   @Override
   void recorded(Job job, List<Execution> newest, JobHistory history) {
@@ -62,7 +62,7 @@ final class AtLeastOnce extends Promise {
     return status / 100 == 2;
   }
 
-  /// Without an attempt of its own nothing has failed, and a success stands on its answer.
+  /// Checks that the last attempt of each completed occurrence succeeded.
   @Override
   void ended(FinalJobState ending, JobHistory history) {
     for (Execution execution : ending.ledger()) {

@@ -4,8 +4,8 @@ import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.testkit.model.JobHistory;
 import io.scheduleddb.testkit.model.SeenCall;
 
-/// A job that asked for it is called at most once for each occurrence, whatever happens, and once
-/// more each time that a user asks for it.
+/// An `at_most_once` job is called at most once per occurrence under any fault, plus once for each
+/// redelivery.
 final class AtMostOnce extends Promise {
   @Override
   void arrived(SeenCall call, JobHistory history) {

@@ -1,6 +1,6 @@
 package io.scheduleddb.testkit.promises;
 
-/// Something happened that mustn't.
+/// Thrown when an event violates a [Promise].
 public final class BrokenPromiseException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
@@ -11,7 +11,7 @@ public final class BrokenPromiseException extends RuntimeException {
     this.promise = promise.getClass().getSimpleName();
   }
 
-  /// Which promise it was.
+  /// Returns the name of the broken promise.
   public String promise() {
     return promise;
   }

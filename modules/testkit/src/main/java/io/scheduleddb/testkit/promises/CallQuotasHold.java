@@ -21,7 +21,7 @@ final class CallQuotasHold extends Promise {
     this.quota = quota;
   }
 
-  /// @param clock the leader's
+  /// Checks a call that starts at `clock`, by the leader's clock.
   void start(String leader, Instant clock) {
     Queue.Rate rate = quota.callRate();
     List<Instant> before = starts.computeIfAbsent(leader, _ -> new ArrayList<>());

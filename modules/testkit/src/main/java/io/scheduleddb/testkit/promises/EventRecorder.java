@@ -34,15 +34,15 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps what has been seen of each job, and has every [Promise] look at each event before.
+/// Passes each event to every [Promise], and then records it in the job's history.
 public final class EventRecorder implements SimulationObserver {
-  /// What happens to a node that breaks off its calls.
+  /// The event of a node that aborts its calls.
   public static final String CUT = "breaks off its calls";
 
-  /// No history takes longer.
+  /// The maximum duration of a history.
   private static final Duration LONGEST = Duration.ofMinutes(15);
 
-  /// How many occurrences of a job are looked at after each of its commands.
+  /// How many of a job's newest occurrences are checked after each of its commands.
   private static final int NEWEST = 20;
 
   private final SimulatedCluster cluster;
@@ -72,7 +72,7 @@ public final class EventRecorder implements SimulationObserver {
     return List.copyOf(histories.values());
   }
 
-  /// The history of a job; a new one when nothing is known of it.
+  /// Returns the history of a job, creating it if necessary.
   public JobHistory history(JobId id) {
     return histories.computeIfAbsent(id.value(), _ -> new JobHistory(id, calendars));
   }
@@ -128,7 +128,7 @@ public final class EventRecorder implements SimulationObserver {
     history(delivery).calls().lose(call);
   }
 
-  /// A call arrives, and will be answered with `status` after a while.
+  /// Records the arrival of a call whose response, `status`, follows after a delay.
   public void arrived(SimulatedNode node, Delivery delivery, int status, Duration after) {
     JobHistory history = history(delivery);
     SeenCall call = call(node, delivery);
@@ -175,7 +175,7 @@ public final class EventRecorder implements SimulationObserver {
     }
   }
 
-  /// Notes a command; returns the histories of the jobs that it is about.
+  /// Records a command and returns the histories of the jobs that it affects.
   private List<JobHistory> log(LoggedCommand logged) {
     if (logged.command() instanceof Command.PutCalendar put) {
       calendars.put(put);
@@ -194,7 +194,7 @@ public final class EventRecorder implements SimulationObserver {
     return subjects;
   }
 
-  /// Looks at the newest occurrences of a job.
+  /// Checks and records the newest occurrences of a job.
   private void look(SimulatedNode node, JobHistory history) {
     Job job = history.isStored() ? node.reader().job(history.created().number()) : null;
     if (job != null) {
@@ -221,8 +221,8 @@ public final class EventRecorder implements SimulationObserver {
     incarnations.computeIfAbsent(job.id(), _ -> new TreeMap<>()).put(index, history);
   }
 
-  /// Whose command it is; those of jobs that were never stored are nobody's. A new command that is
-  /// about a job gets a line here.
+  /// Returns the histories of the jobs that a command affects. Unknown job numbers are ignored.
+  /// Every command that affects a job needs a case here.
   private List<JobHistory> subjects(LoggedCommand logged) {
     return switch (logged.command()) {
       case Command.CreateJob create -> List.of(history(create.spec().id()));
@@ -261,14 +261,14 @@ public final class EventRecorder implements SimulationObserver {
     return history == null ? List.of() : List.of(history);
   }
 
-  /// A user is told what came of a request made at a node.
+  /// Records the response to a user's request.
   public void replied(SimulatedNode node, JobHistory history, Reply reply) {
     trace.note(cluster.now(), node, "answers", reply);
     all(promise -> promise.replied(node, reply, history));
     history.requests().reply(reply);
   }
 
-  /// A user is told how a job stands; null: that there is none.
+  /// Records the result of a read. `job` is null if the job wasn't found.
   public void read(
       SimulatedNode node, JobHistory history, Consistency consistency, @Nullable Job job) {
     trace.note(cluster.now(), node, "shows", consistency, job == null ? history.id() : job);
@@ -296,7 +296,7 @@ public final class EventRecorder implements SimulationObserver {
     }
   }
 
-  /// To be called when all has been quiet for long.
+  /// Runs the final checks. Call it after the quiet period.
   public void end(SimulatedNode leader) {
     all(promise -> promise.recovered(leader, histories()));
     for (JobHistory history : histories.values()) {

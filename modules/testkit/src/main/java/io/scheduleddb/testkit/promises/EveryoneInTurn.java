@@ -21,13 +21,14 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Nobody overtakes in a line: of those that wait for a queue the one goes first that has waited
-/// longest, ten seconds more for each step of priority; of those with one key the oldest. What
-/// lined up later, and jobs that were moved to another line, don't count, and one that waits for
-/// its key isn't overtaken by one that lined up before and has it, which keeps it for further
-/// attempts.
+/// Queued occurrences start in order. In a queue, the longest wait goes first, and each priority
+/// level counts as ten seconds of waiting. For one concurrency key, the oldest goes first.
+///
+/// Occurrences that were enqueued later and jobs that moved to another queue are ignored. An
+/// occurrence that was enqueued earlier and holds a key keeps it for its retries, which doesn't
+/// count as overtaking.
 final class EveryoneInTurn extends Promise {
-  /// How long before its instant an occurrence is let go at most, and a little more.
+  /// The maximum time by which an occurrence is released before its start, plus a margin.
   private static final Duration AHEAD = Duration.ofMillis(510);
 
   private static final long STEP = 10_000;
@@ -39,7 +40,7 @@ final class EveryoneInTurn extends Promise {
   /// An occurrence.
   private record Place(long job, Instant due) {}
 
-  /// What keeps its key until it ends: an occurrence, or one that is redelivered.
+  /// An execution or redelivery, which holds its concurrency key until it ends.
   private record Turn(long job, Instant due, SlotEntry.Cause cause) {
     Turn(SlotEntry entry) {
       this(entry.job(), entry.due(), entry.cause());

@@ -19,17 +19,19 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// No more calls are under way at once than a queue allows, under one leader; and no more of one
-/// concurrency key than its queue allows, whoever makes them. Calls that began before a limit was
-/// set don't count, nor those of jobs that were moved or deleted, or whose calls are broken off.
-/// And none sets out while its queue is paused, or put off by a receiver, as the node has it.
+/// Under one leader, the calls in flight never exceed their queue's concurrency. The calls with one
+/// concurrency key never exceed the queue's limit per key, on any node. No call starts while the
+/// node's store shows its queue as paused or throttled by a receiver.
+///
+/// The limits ignore calls that started before the limit was set, and jobs that were moved or
+/// deleted or whose calls can be aborted.
 final class LimitsHold extends Promise {
   private final Map<String, Setting> settings = new HashMap<>();
   private final Map<String, Integer> mostWithKey = new HashMap<>();
   private final Map<String, Instant> starts = new HashMap<>();
   private final Set<JobHistory> histories = new HashSet<>();
 
-  /// What a node knows of a queue, and since when; not by its clock, which may be set back.
+  /// A node's view of a queue. `since` is simulation time, because node clocks can be set back.
   private record Setting(Queue queue, Instant since) {}
 
   private static String name(SeenCall call) {
@@ -73,7 +75,7 @@ final class LimitsHold extends Promise {
     String name = job.spec().placement().name();
     Queue queue =
         Objects.requireNonNullElse(node.reader().queues().queue(name), Queue.unlimited(name));
-    // One that took over what another node has applied knows it from there, also that it is gone.
+    // A node that installed a snapshot learns of changes and deletions without applying them.
     settings.compute(
         node + " " + name,
         (_, known) ->

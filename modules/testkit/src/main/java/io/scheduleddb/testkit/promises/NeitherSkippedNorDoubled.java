@@ -21,13 +21,14 @@ import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// A recurring job has each instant of its schedule once, over changes of the leader, restarts,
-/// clock changes and jumps: but those that its user cancelled, or that wait for the end of a pause.
+/// A recurring job has exactly one occurrence per due time, across failovers, restarts, DST
+/// transitions and clock jumps. The exceptions are due times after a cancel and during a pause that
+/// hasn't ended.
 final class NeitherSkippedNorDoubled extends Promise {
   private final Map<Long, LateCancellation> cancelled = new HashMap<>();
 
-  /// The last pause of each job. The job forgets it when it has gone past it, which may be after a
-  /// cancel was reckoned and before that is logged.
+  /// The last pause of each job. A job drops its pause once it has advanced past it, which can
+  /// happen between the preparation of a cancel command and its application.
   private final Map<Long, Pause> pauses = new HashMap<>();
 
   @Override
@@ -88,11 +89,11 @@ final class NeitherSkippedNorDoubled extends Promise {
     List<Instant> recorded = counted(ending, history, LateCancellation::latest);
     long most = most(recorded, ending, history);
     if (most > 0 && history.redeliveries().hasUncounted()) {
-      // What was delivered for the past isn't counted, and can't be told from what was.
+      // Backfills and redeliveries don't count, and can't be distinguished from those that do.
       return;
     }
     check(most == 0 || recorded.size() <= most, "more than max_occurrences", recorded, history);
-    // What was nearly too old when its job was cancelled may have counted.
+    // An occurrence that was close to its maximum age at the cancel may have counted.
     List<Instant> atMost = counted(ending, history, LateCancellation::earliest);
     boolean used = most > 0 && atMost.size() + missedSinceCancel(ending, history) >= most;
     if (history.phases().size() == 1) {
@@ -108,8 +109,8 @@ final class NeitherSkippedNorDoubled extends Promise {
     checkNext(ending, used, history);
   }
 
-  /// How many occurrences of a cancelled job were missed in line after the cancel was asked for.
-  /// They still counted when it was reckoned, so it names no instants in their place.
+  /// Returns how many queued occurrences were missed after the cancel request. They still counted
+  /// when the command was prepared, so it lists no further due times to replace them.
   private static long missedSinceCancel(FinalJobState ending, JobHistory history) {
     Instant asked = history.requests().cancelAsked();
     if (asked == null || ending.job().status() != JobStatus.CANCELLED || !history.mayWait()) {
@@ -121,8 +122,8 @@ final class NeitherSkippedNorDoubled extends Promise {
         .count();
   }
 
-  /// How many occurrences the job may have; 0: any number. One that had them all when it was
-  /// replaced has the first of its new schedule, too.
+  /// Returns the maximum number of occurrences, or 0 if there is no limit. A job that had reached
+  /// its limit when it was replaced also gets the first occurrence of its new schedule.
   private static long most(List<Instant> recorded, FinalJobState ending, JobHistory history) {
     long most = history.spec().bounds().maxOccurrences();
     if (most == 0 || history.phases().size() == 1) {
@@ -132,7 +133,7 @@ final class NeitherSkippedNorDoubled extends Promise {
     return Math.max(most, recorded.stream().filter(due -> !newest.contains(due)).count() + 1);
   }
 
-  /// The occurrences of the schedule that count for `max_occurrences`.
+  /// Returns the scheduled occurrences that count toward `max_occurrences`.
   private List<Instant> counted(
       FinalJobState ending, JobHistory history, Function<LateCancellation, Instant> asked) {
     List<Instant> recorded = history.scheduled(ending.counted());
@@ -143,7 +144,7 @@ final class NeitherSkippedNorDoubled extends Promise {
             recorded, history.phases().size() > 1, asked.apply(late).minus(history.share()));
   }
 
-  /// What is due up to then has started.
+  /// Returns the latest due time that must have started.
   private static Instant begun(FinalJobState ending, JobHistory history) {
     return ending.now().minus(history.share());
   }
@@ -153,8 +154,8 @@ final class NeitherSkippedNorDoubled extends Promise {
     return phase.dues().between(first, end);
   }
 
-  /// Of a job that was replaced, what comes after the last replacement, unless it may have been
-  /// cancelled in between; how many there were before is not counted.
+  /// Checks a replaced job's occurrences after the last replacement, unless the job may have been
+  /// cancelled or has `max_occurrences`. Earlier occurrences aren't counted.
   private void checkPhases(FinalJobState ending, JobHistory history) {
     SpecPhase last = history.phases().getLast();
     if (last.job().spec().bounds().maxOccurrences() == 0 && !history.requests().mayBeCancelled()) {
@@ -168,8 +169,8 @@ final class NeitherSkippedNorDoubled extends Promise {
     }
   }
 
-  /// A job that isn't over waits for its next occurrence, with nothing on its way. An instant that
-  /// was cancelled under an earlier schedule doesn't come again.
+  /// Checks that an active job is waiting for its next occurrence, with nothing in flight. A due
+  /// time that was cancelled under an earlier schedule doesn't recur.
   private void checkNext(FinalJobState ending, boolean used, JobHistory history) {
     Job job = ending.job();
     boolean waits = job.status() == JobStatus.PENDING || job.status() == JobStatus.IN_PROGRESS;

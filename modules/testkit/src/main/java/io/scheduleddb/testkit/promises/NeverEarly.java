@@ -10,9 +10,8 @@ import io.scheduleddb.testkit.simulation.SimulationSettings;
 import java.time.Duration;
 import java.time.Instant;
 
-/// No delivery before its due instant, by the clock of the node that makes it, and no attempt
-/// before the pause after the one before it is over, unless the job was replaced by one with other
-/// pauses.
+/// No call starts before its due time, by the calling node's clock. No retry starts before its
+/// backoff has elapsed, unless the job was replaced and may have another retry policy.
 final class NeverEarly extends Promise {
   private static final Duration LONGEST_PAUSE = Duration.ofHours(1);
 

@@ -11,8 +11,8 @@ import io.scheduleddb.testkit.model.SeenCall;
 import io.scheduleddb.testkit.simulation.SimulatedNode;
 import java.util.List;
 
-/// No call sets out for an instant that a calendar excludes, as the node has it that makes the
-/// call; unless a user asked for it, or an earlier leader may have called already.
+/// No call starts for a due time that a calendar in the calling node's store excludes, unless a
+/// user requested it or an earlier leader may already have made the call.
 final class NothingExcludedStarts extends Promise {
   @Override
   void setsOut(SimulatedNode node, SeenCall call, JobHistory history) {
@@ -34,7 +34,7 @@ final class NothingExcludedStarts extends Promise {
     }
   }
 
-  /// Whether it lined up once more after an earlier leader may have called.
+  /// Returns whether the occurrence was requeued after an earlier leader may have called.
   private static boolean isTried(JobStore.Reader reader, Job job, SeenCall call) {
     QueueTicket ticket =
         reader.queues().standing(job.spec().placement(), job.number(), call.due()).ticket();

@@ -3,7 +3,7 @@ package io.scheduleddb.testkit.promises;
 import io.scheduleddb.testkit.model.JobHistory;
 import io.scheduleddb.testkit.model.SeenCall;
 
-/// After "cancelled" is answered, and not "in flight", no delivery starts.
+/// No call starts after a cancel request has returned `cancelled` rather than `in_flight`.
 final class NothingStartsAfterCancelled extends Promise {
   @Override
   void arrived(SeenCall call, JobHistory history) {

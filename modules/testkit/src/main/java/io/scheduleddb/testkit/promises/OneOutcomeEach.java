@@ -13,13 +13,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 
-/// Every due occurrence gets exactly one recorded outcome, for good, after which nothing of it is
-/// sent any more.
+/// Every due occurrence gets exactly one permanent outcome, after which no call is made for it.
 final class OneOutcomeEach extends Promise {
   @Override
   void arrived(SeenCall call, JobHistory history) {
     Outcome outcome = history.attempts().outcomes().get(call.due());
-    // A call of a job that was deleted may come late, and look like one of the next with its id.
+    // A late call of a deleted job looks like a call of the next job with its id.
     boolean open = outcome == null || history.requests().doomed();
     check(open, "sent although it has an outcome", outcome, call);
   }

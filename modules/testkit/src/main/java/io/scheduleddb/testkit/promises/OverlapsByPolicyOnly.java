@@ -4,10 +4,12 @@ import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.testkit.model.JobHistory;
 import io.scheduleddb.testkit.model.SeenCall;
 
-/// A leader has calls of two occurrences of a job under way at once only when the job allows it;
-/// one that replaces breaks the earlier call off. Whoever triggers a job may name another policy
-/// for that occurrence alone; a retry goes on beside one that was let in. What makes up for the
-/// past waits for what is due, which doesn't wait for it.
+/// A leader runs two occurrences of a job concurrently only if the overlap policy allows it. Under
+/// `replace`, the earlier call is aborted.
+///
+/// A trigger can override the policy for its own occurrence, and a retry can run concurrently with
+/// an occurrence admitted that way. Redeliveries and backfills wait for scheduled occurrences, but
+/// not the other way around.
 final class OverlapsByPolicyOnly extends Promise {
   @Override
   void arrived(SeenCall call, JobHistory history) {
@@ -24,9 +26,8 @@ final class OverlapsByPolicyOnly extends Promise {
   }
 
   private static boolean isApart(SeenCall other, SeenCall call, JobHistory history) {
-    // One that was triggered may start before one of the schedule that is due earlier, whichever of
-    // them arrives first; or have had the earlier call broken off, of which the receiver needn't
-    // know.
+    // A triggered occurrence can start before a scheduled one that is due earlier, regardless of
+    // the order of arrival. It can also abort the earlier call without the receiver noticing.
     boolean let =
         history.requests().triggered()
             && (other.due().isAfter(call.due())

@@ -19,17 +19,17 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// What falls into a pause is delivered or recorded as missed as whoever ended it wanted, and a
-/// pause that ends by itself does.
+/// Occurrences that fall within a pause are delivered or missed according to the requested misfire
+/// policy, and a pause with an end time ends.
 final class PausesAsWanted extends Promise {
-  /// Of an occurrence that was let go on after its pause, and then stood in line for too long.
+  /// Part of the reason for an occurrence that was released after a pause and expired in its queue.
   private static final String WAITED = "after waiting for";
 
   private final Map<Long, Misfire> named = new HashMap<>();
   private final Map<Long, Ended> ended = new HashMap<>();
 
-  /// A pause that is over: the schedule's instants from `from` up to `until` fell into it. None is
-  /// noted when an occurrence was under way, which then says how the job goes on.
+  /// A finished pause that covered the due times from `from` to `until`. None is recorded if an
+  /// occurrence was in flight, because that occurrence determines how the job continues.
   private record Ended(Instant from, Instant until, Misfire misfire) {
     boolean covers(Instant due) {
       return !due.isBefore(from) && !due.isAfter(until);
@@ -56,7 +56,7 @@ final class PausesAsWanted extends Promise {
   }
 
   private void end(Command.EndPause end, Job job, Instant time) {
-    // Said of this pause, and not of the next.
+    // The policy applies only to this pause.
     @Nullable Misfire before = named.remove(job.number());
     if (job.status() == JobStatus.PENDING
         && job.updatedAt().equals(time)
@@ -70,7 +70,7 @@ final class PausesAsWanted extends Promise {
       Instant until = job.pause().until();
       Ended known = ended.get(job.number());
       if (known == null || !known.until.equals(until)) {
-        // Else it had ended, in the same entry of the log.
+        // Otherwise the pause had already ended in the same log entry.
         ended.put(job.number(), new Ended(job.nextDue(), until, misfire));
       }
     }
@@ -85,12 +85,12 @@ final class PausesAsWanted extends Promise {
     for (Execution execution : newest) {
       Instant due = execution.due();
       boolean fell = execution.origin() == Origin.SCHEDULED && pause.covers(due);
-      // A calendar may exclude by now what was planned before the pause.
+      // A calendar may now exclude an occurrence that was scheduled before the pause.
       boolean excluded = execution.outcome() == Outcome.SKIPPED && history.mayBeExcluded(due);
       boolean fresh =
           execution.outcome() != null && !history.attempts().outcomes().containsKey(due);
       if (fell && fresh && !excluded) {
-        // Of one at most once that a leader left behind nobody knows whether it was delivered.
+        // After a failover, the outcome of an at-most-once occurrence can be unknown.
         boolean right =
             execution.outcome() == Outcome.UNKNOWN || asWanted(pause, execution, history);
         check(right, "not as wanted after a pause", pause, execution, history);
@@ -107,14 +107,14 @@ final class PausesAsWanted extends Promise {
     }
     boolean last = history.dues().between(execution.due().plusMillis(1), pause.until).isEmpty();
     if (missed && last && history.recurring() && history.mayWait()) {
-      // Its job has gone on, and it may have waited in line until it was too old.
+      // The job has advanced, and the occurrence may have expired in its queue.
       return pause.misfire == Misfire.SKIP || !Pause.REASON.equals(execution.reason());
     }
     return switch (pause.misfire) {
       case FIRE_ALL -> !missed;
       case SKIP -> missed;
       case FIRE_LAST -> {
-        // Calendars may have excluded what comes behind it, when that was decided.
+        // Calendars may have excluded the later due times when the decision was made.
         List<Instant> later = history.dues().between(execution.due().plusMillis(1), pause.until);
         yield missed ? !later.isEmpty() : later.stream().allMatch(history::mayBeExcluded);
       }

@@ -15,49 +15,49 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A promise: told of each event before the [EventRecorder] notes it, it throws a
-/// [BrokenPromiseException] as soon as it is broken.
+/// A checker for one guarantee. It receives each event before the [EventRecorder] records it, and
+/// throws [BrokenPromiseException] at the first violation.
 abstract class Promise {
-  /// A call sets out.
+  /// Called when a call starts.
   void started(SeenCall call, JobHistory history) {}
 
-  /// The same, told of the node as it is then.
+  /// Like [#started], with access to the node's state at that moment.
   void setsOut(SimulatedNode node, SeenCall call, JobHistory history) {}
 
-  /// A call arrives at its receiver.
+  /// Called when a call arrives at its receiver.
   void arrived(SeenCall call, JobHistory history) {}
 
-  /// A notification arrives. Its calls aren't passed to the other methods.
+  /// Called when a notification arrives. Its calls aren't passed to the other methods.
   void notified(SeenNotification notification) {}
 
-  /// All jobs have been cancelled, and no notification is pending.
+  /// Called when all jobs have been cancelled and no notification is pending.
   void drained(List<JobHistory> histories) {}
 
-  /// A node has applied an entry, for the first time or once more.
+  /// Called whenever a node applies an entry, including replays.
   void applied(SimulatedNode node, LogEntry entry, List<Reply> replies) {}
 
-  /// A command of a job is applied for the first time.
+  /// Called when a job's command is applied for the first time.
   void logged(LoggedCommand logged, JobHistory history) {}
 
-  /// The newest occurrences of a job, as the first node has them that has applied its commands.
+  /// Called with a job's newest occurrences, from the first node that applied its commands.
   void recorded(Job job, List<Execution> newest, JobHistory history) {}
 
-  /// A user is told what came of a request.
+  /// Called when a user receives a response.
   void replied(SimulatedNode node, Reply reply, JobHistory history) {}
 
-  /// A user is told how a job stands; null: there is none.
+  /// Called when a user reads a job. `job` is null if the job wasn't found.
   void read(SimulatedNode node, Consistency consistency, @Nullable Job job, JobHistory history) {}
 
-  /// A node has caught up after it started, or lost something.
+  /// Called when a node has caught up after a restart or a loss of state.
   void recovered(SimulatedNode node, List<JobHistory> histories) {}
 
-  /// A node has lost what it had applied last, or got it from another.
+  /// Called when a node has lost its newest transactions or installed a snapshot.
   void setBack(SimulatedNode node) {}
 
-  /// All has been quiet long enough for whatever was under way to end.
+  /// Called after the quiet period, when all work in flight has ended.
   void ended(FinalJobState ending, JobHistory history) {}
 
-  /// @param details become text only when it doesn't hold, since most always do
+  /// Throws unless `holds` is true. For speed, `details` are formatted only on failure.
   final void check(boolean holds, String what, @Nullable Object... details) {
     if (!holds) {
       throw new BrokenPromiseException(this, what + "; " + Arrays.asList(details));

@@ -17,30 +17,32 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// The instants at which attempts of a queue are to start are as far apart as its rate has it, also
-/// over changes of the leader: whoever is late has its instant all the same. And in no span of its
-/// period do receivers see more calls than it allows, by the clock of the node that makes them.
-/// Those that were let go before the rate was set don't count.
+/// The planned start times of a queue's attempts are spaced according to its rate, even across
+/// failovers. A late attempt keeps its planned time. Receivers also see no more calls in any period
+/// than the rate allows, by the calling node's clock. Attempts that were released before the rate
+/// was set are ignored.
 final class RatesHold extends Promise {
-  /// How long ahead instants are handed out, and a little more.
+  /// How far in advance start times are assigned, plus a margin.
   private static final Duration AHEAD = Duration.ofMillis(510);
 
-  /// Instants are cut to whole milliseconds, and the first is at least one after the command.
+  /// Start times are truncated to milliseconds, and the first is at least 1 ms after the command.
   private static final Duration CUT = Duration.ofMillis(2);
 
   private final Map<String, Rated> queues = new HashMap<>();
 
-  /// What receivers have seen, by queue, node and epoch: a leader knows nothing of when exactly the
-  /// calls of another were made.
+  /// Arrival times by queue, node and epoch. A leader doesn't know exactly when another leader's
+  /// calls were made.
   private final Map<String, List<Instant>> seen = new HashMap<>();
 
-  /// Queues that calls belong to, since when their rate has been known.
+  /// The rate-limited queue of each call that has started but not arrived.
   private final Map<String, Rated> underWay = new HashMap<>();
 
   private long newest = -1;
 
+  /// A queue with a rate limit.
+  ///
   /// @param since when the rate was set
-  /// @param starts by their instants, what started
+  /// @param starts the occurrences that started, by planned start time
   private record Rated(Queue queue, Duration gap, Instant since, TreeMap<Instant, String> starts) {}
 
   @Override
@@ -69,7 +71,7 @@ final class RatesHold extends Promise {
   void setsOut(SimulatedNode node, SeenCall call, JobHistory history) {
     Job job = node.reader().job(history.id());
     Rated queue = job == null ? null : queues.get(job.spec().placement().name());
-    // The leader may have yet to hear of the rate.
+    // The leader may not have applied the rate yet.
     if (job == null
         || queue == null
         || !queue.queue.equals(node.reader().queues().queue(queue.queue.name()))) {

@@ -8,8 +8,8 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// A read sees every write that was acknowledged before, and all that an earlier read has seen; one
-/// that asks for less sees at least what this node has shown before.
+/// A linearizable read reflects every earlier acknowledged write and everything that an earlier
+/// linearizable read returned. A local read reflects at least what the same node returned before.
 final class ReadsSeeWhatWasAcknowledged extends Promise {
   private final Map<String, Map<String, Long>> shown = new HashMap<>();
 

@@ -11,10 +11,10 @@ import io.scheduleddb.testkit.model.SeenCall;
 import java.time.Instant;
 import java.util.Set;
 
-/// What a user asked to make up for is delivered, or tried until no attempt is left: no policy
-/// drops it. Attempts are numbered on, and a backfill goes from the oldest instant to the newest.
+/// A redelivery or backfill is delivered or exhausts its attempts; no policy drops it. Attempt
+/// numbers continue, and a backfill runs from the oldest due time to the newest.
 final class RedeliveriesAreMade extends Promise {
-  /// How it may end when nobody cancelled the job, and it asked for at least once.
+  /// The outcomes that are allowed if the job wasn't cancelled.
   private static final Set<Outcome> TRIED =
       Set.of(Outcome.COMPLETED, Outcome.FAILED, Outcome.TIMEOUT, Outcome.UNKNOWN);
 

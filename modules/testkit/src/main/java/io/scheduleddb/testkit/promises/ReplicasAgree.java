@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// An entry comes to the same on every replica, and in every replay.
+/// An entry produces the same replies on every replica and in every replay.
 final class ReplicasAgree extends Promise {
   private final Map<Long, List<Reply>> known = new HashMap<>();
 

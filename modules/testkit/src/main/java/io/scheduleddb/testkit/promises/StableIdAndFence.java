@@ -7,8 +7,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// An occurrence has one id, whoever sends it, and no other has it. The fencing number rises from
-/// each leader to the next, and nobody sends anything after a later leader has.
+/// Each occurrence has a unique id, regardless of which node sends it. The fence increases from one
+/// leader to the next, and no leader sends a call after a later leader has.
 final class StableIdAndFence extends Promise {
   private final Map<String, Occurrence> ids = new HashMap<>();
   private long newestEpoch;

@@ -14,19 +14,19 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 
-/// An occurrence fails for good only when its job asked for no more: by the number of its attempts,
-/// their age, or what is final. One that leaves that to the product ends before only when the next
-/// occurrence is near, and is never in the way of that.
+/// An occurrence fails permanently only when its retry policy ends: by the number of attempts, by
+/// age, or by a non-retryable result. Under the default policy, it ends earlier only if the next
+/// occurrence is near, and its retries never block that occurrence.
 final class TriedForLongEnough extends Promise {
-  /// The first attempts follow each other at once, whatever waits for them.
+  /// The number of initial attempts that are made in quick succession.
   private static final int QUICK = 5;
 
-  /// No pause between these is longer, but for what a receiver asks for.
+  /// The maximum backoff between the [#QUICK] attempts, unless `Retry-After` is longer.
   private static final Duration LONGEST_QUICK = Duration.ofSeconds(8);
 
   @Override
   void logged(LoggedCommand logged, JobHistory history) {
-    // What a replaced job was before, a late record may go by.
+    // After a replacement, a late record may still follow the previous policy.
     if (logged.command() instanceof Command.RecordAttempt record
         && logged.reply() instanceof Reply.Done
         && !history.requests().replaced()) {
@@ -64,8 +64,9 @@ final class TriedForLongEnough extends Promise {
     return next != null && !next.plus(history.share()).isAfter(result.endedAt().plus(pause));
   }
 
-  /// Whether the next occurrence, for which nobody waits yet, would come while this one is open.
-  /// Where another node made the call, the next one may have come before the leader `heard` of it.
+  /// Returns whether the next occurrence, which isn't deferred yet, would become due before the
+  /// retry. If another node made the call, it may have become due before the leader `heard` the
+  /// result.
   private static boolean isInTheWay(
       Instant at, Instant heard, Command.RecordAttempt record, JobHistory history) {
     Instant due = history.nextAfter(record.entry().due());

@@ -1,7 +1,7 @@
-/// The promises of a cluster, each watched over a whole history by a class of its own.
+/// The guarantees of a cluster, each checked over a whole history by its own class.
 ///
-/// The [io.scheduleddb.testkit.promises.EventRecorder] keeps what users, receivers and the log have
-/// seen, a [io.scheduleddb.testkit.model.JobHistory] for each job. The
-/// [io.scheduleddb.testkit.promises.Promise]s are told of each event, and say what is to be
-/// expected by reckoning of their own.
+/// The [io.scheduleddb.testkit.promises.EventRecorder] records what users, receivers and the log
+/// observe in one [io.scheduleddb.testkit.model.JobHistory] per job. Each
+/// [io.scheduleddb.testkit.promises.Promise] receives every event and computes the expected
+/// behavior independently of the product.
 package io.scheduleddb.testkit.promises;

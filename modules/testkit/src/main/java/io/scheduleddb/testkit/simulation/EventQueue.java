@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.PriorityQueue;
 
-/// The time of a simulation, and what is to happen when.
+/// The simulation's clock and its scheduled events.
 final class EventQueue {
   private final PriorityQueue<Item> items = new PriorityQueue<>();
   private Instant now;
@@ -26,12 +26,12 @@ final class EventQueue {
     return now;
   }
 
-  /// Lets something happen after a while.
+  /// Schedules an action after a delay.
   void after(Duration span, Runnable action) {
     items.add(new Item(now.plus(span), count++, action));
   }
 
-  /// Lets happen what is due; whether anything was.
+  /// Runs the due actions and returns whether there were any.
   boolean work() {
     boolean any = false;
     while (!items.isEmpty() && !items.peek().at.isAfter(now)) {
@@ -41,12 +41,12 @@ final class EventQueue {
     return any;
   }
 
-  /// When something happens next; [Instant#MAX] when nothing will.
+  /// Returns the time of the next event, or [Instant#MAX] if there is none.
   Instant next() {
     return items.isEmpty() ? Instant.MAX : items.peek().at;
   }
 
-  /// Goes on to `next`, but by a millisecond at least.
+  /// Advances the time to `next`, or by one millisecond if `next` isn't in the future.
   void goOn(Instant next) {
     now = next.isAfter(now) ? next : now.plusMillis(1);
   }

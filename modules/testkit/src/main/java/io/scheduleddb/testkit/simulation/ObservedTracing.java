@@ -10,8 +10,7 @@ import io.scheduleddb.api.telemetry.Tracing;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Has somebody see each call when the leader starts it, whichever node makes it, and when it is
-/// lost.
+/// Reports each call when the leader starts it, whichever node makes it, and when it is lost.
 record ObservedTracing(Consumer<Delivery> started, Consumer<Delivery> lost) implements Tracing {
   @Override
   public boolean isOn() {

@@ -5,8 +5,7 @@ import java.time.Duration;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
-/// What goes wrong by itself, drawn at random while it is on: delays of the log and of connections,
-/// proposals that get lost, and answers.
+/// Random background faults: delays in the log and in connections, and lost proposals and replies.
 public final class RandomFaults {
   private final Random random;
   private boolean on = true;
@@ -15,7 +14,7 @@ public final class RandomFaults {
     this.random = random;
   }
 
-  /// From now on everything goes smoothly.
+  /// Stops injecting faults.
   public void end() {
     on = false;
   }
@@ -37,7 +36,7 @@ public final class RandomFaults {
     };
   }
 
-  /// How long a message between two nodes takes.
+  /// Returns the latency of a message between two nodes.
   Duration hop() {
     return switch (on ? random.nextInt(20) : 20) {
       case 0 -> millis(3_000);
@@ -50,12 +49,12 @@ public final class RandomFaults {
     return on && random.nextInt(40) == 0;
   }
 
-  /// How long a node goes on with the leader before.
+  /// Returns how long a node takes to learn of a new leader.
   Duration learning() {
     return on ? millis(3_000) : Duration.ZERO;
   }
 
-  /// Why no connection comes about; null when one does.
+  /// Returns the error of a failed connection, or null if the connection succeeds.
   @Nullable ErrorType connection() {
     return switch (on ? random.nextInt(30) : 30) {
       case 0 -> ErrorType.DNS_ERROR;
@@ -64,12 +63,12 @@ public final class RandomFaults {
     };
   }
 
-  /// Whether the log takes no command just now, and says so.
+  /// Returns whether the log rejects the next proposal.
   boolean refuses() {
     return on && random.nextInt(60) == 0;
   }
 
-  /// Whether nobody is told what becomes of a proposal.
+  /// Returns whether the reply to the next proposal is lost.
   boolean losesAnswer() {
     return on && random.nextInt(20) == 0;
   }
@@ -82,7 +81,7 @@ public final class RandomFaults {
     };
   }
 
-  /// How long a node takes for what it applies next.
+  /// Returns the delay before a node applies its next entries.
   Duration applying(boolean leads) {
     return switch (on ? random.nextInt(20) : 20) {
       case 0, 1 -> millis(3_000);
@@ -91,12 +90,12 @@ public final class RandomFaults {
     };
   }
 
-  /// How long the winner of an election takes to begin.
+  /// Returns the delay before the winner of an election starts to lead.
   Duration beginning() {
     return on ? millis(200) : Duration.ZERO;
   }
 
-  /// Whether a node makes durable what it has applied.
+  /// Returns whether a node makes its applied entries durable now.
   boolean checkpoints() {
     return random.nextInt(8) == 0;
   }

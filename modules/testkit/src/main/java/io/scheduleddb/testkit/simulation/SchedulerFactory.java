@@ -13,48 +13,50 @@ import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 
-/// Makes the schedulers of simulated nodes: so what is simulated can have its tests beside it, and
-/// needn't be known here.
+/// Creates the schedulers of simulated nodes. It lets the scheduler's tests use the simulation
+/// without this module depending on the scheduler.
 @FunctionalInterface
 public interface SchedulerFactory {
-  /// The scheduler of a process that has just started.
+  /// Creates the scheduler of a process that has just started.
   Starting create(Limits limits, JobStore store, InstantSource clock, RandomGenerator random);
 
-  /// @param node its name
-  /// @param calls under way at once
-  /// @param callsPerHost under way at once to one host
-  /// @param buffered due entries in memory
-  /// @param catchUpRate how many that an outage left behind start in a second
+  /// The configuration of one scheduler.
+  ///
+  /// @param node the node's name
+  /// @param calls the maximum number of concurrent calls
+  /// @param callsPerHost the maximum number of concurrent calls to one host
+  /// @param buffered the maximum number of due entries in memory
+  /// @param catchUpRate how many backlog entries start per second
   record Limits(
       String node, Duration slotGap, int calls, int callsPerHost, int buffered, int catchUpRate) {}
 
   /// A scheduler that has no log yet.
   interface Starting {
-    /// What the log is applied to.
+    /// Returns the state machine to which the log is applied.
     StateMachine stateMachine();
 
-    /// @param exchange with other nodes that make calls
+    /// Connects the scheduler to its log and, through `exchange`, to other nodes that make calls.
     Running connect(Replicator log, Courier courier, CallExchange exchange, Tracing tracing);
   }
 
-  /// A scheduler at work, as the process of a node has it.
+  /// The running scheduler of one node.
   interface Running {
-    /// What users can ask for.
+    /// Returns the services that handle user requests.
     Services services();
 
-    /// Sets what to call when [#step] has something to do.
+    /// Sets the callback to run when [#step] has work.
     void onWork(Runnable wake);
 
-    /// Does what can be done at `now`; returns when to call again.
+    /// Does the work that is due at `now` and returns when to call again.
     Instant step(Instant now);
 
-    /// Answers a node that makes calls for this one.
+    /// Responds to a node that makes calls on behalf of this one.
     CompletableFuture<byte[]> answerHelper(byte[] message);
 
-    /// Starts no further call; completes when nothing is left to record.
+    /// Stops starting calls. The result completes when all outcomes are recorded.
     CompletableFuture<Void> stop();
 
-    /// Gives the grants back although calls are under way.
+    /// Releases the grants even if calls are in flight.
     CompletableFuture<Void> giveBack();
   }
 }

@@ -7,15 +7,15 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The log of a cluster: what is committed, for good, and behind it what the leader has appended
-/// and the next election may lose.
+/// The cluster's log: the committed entries, followed by an uncommitted tail that the next election
+/// may discard.
 final class SharedLog {
   private final List<LogEntry> committed = new ArrayList<>();
   private final List<Appended> tail = new ArrayList<>();
   private long term;
   private long phantoms;
 
-  /// An entry that was appended; it isn't committed before `commitAt`.
+  /// An uncommitted entry, which is committed no earlier than `commitAt`.
   record Appended(LogEntry entry, List<WaitingCommand> batch, Instant commitAt) {}
 
   List<LogEntry> committed() {
@@ -33,7 +33,7 @@ final class SharedLog {
         && committed.get((int) index).position().equals(entry.position());
   }
 
-  /// Appends an entry of the leader. Its time is the leader's, but never before that of the last.
+  /// Appends an entry of the leader. Its timestamp is never earlier than the previous entry's.
   Appended append(
       Instant clock, List<Command> commands, List<WaitingCommand> batch, Instant commitAt) {
     LogPosition position = new LogPosition(term, (long) committed.size() + tail.size());
@@ -45,7 +45,7 @@ final class SharedLog {
     return appended;
   }
 
-  /// Appends an entry of a leader that was deposed: it leads nowhere.
+  /// Creates an entry of a deposed leader, which will never be committed.
   Appended appendInVain(Instant clock, List<Command> commands, List<WaitingCommand> batch) {
     phantoms++;
     LogEntry entry = new LogEntry(new LogPosition(term, -phantoms), clock, commands);
@@ -63,7 +63,7 @@ final class SharedLog {
     return one.isBefore(other) ? other : one;
   }
 
-  /// Commits what is due; whether anything was.
+  /// Commits the entries that are due and returns whether there were any.
   boolean commit(Instant now) {
     boolean any = false;
     while (!tail.isEmpty() && !tail.getFirst().commitAt().isAfter(now)) {
@@ -77,12 +77,12 @@ final class SharedLog {
     return tail.isEmpty() ? Instant.MAX : tail.getFirst().commitAt();
   }
 
-  /// How many entries an election may lose.
+  /// Returns how many entries an election can discard.
   int uncommitted() {
     return tail.size();
   }
 
-  /// A new term begins, behind the first `surviving` entries that weren't committed.
+  /// Starts a new term, keeping the first `surviving` uncommitted entries.
   void elect(int surviving, Instant now) {
     tail.subList(0, surviving).forEach(each -> committed.add(each.entry()));
     tail.clear();

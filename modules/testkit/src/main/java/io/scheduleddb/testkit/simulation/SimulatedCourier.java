@@ -13,8 +13,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Makes calls to receivers that the test plays. A call connects, asks whether it may start,
-/// arrives and is answered, each at its instant; nothing happens but in [#work].
+/// Makes calls to simulated receivers. A call connects, checks that it may start, arrives and gets
+/// a response, each at its own instant. Delayed steps run only in [#work].
 public final class SimulatedCourier implements Courier {
   /// Receivers repeat the value of this request header in their response body.
   public static final String ECHOED_HEADER = "X-Echo";
@@ -24,12 +24,12 @@ public final class SimulatedCourier implements Courier {
   private final World world;
   private List<Call> calls = new ArrayList<>();
 
-  /// What surrounds a courier.
+  /// The courier's environment.
   ///
-  /// @param time of the simulation
-  /// @param clock of the node, which results are told by
+  /// @param time the simulation time
+  /// @param clock the node's clock, which timestamps results
   /// @param connecting how long the next connection takes
-  /// @param connection why that connection doesn't come about; null: it does
+  /// @param connection the error of the next connection, or null if it succeeds
   public record World(
       InstantSource time,
       InstantSource clock,
@@ -37,20 +37,20 @@ public final class SimulatedCourier implements Courier {
       Supplier<@Nullable ErrorType> connection,
       Receiver receiver) {
 
-    /// One in which every connection comes about.
+    /// Creates an environment in which every connection succeeds.
     public World(
         InstantSource time, InstantSource clock, Supplier<Duration> connecting, Receiver receiver) {
       this(time, clock, connecting, () -> null, receiver);
     }
   }
 
-  /// Decides how a delivery that arrives now is answered; null: never.
+  /// Returns the response to a call that arrives now, or null to never respond.
   @FunctionalInterface
   public interface Receiver {
     @Nullable Answer receive(Delivery delivery);
   }
 
-  /// How a receiver answers, and after how long. Status 0: not within the timeout of the job.
+  /// A receiver's response and its delay. Status 0 means that the call times out.
   public record Answer(int status, Duration after, @Nullable Duration retryAfter) {
     public Answer(int status, Duration after) {
       this(status, after, null);
@@ -65,9 +65,11 @@ public final class SimulatedCourier implements Courier {
     }
   }
 
-  /// @param startedAt by the clock of the node
-  /// @param answer null before the request is sent, and when none will come
-  /// @param due the instant of its next event; null when none will come
+  /// A call in flight.
+  ///
+  /// @param startedAt the start time, by the node's clock
+  /// @param answer null before the request is sent, or if the receiver never responds
+  /// @param due the time of the call's next event, or null if there is none
   private record Call(
       Delivery delivery,
       Caller caller,
@@ -113,7 +115,7 @@ public final class SimulatedCourier implements Courier {
     }
   }
 
-  /// Does what is due; whether anything was.
+  /// Runs the due events and returns whether there were any.
   public boolean work() {
     Instant now = world.time.instant();
     if (next().isAfter(now)) {
@@ -127,7 +129,7 @@ public final class SimulatedCourier implements Courier {
     return true;
   }
 
-  /// When something happens next; [Instant#MAX] when nothing will.
+  /// Returns the time of the next event, or [Instant#MAX] if there is none.
   public Instant next() {
     Instant next = Instant.MAX;
     for (Call call : calls) {
@@ -136,7 +138,7 @@ public final class SimulatedCourier implements Courier {
     return next;
   }
 
-  /// Every call under way is ended by a stop.
+  /// Aborts all calls in flight, as a shutdown does.
   public void cut() {
     cut(_ -> true);
   }
@@ -148,7 +150,7 @@ public final class SimulatedCourier implements Courier {
         which.test(call) ? new Call(call.delivery, call.caller, call.startedAt, cut, now) : call);
   }
 
-  /// The process is dead: nobody hears of the calls any more.
+  /// Drops all calls without reporting results, as a crash does.
   public void forget() {
     calls.clear();
   }

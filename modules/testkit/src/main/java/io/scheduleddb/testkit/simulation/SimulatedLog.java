@@ -13,10 +13,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The log as a simulated node has it.
+/// A simulated node's view of the log.
 ///
-/// The one thread can't wait for an answer, so a user's request, asked by [#ask], ends when it has
-/// sent its command; the answer comes later.
+/// The single thread can't block on a reply, so a request made through [#ask] ends once it has
+/// submitted its command. The reply arrives later.
 public final class SimulatedLog implements Replicator {
   private final Function<Command, CompletableFuture<Reply>> log;
   private final Reading reading;
@@ -25,20 +25,23 @@ public final class SimulatedLog implements Replicator {
   private boolean asking;
   private @Nullable CompletableFuture<Reply> sent;
 
-  /// How far a node may be read.
+  /// Determines whether a node can serve a read.
   @FunctionalInterface
   public interface Reading {
-    /// The applied index; throws a [ProblemException] when the node can't be as fresh as is asked.
+    /// Returns the applied index, or throws [ProblemException] if the node can't provide the
+    /// requested consistency.
     long readable(Consistency consistency);
   }
 
-  /// What came of a user's request: an answer at once, a refusal, or a command on its way.
+  /// The result of a user's request: an immediate response, a refusal, or a pending reply.
   public record Asked(
       @Nullable Object answer,
       @Nullable ProblemException refusal,
       @Nullable CompletableFuture<Reply> reply) {}
 
-  /// @param log takes commands
+  /// Creates a log.
+  ///
+  /// @param log accepts commands
   /// @param confirmed whether the node may deliver
   public SimulatedLog(
       Function<Command, CompletableFuture<Reply>> log, Reading reading, BooleanSupplier confirmed) {
@@ -58,7 +61,7 @@ public final class SimulatedLog implements Replicator {
     return diskPressure.getAsBoolean();
   }
 
-  /// Asks what a user asks.
+  /// Runs a user's request.
   Asked ask(Supplier<Object> request) {
     asking = true;
     sent = null;

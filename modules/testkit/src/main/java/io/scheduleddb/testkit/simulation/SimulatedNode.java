@@ -16,9 +16,9 @@ import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/// One node of a [SimulatedCluster]: the real scheduler on a store of its own, by a clock that is
-/// off. What it does for the log is its [SimulatedReplica]. A crash loses what waits and what the
-/// scheduler remembers; a power cut also what the store has made durable last.
+/// One node of a [SimulatedCluster]: the real scheduler with its own store and a skewed clock. Its
+/// [SimulatedReplica] handles replication. A crash loses pending commands and the scheduler's
+/// memory. A power cut can also lose the transactions since the last checkpoint.
 public final class SimulatedNode implements AutoCloseable {
   private final SimulatedCluster cluster;
   private final SchedulerFactory.Limits limits;
@@ -54,7 +54,7 @@ public final class SimulatedNode implements AutoCloseable {
     boot();
   }
 
-  /// A start of the process.
+  /// Starts the process.
   public void boot() {
     process++;
     SchedulerFactory.Starting parts =
@@ -85,7 +85,7 @@ public final class SimulatedNode implements AutoCloseable {
     replica.crash();
   }
 
-  /// The power goes: some of what was applied last goes with it.
+  /// Cuts the power, which loses a random number of the newest transactions.
   public void cutPower() {
     crash();
     if (store instanceof MemoryJobStore memory) {
@@ -94,7 +94,7 @@ public final class SimulatedNode implements AutoCloseable {
     }
   }
 
-  /// Takes over what another node has applied, as a node does that is too far behind.
+  /// Installs a snapshot of another node, as a node does that lags too far.
   public void install(SimulatedNode other) {
     Path copy = Path.of(other.id());
     other.store.copyTo(copy);
@@ -103,14 +103,14 @@ public final class SimulatedNode implements AutoCloseable {
     cluster.observer.setBack(this);
   }
 
-  /// The process gets no processor for a while.
+  /// Suspends the process for `span`.
   public void freeze(Duration span) {
     cluster.observer.happened(this, "stands still");
     replica.confirm();
     frozenUntil = cluster.now().plus(span);
   }
 
-  /// No other node is reached any more, but receivers are.
+  /// Disconnects the node from its peers. It can still reach receivers.
   public void isolate() {
     cluster.observer.happened(this, "is cut off");
     replica.confirm();
@@ -121,7 +121,7 @@ public final class SimulatedNode implements AutoCloseable {
     isolated = false;
   }
 
-  /// Its clock is set.
+  /// Sets the offset of the node's clock.
   public void setClock(Duration ahead) {
     cluster.observer.happened(this, "sets its clock");
     this.ahead = ahead;
@@ -135,7 +135,7 @@ public final class SimulatedNode implements AutoCloseable {
     return cluster.now().isBefore(frozenUntil);
   }
 
-  /// Whether it can hear and be heard.
+  /// Returns whether the node can exchange messages with its peers.
   public boolean isReachable() {
     return up && !isolated && !isFrozen();
   }
@@ -157,12 +157,12 @@ public final class SimulatedNode implements AutoCloseable {
     return id();
   }
 
-  /// The time of the simulation.
+  /// Returns the simulation time.
   public Instant now() {
     return cluster.now();
   }
 
-  /// What its clock shows.
+  /// Returns the time on this node's clock.
   public Instant clock() {
     return cluster.now().plus(ahead);
   }
@@ -187,7 +187,7 @@ public final class SimulatedNode implements AutoCloseable {
     return store.applied().index();
   }
 
-  /// The digest of all that equal replicas share.
+  /// Returns a hash of the replicated state.
   public String content() {
     try (FrozenState frozen = store.freeze()) {
       return frozen.hash();
@@ -202,17 +202,17 @@ public final class SimulatedNode implements AutoCloseable {
     return replica;
   }
 
-  /// How often it was started.
+  /// Returns how many times the node has been started.
   int process() {
     return process;
   }
 
-  /// Its scheduler has something to do.
+  /// Signals that the scheduler has work.
   void wake() {
     woken = true;
   }
 
-  /// Learns that it doesn't lead, if it believes to.
+  /// Makes the node step down if it believes that it leads.
   public void learn() {
     replica.learn();
   }
@@ -228,12 +228,12 @@ public final class SimulatedNode implements AutoCloseable {
     return reply;
   }
 
-  /// Asks this node, which must be up, what a user asks.
+  /// Runs a user's request on this node, which must be up.
   public SimulatedLog.Asked ask(Function<Services, Object> request) {
     return log.ask(() -> request.apply(scheduler.services()));
   }
 
-  /// Does what can be done now; whether anything was.
+  /// Runs due work and returns whether there was any.
   boolean work() {
     if (!up || isFrozen()) {
       return false;
@@ -247,8 +247,8 @@ public final class SimulatedNode implements AutoCloseable {
     return any || replica.propose() || replica.apply() || courier.work();
   }
 
-  /// When there is something to do at the latest. The end of a standstill counts, since others may
-  /// wait for it.
+  /// Returns the latest time at which the node has work. The end of a freeze counts, because other
+  /// nodes may be waiting for it.
   Instant next() {
     if (!up) {
       return Instant.MAX;

@@ -14,8 +14,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// What a [SimulatedNode] does for the log of its cluster: brings commands to the leader, appends
-/// them while it believes to be that, applies what is committed, and answers.
+/// The replication logic of a [SimulatedNode]. It forwards commands to the leader, appends them
+/// while it believes that it leads, applies committed entries, and completes their replies.
 final class SimulatedReplica {
   private static final long NOT_LEADING = -1;
 
@@ -24,14 +24,14 @@ final class SimulatedReplica {
   private final Map<LogPosition, List<WaitingCommand>> expected = new LinkedHashMap<>();
   private final List<WaitingCommand> queue = new ArrayList<>();
 
-  /// Entries that this node appended and that nobody has told it the fate of.
+  /// Entries that this node appended and whose outcome it doesn't know yet.
   private final List<Appended> own = new ArrayList<>();
 
   private Instant appliesAt = Instant.MIN;
   private Instant confirmedAt = Instant.MIN;
   private long told = NOT_LEADING;
 
-  /// The last term that it led.
+  /// The last term in which this node led.
   private long led = NOT_LEADING;
 
   SimulatedReplica(SimulatedCluster cluster, SimulatedNode node) {
@@ -39,7 +39,7 @@ final class SimulatedReplica {
     this.node = node;
   }
 
-  /// The process is dead: what waits is lost.
+  /// Drops all pending commands.
   void crash() {
     told = NOT_LEADING;
     own.clear();
@@ -54,7 +54,8 @@ final class SimulatedReplica {
     batch.stream().filter(waiting -> waiting.home() == node).forEach(WaitingCommand::unknown);
   }
 
-  /// The node has got what it applied from another: nobody hears what came of the entries in it.
+  /// Fails the pending commands that an installed snapshot covers, because their replies are
+  /// unknown.
   void passOver() {
     List<LogPosition> passed =
         expected.keySet().stream().filter(each -> each.index() <= node.applied()).toList();
@@ -68,31 +69,31 @@ final class SimulatedReplica {
     return told != NOT_LEADING;
   }
 
-  /// Whether it has led since `term`, so that whoever led then is nobody to it any more.
+  /// Returns whether this node has led after `term`, so that the leader of that term is obsolete.
   boolean hasLedSince(long term) {
     return led > term;
   }
 
-  /// Until when it may have calls started if no majority confirms it again.
+  /// Returns until when this node may start calls without another confirmation by a majority.
   Instant confirmedUntil() {
     return mayDeliver() ? confirmedAt.plus(SimulationSettings.FENCE) : cluster.now();
   }
 
-  /// A majority has just confirmed that this node leads, if it does.
+  /// Records a majority's confirmation if this node leads and can reach one.
   void confirm() {
     if (cluster.leads(node) && cluster.hasMajority(node)) {
       confirmedAt = cluster.now();
     }
   }
 
-  /// As [io.scheduleddb.api.log.Replicator#mayDeliver].
+  /// Implements [io.scheduleddb.api.log.Replicator#mayDeliver].
   boolean mayDeliver() {
     confirm();
     return believesToLead() && cluster.now().isBefore(confirmedAt.plus(SimulationSettings.FENCE));
   }
 
-  /// As [io.scheduleddb.api.log.Replicator#readable]: catches up with the leader, which must be
-  /// one.
+  /// Implements [io.scheduleddb.api.log.Replicator#readable]. A linearizable read requires a leader
+  /// and catches up with it.
   long readable(Consistency consistency) {
     if (consistency == Consistency.LINEARIZABLE) {
       SimulatedNode leader = cluster.leader();
@@ -105,7 +106,7 @@ final class SimulatedReplica {
     return node.applied();
   }
 
-  /// This node is elected: it has applied all of earlier terms when it is told.
+  /// Makes this node the leader, after it has applied all entries of earlier terms.
   void lead(long term) {
     learn();
     applyAll();
@@ -114,7 +115,7 @@ final class SimulatedReplica {
     node.stateMachine().leading(term);
   }
 
-  /// This node learns that it doesn't lead, and that nobody knows what became of its commands.
+  /// Steps down. The outcomes of this node's pending commands are unknown.
   void learn() {
     if (believesToLead()) {
       cluster.observer.happened(node, "learns that it is deposed");
@@ -130,7 +131,7 @@ final class SimulatedReplica {
     }
   }
 
-  /// What was appended in vain is given up, or sent to the new leader, sooner or later.
+  /// Fails the commands of an entry from a lost term, or resends them to the new leader later.
   private void abandon(Appended appended) {
     appended.entry().commands().forEach(node.stateMachine()::abandoned);
     if (!cluster.log().holds(appended.entry()) && cluster.random().nextBoolean()) {
@@ -144,12 +145,12 @@ final class SimulatedReplica {
     queue.add(command);
   }
 
-  /// When it applies what it lags behind; [Instant#MAX] when it has all that it can hear of.
+  /// Returns when the node applies its next entries, or [Instant#MAX] if it can receive none.
   Instant next() {
     return lags() ? appliesAt : Instant.MAX;
   }
 
-  /// Whether the log has something for it that it can hear of.
+  /// Returns whether there are committed entries that this node can receive and hasn't applied.
   private boolean lags() {
     boolean ignorant = believesToLead() && !cluster.leads(node);
     return !node.isIsolated() && !ignorant && node.applied() < cluster.committed().size() - 1;

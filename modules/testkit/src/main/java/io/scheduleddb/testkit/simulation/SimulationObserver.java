@@ -5,26 +5,26 @@ import io.scheduleddb.api.log.LogEntry;
 import io.scheduleddb.api.log.Reply;
 import java.util.List;
 
-/// Sees what happens in a simulated cluster, at the moment when it does.
+/// Receives the events of a simulated cluster as they happen.
 public interface SimulationObserver {
-  /// Nobody.
+  /// An observer that ignores all events.
   SimulationObserver NONE = new SimulationObserver() {};
 
-  /// A leader starts a call, which it or another node makes.
+  /// Called when a leader starts a call, which it or another node makes.
   default void started(SimulatedNode node, Delivery delivery) {}
 
-  /// A leader doesn't hear any more of the node that was to make a call.
+  /// Called when a leader loses contact with the node that was to make a call.
   default void lost(SimulatedNode node, Delivery delivery) {}
 
-  /// A node has applied an entry, which it may have done before when it lost it in a power cut.
+  /// Called when a node applies an entry, including a replay after a power cut.
   default void applied(SimulatedNode node, LogEntry entry, List<Reply> replies) {}
 
-  /// A node has applied all it could: its store may be read.
+  /// Called when a node has applied all available entries, so that its store can be read.
   default void caughtUp(SimulatedNode node) {}
 
-  /// A node has lost what it had applied, or has got it from another.
+  /// Called when a node has lost its newest transactions or installed a snapshot.
   default void setBack(SimulatedNode node) {}
 
-  /// Something else happened to a node.
+  /// Called for any other event of a node.
   default void happened(SimulatedNode node, String what) {}
 }

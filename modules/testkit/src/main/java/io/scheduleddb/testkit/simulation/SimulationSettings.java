@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.Function;
 
-/// What a cluster is simulated with.
+/// The configuration of a simulated cluster.
 ///
-/// @param random where all chance comes from
-/// @param start when it begins
-/// @param ahead how much the clock of each node is ahead at first; as many as there are nodes
-/// @param stores makes the store of a node of that name
-/// @param schedulers what is simulated
-/// @param sharing whether nodes make calls for their leader
+/// @param random the source of all randomness
+/// @param start the start time
+/// @param ahead the initial clock offsets, one per node
+/// @param stores creates a node's store from its name
+/// @param schedulers creates the schedulers under test
+/// @param sharing whether followers make calls for the leader
 public record SimulationSettings(
     Random random,
     Instant start,
@@ -24,22 +24,22 @@ public record SimulationSettings(
     SchedulerFactory schedulers,
     boolean sharing) {
 
-  /// The fence window that the cluster's log is run with.
+  /// The fence window of the simulated log.
   public static final Duration FENCE = Duration.ofSeconds(2);
 
-  /// How far a clock is off at most, in milliseconds: as far as the log lets a node lead.
+  /// The maximum clock skew in milliseconds. A node with more skew is not allowed to lead.
   public static final int CLOCK_OFF_MS = 500;
 
   public SimulationSettings {
     ahead = List.copyOf(ahead);
   }
 
-  /// How much a clock may be ahead, or behind.
+  /// Returns a random clock offset, positive or negative.
   public static Duration drawClock(Random random) {
     return Duration.ofMillis(random.nextInt(2 * CLOCK_OFF_MS + 1) - CLOCK_OFF_MS);
   }
 
-  /// Narrow limits, drawn, so that they matter.
+  /// Returns random limits that are low enough to be reached.
   SchedulerFactory.Limits drawLimits(String node) {
     return new SchedulerFactory.Limits(
         node,

@@ -10,8 +10,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// What happened in a history, line by line. The last lines are kept; they become text only when
-/// somebody wants to read them.
+/// The events of a history. It keeps the last lines and formats them only when they are read.
 public final class SimulationTrace {
   private static final int KEPT = 60;
 
@@ -25,12 +24,12 @@ public final class SimulationTrace {
     }
   }
 
-  /// @param reader is given every line at once; null: nobody is
+  /// Creates a trace that passes each line to `reader` immediately, unless it is null.
   public SimulationTrace(@Nullable Consumer<String> reader) {
     this.reader = reader;
   }
 
-  /// Notes what happened; the words must never change.
+  /// Records an event. The words must be immutable, because they are formatted later.
   public void note(Instant at, Object... words) {
     Line line = new Line(at, words);
     if (reader != null) {
@@ -42,7 +41,7 @@ public final class SimulationTrace {
     last.addLast(line);
   }
 
-  /// The last lines.
+  /// Returns the last lines.
   public List<String> last() {
     List<String> lines = new ArrayList<>();
     last.forEach(line -> lines.add(line.toString()));

@@ -6,9 +6,9 @@ import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Reply;
 import java.util.concurrent.CompletableFuture;
 
-/// A command on its way into the log, and the node that waits for the answer.
+/// A pending command and the node that waits for its reply.
 record WaitingCommand(Command command, CompletableFuture<Reply> reply, SimulatedNode home) {
-  /// Nobody will tell what became of it.
+  /// Fails the reply, because the outcome is unknown.
   void unknown() {
     reply.completeExceptionally(new ProblemException(Problem.Kind.UNAVAILABLE, "outcome unknown"));
   }

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Refuses what the real log refuses: a command with an instant or a span, however deep inside,
-/// that isn't in whole milliseconds. A leader whose own command is refused ends itself.
+/// Rejects a command that contains an instant or duration with sub-millisecond precision at any
+/// depth, as the real log does. A leader exits if its own command is rejected.
 final class WholeMillisCheck {
   private static final int NANOS = 1_000_000;
 

@@ -1,3 +1,3 @@
-/// A cluster in one thread: the real scheduler on each node, over a log, clocks, stores and
-/// receivers that are simulated. Every run follows from its seed.
+/// A single-threaded cluster: the real scheduler on each node, with a simulated log, clocks, stores
+/// and receivers. The seed determines the whole run.
 package io.scheduleddb.testkit.simulation;
