@@ -55,7 +55,7 @@ final class CreateRefusalTest {
             "looks like milliseconds since 1970; in seconds, it is 1893456000"),
         row("timestamp", "20301231", "could be a date or seconds"),
         row("timestamp", "\"2030-12-31\"", "without a time"),
-        row("timestamp", "\"2030-02-30T00:00:00Z\"", "exists"),
+        row("timestamp", "\"2030-02-30T00:00:00Z\"", "not a valid date and time"),
         row("timestamp", "-1", "1970 to 9999"),
         row("timestamp", "253402300800", "1970 to 9999"),
         row("timestamp", "1e400", "1970 to 9999"),
