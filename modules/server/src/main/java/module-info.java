@@ -1,4 +1,4 @@
-/// Puts a node together; the only module that sees all others.
+/// Assembles a node. This is the only module that depends on all the others.
 @org.jspecify.annotations.NullMarked
 module io.scheduleddb.server {
   requires io.scheduleddb.api;

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/// What `scripts/train` starts in place of [Main], for the AOT cache, which the JVM makes from a
-/// single run: a node, and in the same process commands of users, which would take twice as long
-/// without it.
+/// The entry point that `scripts/train` runs instead of [Main] to record the AOT cache. The JVM
+/// builds the cache from a single run, so this starts a node and then runs client commands in the
+/// same process. Those commands take twice as long without the cache.
 public final class AotTraining {
   private static final String JOBS =
       """
@@ -21,8 +21,8 @@ public final class AotTraining {
           webhook_url: http://127.0.0.1:9/
       """;
 
-  /// It takes long until the node leads when the disk is busy.
-  private static final long PATIENCE = TimeUnit.MINUTES.toNanos(4);
+  /// Generous, because the first election is slow on a busy disk.
+  private static final long LEADER_TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(4);
 
   private static final List<String> COMMANDS =
       List.of(
@@ -43,7 +43,8 @@ public final class AotTraining {
 
   private AotTraining() {}
 
-  /// The launcher's `-m` and [Main] come first, since this class was named before them.
+  /// Skips the first two arguments, the launcher's `-m` and [Main], which follow the name of this
+  /// class on the command line.
   public static void main(String[] arguments) {
     Main.main(Arrays.copyOfRange(arguments, 2, arguments.length));
     String port = System.getenv().getOrDefault("HTTP_PORT", "8080");
@@ -58,12 +59,12 @@ public final class AotTraining {
     System.err.println("Commands were run.");
   }
 
-  /// Each try waits for some seconds by itself.
+  /// Needs no delay between attempts, because each attempt waits for several seconds.
   private static void awaitLeader(Map<String, String> environment) {
     long start = System.nanoTime();
     while (run("jobs list", environment) != 0) {
-      if (System.nanoTime() - start > PATIENCE) {
-        throw new IllegalStateException("the node doesn't answer");
+      if (System.nanoTime() - start > LEADER_TIMEOUT_NANOS) {
+        throw new IllegalStateException("the node is not responding");
       }
     }
   }

@@ -16,19 +16,19 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/// What works in a node from the moment it knows its cluster: log, scheduler and deliveries. Stops
-/// them in the order in which that loses no time and no record.
+/// The components that run once a node knows its cluster: the log, the scheduler and deliveries.
+/// Stops them in an order that neither delays calls nor loses their results.
 final class ClusterMember implements AutoCloseable {
   private static final Logger LOG = Logger.getLogger("scheduled-db");
 
-  /// How long a leader that stops waits for its calls under way before it hands the leadership on:
-  /// long enough for receivers that answer, short enough that what falls due isn't late.
+  /// How long a stopping leader waits for in-flight calls before it transfers leadership. This is
+  /// long enough for responsive receivers, and short enough that newly due calls aren't late.
   private static final Duration BEFORE_HANDOVER = Duration.ofSeconds(2);
 
-  /// How long the handing over itself may take.
+  /// The timeout of the leadership transfer.
   private static final Duration HANDOVER = Duration.ofSeconds(3);
 
-  /// How long a stop waits, after the last call has ended, for its record in the log.
+  /// How long a shutdown waits, after the last call has ended, for its result to reach the log.
   private static final Duration RECORDING = Duration.ofSeconds(5);
 
   private final RatisReplicator replicator;
@@ -51,27 +51,27 @@ final class ClusterMember implements AutoCloseable {
     LoggingSetup.stoppedMembers(replicator::mentionsStoppedMember);
   }
 
-  /// What is wrong with the log of this node; null when nothing is.
+  /// Returns the problem with this node's log, or null if there is none.
   @Nullable String trouble() {
     return replicator.view().trouble();
   }
 
-  /// How many jobs there are.
+  /// Returns the number of stored jobs.
   long jobs() {
     return scheduler.services().jobs().counts().values().stream().mapToLong(Long::longValue).sum();
   }
 
-  /// Starts no further delivery and gives the leadership to another node, if there is one; lets the
-  /// deliveries under way end within `patience`, and records them, or, when another node leads by
-  /// then, leaves it to that node to repeat them.
-  void retire(Duration patience) {
+  /// Stops starting deliveries and transfers leadership to another node, if there is one. Waits up
+  /// to `timeout` for in-flight deliveries and records their results. If another node leads by
+  /// then, that node repeats them instead.
+  void retire(Duration timeout) {
     CompletableFuture<Void> stopped = scheduler.stop();
     if (replicator.view().leads() && hasSuccessor()) {
-      await(stopped, patience.compareTo(BEFORE_HANDOVER) < 0 ? patience : BEFORE_HANDOVER);
+      await(stopped, timeout.compareTo(BEFORE_HANDOVER) < 0 ? timeout : BEFORE_HANDOVER);
       await(scheduler.giveBack(), RECORDING);
       handOver();
     }
-    courier.drain(patience);
+    courier.drain(timeout);
     if (!await(stopped, RECORDING)) {
       LOG.warning("not every delivery could be recorded; some will be repeated");
     }
@@ -86,13 +86,13 @@ final class ClusterMember implements AutoCloseable {
     try {
       replicator.membership().transfer(null, HANDOVER);
     } catch (ProblemException e) {
-      LOG.log(Level.WARNING, "the leadership was not handed over: {0}", e.problem().detail());
+      LOG.log(Level.WARNING, "the leadership transfer failed: {0}", e.problem().detail());
     }
   }
 
-  private static boolean await(CompletableFuture<Void> done, Duration patience) {
+  private static boolean await(CompletableFuture<Void> done, Duration timeout) {
     try {
-      done.get(patience.toMillis(), TimeUnit.MILLISECONDS);
+      done.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
       return true;
     } catch (TimeoutException e) {
       return false;
@@ -104,7 +104,7 @@ final class ClusterMember implements AutoCloseable {
     }
   }
 
-  /// To be called after [#retire], when nothing asks any more.
+  /// Must be called after [#retire], once no more requests arrive.
   @Override
   public void close() {
     secretKeys.close();

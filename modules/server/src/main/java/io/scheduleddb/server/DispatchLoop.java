@@ -7,11 +7,12 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.concurrent.locks.LockSupport;
 
-/// The thread that steps the scheduler: at the instant each step asks for, or as soon as there is
-/// work. Sleeping until an instant rather than by ticks is what makes deliveries punctual.
+/// The thread that steps the scheduler, either at the instant that the previous step requested or
+/// as soon as there is work. Sleeping until an exact instant, instead of ticking, keeps deliveries
+/// on time.
 final class DispatchLoop implements AutoCloseable {
-  /// The longest time between two steps, whatever the clock is set to meanwhile.
-  private static final Duration LONGEST = Duration.ofSeconds(1);
+  /// The maximum time between two steps, even if the clock is adjusted in between.
+  private static final Duration MAX_SLEEP = Duration.ofSeconds(1);
 
   private final Scheduler.Running scheduler;
   private final InstantSource clock;
@@ -45,9 +46,9 @@ final class DispatchLoop implements AutoCloseable {
       while (!closed) {
         work = false;
         Instant next = scheduler.step(clock.instant());
-        long deadline = System.nanoTime() + LONGEST.toNanos();
+        long deadline = System.nanoTime() + MAX_SLEEP.toNanos();
         while (!work && !closed && sleepUntil(next, deadline)) {
-          // Woken early without work: sleep on.
+          // Spurious wakeup: keep sleeping.
         }
       }
     } catch (RuntimeException | Error e) {
@@ -55,8 +56,8 @@ final class DispatchLoop implements AutoCloseable {
     }
   }
 
-  /// Sleeps up to the next whole millisecond at or after `next`, or up to `deadline` in the time of
-  /// `System.nanoTime`; false when it has come.
+  /// Sleeps until `next` or until `deadline`, a `System.nanoTime` value, whichever comes first.
+  /// Returns false if that time has already been reached.
   private boolean sleepUntil(Instant next, long deadline) {
     long left = deadline - System.nanoTime();
     long nanos = Math.min(left, Duration.between(clock.instant(), next).toNanos());

@@ -28,11 +28,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/// The process: reads the settings, starts a node, and stops it on SIGTERM.
+/// The entry point: reads the settings, starts a node, and stops it on SIGTERM.
 ///
-/// Exit codes: 0 after a requested end that went well; 64 (EX_USAGE) for a wrong setting; 70
-/// (EX_SOFTWARE) when the node could not start, or could no longer do its work. Those of operators'
-/// commands besides: [CommandFailedException].
+/// The exit code is 0 after a graceful shutdown, 64 (EX_USAGE) for an invalid setting, and 70
+/// (EX_SOFTWARE) if the node could not start or continue. [CommandFailedException] lists the
+/// additional exit codes of operator commands.
 public final class Main {
   static final int WRONG_SETTING = 64;
 
@@ -45,44 +45,46 @@ public final class Main {
             Run a node.
         scheduled-db backup [--server URL] [--key-file FILE] [--ca-file FILE] [--output FILE]
                             [settings]
-            Save a backup of a running cluster to FILE, or to a new file in this directory; - is
-            standard output. Without a server, it comes from the node with these settings.
+            Back up a running cluster to FILE (default: a new file in the current directory); - is
+            standard output. The default server is the node with these settings.
         scheduled-db restore [--paused] FILE [settings]
-            Make this node, which must have no data yet, a new cluster with the data of a backup;
+            Create a new cluster from a backup on this node, which must have no data yet;
             - is standard input. With --paused, no call is made until "deliveries resume".
         scheduled-db restore --check FILE
             Check a backup; show what it contains and what a restore would deliver again.
         scheduled-db audit verify [--server URL] [--key-file FILE] [--ca-file FILE] [--known LINE]
                                   [settings]
-            Check that nobody changed the audit log. LINE is the last line of an earlier check.
+            Verify that the audit log is unmodified. LINE is the value printed by an earlier check.
         scheduled-db health [--server URL] [--ca-file FILE] [settings]
             Show the health of a node. Exit code 0: ready; 1: not ready; 69: not reachable.
         scheduled-db dev [--port PORT] [--now INSTANT] [settings]
-            Run a node for tests, whose clock they move. dev --help says more.
+            Run a test node with a manually advanced clock. See dev --help.
         scheduled-db recover [--discard-damaged] [settings]
-            Make this stopped node a new cluster of its own. This is the last resort, when a
-            majority of the nodes is lost for good. With --discard-damaged, rows that fail their
+            Turn this stopped node into a new single-node cluster. This is the last resort when a
+            majority of the nodes is permanently lost. With --discard-damaged, rows that fail their
             checksums are deleted and listed, and a damaged log is replaced.
 
       """;
 
-  /// Those above, which work on a node or its files. Others ask a server, and are the client's.
-  private static final Set<String> OPERATORS =
+  /// The commands above, which work on a node or its files. All others belong to the command-line
+  /// client.
+  private static final Set<String> OPERATOR_COMMANDS =
       Set.of("backup", "restore", "audit", "health", "recover");
 
-  /// As wide as the longest flag.
+  /// The first column is as wide as the longest flag.
   private static final String LINE = "  %-36s  %s%n";
 
   private Main() {}
 
-  /// Starts a node and returns; the process lives until it is told to stop.
+  /// Runs a command, or starts a node and returns. A node keeps the process alive until it is
+  /// stopped.
   public static void main(String[] arguments) {
     List<String> words = List.of(arguments);
     String first = words.isEmpty() ? "" : words.getFirst();
     if (first.equals(DEV)) {
       dev(words.subList(1, words.size()));
-    } else if (isForUsers(first)) {
-      ask(words);
+    } else if (isClientCommand(first)) {
+      runClient(words);
     } else if (words.contains("--help") || first.equals("-h")) {
       System.out.print(help());
     } else if (words.contains("--version")) {
@@ -94,14 +96,14 @@ public final class Main {
     }
   }
 
-  private static boolean isForUsers(String first) {
+  private static boolean isClientCommand(String first) {
     return first.startsWith("-")
         ? CommandLineClient.takes(first)
-        : !first.isEmpty() && !OPERATORS.contains(first);
+        : !first.isEmpty() && !OPERATOR_COMMANDS.contains(first);
   }
 
-  /// What a user has a server do.
-  private static void ask(List<String> words) {
+  /// Runs a command of the command-line client.
+  private static void runClient(List<String> words) {
     int exitCode =
         new CommandLineClient()
             .run(
@@ -113,7 +115,7 @@ public final class Main {
     Runtime.getRuntime().halt(exitCode);
   }
 
-  /// Runs a node for tests. What it wrote is deleted when the process exits, not when it halts.
+  /// Runs a test node. Its data is deleted when the process exits, but not when it halts.
   private static void dev(List<String> arguments) {
     try {
       DevCommand.run(arguments, version(), new ProcessHalt());
@@ -126,7 +128,7 @@ public final class Main {
     }
   }
 
-  /// What an operator has done, beside running nodes.
+  /// Runs an operator command.
   private static void command(String name, List<String> arguments) {
     ProcessHalt failStop = new ProcessHalt();
     int exitCode = 0;
@@ -178,15 +180,15 @@ public final class Main {
     try {
       Configuration configuration = Configuration.of(new SettingSource(arguments, System.getenv()));
       LoggingSetup.setUp(configuration.logging(), configuration.node());
-      rememberNamesBriefly();
+      shortenDnsCaching();
       Logger log = Logger.getLogger("scheduled-db");
       configuration.warnings().forEach(log::warning);
       CompletableFuture<Node> started = new CompletableFuture<>();
-      // Before the start, so that a stop that is asked for amid it is one in order, too.
+      // Installed first, so that a shutdown requested during startup is graceful too.
       ShutdownHook.set(started, log);
       Node node = Node.start(configuration, version(), failStop);
       started.complete(node);
-      // After the start, because Ratis sets one that only logs.
+      // Installed after startup, because Ratis installs a handler that only logs.
       Thread.setDefaultUncaughtExceptionHandler(
           (thread, failure) -> uncaught(thread, failure, failStop, log));
       String scheme = configuration.tls() == null ? "http" : "https";
@@ -196,29 +198,28 @@ public final class Main {
           .with("url", scheme + "://" + configuration.http().host() + ":" + node.httpPort())
           .with("raft_port", node.raftPort())
           .with("data_dir", configuration.dataDirectory().toString())
-          .info("scheduled-db runs");
+          .info("scheduled-db started");
       SecurityWarnings.of(configuration).forEach(log::warning);
     } catch (InvalidSettingException e) {
-      // Halts, because parts of a node that started may keep the process alive.
+      // Halts, because components that have already started may keep the process alive.
       ProcessHalt.halt(WRONG_SETTING, String.valueOf(e.getMessage()));
     } catch (RuntimeException | Error e) {
       failStop.fail("could not start", e);
     }
   }
 
-  /// A node that is started anew somewhere else keeps its name and gets another address.
-  private static void rememberNamesBriefly() {
+  /// Shortens DNS caching, because a rescheduled node keeps its name but gets a new address.
+  private static void shortenDnsCaching() {
     Security.setProperty("networkaddress.cache.ttl", "5");
     Security.setProperty("networkaddress.cache.negative.ttl", "0");
   }
 
-  /// A thread that died of an exception is told; after an error of the machine nothing can be
-  /// relied on.
+  /// Logs an uncaught exception. A JVM error ends the process, because its state is unreliable.
   private static void uncaught(Thread thread, Throwable failure, ProcessHalt failStop, Logger log) {
     if (failure instanceof VirtualMachineError) {
       failStop.fail("thread " + thread.getName() + " failed", failure);
     }
-    log.log(Level.SEVERE, "thread " + thread.getName() + " ended by an exception", failure);
+    log.log(Level.SEVERE, "thread " + thread.getName() + " ended with an uncaught exception", failure);
   }
 
   private static String version() {
@@ -229,9 +230,9 @@ public final class Main {
   private static String help() {
     StringBuilder help =
         new StringBuilder("scheduled-db: a job scheduler that makes HTTP calls on time.\n\n");
-    help.append("Commands for users, who ask a server (COMMAND --help says more):\n");
+    help.append("Client commands (see COMMAND --help for details):\n");
     help.append(new CommandLineClient().summary());
-    help.append("\nCommands for operators:\n").append(COMMANDS);
+    help.append("\nOperator commands:\n").append(COMMANDS);
     help.append(
         "Settings, as flags or environment variables (--http-port 9090, HTTP_PORT=9090):\n");
     for (Setting setting : Setting.values()) {

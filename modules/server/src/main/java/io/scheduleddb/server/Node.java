@@ -54,20 +54,20 @@ import java.util.logging.Logger;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// A node: the parts, put together in the order in which they need each other, and taken apart in
-/// the opposite one. What needs a cluster, the [ClusterMember], comes when the cluster is known: at
-/// once for a node that has been in one, else when one is found or founded.
+/// A node. Creates its components in dependency order and closes them in reverse order. The
+/// [ClusterMember] is created once the cluster is known: immediately if the node is already a
+/// member, otherwise after it has found or founded a cluster.
 final class Node implements AutoCloseable {
   private static final Logger LOG = Logger.getLogger("scheduled-db");
 
-  /// How long a stop waits for a log that is just being opened: what was begun can be closed only
-  /// when it is there.
-  private static final Duration FORMATION_ENDS = Duration.ofSeconds(15);
+  /// How long a shutdown waits for a log that is still being opened, since only an open log can be
+  /// closed.
+  private static final Duration FORMATION_TIMEOUT = Duration.ofSeconds(15);
 
-  /// How long a node that is scaled away waits to be removed: the leader waits 10 s, removes one
-  /// after the other, when it goes itself another one waits 10 s again, and 10 s of the same
-  /// answers make it certain.
-  private static final Duration FAREWELL = Duration.ofSeconds(60);
+  /// How long a node that is being scaled down waits to be removed. The leader waits 10 s and then
+  /// removes nodes one at a time. If it is leaving too, its successor waits another 10 s.
+  /// Confirming the removal takes 10 s of consistent responses.
+  private static final Duration REMOVAL_TIMEOUT = Duration.ofSeconds(60);
 
   private final ModuleOptionsFactory options;
   private final FailStop failStop;
@@ -88,9 +88,9 @@ final class Node implements AutoCloseable {
   private final ReadinessWatch watch;
   private final PortWatch port;
   private final Thread formation;
-  private final AtomicBoolean saidRemoved = new AtomicBoolean();
-  private final Object looking = new Object();
-  private boolean hasLooked;
+  private final AtomicBoolean removalLogged = new AtomicBoolean();
+  private final Object searchLock = new Object();
+  private boolean searchEnded;
   private volatile boolean stopping;
   private volatile @Nullable ClusterMember member;
 
@@ -99,8 +99,8 @@ final class Node implements AutoCloseable {
     Configuration configuration = options.configuration();
     DataDirectory found = DataDirectory.open(configuration);
     failStop = new DamageRecorder(found.quarantine(), exit);
-    options.tellFiles();
-    // First of all, so that the probes answer from the first second.
+    options.warnIfFewFiles();
+    // Started first, so that probes get a response from the beginning.
     tracing = options.tracing();
     web = RestServer.start(options.web(), tracing);
     port = PortWatch.start(configuration.http().host(), web.port(), failStop);
@@ -137,7 +137,7 @@ final class Node implements AutoCloseable {
     formation = Thread.ofPlatform().name("formation").daemon().unstarted(this::form);
   }
 
-  /// Starts a node; on return it answers requests about itself, and everything else as soon as it
+  /// Starts a node. On return it serves requests about itself; it serves all other requests once it
   /// is a member of a cluster.
   static Node start(Configuration configuration, String version, FailStop failStop) {
     Node node = new Node(new ModuleOptionsFactory(configuration, version), failStop);
@@ -156,15 +156,15 @@ final class Node implements AutoCloseable {
         web.unready(), clusterService.waitingFor(), working == null ? null : working.trouble());
   }
 
-  /// Why this node would refuse a job.
+  /// Returns why this node would refuse a new job, or null if it would accept one.
   private @Nullable String shortage() {
     ClusterMember working = member;
     String room = disk.shortage();
     if (room != null || working == null) {
       return room;
     }
-    long most = options.configuration().limits().jobs();
-    return working.jobs() < most ? null : "QUEUE_JOB_LIMIT: " + most;
+    long maxJobs = options.configuration().limits().jobs();
+    return working.jobs() < maxJobs ? null : "QUEUE_JOB_LIMIT: " + maxJobs;
   }
 
   private void form() {
@@ -172,10 +172,10 @@ final class Node implements AutoCloseable {
       MembershipState state = directory.standing().standing();
       String hint = replica.leader();
       if (state.cluster() == null) {
-        hint = look();
+        hint = findCluster();
         state = directory.standing().standing();
       }
-      endLooking();
+      endSearch();
       if (!stopping && !state.removed()) {
         begin(state, hint);
       }
@@ -185,39 +185,39 @@ final class Node implements AutoCloseable {
       ProcessHalt.halt(Main.WRONG_SETTING, String.valueOf(e.getMessage()));
     } catch (RuntimeException | Error e) {
       if (stopping) {
-        LOG.log(Level.WARNING, "stopped while it started", e);
+        LOG.log(Level.WARNING, "stopped during startup", e);
       } else {
         failStop.fail("could not start", e);
       }
     }
   }
 
-  /// From here on the formation isn't interrupted any more: what is being opened is opened, and
-  /// closed in order.
-  private void endLooking() {
-    synchronized (looking) {
-      hasLooked = true;
+  /// Prevents further interrupts of the formation thread, so that whatever it opens is opened
+  /// completely and can be closed cleanly.
+  private void endSearch() {
+    synchronized (searchLock) {
+      searchEnded = true;
       Thread.interrupted();
     }
   }
 
-  /// Ends the looking for a cluster at once, or waits until the log is open.
+  /// Interrupts the search for a cluster, or waits until the log is open.
   private void endFormation() {
     stopping = true;
-    synchronized (looking) {
-      if (!hasLooked) {
+    synchronized (searchLock) {
+      if (!searchEnded) {
         formation.interrupt();
       }
     }
     try {
-      formation.join(FORMATION_ENDS);
+      formation.join(FORMATION_TIMEOUT);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private @Nullable String look() throws InterruptedException {
-    ClusterFormation looking =
+  private @Nullable String findCluster() throws InterruptedException {
+    ClusterFormation search =
         new ClusterFormation(
             options.identity(self),
             options.configuration().cluster().expect(),
@@ -225,8 +225,8 @@ final class Node implements AutoCloseable {
             discovery,
             link,
             ClusterOptions.DEFAULT);
-    clusterService.forming(looking);
-    return switch (looking.run()) {
+    clusterService.forming(search);
+    return switch (search.run()) {
       case ClusterFormation.Decision.Found found -> {
         Event.of("cluster-founded")
             .with("cluster", found.cluster().toString())
@@ -237,13 +237,14 @@ final class Node implements AutoCloseable {
         Event.of("joining")
             .with("cluster", join.cluster().toString())
             .with("from", join.address())
-            .info("this node joins a cluster that another told of");
+            .info("joining an existing cluster reported by a peer");
         yield join.address();
       }
     };
   }
 
-  /// @param hint the address of a node that knows the cluster; null when this one was in it before
+  /// @param hint the address of a node that knows the cluster, or null if this node was already a
+  ///   member
   private void begin(MembershipState state, @Nullable String hint) {
     Scheduler whole =
         new Scheduler(
@@ -273,7 +274,7 @@ final class Node implements AutoCloseable {
     replicator.handOverWhen(scheduler::isSettled);
     DispatchLoop loop = new DispatchLoop(scheduler, clock, failStop);
     loop.start();
-    clusterService.run(replicator, replicator.membership(), hint, this::sayRemoved);
+    clusterService.run(replicator, replicator.membership(), hint, this::logRemoval);
     member = new ClusterMember(replicator, courier, scheduler, loop, secretKeys);
     web.serve(
         new NodeServices(
@@ -296,7 +297,7 @@ final class Node implements AutoCloseable {
         .capacity(disk)
         .onNoRoom(this::makeRoom)
         .holdsBack(clusterService::holdsBack)
-        .onRemoved(this::sayRemoved)
+        .onRemoved(this::logRemoval)
         .start();
   }
 
@@ -307,7 +308,7 @@ final class Node implements AutoCloseable {
     }
   }
 
-  /// Whether the cluster that this node was told of has as many voters as it may.
+  /// Returns whether the cluster at `hint` already has the maximum number of voters.
   private boolean isFull(@Nullable String hint) {
     try {
       return hint != null && link.self(hint).members().size() >= Membership.MAX_VOTERS;
@@ -316,9 +317,9 @@ final class Node implements AutoCloseable {
     }
   }
 
-  /// The log and the cluster service learn of it each in its own way.
-  private void sayRemoved() {
-    if (saidRemoved.compareAndSet(false, true)) {
+  /// Logs the removal once, although the log and the cluster service both detect it.
+  private void logRemoval() {
+    if (removalLogged.compareAndSet(false, true)) {
       Event.of("removed").warn("this node was removed from the cluster");
     }
   }
@@ -338,22 +339,22 @@ final class Node implements AutoCloseable {
     return ModuleOptionsFactory.port(self);
   }
 
-  /// Waits to be removed when this node won't be back (and leaves nothing behind then), hands the
-  /// leadership over, lets deliveries under way end within the shutdown timeout, and closes
-  /// everything. What doesn't end is told as cancelled and delivered again, by the next leader or
-  /// after the next start.
+  /// Shuts the node down. A node that is being scaled down first waits to be removed, and deletes
+  /// its data at the end. The node transfers leadership, waits up to the shutdown timeout for
+  /// in-flight deliveries, and closes its components. Unfinished deliveries are reported as
+  /// cancelled and are repeated by the next leader or after the next start.
   @Override
   public void close() {
-    Duration patience = options.configuration().limits().shutdown();
+    Duration timeout = options.configuration().limits().shutdown();
     Event.of("stopping")
-        .with("patience_seconds", patience.toSeconds())
-        .info("deliveries under way are given time to end");
+        .with("patience_seconds", timeout.toSeconds())
+        .info("shutting down; waiting for in-flight calls");
     web.stopping();
     endFormation();
-    boolean left = clusterService.takeLeave(FAREWELL);
+    boolean left = clusterService.takeLeave(REMOVAL_TIMEOUT);
     ClusterMember working = member;
     if (working != null) {
-      working.retire(patience);
+      working.retire(timeout);
     }
     watch.close();
     port.close();

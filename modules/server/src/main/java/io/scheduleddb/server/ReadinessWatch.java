@@ -9,9 +9,9 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/// Tells in the log, in one line each, when this node gets ready and when it isn't any more, and
-/// why; and when it has no room for more jobs, and has again. Looks once a second, on the thread
-/// `state-watch`: what lasts less isn't told.
+/// Logs one line whenever this node becomes ready or unready, with the reason, and whenever it
+/// starts or stops refusing jobs for lack of capacity. Polls every two seconds on the thread
+/// `state-watch`, so it can miss shorter changes.
 final class ReadinessWatch implements AutoCloseable {
   private static final Logger LOG = Logger.getLogger("scheduled-db");
   private static final int PERIOD_MILLIS = 2_000;
@@ -21,12 +21,12 @@ final class ReadinessWatch implements AutoCloseable {
   private final CountDownLatch closed = new CountDownLatch(1);
   private final Thread thread =
       Thread.ofPlatform().name("state-watch").daemon().unstarted(this::run);
-  private @Nullable Readiness told;
+  private @Nullable Readiness lastLogged;
   private boolean full;
 
-  /// @param failing the checks of `/health/ready` that don't hold; empty: ready
-  /// @param waitingFor what the node waits for before it is a member; null when it is one
-  /// @param trouble what keeps it from its work; null when nothing does
+  /// @param failing the failing checks of `/health/ready`; empty if the node is ready
+  /// @param waitingFor what the node needs to become a member, or null if it is one
+  /// @param trouble the problem that keeps it from working, or null
   record Readiness(List<String> failing, @Nullable String waitingFor, @Nullable String trouble) {
     Readiness {
       failing = List.copyOf(failing);
@@ -37,7 +37,7 @@ final class ReadinessWatch implements AutoCloseable {
     }
   }
 
-  /// @param shortage why no more jobs are taken; null when they are
+  /// @param shortage supplies the reason why new jobs are refused, or null if they are accepted
   ReadinessWatch(Supplier<Readiness> readiness, Supplier<@Nullable String> shortage) {
     this.readiness = readiness;
     this.shortage = shortage;
@@ -55,22 +55,22 @@ final class ReadinessWatch implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException e) {
-      LOG.log(Level.SEVERE, "changes of the state aren't told any more", e);
+      LOG.log(Level.SEVERE, "readiness changes are no longer logged", e);
     }
   }
 
-  /// Tells what has changed since the last look.
+  /// Logs the changes since the last call.
   void look() {
     Readiness now = readiness.get();
-    if (!now.equals(told)) {
-      boolean again = told == null || !told.ready();
-      told = now;
+    if (!now.equals(lastLogged)) {
+      boolean again = lastLogged == null || !lastLogged.ready();
+      lastLogged = now;
       if (!now.ready()) {
         Event.of("not-ready")
             .with("checks", String.join(",", now.failing))
             .with("waiting_for", now.waitingFor)
             .with("trouble", now.trouble)
-            .info("this node isn't ready");
+            .info("this node is not ready");
       } else if (again) {
         Event.of("ready").info("this node is ready");
       }
@@ -78,7 +78,7 @@ final class ReadinessWatch implements AutoCloseable {
     lookForRoom(shortage.get());
   }
 
-  /// What is short changes by the byte: whether something is doesn't.
+  /// Compares only whether there is a shortage, because its description changes with every byte.
   private void lookForRoom(@Nullable String why) {
     boolean now = why != null;
     if (now == full) {
@@ -86,9 +86,9 @@ final class ReadinessWatch implements AutoCloseable {
     }
     full = now;
     if (now) {
-      Event.of("full").with("limit", why).warn("no more jobs are taken");
+      Event.of("full").with("limit", why).warn("refusing new jobs");
     } else {
-      Event.of("room-again").info("jobs are taken again");
+      Event.of("room-again").info("accepting new jobs again");
     }
   }
 

@@ -10,14 +10,14 @@ import java.util.concurrent.TimeoutException;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/// Stops the node in order on SIGTERM, and on any other request to end the process.
+/// Shuts the node down gracefully on SIGTERM or any other request to end the process.
 final class ShutdownHook {
-  /// How long a stop waits for a start that is under way.
+  /// How long a shutdown waits for a startup that is in progress.
   private static final int START_SECONDS = 10;
 
   private ShutdownHook() {}
 
-  /// @param started completes with the node, once that runs
+  /// @param started completes with the node once it is running
   static void set(CompletableFuture<Node> started, Logger log) {
     Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(started, log), "stop"));
   }
@@ -26,11 +26,11 @@ final class ShutdownHook {
     LoggingSetup.outliveTheJvm();
     try {
       started.get(START_SECONDS, TimeUnit.SECONDS).close();
-      Event.of("stopped").info("the node has stopped in order");
-      // A JVM that ends by SIGTERM would report 143, as if it hadn't stopped in order.
+      Event.of("stopped").info("the node shut down cleanly");
+      // After SIGTERM the JVM would exit with 143, which looks like a failure.
       Runtime.getRuntime().halt(0);
     } catch (InterruptedException | ExecutionException | TimeoutException | RuntimeException e) {
-      log.log(Level.SEVERE, "the stop went wrong; the log repairs it at the next start", e);
+      log.log(Level.SEVERE, "shutdown failed; the node will recover from its log at the next start", e);
       Runtime.getRuntime().halt(ProcessHalt.EXIT_CODE);
     }
   }

@@ -1,2 +1,2 @@
-/// The process: puts a node together, starts it and stops it.
+/// The entry point, which assembles, starts and stops a node.
 package io.scheduleddb.server;

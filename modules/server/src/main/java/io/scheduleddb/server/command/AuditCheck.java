@@ -8,11 +8,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Reads an audit log from its newest line back, and finds what was changed.
+/// Reads an audit log from newest to oldest and detects modifications.
 final class AuditCheck {
   private static final Pattern LINE = Pattern.compile("(\\d{1,18}):([0-9a-f]{64})");
 
-  /// The number of a line that was noted earlier; 0: none was.
+  /// The number of the line that an earlier check printed, or 0 if none was given.
   private final long known;
 
   private final String knownHash;
@@ -21,21 +21,21 @@ final class AuditCheck {
   private long count;
   private boolean seen;
 
-  /// @param known what an earlier check said of its last line; null: nothing was noted
+  /// @param known the last line's number and hash from an earlier check, or null
   AuditCheck(@Nullable String known) {
     Matcher line = LINE.matcher(known == null ? "0:" + "0".repeat(64) : known);
     if (!line.matches()) {
       throw new InvalidSettingException(
-          "--known: \"%s\" must be a number, a colon and a hash, as this command prints them"
+          "--known: \"%s\" must be a number, a colon and a hash, as printed by this command"
               .formatted(known));
     }
     this.known = Long.parseLong(line.group(1));
     this.knownHash = line.group(2);
   }
 
-  /// Reads on, the newest line first.
+  /// Checks the next lines, newest first.
   ///
-  /// @throws CommandFailedException when one doesn't fit
+  /// @throws CommandFailedException if a line breaks the hash chain
   void read(List<AuditRecord> lines) {
     for (AuditRecord line : lines) {
       AuditRecord next = oldest;
@@ -60,9 +60,9 @@ final class AuditCheck {
         CommandFailedException.BAD_DATA, "the audit log was changed: " + how);
   }
 
-  /// What to tell once all was read.
+  /// Returns the report, after all lines have been read.
   ///
-  /// @throws CommandFailedException when something is missing
+  /// @throws CommandFailedException if a line is missing or modified
   String result() {
     if (known > (newest == null ? 0 : newest.number())) {
       throw changed("line " + known + " is missing");
@@ -71,15 +71,15 @@ final class AuditCheck {
       return "The audit log is empty.\n";
     }
     if (oldest.number() == 1 && !oldest.follows("")) {
-      throw changed("line 1 isn't as it was written");
+      throw changed("line 1 doesn't match its hash");
     }
     String noted =
         known == 0
             ? ""
             : seen
-                ? "Line " + known + " is still the same.\n"
-                : "Line " + known + " isn't kept any more, and can't be compared.\n";
-    return "%d lines, from %d to %d: each follows the one before.\n%sTo compare later: --known %d:%s\n"
+                ? "Line " + known + " is unchanged.\n"
+                : "Line " + known + " is no longer retained and can't be compared.\n";
+    return "%d lines, from %d to %d: the hash chain is intact.\n%sTo compare later: --known %d:%s\n"
         .formatted(count, oldest.number(), newest.number(), noted, newest.number(), newest.hash());
   }
 }

@@ -12,16 +12,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// `scheduled-db audit verify`: whether each line of the audit log follows the one before it, and
-/// whether a line that an operator noted earlier is still the same.
+/// `scheduled-db audit verify`: checks the hash chain of the audit log, and that a line the
+/// operator noted earlier is unchanged.
 public final class AuditCommand {
   private static final String KNOWN = "--known";
 
   private AuditCommand() {}
 
-  /// Returns what was found.
+  /// Returns the report.
   ///
-  /// @throws CommandFailedException when the log was changed, or can't be read
+  /// @throws CommandFailedException if the log was modified or can't be read
   public static String run(List<String> arguments) {
     CommandArguments words =
         CommandArguments.of(
@@ -30,12 +30,12 @@ public final class AuditCommand {
                 NodeUrl.SERVER, NodeUrl.URL, CommandArguments.KEY_FILE, NodeTrust.CA_FILE, KNOWN),
             Set.of());
     if (!words.objects().equals(List.of("verify"))) {
-      throw new InvalidSettingException("audit can do one thing: scheduled-db audit verify");
+      throw new InvalidSettingException("expected the subcommand verify: scheduled-db audit verify");
     }
     Map<String, String> environment = System.getenv();
     Configuration configuration = words.configuration(environment);
     URI node = NodeUrl.of(words, configuration, environment);
-    // The token of the cluster opens everything but the keys and this log.
+    // The cluster token grants access to everything except API keys and the audit log.
     List<String> adminKeys = configuration.access().adminKeys().get();
     LinkOptions options =
         LinkOptions.forCommand(
@@ -51,7 +51,7 @@ public final class AuditCommand {
       }
       return check.result();
     } catch (ProblemException e) {
-      throw CommandFailedException.refused(node + " doesn't show its audit log", e.problem());
+      throw CommandFailedException.refused(node + " refused to return its audit log", e.problem());
     } catch (PeerLinkException e) {
       throw new CommandFailedException(
           CommandFailedException.UNAVAILABLE, String.valueOf(e.getMessage()));

@@ -23,21 +23,21 @@ import java.util.Map;
 import java.util.Set;
 import javax.net.ssl.SSLContext;
 
-/// `scheduled-db backup`: asks a node that runs for a backup. To a file: under another name until
-/// it is there, whole and found sound. To a pipe (`-`): as it comes, and without a file system; the
-/// exit code tells whether it was whole.
+/// `scheduled-db backup`: downloads a backup from a running node. A file has a temporary name until
+/// it is complete and verified. Output to a pipe (`-`) is streamed without touching the file
+/// system, and the exit code indicates whether it is complete.
 ///
-/// Everything that is said goes to stderr.
+/// All messages go to stderr.
 public final class BackupCommand {
   private static final String OUTPUT = "--output";
   private static final String PIPE = "-";
 
-  /// Time for the node to make a copy: a minute for ten million jobs, and more where the disk is
-  /// busy.
-  private static final Duration MAKING = Duration.ofMinutes(15);
+  /// How long the node may take to create the copy. Ten million jobs take a minute, or longer on a
+  /// busy disk.
+  private static final Duration CREATION_TIMEOUT = Duration.ofMinutes(15);
 
-  /// Time without a byte: whoever reads a pipe may stop for a while.
-  private static final Duration SILENCE = Duration.ofMinutes(1);
+  /// How long the download may stall, since the reader of a pipe may pause.
+  private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(1);
 
   private final BackupClient client;
   private final URI node;
@@ -64,8 +64,8 @@ public final class BackupCommand {
         new LinkOptions.Limits(
             Duration.ofSeconds(10),
             usual.self(),
-            MAKING,
-            SILENCE,
+            CREATION_TIMEOUT,
+            IDLE_TIMEOUT,
             usual.documentBytes(),
             usual.messageBytes());
     String token = configuration.operatorToken();
@@ -82,17 +82,17 @@ public final class BackupCommand {
 
   @SuppressWarnings("resource") // Stdout stays open.
   private void pipe() {
-    say(download(new FileOutputStream(FileDescriptor.out).getChannel()), "standard output");
+    report(download(new FileOutputStream(FileDescriptor.out).getChannel()), "standard output");
   }
 
   private BackupClient.Received download(WritableByteChannel out) {
     try {
       return client.download(node, out);
     } catch (ProblemException e) {
-      throw CommandFailedException.refused(node + " gives no backup", e.problem());
+      throw CommandFailedException.refused(node + " refused the backup request", e.problem());
     } catch (PeerLinkException e) {
       throw new CommandFailedException(
-          CommandFailedException.UNAVAILABLE, "no backup: " + String.valueOf(e.getMessage()));
+          CommandFailedException.UNAVAILABLE, "the backup failed: " + String.valueOf(e.getMessage()));
     } catch (UncheckedIOException e) {
       throw new CommandFailedException(
           CommandFailedException.OUTPUT, "the backup " + String.valueOf(e.getMessage()));
@@ -108,18 +108,18 @@ public final class BackupCommand {
       BackupFormat.verify(partial.file());
       Path file = named ? wanted : wanted.resolve(received.name());
       partial.keepAs(file);
-      say(received, file.toString());
+      report(received, file.toString());
     } catch (StorageException e) {
       throw new CommandFailedException(
           CommandFailedException.BAD_DATA,
-          "the backup isn't sound: " + String.valueOf(e.getMessage()));
+          "the backup failed verification: " + String.valueOf(e.getMessage()));
     } catch (IOException e) {
       throw new CommandFailedException(
           CommandFailedException.OUTPUT, "the backup can't be written: " + e);
     }
   }
 
-  private static void say(BackupClient.Received received, String where) {
+  private static void report(BackupClient.Received received, String where) {
     System.err.printf(
         "backup up to index %d, term %d: %d bytes, sha256 %s, to %s%n",
         received.position().index(),

@@ -5,7 +5,7 @@ import io.scheduleddb.storage.BackupFormat;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What a backup holds, in words for an operator.
+/// Describes the contents of a backup for an operator.
 public final class BackupReport {
   private BackupReport() {}
 

@@ -12,11 +12,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// What follows a command: its own options, what it is about, and settings of the node.
+/// The arguments of an operator command.
 ///
-/// @param options the command's own, by name; those without a value have an empty one
-/// @param objects what is no option
-/// @param settings all other flags, with their values
+/// @param options the command's own options by name; an option without a value maps to an empty
+///   string
+/// @param objects the positional arguments
+/// @param settings all other flags and their values, which are node settings
 public record CommandArguments(
     Map<String, String> options, List<String> objects, List<String> settings) {
 
@@ -24,9 +25,9 @@ public record CommandArguments(
 
   private static final String KEY_VARIABLE = "SCHEDULED_DB_KEY_FILE";
 
-  /// @param valued own options with a value, such as `--output FILE` or `--output=FILE`
-  /// @param plain own options without one
-  /// @throws InvalidSettingException when an option has no value, or stands there twice
+  /// @param valued the options that take a value, such as `--output FILE` or `--output=FILE`
+  /// @param plain the options that take no value
+  /// @throws InvalidSettingException if an option lacks its value or is repeated
   public static CommandArguments of(List<String> words, Set<String> valued, Set<String> plain) {
     CommandArguments read =
         new CommandArguments(new TreeMap<>(), new ArrayList<>(), new ArrayList<>());
@@ -56,7 +57,7 @@ public record CommandArguments(
 
   private void put(String name, String value) {
     if (options.put(name, value) != null) {
-      throw new InvalidSettingException(name + " is there twice");
+      throw new InvalidSettingException(name + " is given more than once");
     }
   }
 
@@ -68,8 +69,8 @@ public record CommandArguments(
     return options.containsKey(name);
   }
 
-  /// The settings of a node, with the key of who asks it: `--key-file` or its variable name that,
-  /// as in the commands of users.
+  /// Returns the node's settings with the caller's key. As in client commands, `--key-file` or its
+  /// environment variable names the key file.
   public Configuration configuration(Map<String, String> environment) {
     Map<String, String> all = new HashMap<>(environment);
     String key = Setting.ADMIN_KEY_FILE.name();
@@ -81,7 +82,7 @@ public record CommandArguments(
     return Configuration.of(new SettingSource(settings, all));
   }
 
-  /// Refuses anything that is no option.
+  /// Rejects positional arguments.
   public void requireNoObjects() {
     if (!objects.isEmpty()) {
       throw new InvalidSettingException("\"" + objects.getFirst() + "\" is not expected here");

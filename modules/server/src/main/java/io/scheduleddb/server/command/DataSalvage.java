@@ -32,10 +32,10 @@ import java.util.UUID;
 record DataSalvage(
     ModuleOptionsFactory options, DataDirectory directory, StoredLog log, FailStop failStop) {
 
-  /// What a salvage did.
+  /// The result of a salvage.
   ///
-  /// @param report for the operator
-  /// @param recovered whether the node is a new cluster already, because its log was replaced
+  /// @param report the text for the operator
+  /// @param recovered whether the node is already a new cluster, because its log was replaced
   record Result(String report, boolean recovered) {}
 
   /// Verifies the store and the log, so that damaged data never becomes the seed of a new cluster.

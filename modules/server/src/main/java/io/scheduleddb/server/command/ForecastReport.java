@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Tells an operator which calls a restored cluster will repeat.
+/// Reports which calls a restored cluster will repeat.
 final class ForecastReport {
   private static final List<Kind> DELIVERED =
       List.of(Kind.ONE_TIME, Kind.FIRE_ALL, Kind.FIRE_LAST, Kind.OPEN);

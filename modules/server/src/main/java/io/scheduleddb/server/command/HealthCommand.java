@@ -13,17 +13,17 @@ import java.util.Map;
 import java.util.Set;
 import javax.net.ssl.SSLContext;
 
-/// `scheduled-db health`: how a node is, in words. Whoever looks into a container has no better
-/// means there: what a node in trouble says comes with status 503, whose body simple clients hide.
+/// `scheduled-db health`: prints a node's health as text. This is the easiest way to see it inside
+/// a container, because an unhealthy node responds with 503 and simple HTTP clients hide the body.
 public final class HealthCommand {
-  /// The exit code when the node answers, and isn't ready.
+  /// The exit code when the node responds but is not ready.
   static final int NOT_READY = 1;
 
   private HealthCommand() {}
 
-  /// Prints the health of a node, and returns the exit code that goes with it.
+  /// Prints the health of a node and returns the corresponding exit code.
   ///
-  /// @throws CommandFailedException when the node can't be reached
+  /// @throws CommandFailedException if the node is unreachable
   public static int run(List<String> arguments) {
     CommandArguments words =
         CommandArguments.of(
@@ -32,7 +32,7 @@ public final class HealthCommand {
     Map<String, String> environment = System.getenv();
     Configuration configuration =
         Configuration.of(new SettingSource(words.settings(), environment));
-    // Not the server of users' commands: a probe asks how this very node is.
+    // Ignores `SCHEDULED_DB_URL`, because a probe must check this node.
     URI node = NodeUrl.of(words, configuration);
     SSLContext tls = NodeTrust.of(words, configuration, environment);
     try (HealthClient client = new HealthClient(LinkOptions.forCommand(null, tls))) {
@@ -47,12 +47,12 @@ public final class HealthCommand {
 
   static String inWords(NodeHealth health) {
     StringBuilder text = new StringBuilder(health.node());
-    text.append(health.ready() ? " is ready. " : " isn't ready. ").append(role(health));
+    text.append(health.ready() ? " is ready. " : " is not ready. ").append(role(health));
     if (health.waitingFor() != null) {
-      text.append("\n  It waits: ").append(health.waitingFor());
+      text.append("\n  Waiting: ").append(health.waitingFor());
     }
     if (health.trouble() != null) {
-      text.append("\n  Trouble: ").append(health.trouble());
+      text.append("\n  Problem: ").append(health.trouble());
     }
     if (health.waitingFor() == null && health.trouble() == null) {
       health.failing().forEach(check -> text.append("\n  ").append(meaning(check)));
@@ -63,27 +63,27 @@ public final class HealthCommand {
   private static String role(NodeHealth health) {
     String role = health.role();
     if ("leader".equals(role)) {
-      return "It leads the cluster.";
+      return "It is the leader.";
     }
     boolean alone = role == null || role.equals("none");
     if (health.leader() == null) {
-      return alone ? "It knows no leader." : "It is a " + role + "; it knows no leader.";
+      return alone ? "No leader is known." : "It is a " + role + "; no leader is known.";
     }
-    String leader = health.leader() + " leads.";
+    String leader = health.leader() + " is the leader.";
     return alone ? leader : "It is a " + role + "; " + leader;
   }
 
-  /// What it means that a check of `/health/ready` doesn't hold.
+  /// Explains a failing check of `/health/ready`.
   private static String meaning(String check) {
     return switch (check) {
       case "store" -> "Its store isn't open yet.";
-      case "member" -> "It is no member of a cluster.";
-      case "leader" -> "There is no leader that it knows of.";
+      case "member" -> "It is not a member of a cluster.";
+      case "leader" -> "It has no known leader.";
       case "applied" -> "It hasn't caught up with the log yet.";
-      case "working" -> "Its log doesn't run, or something keeps it from its work.";
+      case "working" -> "Its log is not running, or another problem keeps it from working.";
       case "dispatching" -> "Its dispatcher is stalled.";
-      case "staying" -> "It was told to stop.";
-      default -> "The check \"" + check + "\" doesn't hold.";
+      case "staying" -> "It is shutting down.";
+      default -> "The check \"" + check + "\" is failing.";
     };
   }
 }

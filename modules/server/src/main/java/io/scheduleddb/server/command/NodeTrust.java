@@ -9,18 +9,18 @@ import java.util.Map;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/// By what a command knows the node that it asks.
+/// Determines how a command verifies the certificate of the node that it contacts.
 public final class NodeTrust {
-  /// As the commands of users have it.
+  /// The same option as in client commands.
   static final String CA_FILE = "--ca-file";
 
   private static final String CA_VARIABLE = "SCHEDULED_DB_CA_FILE";
 
   private NodeTrust() {}
 
-  /// Believes the authorities that `--ca-file` names, or else does as a node with these settings.
-  /// On a machine without a node's certificate, the variable names them, too. Null: the authorities
-  /// that the platform knows.
+  /// Returns a context that trusts the CAs in `--ca-file`, or otherwise the CAs that a node with
+  /// these settings trusts. If the settings have no node certificate, `SCHEDULED_DB_CA_FILE` can
+  /// also name the file. Returns null to use the platform's CAs.
   public static @Nullable SSLContext of(
       CommandArguments words, Configuration configuration, Map<String, String> environment) {
     String file = words.option(CA_FILE);

@@ -7,21 +7,21 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Where a command finds the node that it asks.
+/// Determines the URL of the node that a command contacts.
 public final class NodeUrl {
-  /// As the commands of users have it.
+  /// The same option as in client commands.
   static final String SERVER = "--server";
 
-  /// The same by its older name.
+  /// The older name of `--server`.
   static final String URL = "--url";
 
-  /// Names the server in the commands of users.
+  /// The variable that sets the server for client commands.
   private static final String URL_VARIABLE = "SCHEDULED_DB_URL";
 
   private NodeUrl() {}
 
-  /// For a command that any node of the cluster can answer: the node that `words` name, or else the
-  /// server that the commands of users ask, or else the node of these settings.
+  /// Returns the URL for a command that any node can serve: the URL in `words`, otherwise
+  /// `SCHEDULED_DB_URL`, otherwise the node with these settings.
   public static URI of(
       CommandArguments words, Configuration configuration, Map<String, String> environment) {
     String server = environment.getOrDefault(URL_VARIABLE, "");
@@ -29,21 +29,21 @@ public final class NodeUrl {
     return named ? of(words, configuration) : url(server.strip());
   }
 
-  /// The node that `words` name, or else that of these settings.
+  /// Returns the URL in `words`, or otherwise that of the node with these settings.
   public static URI of(CommandArguments words, Configuration configuration) {
-    String said = words.has(SERVER) ? words.option(SERVER) : words.option(URL);
-    return of(said, configuration.http(), configuration.tls() != null);
+    String given = words.has(SERVER) ? words.option(SERVER) : words.option(URL);
+    return of(given, configuration.http(), configuration.tls() != null);
   }
 
-  /// @param said what the operator said; null: the node of these settings, on this machine
-  /// @param tls whether that speaks HTTPS
-  public static URI of(@Nullable String said, Configuration.Address own, boolean tls) {
-    return said == null
+  /// @param given the URL from the operator, or null for the local node with these settings
+  /// @param tls whether the local node uses HTTPS
+  public static URI of(@Nullable String given, Configuration.Address own, boolean tls) {
+    return given == null
         ? URI.create((tls ? "https://" : "http://") + local(own.host()) + ":" + own.port())
-        : url(said);
+        : url(given);
   }
 
-  /// Where a node that listens on `host` is reached from its own machine.
+  /// Returns the local address of a node that listens on `host`.
   private static String local(String host) {
     String bare = host.replace("[", "").replace("]", "");
     return switch (bare) {
@@ -53,17 +53,17 @@ public final class NodeUrl {
     };
   }
 
-  private static URI url(String said) {
+  private static URI url(String given) {
     try {
-      URI url = URI.create(said);
+      URI url = URI.create(given);
       String scheme = String.valueOf(url.getScheme());
       boolean plain = url.getUserInfo() == null && url.getQuery() == null;
       if (List.of("http", "https").contains(scheme) && url.getHost() != null && plain) {
         return url;
       }
     } catch (IllegalArgumentException e) {
-      // Said below.
+      // Reported below.
     }
-    throw new InvalidSettingException(SERVER + ": \"" + said + "\" must be like http://host:8080");
+    throw new InvalidSettingException(SERVER + ": \"" + given + "\" must be a URL such as http://host:8080");
   }
 }

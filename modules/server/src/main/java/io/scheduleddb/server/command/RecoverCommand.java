@@ -21,10 +21,12 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.UUID;
 
-/// `scheduled-db recover`: makes this stopped node the only one of a new cluster, with what it has,
-/// when a majority of its cluster is lost for good. The last resort: what it doesn't have is lost.
+/// `scheduled-db recover`: turns this stopped node into a new single-node cluster after a majority
+/// of its cluster is permanently lost. This is the last resort, because any data that the node
+/// lacks is lost.
 ///
-/// A crash halfway is mended by the same command: the id of the new cluster is written down first.
+/// After a crash, running the command again completes the recovery, because the new cluster's ID is
+/// stored first.
 public final class RecoverCommand {
   private static final String FILE = "recovery.properties";
   private static final String NEXT = "cluster";
@@ -36,19 +38,19 @@ public final class RecoverCommand {
     return run(options, false, failStop);
   }
 
-  /// Returns what was done, for the user.
+  /// Recovers the node and returns a report for the operator.
   ///
   /// @param discardDamaged whether damaged rows and a damaged log are dropped instead of refused
-  /// @throws InvalidSettingException when the data directory isn't that of a stopped member
+  /// @throws InvalidSettingException if the data directory doesn't belong to a stopped member
   public static String run(
       ModuleOptionsFactory options, boolean discardDamaged, ProcessHalt failStop) {
     if (!DataDirectory.isUsed(options.configuration())) {
-      // Left as it is, so that a backup can be restored there.
+      // Leave the directory untouched, so that a backup can be restored into it.
       throw nothingToRecover(options.configuration().dataDirectory());
     }
     try (DataDirectory directory = DataDirectory.open(options.configuration())) {
       DurableProperties intent =
-          new DurableProperties(directory.path().resolve(FILE), "A recovery is under way");
+          new DurableProperties(directory.path().resolve(FILE), "A recovery is in progress");
       MembershipState state = directory.standing().standing();
       UUID lost = state.cluster();
       if (lost == null) {
@@ -62,7 +64,7 @@ public final class RecoverCommand {
       DataSalvage salvage =
           new DataSalvage(options, directory, new StoredLog(directory.raft(), lost), failStop);
       DataSalvage.Result salvaged = new DataSalvage.Result("", false);
-      // A recovery that is resumed has passed this point before.
+      // A resumed recovery has already done this step.
       if (!intent.exists() && discardDamaged) {
         salvaged = salvage.discardDamaged(self);
       } else if (!intent.exists()) {
@@ -73,7 +75,7 @@ public final class RecoverCommand {
       directory.quarantine().clearDamage();
       return salvaged.report() + recovery;
     } catch (IOException e) {
-      throw new UncheckedIOException("the recovery can't go on; call it again", e);
+      throw new UncheckedIOException("the recovery failed; run it again", e);
     }
   }
 
@@ -87,7 +89,7 @@ public final class RecoverCommand {
       QuorumLossRecovery.Found found = recovery.look(applied(directory, failStop));
       recovery.run(self, found);
       directory.standing().store(MembershipState.alone(next));
-      report = told(self, lost, next, found);
+      report = report(self, lost, next, found);
     }
     Files.deleteIfExists(intent.file());
     return report;
@@ -113,18 +115,18 @@ public final class RecoverCommand {
     }
   }
 
-  private static String told(Peer self, UUID lost, UUID next, QuorumLossRecovery.Found found) {
-    StringBuilder told = new StringBuilder();
-    told.append("cluster ").append(lost).append(" had the members\n");
+  private static String report(Peer self, UUID lost, UUID next, QuorumLossRecovery.Found found) {
+    StringBuilder report = new StringBuilder();
+    report.append("cluster ").append(lost).append(" had the members\n");
     for (Peer member : found.members()) {
-      told.append("  ").append(member.id()).append("  ").append(member.httpAddress()).append('\n');
+      report.append("  ").append(member.id()).append("  ").append(member.httpAddress()).append('\n');
     }
-    told.append(
+    report.append(
         "%s, whose log ends at term %d, index %d, is the only node of the new cluster %s.\n"
             .formatted(self.id(), found.last().term(), found.last().index(), next));
-    told.append("Start it as usual. The other nodes need empty data directories, and join anew:\n");
-    told.append("with their old ones they can't, and must not be started.\n");
-    told.append("Nodes that stopped because of damaged data only need to be started.\n");
-    return told.toString();
+    report.append("Start it as usual. The other nodes need empty data directories to rejoin.\n");
+    report.append("Don't start them with their old data.\n");
+    report.append("Nodes that stopped because of damaged data only need to be started.\n");
+    return report.toString();
   }
 }

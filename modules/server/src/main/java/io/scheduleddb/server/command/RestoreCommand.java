@@ -30,12 +30,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 
-/// `scheduled-db restore FILE`: makes this node, whose data directory is empty, the only one of a
-/// new cluster that begins with a backup. `-` reads the backup from standard input, also where it
-/// is only to be checked.
+/// `scheduled-db restore FILE`: creates a new single-node cluster from a backup, in an empty data
+/// directory. `-` reads the backup from standard input, with or without `--check`.
 ///
-/// While it is under way the directory is marked, and no node starts on it; a crash is mended by
-/// the same command, which begins anew.
+/// The directory is marked while the restore is in progress, so that no node starts on it. After a
+/// crash, running the command again starts over.
 public final class RestoreCommand {
   private static final String CHECK = "--check";
   private static final String PAUSED = "--paused";
@@ -51,10 +50,12 @@ public final class RestoreCommand {
     this.failStop = failStop;
   }
 
-  /// Returns what was done, for the user.
+  /// Restores or checks a backup and returns a report for the operator.
   ///
-  /// @throws InvalidSettingException when the directory isn't empty, or a setting doesn't fit
-  /// @throws CommandFailedException when the file isn't a sound backup, or can't be put there
+  /// @throws InvalidSettingException if the directory isn't empty or a setting conflicts with the
+  ///   backup
+  /// @throws CommandFailedException if the file isn't a valid backup or can't be written to the
+  ///   directory
   public static String run(List<String> arguments, String version, ProcessHalt failStop) {
     CommandArguments words = CommandArguments.of(arguments, Set.of(), Set.of(CHECK, PAUSED));
     if (words.objects().size() != 1) {
@@ -74,18 +75,18 @@ public final class RestoreCommand {
       return file.equals(PIPE) ? command.fromPipe() : command.fromFile(Path.of(file));
     } catch (IOException e) {
       throw new CommandFailedException(
-          CommandFailedException.OUTPUT, "the restore can't go on; run it again: " + e);
+          CommandFailedException.OUTPUT, "the restore failed; run it again: " + e);
     }
   }
 
-  /// Reads what still comes to a restore from standard input that was refused: whoever sends it may
-  /// wait until somebody has taken it, as `kubectl exec` does for ever.
+  /// Drains standard input after a rejected restore. The sender may block until its data is
+  /// consumed; `kubectl exec` blocks forever.
   public static void readToTheEnd(List<String> arguments) {
     if (arguments.contains(PIPE)) {
       try {
         System.in.transferTo(OutputStream.nullOutputStream());
       } catch (IOException e) {
-        // Then nobody waits any more.
+        // The sender is gone.
       }
     }
   }
@@ -110,7 +111,7 @@ public final class RestoreCommand {
     } catch (IOException e) {
       throw new CommandFailedException(
           CommandFailedException.OUTPUT,
-          "the backup needs room in " + folder + " to be checked: " + e);
+          "can't write a temporary copy of the backup to " + folder + ": " + e);
     }
   }
 
@@ -176,7 +177,7 @@ public final class RestoreCommand {
     directory.mark().end();
     return BackupReport.of(plan.contents())
         + ForecastReport.of(forecast)
-        + plan.told(self, cluster, unknown)
+        + plan.report(self, cluster, unknown)
         + (paused || forecast.isPaused()
             ? "Deliveries are paused until you run: scheduled-db deliveries resume\n"
             : "Deliveries start once the node is ready; restore --paused would hold them back.\n");

@@ -14,21 +14,22 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.UUID;
 
-/// Where a backup is going to: when, and from which place in the log on.
+/// Determines the time and the log position at which a restored cluster starts.
 ///
 /// ## The log of the new cluster
 ///
-/// Every call carries the log index at its start, and receivers refuse calls with a lower one than
-/// they have seen (`Scheduled-Fence`). The old cluster went on after the backup, nobody knows how
-/// far, and so may have clusters that were restored from the same backup before. So the new log
-/// begins at the microseconds since 1970: every log grows by less than one entry a microsecond, and
-/// so is below that, whenever it began. It stays below 2^53, which JSON can carry, until 2255.
+/// Every call carries the log index at its start (`Scheduled-Fence`), and receivers may reject
+/// calls with a lower index than they have seen. The old cluster advanced by an unknown amount
+/// after the backup, as may other clusters restored from the same backup. The new log therefore
+/// starts at the number of microseconds since 1970. A log grows by less than one entry per
+/// microsecond, so every earlier log is below that index. The index stays below 2^53, the limit for
+/// JSON numbers, until the year 2255.
 public final class RestorePlan {
-  /// How far the clock of this machine may be behind that of the node that made the backup.
-  private static final Duration CLOCKS_APART = Duration.ofMinutes(1);
+  /// How far this machine's clock may lag behind the clock of the node that made the backup.
+  private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(1);
 
-  /// What must stay free for each byte of the backup: while it is made the beginning of a cluster,
-  /// what changes is in the write-ahead log, too.
+  /// A restore needs an extra eighth of the backup's size, because its changes are also in the
+  /// write-ahead log.
   private static final int SPARE_PART = 8;
 
   private static final long SPARE_BYTES = 16 << 20;
@@ -36,20 +37,20 @@ public final class RestorePlan {
   private final BackupFormat.Contents contents;
   private final Instant now;
 
-  /// @throws InvalidSettingException when the settings, or the clock, don't fit the backup
+  /// @throws InvalidSettingException if the settings or the clock conflict with the backup
   public RestorePlan(Configuration configuration, BackupFormat.Contents contents, Clock clock) {
     this.contents = contents;
     Duration gap = contents.label().slotGap();
     if (!gap.equals(configuration.slotGap())) {
       throw new InvalidSettingException(
-          "%s (%s): \"%s\", but the backup is of a cluster with \"%s\", and that can't be changed"
+          "%s (%s): \"%s\", but the backup was made with \"%s\", which can't be changed"
               .formatted(Setting.SLOT_GAP, Setting.SLOT_GAP.flag(), configuration.slotGap(), gap));
     }
     Instant machine = clock.instant().truncatedTo(ChronoUnit.MILLIS);
     Instant made = contents.label().createdAt();
-    if (machine.plus(CLOCKS_APART).isBefore(made)) {
+    if (machine.plus(MAX_CLOCK_SKEW).isBefore(made)) {
       throw new InvalidSettingException(
-          "the clock of this machine says %s, but the backup was made at %s: put it right"
+          "this machine's time is %s, but the backup was made at %s: correct the clock"
               .formatted(machine, made));
     }
     now = machine.isBefore(made) ? made : machine;
@@ -59,41 +60,42 @@ public final class RestorePlan {
     return contents;
   }
 
-  /// What counts as the end of the old cluster: nothing that is due later was delivered by it.
+  /// Returns the assumed end of the old cluster, which delivered nothing that is due later.
   public Instant now() {
     return now;
   }
 
-  /// Where the new log begins.
+  /// Returns the first position of the new log.
   public LogPosition first() {
     return first(contents.position(), now);
   }
 
-  /// Returns where a log begins that replaces, at `now`, a lost one that went beyond `last`.
+  /// Returns the first position of a log that is created at `now` to replace a lost log, which may
+  /// have extended beyond `last`.
   static LogPosition first(LogPosition last, Instant now) {
     long micros = ChronoUnit.MICROS.between(Instant.EPOCH, now);
     return new LogPosition(last.term() + 1, Math.max(last.index() + 1, micros));
   }
 
-  /// @throws CommandFailedException when the disk is too small
+  /// @throws CommandFailedException if the disk has too little free space
   public void requireRoom(Path directory, long bytes) {
     long free = directory.toFile().getUsableSpace();
     long needed = bytes + bytes / SPARE_PART + SPARE_BYTES;
     if (free < needed) {
       throw new CommandFailedException(
           CommandFailedException.OUTPUT,
-          "only %d MB are free on the disk of DATA_DIR %s, the restore takes %d"
+          "only %d MB are free on the disk of DATA_DIR %s, but the restore needs %d MB"
               .formatted(free >> 20, directory, needed >> 20));
     }
   }
 
-  /// What came of it, for the user.
-  String told(Peer self, UUID cluster, long unknown) {
+  /// Returns the result of the restore, for the operator.
+  String report(Peer self, UUID cluster, long unknown) {
     return """
     %s is the only node of the new cluster %s, whose log begins at term %d, index %d.
-    %d occurrences of jobs at most once are unknown: the old cluster may have delivered them.
-    Start it as usual, and wait until it is ready. Then start the others, with empty data
-    directories: they join. No node of the old cluster may run any more.
+    %d at-most-once executions are unknown: the old cluster may have delivered them.
+    Start the node as usual and wait until it is ready. Then start the others with empty data
+    directories, so that they join. All nodes of the old cluster must stay stopped.
     """
         .formatted(self.node(), cluster, first().term(), first().index(), unknown);
   }

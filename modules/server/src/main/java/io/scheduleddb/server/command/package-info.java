@@ -1,2 +1,2 @@
-/// The commands of operators: backup, restore, recover and health.
+/// The operator commands: backup, restore, recover, audit and health.
 package io.scheduleddb.server.command;

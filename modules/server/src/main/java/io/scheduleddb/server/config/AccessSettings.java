@@ -9,20 +9,20 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Who may use the API.
+/// The settings for API authentication.
 ///
 /// @param mode whether clients need an API key
-/// @param guardsMetrics whether `/metrics` needs one
-/// @param adminKeys the administrator's; none without a file
-/// @param people who signs people in; null: nobody
+/// @param guardsMetrics whether `/metrics` needs an API key
+/// @param adminKeys the administrator's keys; empty without a key file
+/// @param people the identity provider that signs users in, or null if there is none
 public record AccessSettings(
     AccessMode mode,
     boolean guardsMetrics,
     Supplier<List<String>> adminKeys,
     @Nullable OidcOptions people) {
 
-  /// @param token of the cluster; null when it has none
-  /// @param alone whether no other node looks for this one
+  /// @param token the cluster token, or null
+  /// @param alone whether discovery is off
   static AccessSettings of(SettingSource settings, @Nullable String token, boolean alone) {
     Path file = settings.file(Setting.ADMIN_KEY_FILE);
     OidcOptions people = IdentitySettings.of(settings);
@@ -34,11 +34,11 @@ public record AccessSettings(
             == MetricsAuth.REQUIRED;
     if (open && (mode != AccessMode.OFF || guardsMetrics)) {
       throw new InvalidSettingException(
-          "API keys need ADMIN_KEY_FILE: with the key in that file the others are made");
+          "API keys need ADMIN_KEY_FILE: its key is used to create the other keys");
     }
     if (mode == AccessMode.REQUIRED && token == null && !alone) {
       throw new InvalidSettingException(
-          "AUTH=required needs CLUSTER_TOKEN: without it, whoever reaches the nodes can join them"
+          "AUTH=required needs CLUSTER_TOKEN: without it, anyone who can reach the nodes can join"
               + " and copy all jobs");
     }
     return new AccessSettings(mode, guardsMetrics, file == null ? List::of : keys(file), people);

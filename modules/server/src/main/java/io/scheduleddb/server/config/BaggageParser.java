@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Values with their names in one setting, as W3C Baggage writes them: `name=value,name=value`.
+/// Parses a setting in the W3C Baggage format: `name=value,name=value`.
 final class BaggageParser {
   static final String SHAPE = "name=value,name=value, with other characters percent-encoded";
 
@@ -16,7 +16,7 @@ final class BaggageParser {
 
   private BaggageParser() {}
 
-  /// Null when any of it can't be understood, or a name comes twice.
+  /// Returns the values by name, or null if the text is malformed or repeats a name.
   static @Nullable Map<String, String> read(String text) {
     Map<String, String> values = new LinkedHashMap<>();
     for (String pair : text.split(",", -1)) {
@@ -31,7 +31,7 @@ final class BaggageParser {
     return values;
   }
 
-  /// A plus is one here.
+  /// Decodes percent-encoding. A plus sign is literal, not a space.
   private static String decoded(String value) {
     return URLDecoder.decode(value.replace("+", "%2B"), StandardCharsets.UTF_8);
   }

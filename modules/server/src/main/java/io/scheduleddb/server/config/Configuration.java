@@ -17,20 +17,19 @@ import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/// What a node is started with: the settings that were given, and the defaults of the others; every
-/// value understood and in range.
+/// A node's validated settings, with defaults applied.
 ///
-/// @param node its unique, stable name
-/// @param dataDirectory where everything is kept
-/// @param publicUrl where clients reach the API; null: where they say
-/// @param advertisedHost where the other nodes reach this one
-/// @param access who may use the API
-/// @param tls null: nodes and clients speak in the clear
+/// @param node the node's unique, stable name
+/// @param dataDirectory the directory for all data
+/// @param publicUrl the base URL of the API, or null to derive it from each request
+/// @param advertisedHost the host at which other nodes reach this node
+/// @param access the authentication settings
+/// @param tls the TLS settings, or null for plaintext connections
 /// @param egress which receivers jobs may call, and how
-/// @param secrets what jobs may keep secret
-/// @param notices who is told how jobs end, where neither they nor their queues say it
-/// @param tracing null: no traces
-/// @param warnings what the operator is to know about settings that weren't used
+/// @param secrets the keys for secrets and signatures
+/// @param notices the default notification rules, which a job or queue can override
+/// @param tracing the tracing options, or null if tracing is off
+/// @param warnings messages for the operator about ignored settings
 public record Configuration(
     String node,
     Address http,
@@ -57,16 +56,16 @@ public record Configuration(
   private static final Pattern OTHER_TOKEN = Pattern.compile(NO_TOKEN + "|" + TOKEN.pattern());
   private static final Duration SECOND = Duration.ofSeconds(1);
 
-  /// Where to listen.
+  /// An address to listen on.
   public record Address(String host, int port) {}
 
-  /// By what other nodes are known, and this one to them; null: by nothing.
+  /// Returns the TLS context for connections between nodes, or null if TLS is off.
   public @Nullable SSLContext link() {
     return tls == null ? null : tls.node().context();
   }
 
-  /// By what operators' commands are let in: the cluster's token, or else the administrator's key;
-  /// null when there is neither.
+  /// Returns the credential for operator commands: the cluster token, otherwise the administrator's
+  /// key, otherwise null.
   public @Nullable String operatorToken() {
     List<String> adminKeys = access.adminKeys().get();
     String token = cluster.token();
@@ -75,11 +74,11 @@ public record Configuration(
 
   /// How this node finds and joins its cluster.
   ///
-  /// @param token what its nodes prove to each other that they belong together; null: nothing
-  /// @param otherTokens what is taken in its place; an empty one: nothing at all
-  /// @param expect how many nodes found it together
+  /// @param token the shared secret that authenticates nodes to each other, or null
+  /// @param otherTokens additional accepted tokens; an empty string accepts nodes without a token
+  /// @param expect the number of nodes that form the cluster initially
   /// @param discovery how peers are found
-  /// @param electionTimeout silence of the leader after which another is elected, at the least
+  /// @param electionTimeout the minimum time without a message from the leader before an election
   public record Cluster(
       String name,
       @Nullable String token,
@@ -89,7 +88,7 @@ public record Configuration(
       Finding finding,
       Duration electionTimeout) {}
 
-  /// What the ways to find peers need; null or empty where nothing was said.
+  /// The settings of the discovery strategies. Unset values are null or empty.
   record Finding(
       List<String> peers,
       @Nullable String dnsName,
@@ -97,9 +96,10 @@ public record Configuration(
       @Nullable String service,
       int gossipPort) {}
 
-  /// @param storage how full the disk may get before creation is refused
-  /// @param attempts for jobs that say nothing of retries; null: as long as an outage may last
-  /// @param shutdown how long a stop lets deliveries under way end
+  /// @param storage the disk usage at which new jobs are refused
+  /// @param attempts the maximum attempts for jobs without retry settings, or null for the default
+  ///   retry policy
+  /// @param shutdown how long a shutdown waits for in-flight calls
   public record Limits(
       long jobs,
       StorageLimit storage,
@@ -129,7 +129,7 @@ public record Configuration(
     JSON
   }
 
-  /// @throws InvalidSettingException naming the setting, its value and what is allowed
+  /// @throws InvalidSettingException if a setting is invalid
   public static Configuration of(SettingSource settings) {
     String host = hostName();
     TracingSettings.Read tracing = TracingSettings.read(settings);
@@ -156,10 +156,10 @@ public record Configuration(
         tracing.warnings());
   }
 
-  /// Port 0 stands for any free one.
-  private static Address address(SettingSource settings, Setting host, Setting port, int standard) {
+  /// Port 0 selects any free port.
+  private static Address address(SettingSource settings, Setting host, Setting port, int defaultPort) {
     return new Address(
-        settings.text(host, "0.0.0.0", HOST), (int) settings.number(port, standard, 0, 65_535));
+        settings.text(host, "0.0.0.0", HOST), (int) settings.number(port, defaultPort, 0, 65_535));
   }
 
   private static Cluster cluster(SettingSource settings) {

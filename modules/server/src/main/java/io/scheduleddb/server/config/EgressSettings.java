@@ -12,11 +12,11 @@ import org.jspecify.annotations.Nullable;
 
 /// Which receivers jobs may call, and how.
 ///
-/// @param tls whom it trusts, and by what receivers know it; null: as the platform does
+/// @param tls the trusted CAs and client certificates, or null for the platform's defaults
 public record EgressSettings(EgressRules rules, EgressProxies proxies, @Nullable SSLContext tls) {
   private static final String ENVIRONMENT = "environment";
 
-  /// @throws InvalidSettingException naming the setting that can't be used
+  /// @throws InvalidSettingException if a setting is invalid
   static EgressSettings read(SettingSource settings) {
     EgressRules.Preset preset =
         settings.choice(Setting.EGRESS_PRESET, EgressRules.Preset.OPEN, EgressRules.Preset.class);
@@ -53,9 +53,9 @@ public record EgressSettings(EgressRules rules, EgressProxies proxies, @Nullable
     try {
       return EgressProxies.of(value);
     } catch (IllegalArgumentException e) {
-      // Not with the value, which may have a password.
+      // Omit the value, which may contain a password.
       throw new InvalidSettingException(
-          "EGRESS_PROXY must be environment, or like http://user:password@proxy:3128");
+          "EGRESS_PROXY must be environment, or a URL such as http://user:password@proxy:3128");
     }
   }
 
@@ -73,7 +73,7 @@ public record EgressSettings(EgressRules rules, EgressProxies proxies, @Nullable
     }
   }
 
-  /// The folders by hosts, in the order in which they were given.
+  /// Returns the certificate directories by host, in the given order.
   private static Map<String, Path> folders(String list) {
     Map<String, Path> folders = new LinkedHashMap<>();
     for (String each : list.split(",", -1)) {

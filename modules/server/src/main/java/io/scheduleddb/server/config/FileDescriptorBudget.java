@@ -5,39 +5,40 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/// How the files that the process may have open are shared out. Each connection takes one, and
-/// without a limit of their own clients could take them all: then nothing can be accepted, called
-/// or written any more.
+/// Divides the process's file descriptors among their uses. Each connection takes one. Without a
+/// separate limit, clients could exhaust them, and the node could no longer accept connections,
+/// make calls or write files.
 ///
-/// @param connections of clients and other nodes to the API
-/// @param calls deliveries under way at once
-/// @param idleCalls connections to receivers that are kept for their next call
+/// @param connections the maximum number of API connections from clients and other nodes
+/// @param calls the maximum number of in-flight calls
+/// @param idleCalls the maximum number of idle connections to receivers
 record FileDescriptorBudget(int connections, int calls, int idleCalls) {
-  /// What is left to the node itself. A node alone has some 40 files open: the store and its
-  /// readers, the log, the JVM's own. Connections to up to six others come to that, and the copies
-  /// of the store that are made for them.
+  /// The descriptors reserved for the node itself. A single node uses about 40 for the store, its
+  /// readers, the log and the JVM. A cluster adds connections to up to six other nodes, and the
+  /// store copies made for them.
   static final int OWN = 160;
 
-  /// With fewer files than this a node can do nothing useful.
-  private static final int LEAST = 8;
+  /// The minimum number of connections and of calls that a node needs to be useful.
+  private static final int MINIMUM = 8;
 
-  /// This budget where there is room for it, else less of each. Deliveries may have half of the
-  /// files.
+  /// Returns this budget if it fits in `files` descriptors, otherwise a reduced budget. Calls may
+  /// use up to half of the descriptors.
   FileDescriptorBudget within(long files) {
     long room = Math.max(files - OWN, 0);
     long forCalls = Math.min((long) calls + idleCalls, room / 2);
     int clients = (int) Math.min(connections, room - forCalls);
     if (forCalls == (long) calls + idleCalls) {
-      return new FileDescriptorBudget(Math.max(clients, LEAST), calls, idleCalls);
+      return new FileDescriptorBudget(Math.max(clients, MINIMUM), calls, idleCalls);
     }
-    int underWay = (int) Math.min(calls, forCalls * 2 / 3);
+    int inFlight = (int) Math.min(calls, forCalls * 2 / 3);
     return new FileDescriptorBudget(
-        Math.max(clients, LEAST),
-        Math.max(underWay, LEAST),
-        (int) Math.min(idleCalls, forCalls - underWay));
+        Math.max(clients, MINIMUM),
+        Math.max(inFlight, MINIMUM),
+        (int) Math.min(idleCalls, forCalls - inFlight));
   }
 
-  /// How many files this process may have open. The JVM has raised the soft limit to the hard one.
+  /// Returns the process's limit on open files. The JVM has raised the soft limit to the hard
+  /// limit.
   static long limit() {
     String label = "Max open files";
     try (Stream<String> lines = Files.lines(Path.of("/proc/self/limits"))) {

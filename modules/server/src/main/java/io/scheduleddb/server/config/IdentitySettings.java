@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/// By whom people are signed in, and what they may do.
+/// Reads the settings for OpenID Connect sign-in and roles.
 final class IdentitySettings {
   private static final Pattern WORD = Pattern.compile("[\\x21-\\x7e]{1,255}");
 
@@ -33,7 +33,7 @@ final class IdentitySettings {
 
   private IdentitySettings() {}
 
-  /// Null: nobody is.
+  /// Returns the options, or null if no identity provider is configured.
   static @Nullable OidcOptions of(SettingSource settings) {
     String client = settings.text(Setting.OIDC_CLIENT_ID, "scheduled-db", WORD);
     String claim = settings.text(Setting.OIDC_ROLES_CLAIM, "roles", WORD);
@@ -47,7 +47,7 @@ final class IdentitySettings {
     }
     if (!PublicUrlParser.isAddress(issuer)) {
       throw InvalidSettingException.of(
-          Setting.OIDC_ISSUER, issuer, "an address like https://id.example.com/realms/acme");
+          Setting.OIDC_ISSUER, issuer, "a URL such as https://id.example.com/realms/acme");
     }
     return new OidcOptions(
         issuer,
@@ -94,7 +94,7 @@ final class IdentitySettings {
     }
   }
 
-  /// Trusts the same authorities as calls of jobs do.
+  /// Returns a context that trusts the same CAs as calls to receivers do.
   private static @Nullable SSLContext tls(@Nullable Path authorities) {
     try {
       return authorities == null ? null : EgressTls.of(authorities, Map.of());

@@ -2,8 +2,8 @@ package io.scheduleddb.server.config;
 
 import org.jspecify.annotations.Nullable;
 
-/// A setting that can't be understood or met. Names the setting, the value and what is allowed; the
-/// start ends with it.
+/// Aborts startup because a setting is invalid or can't be satisfied. The message names the
+/// setting, its value and the allowed values.
 public final class InvalidSettingException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -18,7 +18,7 @@ public final class InvalidSettingException extends RuntimeException {
     this.setting = setting;
   }
 
-  /// Of a value that nobody shall see.
+  /// Creates an exception that omits the value.
   static InvalidSettingException ofSecret(Setting setting, String allowed) {
     return new InvalidSettingException(
         setting,
@@ -30,7 +30,7 @@ public final class InvalidSettingException extends RuntimeException {
         setting, "%s (%s): \"%s\" must be %s".formatted(setting, setting.flag(), value, allowed));
   }
 
-  /// Which one is wrong, if it is one that this version knows.
+  /// Returns the invalid setting, or null if the error isn't tied to a known setting.
   @Nullable Setting setting() {
     return setting;
   }

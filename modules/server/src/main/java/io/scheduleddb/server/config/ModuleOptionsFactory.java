@@ -27,10 +27,10 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// What each module is told of the configuration of this node.
+/// Derives each module's options from the node's configuration.
 public record ModuleOptionsFactory(Configuration configuration, String version) {
 
-  /// What it takes of the files that this process may have open, if there are enough.
+  /// Returns the file descriptors that the settings call for.
   private FileDescriptorBudget wanted() {
     return new FileDescriptorBudget(
         WebOptions.Limits.DEFAULT.connections(),
@@ -38,20 +38,20 @@ public record ModuleOptionsFactory(Configuration configuration, String version) 
         CourierOptions.MAX_IDLE_CONNECTIONS);
   }
 
-  /// What it may take of them.
+  /// Returns the file descriptors that are available within the process's limit.
   FileDescriptorBudget files() {
     return wanted().within(FileDescriptorBudget.limit());
   }
 
-  /// Says so when there are too few files for what the settings allow.
-  public void tellFiles() {
+  /// Logs a warning if the limit on open files is too low for the settings.
+  public void warnIfFewFiles() {
     FileDescriptorBudget files = files();
     if (!files.equals(wanted())) {
       Event.of("few-files")
           .with("limit", FileDescriptorBudget.limit())
           .with("connections", files.connections())
           .with("max_in_flight", files.calls())
-          .warn("few files may be open (ulimit -n), so fewer connections and deliveries are");
+          .warn("the open file limit (ulimit -n) is low; reducing connections and concurrent calls");
     }
   }
 
@@ -93,7 +93,7 @@ public record ModuleOptionsFactory(Configuration configuration, String version) 
     return options == null ? null : new OidcIdentityProvider(options);
   }
 
-  /// Tells what this node does, if anybody is to be told.
+  /// Starts tracing, if it is configured.
   public Tracing tracing() {
     TracingOptions options = configuration.tracing();
     return options == null
@@ -119,10 +119,10 @@ public record ModuleOptionsFactory(Configuration configuration, String version) 
     return configuration.secrets().keys().get().stream().map(SigningKeyFile.Pair::shown).toList();
   }
 
-  /// This node as the others know it.
+  /// Returns this node as the other nodes see it.
   ///
-  /// @param peer its peer id
-  /// @param httpPort the port that the API has got
+  /// @param peer this node's peer ID
+  /// @param httpPort the port that the API is bound to
   public Peer self(String peer, int raftPort, int httpPort) {
     return new Peer(peer, address(raftPort), address(httpPort));
   }
@@ -133,7 +133,7 @@ public record ModuleOptionsFactory(Configuration configuration, String version) 
     return (bare ? "[" + host + "]" : host) + ":" + port;
   }
 
-  /// Where a node listens for the others.
+  /// Returns a node's Raft port.
   public static int port(Peer self) {
     String address = self.raftAddress();
     return Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
@@ -143,9 +143,9 @@ public record ModuleOptionsFactory(Configuration configuration, String version) 
     return new NodeIdentity(self, configuration.cluster().name(), configuration.slotGap());
   }
 
-  /// How peers are found.
+  /// Opens the configured discovery strategy.
   ///
-  /// @throws InvalidSettingException when a setting of the strategy is missing or wrong
+  /// @throws InvalidSettingException if a setting of the strategy is missing or invalid
   public Discovery discovery(Peer self) {
     Configuration.Cluster cluster = configuration.cluster();
     Configuration.Finding finding = cluster.finding();
@@ -168,8 +168,8 @@ public record ModuleOptionsFactory(Configuration configuration, String version) 
     }
   }
 
-  /// @param state of a node that knows its cluster
-  /// @param listens whether that has as many voters as it may
+  /// @param state the membership state, which must name a cluster
+  /// @param listens whether that cluster already has the maximum number of voters
   public ConsensusOptions consensus(
       Peer self, MembershipState state, boolean listens, Path raft, ClusterClock clock) {
     Duration election = configuration.cluster().electionTimeout();

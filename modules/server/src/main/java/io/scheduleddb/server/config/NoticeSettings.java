@@ -5,7 +5,7 @@ import io.scheduleddb.api.job.JobNotices;
 import io.scheduleddb.api.job.NoticeRule;
 import org.jspecify.annotations.Nullable;
 
-/// Reads who is told how jobs end, where neither they nor their queues say it.
+/// Reads the default notification rules, which a job or queue can override.
 final class NoticeSettings {
   private NoticeSettings() {}
 
@@ -27,7 +27,7 @@ final class NoticeSettings {
       try {
         HttpUrl.of(value);
       } catch (IllegalArgumentException e) {
-        throw InvalidSettingException.ofSecret(setting, "an http or https address");
+        throw InvalidSettingException.ofSecret(setting, "an http or https URL");
       }
     }
     return value;

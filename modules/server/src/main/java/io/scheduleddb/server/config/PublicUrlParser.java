@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// Reads `PUBLIC_URL`: where clients reach the API, through whatever stands before it.
+/// Parses `PUBLIC_URL`, the URL at which clients reach the API through any proxies.
 final class PublicUrlParser {
   private PublicUrlParser() {}
 
-  /// Without a slash at the end; null when nothing was set.
+  /// Returns the URL without a trailing slash, or null if it is not set.
   static @Nullable String of(SettingSource settings) {
     String value = settings.get(Setting.PUBLIC_URL);
     if (value == null) {
@@ -19,12 +19,12 @@ final class PublicUrlParser {
     String bare = value.replaceFirst("/+$", "");
     if (!isAddress(bare)) {
       throw InvalidSettingException.of(
-          Setting.PUBLIC_URL, value, "http or https, a host and perhaps a path, and nothing else");
+          Setting.PUBLIC_URL, value, "an http or https URL without user, query or fragment");
     }
     return bare;
   }
 
-  /// Whether `text` is the address of something on the web, without query or password.
+  /// Returns whether `text` is an HTTP or HTTPS URL without user info, query or fragment.
   static boolean isAddress(String text) {
     try {
       URI url = new URI(text);

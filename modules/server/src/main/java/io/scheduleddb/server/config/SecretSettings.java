@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// What jobs may keep secret, and by what receivers know who calls them.
+/// The keys that encrypt secrets and sign calls.
 ///
-/// @param signing the name of the secret that signs calls of jobs that name none; null: none
-/// @param keys sign calls and tokens
+/// @param signing the name of the default signing secret, or null
+/// @param keys the keys that sign calls and tokens
 public record SecretSettings(
     SecretKeys cipher, @Nullable String signing, Supplier<List<SigningKeyFile.Pair>> keys) {
 
-  /// @throws InvalidSettingException naming the file that can't be used
+  /// @throws InvalidSettingException if a setting is invalid or a key file can't be used
   static SecretSettings read(SettingSource settings) {
     Path secrets = settings.file(Setting.SECRETS_KEY_FILE);
     String signing = settings.get(Setting.SIGNING_SECRET);

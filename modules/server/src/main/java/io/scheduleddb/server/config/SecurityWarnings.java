@@ -5,36 +5,36 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What an operator is told at the start of a node about who can do what with it.
+/// The warnings about insecure settings that a node logs at startup.
 public final class SecurityWarnings {
   private SecurityWarnings() {}
 
-  /// Each a sentence that says how to change it.
+  /// Returns the warnings. Each names the setting to change.
   public static List<String> of(Configuration configuration) {
     List<String> warnings = new ArrayList<>();
     AccessMode mode = configuration.access().mode();
     switch (mode) {
       case OFF ->
           warnings.add(
-              "no API keys: everyone who reaches the port may create, read and delete jobs;"
-                  + " set ADMIN_KEY_FILE to change that");
+              "no API keys: anyone who can reach the port can create, read and delete jobs;"
+                  + " set ADMIN_KEY_FILE to require keys");
       case OPTIONAL ->
-          warnings.add("AUTH=optional: requests without an API key are let through, and counted");
+          warnings.add("AUTH=optional: requests without an API key are accepted and counted");
       case REQUIRED -> {}
     }
     Configuration.Cluster cluster = configuration.cluster();
     if (cluster.otherTokens().contains("")) {
-      warnings.add("CLUSTER_TOKEN_ALSO=none: nodes without the token are still let in");
+      warnings.add("CLUSTER_TOKEN_ALSO=none: nodes without the token are still accepted");
     }
     if (cluster.token() == null && cluster.expect() > 1) {
       warnings.add(
-          "no CLUSTER_TOKEN: everyone who reaches the port may join or change the cluster");
+          "no CLUSTER_TOKEN: anyone who can reach the port can join or change the cluster");
     }
     boolean guarded = mode != AccessMode.OFF || isLocal(configuration.http());
     if (guarded && !isLocal(configuration.raft()) && !areNodesKnown(configuration.tls())) {
       warnings.add(
-          "no TLS_CA_FILE: everyone who reaches RAFT_PORT may read and change all jobs, without an"
-              + " API key; let only the nodes reach it, or set RAFT_HOST=127.0.0.1 if there is one"
+          "no TLS_CA_FILE: anyone who can reach RAFT_PORT can read and change all jobs without an"
+              + " API key; restrict the port to the nodes, or set RAFT_HOST=127.0.0.1 on a single"
               + " node");
     }
     return warnings;
@@ -44,7 +44,7 @@ public final class SecurityWarnings {
     return tls != null && tls.node().mutual();
   }
 
-  /// Whether only this machine reaches it.
+  /// Returns whether the address is reachable only from this machine.
   private static boolean isLocal(Configuration.Address address) {
     String host = address.host();
     return host.startsWith("127.") || host.equals("localhost") || host.matches("\\[?::1]?");

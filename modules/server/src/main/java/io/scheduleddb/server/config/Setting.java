@@ -4,38 +4,38 @@ import java.util.Arrays;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// Every setting that this version knows: an environment variable, or a flag of the same name
-/// (`SLOT_GAP`, `--slot-gap`).
+/// The settings of a node. Each is an environment variable and a flag of the same name (`SLOT_GAP`,
+/// `--slot-gap`).
 public enum Setting {
-  NODE_ID("unique and lasting name of this node; default: the host name"),
+  NODE_ID("unique, stable name of this node; default: the host name"),
   HTTP_HOST("address to listen on for the API; default 0.0.0.0"),
   HTTP_PORT("port for the API, health checks and metrics, 0 for any free port; default 8080"),
   PUBLIC_URL(
-      "base URL for links in replies, such as https://example.com/jobs-api; default:"
+      "base URL for links in responses, such as https://example.com/jobs-api; default:"
           + " from the proxy's headers"),
   RAFT_HOST("address to listen on for the other nodes; default 0.0.0.0"),
-  RAFT_PORT("port for the other nodes, 0 for any free port, which is then kept; default 7000"),
+  RAFT_PORT("port for the other nodes, 0 to pick a free port and keep it; default 7000"),
   RAFT_ADVERTISE_HOST("address at which the other nodes reach this one; default: the host name"),
   ELECTION_TIMEOUT(
-      "how long the leader may be silent before a new one is elected, 100ms to 1m;"
+      "time without a message from the leader before an election starts, 100ms to 1m;"
           + " default 500ms"),
   DATA_DIR("directory for all data; default ./data"),
-  SLOT_GAP("length of a scheduling slot, 1s to 1h, fixed at the first start; default 10s"),
+  SLOT_GAP("length of a slot (the window in which due jobs are grouped), 1s to 1h, fixed at the first start; default 10s"),
   CLUSTER_NAME("name of the cluster, fixed at the first start; default scheduled-db"),
   CLUSTER_TOKEN(
-      "secret shared by all nodes of the cluster; default none: whoever reaches the"
+      "secret shared by all nodes of the cluster; default none: anyone who can reach the"
           + " nodes can join"),
   CLUSTER_TOKEN_ALSO(
-      "another token that nodes may still send, or none for those without, while you change it"),
+      "second token to accept during a token change, or none to accept nodes without a token"),
   BOOTSTRAP_EXPECT(
-      "number of nodes that form a new cluster, 1 to 7; default: 1 without discovery," + " else 3"),
+      "number of nodes that form a new cluster, 1 to 7; default: 1 without discovery," + " otherwise 3"),
   DISCOVERY_STRATEGY(
       "how nodes find each other: none, static, dns, kubernetes or gossip; default none"),
   PEERS(
       "addresses of other nodes; for static: host:http_port,...; for gossip: host or"
           + " host:gossip_port,..."),
   DNS_NAME(
-      "for dns: name with the addresses of all nodes, or with SRV records if it begins"
+      "for dns: name that resolves to all nodes, or to SRV records if it begins"
           + " with _"),
   KUBERNETES_NAMESPACE("for kubernetes: namespace of the service; default: the pod's namespace"),
   KUBERNETES_SERVICE_NAME(
@@ -43,24 +43,24 @@ public enum Setting {
   GOSSIP_PORT("for gossip: port to listen on; default 7946"),
   AUTH(
       "whether clients need an API key: off, optional or required; default: required with"
-          + " ADMIN_KEY_FILE, else off"),
-  ADMIN_KEY_FILE("file with the administrator's key; default none: there are no API keys"),
+          + " ADMIN_KEY_FILE, otherwise off"),
+  ADMIN_KEY_FILE("file with the administrator's key; default none: API keys are disabled"),
   METRICS_AUTH("whether /metrics needs an API key: off or required; default off"),
   OIDC_ISSUER(
-      "address of the identity provider by which people sign in (OpenID Connect); default none"),
-  OIDC_CLIENT_ID("by which the identity provider knows this cluster; default scheduled-db"),
+      "issuer URL of the OpenID Connect provider that signs users in; default none"),
+  OIDC_CLIENT_ID("client ID of this cluster at the identity provider; default scheduled-db"),
   OIDC_CLIENT_SECRET_FILE(
-      "file with the secret that the identity provider asks of this cluster; default none"),
+      "file with the client secret for the identity provider; default none"),
   OIDC_AUDIENCE(
-      "for whom tokens may be besides OIDC_CLIENT_ID, with commas between; default nobody else"),
-  OIDC_ROLES_CLAIM("where tokens name roles or groups, such as realm_access.roles; default roles"),
+      "token audiences to accept in addition to OIDC_CLIENT_ID, comma-separated; default none"),
+  OIDC_ROLES_CLAIM("token claim that lists roles or groups, such as realm_access.roles; default roles"),
   ROLES_FILE(
-      "JSON file with roles, and who has them; default none: admin, editor, operator, viewer"),
-  TLS_CERT_FILE("file with this node's certificate and those of its issuers, in PEM; default none"),
-  TLS_KEY_FILE("file with the private key of this node's certificate, in PEM"),
-  TLS_CA_FILE("file with the authorities that sign the nodes' certificates, in PEM"),
+      "JSON file that defines and assigns roles; default: the built-in admin, editor, operator, viewer"),
+  TLS_CERT_FILE("PEM file with this node's certificate chain; default none"),
+  TLS_KEY_FILE("PEM file with the private key of this node's certificate"),
+  TLS_CA_FILE("PEM file with the CAs that sign the nodes' certificates"),
   TLS_CLIENT_AUTH(
-      "whether clients need a certificate that TLS_CA_FILE signed: off, optional or required;"
+      "whether clients need a certificate from a CA in TLS_CA_FILE: off, optional or required;"
           + " default off"),
   QUEUE_JOB_LIMIT("number of stored jobs at which new ones are refused; default 10000000"),
   QUEUE_STORAGE_LIMIT(
@@ -69,31 +69,30 @@ public enum Setting {
   MAX_IN_FLIGHT_PER_HOST("maximum number of concurrent calls to one host; default 128"),
   SECRETS_KEY_FILE(
       "file with the key that encrypts secrets, the same on all nodes; default none: no secrets"),
-  SIGNING_SECRET("name of the secret that signs calls of jobs that name none; default none"),
+  SIGNING_SECRET("name of the secret that signs calls, unless a job names its own; default none"),
   SIGNING_KEY_FILE(
-      "file with private keys that sign calls and tokens, in PEM, the same on all nodes;"
+      "PEM file with private keys that sign calls and tokens, the same on all nodes;"
           + " default none"),
   EGRESS_PRESET(
-      "which addresses jobs may call: open for all, public for those on the Internet, none;"
+      "which addresses jobs may call: open (all), public (Internet only) or none;"
           + " default open"),
   EGRESS_ALLOW(
-      "addresses that jobs may call although EGRESS_PRESET closes them: 10.1.0.0/16,api.local:8443"),
-  EGRESS_DENY("addresses that jobs may not call, whatever else allows them"),
+      "addresses that jobs may call despite EGRESS_PRESET, such as 10.1.0.0/16,api.local:8443"),
+  EGRESS_DENY("addresses that jobs may not call; overrides EGRESS_ALLOW and EGRESS_PRESET"),
   EGRESS_PROXY(
       "proxy for all calls, such as http://proxy:3128, or environment for HTTPS_PROXY, HTTP_PROXY"
           + " and NO_PROXY; default none"),
   EGRESS_CA_FILE(
-      "file with further authorities that receivers' certificates may be signed by, in PEM"),
+      "PEM file with additional CAs to trust for receivers' certificates"),
   EGRESS_CLIENT_CERTS(
-      "certificates to show to receivers: host=folder with tls.crt and tls.key, with commas between"
-          + " several"),
+      "client certificates for receivers: host=folder with tls.crt and tls.key, comma-separated"),
   ON_FAILURE_URL(
-      "who is told of jobs that fail, where neither they nor their queues say it; default nobody"),
-  ON_FAILURE_AFTER("how many failures of a recurring job in a row are told, 1 to 1000; default 1"),
+      "URL for failure notifications, unless a job or queue sets its own; default none"),
+  ON_FAILURE_AFTER("consecutive failures of a recurring job before a notification, 1 to 1000; default 1"),
   ON_SUCCESS_URL(
-      "who is told of each completed job, where neither it nor its queue says it; default nobody"),
+      "URL for success notifications, unless a job or queue sets its own; default none"),
   CATCH_UP_RATE("overdue calls started per second after an outage; default 500"),
-  MAX_REQUEST_BODY_SIZE("largest request body, in bytes or with KB or MB; default 1MB"),
+  MAX_REQUEST_BODY_SIZE("maximum size of a request body, in bytes or with KB or MB; default 1MB"),
   EXECUTION_HISTORY_RETENTION(
       "how long finished jobs and the execution history are kept; default 720h"),
   EARLY_HISTORY_PURGE(
@@ -104,27 +103,27 @@ public enum Setting {
       "attempts for jobs without retry settings, 1 to 100, seconds apart; default: 14"
           + " in three days"),
   JOB_EXECUTION_TIMEOUT("timeout of a call, for jobs that don't set their own; default 30s"),
-  SHUTDOWN_TIMEOUT("how long a stopping node waits for its running calls; default 20s"),
+  SHUTDOWN_TIMEOUT("how long a stopping node waits for in-flight calls; default 20s"),
   OTEL_EXPORTER_OTLP_ENDPOINT(
       "URL of the trace collector (OTLP over HTTP), without /v1/traces; default none:"
           + " no traces"),
-  OTEL_EXPORTER_OTLP_TRACES_ENDPOINT("full URL of the trace collector, instead of the one above"),
+  OTEL_EXPORTER_OTLP_TRACES_ENDPOINT("full URL of the trace collector, overriding OTEL_EXPORTER_OTLP_ENDPOINT"),
   OTEL_EXPORTER_OTLP_HEADERS(
       "headers for the collector, kept secret: name=value,..., percent-encoded"),
   OTEL_EXPORTER_OTLP_PROTOCOL("protocol of the collector; only http/protobuf is supported"),
   OTEL_EXPORTER_OTLP_TIMEOUT(
       "timeout of an export to the collector, in milliseconds; default 10000"),
   OTEL_SERVICE_NAME("service name in the traces; default scheduled-db"),
-  OTEL_RESOURCE_ATTRIBUTES("more attributes for all traces: name=value,..., percent-encoded"),
+  OTEL_RESOURCE_ATTRIBUTES("additional attributes for all traces: name=value,..., percent-encoded"),
   OTEL_TRACES_SAMPLER(
-      "always_on, always_off or traceidratio; with parentbased_ in front, the caller decides first;"
+      "always_on, always_off or traceidratio; the prefix parentbased_ follows the caller's decision;"
           + " default parentbased_always_on"),
-  OTEL_TRACES_SAMPLER_ARG("share of the traces that traceidratio records, 0 to 1; default 1"),
+  OTEL_TRACES_SAMPLER_ARG("fraction of traces that traceidratio records, 0 to 1; default 1"),
   OTEL_TRACES_EXPORTER("otlp to export traces, none to turn them off; default otlp"),
   OTEL_PROPAGATORS("trace header formats; must include tracecontext, the only one supported"),
   OTEL_SDK_DISABLED("true turns traces off; default false"),
   LOG_LEVEL("lowest level that is logged: error, warn, info, debug or trace; default info"),
-  LOG_FORMAT("format of the log: text or json; default text");
+  LOG_FORMAT("log format: text or json; default text");
 
   private final String meaning;
 
@@ -140,7 +139,7 @@ public enum Setting {
     return "--" + name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /// The setting with this flag; null when there is none.
+  /// Returns the setting with this flag, or null if there is none.
   static @Nullable Setting ofFlag(String flag) {
     return Arrays.stream(values())
         .filter(each -> each.flag().equals(flag))

@@ -15,16 +15,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Reads settings from the flags and the environment, flags first; [Configuration] has them with
-/// their defaults. Whatever looks like a setting of this server and isn't one stops the start: a
-/// limit that is misspelt would otherwise silently not hold.
+/// Reads raw settings from flags and environment variables, with flags taking precedence.
+/// [Configuration] applies the defaults. An unknown name that looks like a setting of this server
+/// aborts startup, because a misspelled limit would otherwise be silently ignored.
 public final class SettingSource {
-  /// Documented, not built yet: ignoring them would be worse than refusing.
-  private static final Set<String> NOT_YET = Set.of("API_KEYS_FILE");
+  /// Unsupported settings that would be unsafe to ignore.
+  private static final Set<String> UNSUPPORTED = Set.of("API_KEYS_FILE");
 
   private static final String PREFIX = "SCHEDULED_DB_";
 
-  /// What Kubernetes sets for a service that is named `scheduled-db`, and so isn't meant for us.
+  /// The variables that Kubernetes sets for a service named `scheduled-db`, which aren't settings.
   private static final Pattern SERVICE_LINK =
       Pattern.compile(
           PREFIX + "(.*_)?(SERVICE_HOST|SERVICE_PORT(_.*)?|PORT_\\d+_(TCP|UDP|SCTP)(_.*)?)");
@@ -35,21 +35,21 @@ public final class SettingSource {
   private final Set<Setting> flags = EnumSet.noneOf(Setting.class);
   private final Map<String, String> environment;
 
-  /// @throws InvalidSettingException for a name that doesn't exist
+  /// @throws InvalidSettingException if a name is unknown
   public SettingSource(List<String> arguments, Map<String, String> environment) {
     this.environment = Map.copyOf(environment);
     readEnvironment(environment);
     readFlags(arguments);
   }
 
-  /// All variables, also those that are no settings of this server.
+  /// Returns all environment variables, including those that aren't settings.
   Map<String, String> environment() {
     return environment;
   }
 
   private void readEnvironment(Map<String, String> environment) {
     environment.forEach((name, value) -> {
-      if (NOT_YET.contains(name)) {
+      if (UNSUPPORTED.contains(name)) {
         throw new InvalidSettingException(name + " is not supported by this version");
       }
       if (name.startsWith(PREFIX)
@@ -79,7 +79,7 @@ public final class SettingSource {
       String flag = equals < 0 ? argument : argument.substring(0, equals);
       Setting setting = Setting.ofFlag(flag);
       if (setting == null) {
-        // Without its value, which may be a secret.
+        // Omit the value, which may be a secret.
         throw new InvalidSettingException("\"" + flag + "\" is not a flag; " + advice(flag));
       }
       if (equals < 0 && ++i == arguments.size()) {
@@ -90,7 +90,8 @@ public final class SettingSource {
     }
   }
 
-  /// The flags that end like this one, as `--http-port` does like `--port`, or where to find all.
+  /// Suggests flags with the same suffix, such as `--http-port` for `--port`, or points to
+  /// `--help`.
   private static String advice(String flag) {
     String end = flag.replaceFirst("^-+", "-");
     List<String> near =
@@ -104,7 +105,7 @@ public final class SettingSource {
     return String.join(", ", List.of(Setting.values()).stream().map(Enum::name).toList());
   }
 
-  /// Refuses variables that would be ignored although they matter for what was asked for.
+  /// Rejects unsupported variables that would be misleading to ignore.
   void requireUnset(List<String> names, String why) {
     for (String name : names) {
       if (!environment.getOrDefault(name, "").isBlank()) {
@@ -117,20 +118,20 @@ public final class SettingSource {
     return values.get(setting);
   }
 
-  /// Whether it was given as a flag, and so to this process alone.
+  /// Returns whether the setting was given as a flag, and thus to this process specifically.
   boolean isFlag(@Nullable Setting setting) {
     return setting != null && flags.contains(setting);
   }
 
-  String text(Setting setting, String standard, Pattern allowed) {
-    String value = values.getOrDefault(setting, standard);
+  String text(Setting setting, String defaultValue, Pattern allowed) {
+    String value = values.getOrDefault(setting, defaultValue);
     if (!allowed.matcher(value).matches()) {
-      throw InvalidSettingException.of(setting, value, "like " + allowed);
+      throw InvalidSettingException.of(setting, value, "text that matches " + allowed);
     }
     return value;
   }
 
-  /// Null when it isn't set.
+  /// Returns the path, or null if the setting is not set.
   @Nullable Path file(Setting setting) {
     String value = values.get(setting);
     return value == null ? null : path(setting, value);
@@ -144,7 +145,7 @@ public final class SettingSource {
     }
   }
 
-  /// A value that no message shows.
+  /// Returns a value that is never included in error messages.
   @Nullable String secret(Setting setting, Pattern allowed, String otherwise) {
     String value = values.get(setting);
     if (value != null && !allowed.matcher(value).matches()) {
@@ -153,10 +154,10 @@ public final class SettingSource {
     return value;
   }
 
-  long number(Setting setting, long standard, long min, long max) {
+  long number(Setting setting, long defaultValue, long min, long max) {
     String value = values.get(setting);
     if (value == null) {
-      return standard;
+      return defaultValue;
     }
     long number = value.matches("\\d{1,18}") ? Long.parseLong(value) : -1;
     if (number < min || number > max) {
@@ -166,9 +167,9 @@ public final class SettingSource {
     return number;
   }
 
-  Duration duration(Setting setting, Duration standard, Duration min, Duration max) {
+  Duration duration(Setting setting, Duration defaultValue, Duration min, Duration max) {
     String value = values.get(setting);
-    Duration duration = value == null ? standard : DurationParser.parse(value);
+    Duration duration = value == null ? defaultValue : DurationParser.parse(value);
     if (duration == null || duration.compareTo(min) < 0 || duration.compareTo(max) > 0) {
       throw InvalidSettingException.of(
           setting, String.valueOf(value), "%s, %s to %s".formatted(DurationParser.SHAPE, min, max));
@@ -176,10 +177,10 @@ public final class SettingSource {
     return duration;
   }
 
-  int bytes(Setting setting, int standard, int min, int max) {
+  int bytes(Setting setting, int defaultValue, int min, int max) {
     String value = values.get(setting);
     if (value == null) {
-      return standard;
+      return defaultValue;
     }
     var size = SIZE.matcher(value);
     long bytes = -1;
@@ -190,15 +191,15 @@ public final class SettingSource {
     }
     if (bytes < min || bytes > max) {
       throw InvalidSettingException.of(
-          setting, value, "bytes, or with KB or MB (of 1024), %d to %d".formatted(min, max));
+          setting, value, "a size in bytes, KB or MB (powers of 1024), %d to %d bytes".formatted(min, max));
     }
     return (int) bytes;
   }
 
-  <E extends Enum<E>> E choice(Setting setting, E standard, Class<E> choices) {
+  <E extends Enum<E>> E choice(Setting setting, E defaultValue, Class<E> choices) {
     String value = values.get(setting);
     if (value == null) {
-      return standard;
+      return defaultValue;
     }
     for (E choice : choices.getEnumConstants()) {
       if (choice.name().equalsIgnoreCase(value)) {

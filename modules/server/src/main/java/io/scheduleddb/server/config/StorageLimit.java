@@ -4,22 +4,21 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// How full the disk of `DATA_DIR` may get before no more jobs are taken: a part of the disk in
-/// percent, or a size.
+/// The usage of the `DATA_DIR` disk at which new jobs are refused, as a percentage or a size.
 ///
-/// @param percent 1 to 99; 0 when it is a size
-/// @param bytes 0 when it is a part
+/// @param percent 1 to 99, or 0 if the limit is a size
+/// @param bytes the size, or 0 if the limit is a percentage
 public record StorageLimit(int percent, long bytes) {
   static final StorageLimit DEFAULT = new StorageLimit(80, 0);
 
-  /// What is allowed, for messages.
+  /// The allowed values, for error messages.
   static final String SHAPE =
-      "a part of the disk, 1% to 99%, or a size such as 20GB (of 1024), at most 8388607TB";
+      "a percentage, 1% to 99%, or a size such as 20GB (powers of 1024), at most 8388607TB";
 
   private static final Pattern PERCENT = Pattern.compile("(\\d{1,2})\\s*%");
   private static final Pattern SIZE = Pattern.compile("(\\d{1,9})\\s*(MB|GB|TB)");
 
-  /// The limit that `text` says; null when it says none.
+  /// Returns the parsed limit, or null if `text` is invalid.
   static @Nullable StorageLimit parse(String text) {
     Matcher percent = PERCENT.matcher(text);
     if (percent.matches()) {
@@ -41,8 +40,8 @@ public record StorageLimit(int percent, long bytes) {
     return fits ? new StorageLimit(0, number << shift) : null;
   }
 
-  /// The limit as a part of a disk of `total` bytes, 0 to 1: one that is larger than the disk is
-  /// never reached.
+  /// Returns the limit as a fraction, 0 to 1, of a disk of `total` bytes. A limit larger than the
+  /// disk is never reached.
   public double part(long total) {
     if (percent > 0) {
       return percent / 100.0;
@@ -50,9 +49,10 @@ public record StorageLimit(int percent, long bytes) {
     return total <= 0 ? 0 : Math.min(1, (double) bytes / total);
   }
 
-  /// What is over the limit, for the client; null when nothing is.
+  /// Returns a message for the client if the limit is reached, otherwise null.
   ///
-  /// @param used and `total` of the disk, in bytes
+  /// @param used the used space in bytes
+  /// @param total the size of the disk in bytes
   public @Nullable String exceeded(long used, long total) {
     if (percent > 0) {
       long part = total <= 0 ? 0 : used * 100 / total;

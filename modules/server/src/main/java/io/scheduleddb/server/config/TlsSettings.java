@@ -6,13 +6,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/// Whether the nodes speak TLS, and with whom.
+/// The TLS settings of a node.
 ///
-/// @param clients whether clients of the API show a certificate
+/// @param clients whether API clients must present a certificate
 public record TlsSettings(NodeTls node, AccessMode clients) {
-  /// Null: everything is sent in the clear.
+  /// Returns the settings, or null if TLS is off.
   ///
-  /// @throws InvalidSettingException when the files don't go together
+  /// @throws InvalidSettingException if the files are incomplete or don't match
   static @Nullable TlsSettings read(SettingSource settings) {
     Path certificate = settings.file(Setting.TLS_CERT_FILE);
     Path key = settings.file(Setting.TLS_KEY_FILE);
@@ -26,7 +26,7 @@ public record TlsSettings(NodeTls node, AccessMode clients) {
     }
     if (clients != AccessMode.OFF && authorities == null) {
       throw new InvalidSettingException(
-          "TLS_CLIENT_AUTH needs TLS_CA_FILE: it says whose certificates clients may have");
+          "TLS_CLIENT_AUTH needs TLS_CA_FILE to verify client certificates");
     }
     try {
       return new TlsSettings(NodeTls.of(certificate, key, authorities), clients);

@@ -15,19 +15,19 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The settings of traces, by the names that OpenTelemetry gives them.
+/// Reads the tracing settings, which have OpenTelemetry's standard names.
 ///
-/// Operators set those names for all processes of a company, also for such as have no traces. So
-/// they count only where traces are asked for, and none of them stops a node: a variable that can't
-/// be used is told as a warning, and counts as unset. Where the collector would then be spoken to
-/// in another way than was asked for, there are no traces. What says nothing to us (metrics, logs,
-/// limits) is passed over. A flag is meant for this node alone: a wrong one is refused.
+/// Operators often set these variables for every process, including those that don't trace. They
+/// therefore apply only when tracing is enabled, and never prevent startup: an invalid variable is
+/// logged as a warning and treated as unset. If ignoring it would change how the collector is
+/// contacted, tracing is disabled. Variables for metrics, logs and limits are ignored. A flag is
+/// meant for this node specifically, so an invalid flag is rejected.
 final class TracingSettings {
   private static final String PATH = "/v1/traces";
   private static final String URL =
-      "a URL like http://collector:4318, without user, query and fragment";
+      "a URL such as http://collector:4318, without user, query or fragment";
 
-  /// With these ignored, the collector would be spoken to in another way than was asked for.
+  /// Unsupported variables that affect how the collector is contacted.
   private static final List<String> MISLEADING =
       List.of(
           "OTEL_EXPORTER_OTLP_CERTIFICATE",
@@ -57,13 +57,13 @@ final class TracingSettings {
     this.settings = settings;
   }
 
-  /// What was read.
+  /// The parsed settings.
   ///
-  /// @param options what traces are told with; null when none are
-  /// @param warnings what the operator is to know about variables that weren't used
+  /// @param options the tracing options, or null if tracing is off
+  /// @param warnings messages for the operator about ignored variables
   record Read(@Nullable TracingOptions options, List<String> warnings) {}
 
-  /// @throws InvalidSettingException for a wrong flag, naming it, its value and what is allowed
+  /// @throws InvalidSettingException if a flag is invalid
   static Read read(SettingSource settings) {
     TracingSettings reading = new TracingSettings(settings);
     TracingOptions options = reading.orNoTraces();
@@ -74,7 +74,7 @@ final class TracingSettings {
     try {
       return options();
     } catch (InvalidSettingException e) {
-      pass(e, "there are no traces");
+      warnOrThrow(e, "tracing is disabled");
       return null;
     }
   }
@@ -96,18 +96,17 @@ final class TracingSettings {
         endpoint, headers, Duration.ofMillis(timeout), sampling(), resource());
   }
 
-  /// What `reading` reads; where the environment has a value that can't be used, what holds without
-  /// it.
+  /// Returns the result of `reading`, or `otherwise` if the environment has an invalid value.
   private <T> T orDefault(Supplier<T> reading, T otherwise) {
     try {
       return reading.get();
     } catch (InvalidSettingException e) {
-      pass(e, "going on without it");
+      warnOrThrow(e, "ignoring it");
       return otherwise;
     }
   }
 
-  private void pass(InvalidSettingException wrong, String consequence) {
+  private void warnOrThrow(InvalidSettingException wrong, String consequence) {
     if (settings.isFlag(wrong.setting())) {
       throw wrong;
     }
@@ -153,7 +152,7 @@ final class TracingSettings {
         return uri;
       }
     } catch (URISyntaxException e) {
-      // Refused as whatever else is no such URL.
+      // Rejected below, like any other invalid URL.
     }
     throw value.contains("@")
         ? InvalidSettingException.ofSecret(setting, URL)
@@ -166,7 +165,7 @@ final class TracingSettings {
         && uri.getRawFragment() == null;
   }
 
-  /// Refuses a list, if there is one, without the one word that we know; returns that.
+  /// Rejects a list that lacks the only supported value, and returns that value.
   private String require(Setting setting, String known) {
     String value = settings.get(setting);
     if (value != null && !words(value).contains(known)) {

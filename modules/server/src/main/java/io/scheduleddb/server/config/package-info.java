@@ -1,2 +1,2 @@
-/// What a node is started with, and what the modules get of that.
+/// A node's settings, and the module options derived from them.
 package io.scheduleddb.server.config;

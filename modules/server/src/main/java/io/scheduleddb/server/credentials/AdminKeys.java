@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/// The administrator's keys: one on each line of a file. To replace one, first add the new one,
+/// Reads the administrator's keys from a file, one per line. To rotate a key, add the new key and
 /// then remove the old one.
 public final class AdminKeys {
-  /// What such a file must be.
+  /// The expected file format, for error messages.
   public static final String SHAPE =
       "a file with the administrator's key, 20 to 512 visible ASCII characters on a line";
 
@@ -18,9 +18,9 @@ public final class AdminKeys {
 
   private AdminKeys() {}
 
-  /// Those that stand in the file now.
+  /// Returns a supplier of the keys that are currently in the file.
   ///
-  /// @throws IllegalArgumentException when there is none in it
+  /// @throws IllegalArgumentException if the file has no key or an invalid key
   public static Supplier<List<String>> in(Path file) throws IOException {
     return ReloadedFile.of("ADMIN_KEY_FILE", () -> read(file));
   }
@@ -32,7 +32,7 @@ public final class AdminKeys {
             .filter(line -> !line.isEmpty() && !line.startsWith("#"))
             .toList();
     if (keys.isEmpty() || !keys.stream().allMatch(key -> KEY.matcher(key).matches())) {
-      throw new IllegalArgumentException("no key, or one that can't be");
+      throw new IllegalArgumentException("missing or invalid key");
     }
     return keys;
   }

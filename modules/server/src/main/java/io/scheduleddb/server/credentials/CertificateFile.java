@@ -13,9 +13,9 @@ import java.util.List;
 public final class CertificateFile {
   private CertificateFile() {}
 
-  /// In the order of the file; at least one.
+  /// Returns the certificates in file order.
   ///
-  /// @throws IllegalArgumentException when there is none, or one that can't be read
+  /// @throws IllegalArgumentException if there is no certificate, or one is malformed
   public static List<X509Certificate> read(Path file) throws IOException {
     try {
       List<X509Certificate> all =
@@ -29,7 +29,7 @@ public final class CertificateFile {
       }
       return all;
     } catch (CertificateException e) {
-      throw new IllegalArgumentException(file + " has no certificate that can be read", e);
+      throw new IllegalArgumentException(file + " has no readable certificate", e);
     }
   }
 }

@@ -10,13 +10,13 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
-/// Shows each receiver that asks for a certificate the one that is meant for it, if there is one.
+/// Presents the client certificate configured for a receiver's host, if there is one.
 ///
-/// An alias is the pattern of the host, a space, and the alias of its certificate.
+/// An alias consists of the host pattern, a space and the certificate's own alias.
 final class ClientCertificates extends X509ExtendedKeyManager {
   private final Map<String, NodeCertificate> byHost;
 
-  /// @param byHost the first that fits counts
+  /// @param byHost the certificates by host pattern; the first match wins
   ClientCertificates(Map<String, NodeCertificate> byHost) {
     this.byHost = byHost;
   }

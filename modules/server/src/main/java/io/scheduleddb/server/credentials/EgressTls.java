@@ -13,14 +13,14 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
-/// Whose certificates receivers may have, and by what they know who calls.
+/// Builds the TLS context for calls to receivers: the trusted CAs and the client certificates.
 public final class EgressTls {
   private EgressTls() {}
 
-  /// @param authorities a file with further ones beside those that the platform knows; null: none
-  /// @param certificates folders with `tls.crt` and `tls.key`, by the hosts that are shown them:
-  ///   names, or `*.` and a domain
-  /// @throws IllegalArgumentException when a file holds something else
+  /// @param authorities a file with CAs to trust in addition to the platform's, or null
+  /// @param certificates directories with `tls.crt` and `tls.key`, keyed by host name or by `*.`
+  ///   and a domain
+  /// @throws IllegalArgumentException if a file has invalid content
   public static SSLContext of(@Nullable Path authorities, Map<String, Path> certificates)
       throws IOException {
     Map<String, NodeCertificate> own = new LinkedHashMap<>();
@@ -41,7 +41,7 @@ public final class EgressTls {
             : new TrustedAuthorities(
                 ReloadedFile.of(
                     "EGRESS_CA_FILE",
-                    () -> TrustedAuthorities.of(besides(CertificateFile.read(authorities)))));
+                    () -> TrustedAuthorities.of(withPlatformCas(CertificateFile.read(authorities)))));
     try {
       SSLContext context = SSLContext.getInstance("TLS");
       context.init(
@@ -52,10 +52,10 @@ public final class EgressTls {
     }
   }
 
-  /// These and those that the platform knows.
-  private static List<X509Certificate> besides(List<X509Certificate> further) {
+  /// Returns the platform's CAs plus `additional`.
+  private static List<X509Certificate> withPlatformCas(List<X509Certificate> additional) {
     return Stream.concat(
-            Stream.of(TrustedAuthorities.of(null).getAcceptedIssuers()), further.stream())
+            Stream.of(TrustedAuthorities.of(null).getAcceptedIssuers()), additional.stream())
         .toList();
   }
 }

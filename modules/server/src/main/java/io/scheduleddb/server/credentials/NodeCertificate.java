@@ -17,25 +17,27 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
-/// The certificate by which others know this node, and its key: always the newest.
+/// Presents the newest version of this node's certificate and private key.
 final class NodeCertificate extends X509ExtendedKeyManager {
   private final Supplier<Pair> newest;
 
-  /// What the last handshakes chose. One may ask for a key after its certificate was renewed.
+  /// The pairs that recent handshakes chose. A handshake may request its key after the certificate
+  /// has been renewed.
   private volatile List<Pair> recent;
 
-  /// @param chain the certificate first
+  /// @param chain the certificate, followed by its issuers
   record Pair(PrivateKey key, List<X509Certificate> chain) {
     static Pair read(Path certificate, Path key) throws IOException {
       PrivateKey own = PrivateKeyParser.parse(Files.readString(key));
       List<X509Certificate> chain = CertificateFile.read(certificate);
       if (!belongTogether(own, chain.getFirst().getPublicKey())) {
-        throw new IllegalArgumentException("the key isn't that of the certificate");
+        throw new IllegalArgumentException("the private key doesn't match the certificate");
       }
       return new Pair(own, chain);
     }
 
-    /// They don't while a renewal has replaced only one of the two files.
+    /// Returns whether the keys match. They don't while a renewal has replaced only one of the two
+    /// files.
     private static boolean belongTogether(PrivateKey own, PublicKey certified) {
       try {
         Signature signature =
@@ -54,7 +56,7 @@ final class NodeCertificate extends X509ExtendedKeyManager {
       }
     }
 
-    /// By which a handshake remembers it.
+    /// Returns the alias that identifies this pair during a handshake.
     String alias() {
       return chain.getFirst().getSerialNumber().toString(16);
     }

@@ -10,21 +10,21 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
-/// By what a node is known to its clients and to the other nodes, and by what it knows these.
+/// A node's TLS identity and the CAs that it trusts.
 ///
-/// @param certificate its own
-/// @param authorities whose certificates it believes
-/// @param mutual whether the nodes, and clients who want to, prove by certificates who they are
-/// @param context the two together
+/// @param certificate the node's own certificate
+/// @param authorities the trusted CAs
+/// @param mutual whether nodes, and optionally clients, authenticate with certificates
+/// @param context the context that combines the certificate and the CAs
 public record NodeTls(
     X509ExtendedKeyManager certificate,
     X509ExtendedTrustManager authorities,
     boolean mutual,
     SSLContext context) {
 
-  /// @param authorities the file with the authorities that sign the certificates of nodes; null:
-  ///   those that the platform knows sign them
-  /// @throws IllegalArgumentException when a file holds something else
+  /// @param authorities the file with the CAs that sign node certificates, or null for the
+  ///   platform's CAs
+  /// @throws IllegalArgumentException if a file has invalid content
   public static NodeTls of(Path certificate, Path key, @Nullable Path authorities)
       throws IOException {
     NodeCertificate own =

@@ -12,16 +12,16 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/// Reads a private key in PEM, as the usual tools write it: PKCS #8, or the older forms of RSA
-/// (PKCS #1) and elliptic curves (SEC 1), which OpenSSL and cert-manager still write by default.
-/// The JDK reads PKCS #8 alone, so the others are put into it.
+/// Parses PEM private keys in PKCS #8, or in the older RSA (PKCS #1) and elliptic curve (SEC 1)
+/// formats that OpenSSL and cert-manager still write by default. The JDK reads only PKCS #8, so the
+/// older formats are wrapped in it.
 final class PrivateKeyParser {
   private static final Pattern PEM =
       Pattern.compile("-----BEGIN ((?:RSA |EC )?PRIVATE KEY)-----([^-]*)-----END \\1-----");
 
   private static final String RSA = "300d06092a864886f70d0101010500";
 
-  /// The curves that TLS has, by the object identifiers with which SEC 1 names them.
+  /// The SEC 1 object identifiers of the curves that TLS supports.
   private static final List<String> CURVES =
       List.of("06082a8648ce3d030107", "06052b81040022", "06052b81040023");
 
@@ -31,7 +31,7 @@ final class PrivateKeyParser {
 
   private PrivateKeyParser() {}
 
-  /// @throws IllegalArgumentException when there is no key in it that can be read
+  /// @throws IllegalArgumentException if the text has no readable key
   static PrivateKey parse(String pem) {
     List<PrivateKey> keys = parseAll(pem);
     if (keys.isEmpty()) {
@@ -40,7 +40,7 @@ final class PrivateKeyParser {
     return keys.getFirst();
   }
 
-  /// All that are in it, in order.
+  /// Returns all keys in the text, in order.
   static List<PrivateKey> parseAll(String pem) {
     return PEM.matcher(pem).results().map(PrivateKeyParser::parse).toList();
   }
@@ -59,15 +59,15 @@ final class PrivateKeyParser {
       try {
         return KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
       } catch (InvalidKeySpecException e) {
-        // One of another kind.
+        // Try the next algorithm.
       } catch (GeneralSecurityException e) {
         throw new IllegalStateException("every JDK has " + algorithm, e);
       }
     }
-    throw new IllegalArgumentException("the private key is none of " + ALGORITHMS);
+    throw new IllegalArgumentException("the private key's algorithm must be one of " + ALGORITHMS);
   }
 
-  /// What says which curve the key is of.
+  /// Returns the algorithm identifier for the key's curve.
   private static byte[] curve(byte[] sec1) {
     String hex = HexFormat.of().formatHex(sec1);
     for (String curve : CURVES) {
@@ -76,7 +76,7 @@ final class PrivateKeyParser {
         return element(0x30, both);
       }
     }
-    throw new IllegalArgumentException("the private key is of no curve that TLS has");
+    throw new IllegalArgumentException("the private key's curve must be P-256, P-384 or P-521");
   }
 
   /// `PrivateKeyInfo` of RFC 5208: version 0, algorithm, key.

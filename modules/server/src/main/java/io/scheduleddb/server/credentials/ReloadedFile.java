@@ -5,10 +5,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.function.Supplier;
 
-/// What stands in one or more files, which are read again every few seconds: certificates are
-/// renewed and keys replaced while the node runs. Files that can't be read any more change nothing.
+/// A value that is read from one or more files and reloaded every few seconds, so that certificates
+/// and keys can be rotated while the node runs. If a reload fails, the previous value stays in use.
 ///
-/// Any thread.
+/// Thread-safe.
 public final class ReloadedFile<T> implements Supplier<T> {
   private static final long FRESH = Duration.ofSeconds(5).toNanos();
 
@@ -21,7 +21,7 @@ public final class ReloadedFile<T> implements Supplier<T> {
   /// Reads the files.
   @FunctionalInterface
   public interface Reader<T> {
-    /// @throws IllegalArgumentException when they don't hold what they should
+    /// @throws IllegalArgumentException if the content is invalid
     T read() throws IOException;
   }
 
@@ -31,9 +31,9 @@ public final class ReloadedFile<T> implements Supplier<T> {
     this.last = new Reading<>(value, System.nanoTime());
   }
 
-  /// Reads them for the first time, and throws what `reader` throws.
+  /// Reads the files for the first time, propagating any exception from `reader`.
   ///
-  /// @param name by which an operator knows them
+  /// @param name the name of the setting, for log messages
   public static <T> ReloadedFile<T> of(String name, Reader<T> reader) throws IOException {
     return new ReloadedFile<>(name, reader, reader.read());
   }
@@ -57,7 +57,7 @@ public final class ReloadedFile<T> implements Supplier<T> {
     } catch (IOException | IllegalArgumentException e) {
       Event.of("file-unreadable")
           .with("setting", name)
-          .warn("a file can't be read any more; what was in it before still counts");
+          .warn("can't reload a file; its previous content stays in use");
     }
     last = new Reading<>(value, now);
     return value;

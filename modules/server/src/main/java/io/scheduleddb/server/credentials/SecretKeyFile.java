@@ -19,10 +19,10 @@ import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/// Encrypts secrets with AES-256 in GCM. The keys are lines of a file that all nodes have: the
-/// first one seals, and each opens what it sealed.
+/// Encrypts secrets with AES-256-GCM. The keys are the lines of a file that every node has. The
+/// first key encrypts by default, and every key can decrypt.
 public final class SecretKeyFile implements SecretKeys {
-  /// What such a file must be.
+  /// The expected file format, for error messages.
   public static final String SHAPE =
       "a file with a key of 32 bytes on each line, in hexadecimal: openssl rand -hex 32";
 
@@ -33,7 +33,7 @@ public final class SecretKeyFile implements SecretKeys {
   private final ReloadedFile<List<Key>> keys;
   private final SecureRandom random = new SecureRandom();
 
-  /// @param id by which what it sealed knows it
+  /// @param id identifies the key in the values that it encrypted
   private record Key(String id, SecretKeySpec key) {
     static Key of(String line) {
       byte[] bytes = HexFormat.of().parseHex(line);
@@ -50,7 +50,7 @@ public final class SecretKeyFile implements SecretKeys {
     this.keys = keys;
   }
 
-  /// @throws IllegalArgumentException when there is no key in it
+  /// @throws IllegalArgumentException if the file has no key or an invalid key
   public static SecretKeys in(Path file) throws IOException {
     return new SecretKeyFile(ReloadedFile.of("SECRETS_KEY_FILE", () -> read(file)));
   }
@@ -59,7 +59,7 @@ public final class SecretKeyFile implements SecretKeys {
     List<String> lines =
         Files.readAllLines(file).stream().map(String::strip).filter(l -> !l.isEmpty()).toList();
     if (lines.isEmpty() || !lines.stream().allMatch(line -> KEY.matcher(line).matches())) {
-      throw new IllegalArgumentException("no key, or one that can't be");
+      throw new IllegalArgumentException("missing or invalid key");
     }
     return lines.stream().map(Key::of).toList();
   }
@@ -116,7 +116,7 @@ public final class SecretKeyFile implements SecretKeys {
       return new String(value, StandardCharsets.UTF_8);
     } catch (AEADBadTagException e) {
       throw new ProblemException(
-          Problem.Kind.CONFLICT, "secret \"" + name + "\" isn't what was stored");
+          Problem.Kind.CONFLICT, "secret \"" + name + "\" failed its integrity check");
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("can't decrypt", e);
     }
@@ -133,7 +133,8 @@ public final class SecretKeyFile implements SecretKeys {
                     .formatted(name, id)));
   }
 
-  /// The name goes in, so that no value can take the place of another.
+  /// Authenticates the name as associated data, so that one secret's value can't be substituted for
+  /// another's.
   private static Cipher cipher(int mode, Key key, byte[] nonce, String name)
       throws GeneralSecurityException {
     Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");

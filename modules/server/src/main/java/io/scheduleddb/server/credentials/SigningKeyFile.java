@@ -23,21 +23,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/// The keys that sign calls and tokens, from a file that all nodes have: the newest first. Those
-/// that came before stay in it for as long as receivers may still check what they signed.
+/// Reads the keys that sign calls and tokens from a file that every node has, newest first. Older
+/// keys stay in the file as long as receivers may need to verify their signatures.
 public final class SigningKeyFile {
-  /// What such a file must be.
+  /// The expected file format, for error messages.
   public static final String SHAPE =
       "a file with private keys in PEM, Ed25519 or RSA: openssl genpkey -algorithm ed25519";
 
-  private static final int LEAST_RSA_BITS = 2_048;
+  private static final int MIN_RSA_BITS = 2_048;
 
   private SigningKeyFile() {}
 
-  /// A key, and its public half as the members of a JSON Web Key.
+  /// A signing key and the JSON Web Key members of its public key.
   public record Pair(SigningKey key, Map<String, String> shown) {}
 
-  /// @throws IllegalArgumentException when there is no key in it, or one of another kind
+  /// @throws IllegalArgumentException if the file has no key or an unsupported key
   public static Supplier<List<Pair>> in(Path file) throws IOException {
     return ReloadedFile.of("SIGNING_KEY_FILE", () -> read(file));
   }
@@ -56,11 +56,11 @@ public final class SigningKeyFile {
         case EdECPrivateKey edwards
             when edwards.getParams().getName().equals(NamedParameterSpec.ED25519.getName()) -> {
           byte[] encoded = publicHalf(edwards).getEncoded();
-          // Behind what says the kind of the key, all the rest is the point.
+          // The last 32 bytes, after the algorithm identifier, are the curve point.
           String x = text(Arrays.copyOfRange(encoded, encoded.length - 32, encoded.length));
           yield pair(key, encoded, "EdDSA", Map.of("kty", "OKP", "crv", "Ed25519", "x", x));
         }
-        case RSAPrivateCrtKey rsa when rsa.getModulus().bitLength() >= LEAST_RSA_BITS -> {
+        case RSAPrivateCrtKey rsa when rsa.getModulus().bitLength() >= MIN_RSA_BITS -> {
           PublicKey half =
               KeyFactory.getInstance("RSA")
                   .generatePublic(new RSAPublicKeySpec(rsa.getModulus(), rsa.getPublicExponent()));
@@ -70,7 +70,7 @@ public final class SigningKeyFile {
         }
         default ->
             throw new IllegalArgumentException(
-                "a key that is neither Ed25519 nor RSA with 2048 bits or more");
+                "the key must be Ed25519, or RSA with at least 2048 bits");
       };
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("every JDK has RSA and Ed25519", e);
@@ -87,8 +87,8 @@ public final class SigningKeyFile {
     return new Pair(new SigningKey(id, algorithm, key), Map.copyOf(shown));
   }
 
-  /// The platform makes the public half only along with a new key: it is given this one as what it
-  /// draws.
+  /// Derives the public key. The JDK does that only while generating a key pair, so the generator
+  /// is given the private key as its random bytes.
   private static PublicKey publicHalf(EdECPrivateKey key) throws GeneralSecurityException {
     byte[] secret = key.getBytes().orElseThrow();
     KeyPairGenerator generator = KeyPairGenerator.getInstance("Ed25519");

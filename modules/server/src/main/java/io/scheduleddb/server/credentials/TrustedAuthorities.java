@@ -13,8 +13,7 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
-/// Whose certificates are believed: those that the newest list of authorities has signed. Names are
-/// checked by the platform.
+/// Trusts certificates signed by the most recently loaded CAs. The platform verifies host names.
 final class TrustedAuthorities extends X509ExtendedTrustManager {
   private final Supplier<X509ExtendedTrustManager> newest;
 
@@ -22,7 +21,7 @@ final class TrustedAuthorities extends X509ExtendedTrustManager {
     this.newest = newest;
   }
 
-  /// The platform's own for these authorities; null: those that it knows itself.
+  /// Returns the platform's trust manager for these CAs, or for its default CAs if null.
   static X509ExtendedTrustManager of(@Nullable List<X509Certificate> authorities) {
     try {
       KeyStore store = null;
@@ -37,7 +36,7 @@ final class TrustedAuthorities extends X509ExtendedTrustManager {
       factory.init(store);
       return (X509ExtendedTrustManager) factory.getTrustManagers()[0];
     } catch (GeneralSecurityException | IOException e) {
-      throw new IllegalArgumentException("authorities that can't be used", e);
+      throw new IllegalArgumentException("invalid CA certificates", e);
     }
   }
 

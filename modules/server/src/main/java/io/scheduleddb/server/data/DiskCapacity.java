@@ -13,9 +13,10 @@ import java.time.InstantSource;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Whether the disk of the data directory has room for more jobs; looks at most once a second, when
-/// somebody asks. What is left above the limit is for what must still be stored then: outcomes,
-/// cancels, and the log. Space that the node holds but can reuse counts as free. Any thread.
+/// Determines whether the disk of the data directory has room for more jobs. Measures on demand, at
+/// most once a second. The space above the limit is reserved for writes that must still succeed:
+/// outcomes, cancellations and the log. Space that the node holds but can reuse counts as free.
+/// Thread-safe.
 public final class DiskCapacity implements Capacity {
   private static final Duration PERIOD = Duration.ofSeconds(1);
 
@@ -39,12 +40,12 @@ public final class DiskCapacity implements Capacity {
   private final InstantSource clock;
   private volatile Look latest = new Look(Instant.EPOCH, 0, 0, null, false);
 
-  /// What was seen.
+  /// A measurement.
   ///
-  /// @param used how much of the disk is in use, 0 to 1
-  /// @param limit of that
-  /// @param shortage as [Capacity#shortage]
-  /// @param pressure as [Capacity#isUnderPressure]
+  /// @param used the fraction of the disk in use, 0 to 1
+  /// @param limit the fraction at which new jobs are refused
+  /// @param shortage see [Capacity#shortage]
+  /// @param pressure see [Capacity#isUnderPressure]
   public record Look(
       Instant at, double used, double limit, @Nullable String shortage, boolean pressure) {}
 
@@ -63,7 +64,7 @@ public final class DiskCapacity implements Capacity {
     try {
       this.disk = Files.getFileStore(directory);
     } catch (IOException e) {
-      throw new UncheckedIOException("the disk of " + directory + " can't be looked at", e);
+      throw new UncheckedIOException("cannot read the disk usage of " + directory, e);
     }
     this.limit = limit;
     this.clock = clock;
@@ -79,7 +80,7 @@ public final class DiskCapacity implements Capacity {
     return look().pressure;
   }
 
-  /// The newest look, at most a second old.
+  /// Returns a measurement that is at most one second old.
   public Look look() {
     Instant now = clock.instant();
     Look last = latest;
@@ -95,7 +96,7 @@ public final class DiskCapacity implements Capacity {
     try {
       return assess(now, disk.getTotalSpace(), disk.getUsableSpace());
     } catch (IOException e) {
-      return new Look(now, 0, 0, "the disk can't be looked at: " + e.getMessage(), false);
+      return new Look(now, 0, 0, "cannot read disk usage: " + e.getMessage(), false);
     }
   }
 

@@ -14,15 +14,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
 
-/// A small file of names and values that a crash leaves as it was before a write, or as it is
-/// after.
+/// A small properties file that is replaced atomically: after a crash it has either the old or the
+/// new content.
 public record DurableProperties(Path file, String comment) {
 
   public boolean exists() {
     return Files.exists(file);
   }
 
-  /// @throws InvalidSettingException when the file isn't what was written
+  /// @throws InvalidSettingException if the file is damaged
   public Properties read() throws IOException {
     Properties stored = new Properties();
     try (InputStream in = Files.newInputStream(file)) {
@@ -33,18 +33,18 @@ public record DurableProperties(Path file, String comment) {
     return stored;
   }
 
-  /// The value under a name that must be there.
+  /// Returns the value of a required property.
   ///
-  /// @throws InvalidSettingException when it isn't
+  /// @throws InvalidSettingException if the property is missing
   public String require(Properties stored, String name) {
     String value = stored.getProperty(name);
     if (value == null) {
-      throw new InvalidSettingException(file + " is damaged: it doesn't say " + name);
+      throw new InvalidSettingException(file + " is damaged: missing property " + name);
     }
     return value;
   }
 
-  /// Takes the place of what was written before; durable on return. An interrupt doesn't stop it.
+  /// Replaces the content durably. Not interruptible.
   public void write(Map<String, String> values) throws IOException {
     Properties properties = new Properties();
     properties.putAll(values);
@@ -57,13 +57,14 @@ public record DurableProperties(Path file, String comment) {
     syncDirectory();
   }
 
-  /// On return it is gone for good.
+  /// Deletes the file durably.
   void delete() throws IOException {
     Files.deleteIfExists(file);
     syncDirectory();
   }
 
-  /// Only a channel can sync a directory, and an interrupt closes channels: then once more.
+  /// Syncs the directory. That requires a channel, which an interrupt closes, so it retries after
+  /// an interrupt.
   private void syncDirectory() throws IOException {
     boolean interrupted = false;
     while (true) {

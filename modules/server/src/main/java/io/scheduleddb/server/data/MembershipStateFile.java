@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 
-/// `standing.properties` in the data directory: what this node has promised while its cluster was
-/// formed, what it has become, and whether it has started its log.
+/// `standing.properties` in the data directory. Records this node's commitments during cluster
+/// formation, its membership status, and whether it has started its log.
 public final class MembershipStateFile implements MembershipStateStore {
   private static final String LOG_STARTED = "log_started";
 
@@ -20,9 +20,8 @@ public final class MembershipStateFile implements MembershipStateStore {
   private volatile MembershipState state;
   private volatile boolean logStarted;
 
-  /// @param otherwise what holds while nothing was stored
-  ///
-  /// @throws InvalidSettingException when the file is damaged
+  /// @param otherwise the state to use if none is stored
+  /// @throws InvalidSettingException if the file is damaged
   MembershipStateFile(DurableProperties file, MembershipState otherwise) throws IOException {
     this.file = file;
     if (!file.exists()) {
@@ -32,7 +31,7 @@ public final class MembershipStateFile implements MembershipStateStore {
     Properties stored = file.read();
     try {
       state = read(file, stored);
-      logStarted = stored.containsKey(LOG_STARTED) && truth(file, stored, LOG_STARTED);
+      logStarted = stored.containsKey(LOG_STARTED) && readBoolean(file, stored, LOG_STARTED);
     } catch (IllegalArgumentException | IllegalStateException e) {
       throw new InvalidSettingException(file.file() + " is damaged: " + e.getMessage());
     }
@@ -43,13 +42,13 @@ public final class MembershipStateFile implements MembershipStateStore {
     return new MembershipState(
         stored.getProperty("endorses"),
         cluster == null ? null : UUID.fromString(cluster),
-        truth(file, stored, "founder"),
+        readBoolean(file, stored, "founder"),
         Integer.parseInt(file.require(stored, "awaited")),
-        truth(file, stored, "member"),
-        truth(file, stored, "removed"));
+        readBoolean(file, stored, "member"),
+        readBoolean(file, stored, "removed"));
   }
 
-  private static boolean truth(DurableProperties file, Properties stored, String name) {
+  private static boolean readBoolean(DurableProperties file, Properties stored, String name) {
     return switch (file.require(stored, name)) {
       case "true" -> true;
       case "false" -> false;
@@ -62,9 +61,9 @@ public final class MembershipStateFile implements MembershipStateStore {
     return state;
   }
 
-  /// Whether the log of this node may hold what it has acknowledged. That is so before the node is
-  /// confirmed as a member: a founder takes jobs as soon as it leads, and a node that joins votes
-  /// as soon as it is added.
+  /// Returns whether this node's log may contain entries that it has acknowledged. That can be true
+  /// before its membership is confirmed: a founder accepts jobs as soon as it leads, and a joining
+  /// node votes as soon as it is added.
   boolean hasStartedLog() {
     return logStarted || state.member();
   }
@@ -82,7 +81,7 @@ public final class MembershipStateFile implements MembershipStateStore {
     store(change.apply(state));
   }
 
-  /// Replaces what is stored, whatever it is; durable on return.
+  /// Replaces the stored state unconditionally and durably.
   public synchronized void store(MembershipState next) {
     Map<String, String> values = new TreeMap<>();
     if (next.endorses() != null) {

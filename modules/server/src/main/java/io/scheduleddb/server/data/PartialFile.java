@@ -11,19 +11,19 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Objects;
 import java.util.Set;
 
-/// A file in the making, beside where it is to be, and gone unless it is kept. Nobody else may read
-/// it: it holds secrets.
+/// A temporary file in the destination directory, which is deleted on close unless it was kept.
+/// Only its owner can read it, because it contains secrets.
 public record PartialFile(Path file, FileChannel channel) implements AutoCloseable {
 
   public static Path folder(Path file) {
-    return Objects.requireNonNull(file.toAbsolutePath().getParent(), "the root is no file");
+    return Objects.requireNonNull(file.toAbsolutePath().getParent(), "the root directory is not a file");
   }
 
-  /// Throws a [CommandFailedException] when there is no such folder.
+  /// @throws CommandFailedException if the directory doesn't exist
   public static PartialFile in(Path folder) throws IOException {
     if (!Files.isDirectory(folder)) {
       throw new CommandFailedException(
-          CommandFailedException.OUTPUT, "there is no folder " + folder);
+          CommandFailedException.OUTPUT, "no such directory: " + folder);
     }
     Path file = folder.resolve(".scheduled-db-" + ProcessHandle.current().pid() + ".partial");
     FileChannel channel =
@@ -34,13 +34,13 @@ public record PartialFile(Path file, FileChannel channel) implements AutoCloseab
     return new PartialFile(file, channel);
   }
 
-  /// All is written: on return it is on the disk.
+  /// Syncs and closes the completed file.
   public void finish() throws IOException {
     channel.force(true);
     channel.close();
   }
 
-  /// Gives it its name, in place of what had that before; durable on return.
+  /// Renames the file durably, replacing any existing file.
   public void keepAs(Path wanted) throws IOException {
     Files.move(file, wanted, StandardCopyOption.ATOMIC_MOVE);
     try (FileChannel directory = FileChannel.open(folder(wanted), StandardOpenOption.READ)) {

@@ -35,7 +35,8 @@ public record Quarantine(Path directory) {
   private static final String SOURCE = "source";
   private static final String CLUSTER = "cluster";
 
-  /// What a move takes, in order. The identity goes last: data without one can't be opened.
+  /// The entries to move, in order. The identity moves last, because data without it can't be
+  /// opened.
   static final List<String> CONTENTS =
       List.of(
           "state",
@@ -59,7 +60,7 @@ public record Quarantine(Path directory) {
     return recordIn(directory).exists();
   }
 
-  /// Returns what the check found; only if [#isDamaged].
+  /// Returns the finding of the failed check. Requires [#isDamaged].
   public String reason() throws IOException {
     return recordIn(directory).read().getProperty(REASON, "the reason was not recorded");
   }

@@ -11,13 +11,13 @@ import java.net.ServerSocket;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 
-/// The port for the other nodes. With `RAFT_PORT=0` the first start takes any free one, and each
-/// start after it the same: it belongs to the address under which the other members know this node.
-/// Only a node without others takes another one when that is in use.
+/// Chooses the Raft port. With `RAFT_PORT=0`, the first start picks a free port and later starts
+/// reuse it, because it is part of the address that the other members know. Only a single-node
+/// cluster picks a new port if the old one is in use.
 public final class RaftPort {
   static final String FILE = "raft-port.properties";
 
-  /// Below the ports that systems give to connections: one of those could take this one while the
+  /// Below the ephemeral port range, where an outgoing connection could take the port while the
   /// node is down.
   private static final int FIRST = 20_000;
 
@@ -34,9 +34,9 @@ public final class RaftPort {
         new DurableProperties(directory.path().resolve(FILE), "The port for the other nodes");
   }
 
-  /// The port of this start, which the directory remembers.
+  /// Returns the port for this start and stores it in the directory.
   ///
-  /// @throws InvalidSettingException when what it remembers is damaged
+  /// @throws InvalidSettingException if the stored port is damaged
   public static int of(Configuration configuration, DataDirectory directory) {
     try {
       return new RaftPort(configuration, directory).settle();
@@ -47,15 +47,15 @@ public final class RaftPort {
 
   private int settle() throws IOException {
     int before = remembered();
-    int said = configuration.raft().port();
-    int port = said == 0 ? choose(before) : said;
+    int configured = configuration.raft().port();
+    int port = configured == 0 ? choose(before) : configured;
     if (port != before) {
       file.write(Map.of(Setting.RAFT_PORT.name(), Integer.toString(port)));
     }
     return port;
   }
 
-  /// 0 for none.
+  /// Returns the stored port, or 0 if there is none.
   private int remembered() throws IOException {
     if (!file.exists()) {
       return 0;
@@ -82,7 +82,7 @@ public final class RaftPort {
       }
     }
     throw new InvalidSettingException(
-        "RAFT_PORT: \"0\", but no port from %d to %d is free on %s; name one"
+        "RAFT_PORT: \"0\", but no port from %d to %d is free on %s; specify a port"
             .formatted(FIRST, FIRST + COUNT - 1, configuration.raft().host()));
   }
 

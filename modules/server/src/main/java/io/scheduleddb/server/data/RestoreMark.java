@@ -10,33 +10,32 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Marks a data directory while a restore fills it, so that no node starts on the half of one.
-/// Everything in a marked directory was put there by the restore.
+/// Marks a data directory during a restore, so that no node starts on partial data. Everything in a
+/// marked directory was written by the restore.
 public record RestoreMark(Path directory) {
   private static final String FILE = "restore.properties";
 
-  /// What may be there before: the lock that is held, and what file systems put at their root, and
-  /// quarantined data.
-  private static final Set<String> NOTHING =
+  /// The entries that an otherwise empty directory may contain.
+  private static final Set<String> IGNORED =
       Set.of("lock", "lost+found", Quarantine.FOLDER, DiskReserve.FILE);
 
   private DurableProperties file() {
-    return new DurableProperties(directory.resolve(FILE), "A restore is under way");
+    return new DurableProperties(directory.resolve(FILE), "A restore is in progress");
   }
 
-  /// @throws InvalidSettingException while a restore hasn't come to its end
+  /// @throws InvalidSettingException if a restore is incomplete
   void requireNone() {
     if (file().exists()) {
       throw new InvalidSettingException(
-          "DATA_DIR %s holds a restore that didn't come to its end: run it again, or empty it"
+          "DATA_DIR %s holds an incomplete restore: run it again, or empty the directory"
               .formatted(directory));
     }
   }
 
-  /// Marks an empty directory, or empties a marked one; durable on return. Data that has failed a
-  /// check counts as absent, and is quarantined.
+  /// Durably marks an empty directory, or empties a marked one. Data that has failed a check counts
+  /// as absent, and is quarantined.
   ///
-  /// @throws InvalidSettingException when there is something in it
+  /// @throws InvalidSettingException if the directory isn't empty
   void begin() throws IOException {
     Quarantine quarantine = new Quarantine(directory);
     if (!file().exists()) {
@@ -52,13 +51,13 @@ public record RestoreMark(Path directory) {
     try (Stream<Path> all = Files.list(directory)) {
       held =
           all.map(each -> each.getFileName().toString())
-              .filter(n -> !NOTHING.contains(n))
+              .filter(n -> !IGNORED.contains(n))
               .filter(n -> !damaged || !isOfNode(n))
               .toList();
     }
     if (!held.isEmpty()) {
       throw new InvalidSettingException(
-          "DATA_DIR %s isn't empty, it has %s: a backup is restored to an empty one only"
+          "DATA_DIR %s isn't empty (it contains %s): a restore needs an empty directory"
               .formatted(directory, String.join(", ", held.stream().sorted().toList())));
     }
   }
@@ -83,16 +82,16 @@ public record RestoreMark(Path directory) {
       return false;
     }
     String top = directory.relativize(path).getName(0).toString();
-    return !NOTHING.contains(top) && !top.equals(FILE);
+    return !IGNORED.contains(top) && !top.equals(FILE);
   }
 
-  /// Leaves an empty directory again.
+  /// Empties the directory and removes the mark.
   public void undo() throws IOException {
     clear();
     end();
   }
 
-  /// The restore is whole; durable on return.
+  /// Durably removes the mark, once the restore is complete.
   public void end() throws IOException {
     file().delete();
   }

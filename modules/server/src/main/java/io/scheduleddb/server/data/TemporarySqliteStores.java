@@ -18,14 +18,14 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/// Lends stores of the kind that this node works with, each in a folder that is deleted with it.
+/// Lends temporary SQLite stores, one at a time, each in a directory that is deleted afterward.
 ///
-/// Requests are served by virtual threads, of which no more run at once than there are processors:
-/// work that never waits would hold them all up, so it gets a thread of its own. What fails here
-/// concerns the work alone and never ends the process.
+/// Requests run on virtual threads, which share one carrier thread per CPU. Work that never blocks
+/// would starve them, so it runs on its own platform thread. A failure affects only that work and
+/// never ends the process.
 public final class TemporarySqliteStores implements TemporaryStores {
-  /// Who comes while another works waits so long.
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  /// How long a caller waits while the store is in use.
+  private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(5);
 
   private static final FailStop FAILED =
       (what, cause) -> {
@@ -33,24 +33,24 @@ public final class TemporarySqliteStores implements TemporaryStores {
       };
 
   private final Path folder;
-  private final Duration patience;
-  private final Semaphore place = new Semaphore(1, true);
+  private final Duration timeout;
+  private final Semaphore permit = new Semaphore(1, true);
 
-  /// @param folder nobody else's; what a process that died left there is deleted
+  /// @param folder a dedicated directory; leftovers from a crashed process are deleted
   public TemporarySqliteStores(Path folder) {
-    this(folder, PATIENCE);
+    this(folder, DEFAULT_TIMEOUT);
   }
 
-  public TemporarySqliteStores(Path folder, Duration patience) {
+  public TemporarySqliteStores(Path folder, Duration timeout) {
     this.folder = folder;
-    this.patience = patience;
+    this.timeout = timeout;
     clear();
   }
 
   @Override
   public <R> R lend(Function<JobStore, R> work) {
-    if (!isFree()) {
-      throw new ProblemException(Problem.Kind.UNAVAILABLE, "this node simulates for others");
+    if (!tryAcquire()) {
+      throw new ProblemException(Problem.Kind.UNAVAILABLE, "this node is busy with another simulation");
     }
     CompletableFuture<R> result = new CompletableFuture<>();
     Thread.ofPlatform().name("workbench").daemon().start(() -> work(work, result));
@@ -61,9 +61,9 @@ public final class TemporarySqliteStores implements TemporaryStores {
     }
   }
 
-  private boolean isFree() {
+  private boolean tryAcquire() {
     try {
-      return place.tryAcquire(patience.toMillis(), TimeUnit.MILLISECONDS);
+      return permit.tryAcquire(timeout.toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return false;
@@ -72,18 +72,18 @@ public final class TemporarySqliteStores implements TemporaryStores {
 
   private <R> void work(Function<JobStore, R> work, CompletableFuture<R> result) {
     try {
-      R done = alone(work);
-      place.release();
+      R done = runInNewStore(work);
+      permit.release();
       result.complete(done);
     } catch (RuntimeException | Error e) {
-      place.release();
+      permit.release();
       result.completeExceptionally(e);
     }
   }
 
-  private <R> R alone(Function<JobStore, R> work) {
+  private <R> R runInNewStore(Function<JobStore, R> work) {
     clear();
-    // With small caches: a few thousand rows.
+    // Small caches suffice for a few thousand rows.
     var options = new StorageOptions(folder.resolve("scratch.db"), 1, 2 * 1024, 1024, 1_000);
     try (JobStore store = SqliteJobStore.open(options, FAILED, Telemetry.Store.NONE)) {
       return work.apply(store);

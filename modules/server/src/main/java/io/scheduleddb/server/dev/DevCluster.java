@@ -13,12 +13,12 @@ import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// The cluster of a node for tests, which stays alone.
+/// The cluster service of a test node, which never has other members.
 record DevCluster(Configuration configuration, Peer peer, UUID id, InstantSource clock)
     implements ClusterService {
 
   static ProblemException alone() {
-    return new ProblemException(Problem.Kind.CONFLICT, "a node for tests has no cluster");
+    return new ProblemException(Problem.Kind.CONFLICT, "a test node has no cluster");
   }
 
   @Override

@@ -13,17 +13,16 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
 
-/// `scheduled-db dev`: runs a node for tests until it is told to stop, or until whoever started it
-/// is gone.
+/// `scheduled-db dev`: runs a test node until it is stopped or its parent process exits.
 public final class DevCommand {
   private static final int KEY_BYTES = 32;
 
   private DevCommand() {}
 
-  /// Starts the node and returns; the process lives on.
+  /// Starts the node and returns. The node keeps the process alive.
   ///
-  /// @param arguments the words behind `dev`
-  /// @throws io.scheduleddb.server.config.InvalidSettingException naming a flag that can't be used
+  /// @param arguments the arguments after `dev`
+  /// @throws io.scheduleddb.server.config.InvalidSettingException if a flag is invalid
   public static void run(List<String> arguments, String version, ProcessHalt failStop) {
     if (arguments.contains("--help") || arguments.contains("-h")) {
       System.out.print(DevSettings.help());
@@ -51,11 +50,11 @@ public final class DevCommand {
     try {
       return Files.createTempDirectory("scheduled-db-dev-");
     } catch (IOException e) {
-      throw new UncheckedIOException("there is no folder for temporary files", e);
+      throw new UncheckedIOException("can't create a temporary directory", e);
     }
   }
 
-  /// Tests may use secrets without an administrator.
+  /// Generates an encryption key, so that tests can use secrets without any setup.
   private static Path key(Path folder) {
     byte[] key = new byte[KEY_BYTES];
     new SecureRandom().nextBytes(key);
@@ -69,7 +68,7 @@ public final class DevCommand {
   private static void stop(DevNode node, Path folder) {
     node.close();
     delete(folder);
-    // A JVM that ends by SIGTERM would report 143, as if it hadn't stopped in order.
+    // After SIGTERM the JVM would exit with 143, which looks like a failure.
     Runtime.getRuntime().halt(0);
   }
 

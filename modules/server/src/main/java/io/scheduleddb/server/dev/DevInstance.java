@@ -21,8 +21,8 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.concurrent.locks.LockSupport;
 
-/// What a node for tests has from one reset to the next: a store that was empty, a scheduler with
-/// its clock, and the thread `dispatcher` that has that work.
+/// The state of a test node between two resets: an initially empty store, a scheduler with its
+/// clock, and the `dispatcher` thread that runs the scheduler.
 final class DevInstance implements AutoCloseable {
   private final Path folder;
   private final FailStop failStop;
@@ -34,7 +34,7 @@ final class DevInstance implements AutoCloseable {
   private volatile boolean work;
   private volatile boolean closed;
 
-  /// @param folder of its own, which is deleted with it
+  /// @param folder a dedicated directory, which is deleted on close
   DevInstance(
       ModuleOptionsFactory options,
       Path folder,
@@ -47,7 +47,7 @@ final class DevInstance implements AutoCloseable {
     this.store =
         SqliteJobStore.open(
             StorageOptions.of(folder.resolve("scheduled.db")), failStop, telemetry.store());
-    // The machine's clock, by which receivers check signatures.
+    // Uses the system clock, because receivers check signature timestamps against it.
     HttpCourier courier = new HttpCourier(options.courier(InstantSource.system()));
     this.scheduler =
         new SteppedScheduler(
@@ -91,14 +91,14 @@ final class DevInstance implements AutoCloseable {
     return scheduler;
   }
 
-  /// What requests are answered from.
+  /// Returns the services that handle requests.
   NodeServices services() {
-    PeerLink.Handler nobody =
+    PeerLink.Handler noPeers =
         (_, _) -> {
           throw DevCluster.alone();
         };
     return new NodeServices(
-        scheduler.services(), scheduler.log(), this::storage, nobody, snapshots, scheduler);
+        scheduler.services(), scheduler.log(), this::storage, noPeers, snapshots, scheduler);
   }
 
   private NodeServices.Storage storage() {

@@ -14,8 +14,9 @@ import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
-/// A node for tests of users: the same API, scheduler, store and deliveries as any other, with a
-/// log in memory and a clock that its API moves. It is the only kind of node that has such a clock.
+/// A node for users' tests. It has the regular API, scheduler, store and deliveries, but an
+/// in-memory log and a clock that is advanced through the API. No other kind of node has such a
+/// clock.
 final class DevNode implements TestClock, AutoCloseable {
   private final ModuleOptionsFactory options;
   private final Instant start;
@@ -23,12 +24,12 @@ final class DevNode implements TestClock, AutoCloseable {
   private final FailStop failStop;
   private final RestServer web;
   private final Peer self;
-  private int worlds;
-  private volatile DevInstance world;
+  private int instanceCount;
+  private volatile DevInstance instance;
 
-  /// Starts one; on return it takes requests.
+  /// Starts a node, which accepts requests on return.
   ///
-  /// @param folder for its data
+  /// @param folder the data directory
   DevNode(DevSettings settings, Path folder, String version, FailStop failStop) {
     this.options = new ModuleOptionsFactory(settings.configuration(), version);
     this.start = settings.now();
@@ -36,13 +37,13 @@ final class DevNode implements TestClock, AutoCloseable {
     this.failStop = failStop;
     this.web = RestServer.start(options.web(), this);
     this.self = new Peer(options.configuration().node(), "", url().substring("http://".length()));
-    this.world = world(start);
+    this.instance = startInstance(start);
     web.introduce(new DevCluster(options.configuration(), self, UUID.randomUUID(), this::now));
-    web.serve(world.services());
+    web.serve(instance.services());
   }
 
-  private DevInstance world(Instant now) {
-    Path own = folder.resolve("world-" + ++worlds);
+  private DevInstance startInstance(Instant now) {
+    Path own = folder.resolve("world-" + ++instanceCount);
     DevInstance made = new DevInstance(options, own, self, now, web.telemetry(), failStop);
     made.start();
     return made;
@@ -52,7 +53,7 @@ final class DevNode implements TestClock, AutoCloseable {
     return web.port();
   }
 
-  /// Where clients on this machine reach it.
+  /// Returns the URL for clients on this machine.
   String url() {
     Configuration.Address http = options.configuration().http();
     return NodeUrl.of(null, new Configuration.Address(http.host(), port()), false).toString();
@@ -60,13 +61,13 @@ final class DevNode implements TestClock, AutoCloseable {
 
   @Override
   public Instant now() {
-    return world.scheduler().instant();
+    return instance.scheduler().instant();
   }
 
   @Override
   public Moved move(Move move) {
     try {
-      return world.scheduler().move(move).join();
+      return instance.scheduler().move(move).join();
     } catch (CompletionException e) {
       throw e.getCause() instanceof RuntimeException refusal ? refusal : e;
     }
@@ -74,15 +75,15 @@ final class DevNode implements TestClock, AutoCloseable {
 
   @Override
   public void callsTake(String url, Duration duration) {
-    world.scheduler().callsTake(url, duration);
+    instance.scheduler().callsTake(url, duration);
   }
 
-  /// Everything is new: nothing can be left over.
+  /// Replaces the whole instance, so that no state can be left over.
   @Override
   public synchronized Instant reset(@Nullable Instant now) {
-    world.close();
-    world = world(now == null ? start : now);
-    web.serve(world.services());
+    instance.close();
+    instance = startInstance(now == null ? start : now);
+    web.serve(instance.services());
     return now();
   }
 
@@ -90,7 +91,7 @@ final class DevNode implements TestClock, AutoCloseable {
   public void close() {
     web.stopping();
     synchronized (this) {
-      world.close();
+      instance.close();
     }
     web.close();
   }

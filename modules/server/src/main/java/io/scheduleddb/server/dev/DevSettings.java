@@ -15,33 +15,30 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// What a node for tests is started with. The environment doesn't count, so that a test finds the
-/// same node on every machine.
+/// The settings of a test node. Environment variables are ignored, so that a test gets the same
+/// node on every machine.
 ///
-/// @param now where its clock stands
+/// @param now the initial time of the clock
 record DevSettings(Configuration configuration, Instant now) {
   static final String HELP =
       """
       scheduled-db dev [--port PORT] [--now INSTANT] [settings]
 
-      Run a node for tests. Its clock stands still until a test moves it: everything that is due on
-      the way is delivered in order, and then the request is answered.
+      Run a test node. Its clock is frozen until a test advances it. All calls that become due are delivered in order before that request returns.
 
         curl localhost:8080/test/clock -H 'Content-Type: application/json' -d '{"advance":"PT24H"}'
 
-      Its data are deleted when it ends: on SIGTERM, or when its standard input, if that is a pipe, is
-      closed, as it is when the program that started it ends. Once it is ready it writes one line of
-      JSON to its standard output: {"url":"http://127.0.0.1:8080","port":8080,...}
+      The node exits and deletes its data on SIGTERM, or when its standard input is a pipe that closes, as it does when the parent process exits. When the node is ready, it writes one line of
+      JSON to standard output: {"url":"http://127.0.0.1:8080","port":8080,...}
 
-        --port PORT    port for the API; 0 for any free one; default 8080
-        --now INSTANT  where the clock stands, such as 2027-03-01T08:00:00Z; default: the time of the
-                       start
+        --port PORT    port for the API; 0 for any free port; default 8080
+        --now INSTANT  initial time, such as 2027-03-01T08:00:00Z; default: the current time
 
-      It takes these settings as flags, which the manual explains, and none from the environment:
+      It ignores environment variables and accepts these settings as flags:
       """;
 
-  /// Those that mean something to a node that is alone, and is gone with its test.
-  private static final Set<Setting> KNOWN =
+  /// The settings that apply to a single, short-lived node.
+  private static final Set<Setting> SUPPORTED =
       EnumSet.of(
           Setting.HTTP_HOST,
           Setting.PUBLIC_URL,
@@ -66,17 +63,17 @@ record DevSettings(Configuration configuration, Instant now) {
           Setting.LOG_LEVEL,
           Setting.LOG_FORMAT);
 
-  /// What they are unless a flag says otherwise, where that isn't what they are for other nodes.
-  private static final Map<Setting, String> STANDARD =
+  /// The defaults that differ from those of a regular node.
+  private static final Map<Setting, String> DEFAULTS =
       Map.of(Setting.HTTP_HOST, "127.0.0.1", Setting.LOG_LEVEL, "warn");
 
-  /// Reads `arguments`, the words behind `dev`.
+  /// Parses the arguments after `dev`.
   ///
-  /// @param folder for its data
+  /// @param folder the data directory
   /// @param key the file with the key that encrypts secrets
-  /// @throws InvalidSettingException naming the flag that can't be used
+  /// @throws InvalidSettingException if a flag is invalid
   static DevSettings read(List<String> arguments, Path folder, Path key) {
-    // Later ones win, and catching up isn't spread over time that nobody passes.
+    // Later flags win. The catch-up rate is the maximum, because time doesn't pass on its own.
     List<String> flags =
         new ArrayList<>(
             List.of(
@@ -84,7 +81,7 @@ record DevSettings(Configuration configuration, Instant now) {
                 "--data-dir=" + folder,
                 "--secrets-key-file=" + key,
                 "--catch-up-rate=100000"));
-    STANDARD.forEach((setting, value) -> flags.add(setting.flag() + "=" + value));
+    DEFAULTS.forEach((setting, value) -> flags.add(setting.flag() + "=" + value));
     Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
     for (int i = 0; i < arguments.size(); i++) {
       String[] words = arguments.get(i).split("=", 2);
@@ -105,9 +102,9 @@ record DevSettings(Configuration configuration, Instant now) {
     if (name.equals("--port") || name.equals(Setting.HTTP_PORT.flag())) {
       return Setting.HTTP_PORT.flag();
     }
-    if (KNOWN.stream().noneMatch(each -> each.flag().equals(name))) {
+    if (SUPPORTED.stream().noneMatch(each -> each.flag().equals(name))) {
       throw new InvalidSettingException(
-          "\"" + name + "\" is not a flag of a node for tests; scheduled-db dev --help lists them");
+          "\"" + name + "\" is not a flag of a test node; scheduled-db dev --help lists them");
     }
     return name;
   }
@@ -119,20 +116,20 @@ record DevSettings(Configuration configuration, Instant now) {
         return now;
       }
     } catch (DateTimeException e) {
-      // Told below.
+      // Reported below.
     }
     throw new InvalidSettingException(
-        "--now must be an instant after 1970, such as 2027-03-01T08:00:00Z, not \"" + text + "\"");
+        "--now must be a timestamp after 1970, such as 2027-03-01T08:00:00Z, not \"" + text + "\"");
   }
 
   static String help() {
     StringBuilder help = new StringBuilder(HELP);
-    KNOWN.forEach(each -> help.append("  %-36s  %s%n".formatted(each.flag(), meaning(each))));
+    SUPPORTED.forEach(each -> help.append("  %-36s  %s%n".formatted(each.flag(), meaning(each))));
     return help.toString();
   }
 
   private static String meaning(Setting setting) {
-    String standard = STANDARD.get(setting);
+    String standard = DEFAULTS.get(setting);
     return standard == null
         ? setting.meaning()
         : setting.meaning().replaceFirst("default .*", "default " + standard);

@@ -5,9 +5,9 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// Ends this process when the one that started it is gone, however that ended: the system closes
-/// its side of the pipe then. A terminal, a file and `/dev/null` say nothing of the kind, so that a
-/// node may as well be started by hand, or in the background.
+/// Ends this process when its parent exits for any reason, which closes the pipe to standard input.
+/// A terminal, a file or `/dev/null` is not watched, so a node can also be started manually or in
+/// the background.
 final class ParentWatch {
   private static final Path INPUT = Path.of("/proc/self/fd/0");
 
@@ -32,10 +32,10 @@ final class ParentWatch {
   private static void watch(InputStream input, Runnable end) {
     try {
       while (input.read() >= 0) {
-        // Nothing is expected.
+        // Input is discarded.
       }
     } catch (IOException e) {
-      // As good as closed.
+      // Treat a read error as the end of input.
     }
     end.run();
   }

@@ -1,2 +1,2 @@
-/// `scheduled-db dev`: a node for tests of users, whose clock they move.
+/// `scheduled-db dev`: a node for users' tests, with a manually advanced clock.
 package io.scheduleddb.server.dev;

@@ -2,18 +2,19 @@ package io.scheduleddb.server.process;
 
 import io.scheduleddb.api.Problem;
 
-/// Why a command of an operator ended without having done what it was to do; its exit code is one
-/// of sysexits.h, so that a script can tell what to do about it.
+/// The failure of an operator command. The exit code comes from sysexits.h, so that scripts can
+/// distinguish the causes.
 public final class CommandFailedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /// EX_DATAERR: what was given, or came, isn't a sound backup.
+  /// EX_DATAERR: a backup, the audit log or the node's data failed verification.
   public static final int BAD_DATA = 65;
 
-  /// EX_UNAVAILABLE: the node can't be reached, or refuses; another one, or later, may help.
+  /// EX_UNAVAILABLE: the node is unreachable or refused the request. Retrying later or on another
+  /// node may help.
   public static final int UNAVAILABLE = 69;
 
-  /// EX_IOERR: the disk, or whoever reads, doesn't take it.
+  /// EX_IOERR: writing to the disk or the pipe failed.
   public static final int OUTPUT = 74;
 
   private final int exitCode;
@@ -27,10 +28,10 @@ public final class CommandFailedException extends RuntimeException {
     return exitCode;
   }
 
-  /// When a node answers and refuses.
+  /// Creates an exception for an error response from a node.
   public static CommandFailedException refused(String what, Problem problem) {
     boolean unknown = problem.kind() == Problem.Kind.UNAUTHORIZED;
-    String advice = unknown ? ". --key-file names the file with your key" : "";
+    String advice = unknown ? ". Use --key-file to specify your key" : "";
     return new CommandFailedException(UNAVAILABLE, what + ": " + problem.detail() + advice);
   }
 }

@@ -4,12 +4,12 @@ import io.scheduleddb.api.Event;
 import io.scheduleddb.api.JsonText;
 import java.util.logging.LogRecord;
 
-/// One JSON object a line: `time level logger node message`; of an event, `event` and its fields;
-/// of a failure, `error` with the stack trace.
+/// Formats each record as one line of JSON with `time`, `level`, `logger`, `node` and `message`. An
+/// event adds `event` and its fields, and an exception adds `error` with the stack trace.
 final class JsonLogFormatter extends LogFormatter {
   private final String node;
 
-  /// @param node the name of this node, in every line
+  /// @param node this node's name, which every line includes
   JsonLogFormatter(boolean quiet, String node) {
     super(quiet);
     this.node = node;
@@ -29,7 +29,7 @@ final class JsonLogFormatter extends LogFormatter {
       event.fields().forEach((name, value) -> append(name, value, line));
     }
     if (record.getThrown() != null) {
-      append("error", told(record, record.getThrown()), line);
+      append("error", describe(record, record.getThrown()), line);
     }
     return line.append("}\n").toString();
   }

@@ -11,24 +11,25 @@ import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import org.jspecify.annotations.Nullable;
 
-/// What both formats say of a record, and how.
+/// The logic that the text and JSON log formats share.
 public abstract class LogFormatter extends Formatter {
-  /// Libraries that tell their life at `info`: theirs is shown from one level further down.
-  static final List<String> TALKATIVE =
+  /// Libraries that are verbose at `info`. Their messages below `warn` appear only at `debug` or
+  /// `trace`.
+  static final List<String> VERBOSE_LIBRARIES =
       List.of("org.apache.ratis", "io.helidon", "org.apache.ratis.thirdparty", "org.jgroups");
 
   private final boolean quiet;
 
-  /// @param quiet what a library fails with is told without where in it
+  /// @param quiet whether exceptions from libraries are logged without a stack trace
   LogFormatter(boolean quiet) {
     this.quiet = quiet;
   }
 
-  /// The event that a record is about; null when it is about none.
+  /// Returns the record's event, or null if it has none.
   public static @Nullable Event event(LogRecord record) {
     Object[] parameters = record.getParameters();
-    boolean tells = parameters != null && parameters.length == 1;
-    return tells && parameters[0] instanceof Event event ? event : null;
+    boolean single = parameters != null && parameters.length == 1;
+    return single && parameters[0] instanceof Event event ? event : null;
   }
 
   static Instant time(LogRecord record) {
@@ -49,14 +50,15 @@ public abstract class LogFormatter extends Formatter {
     return value >= Level.FINE.intValue() ? "debug" : "trace";
   }
 
-  /// Whether an exception is told in a line. What a library fails with is: the end of the process,
-  /// which follows, says what it means. For what is ours it is told where it came from.
+  /// Returns whether the record's exception is logged on one line. That applies to libraries,
+  /// because the fatal message that follows explains their failure. Exceptions from our own code
+  /// get a stack trace.
   boolean isBrief(LogRecord record) {
     String name = String.valueOf(record.getLoggerName());
-    return quiet && TALKATIVE.stream().anyMatch(name::startsWith);
+    return quiet && VERBOSE_LIBRARIES.stream().anyMatch(name::startsWith);
   }
 
-  String told(LogRecord record, Throwable thrown) {
+  String describe(LogRecord record, Throwable thrown) {
     if (isBrief(record)) {
       return ProcessHalt.chain(thrown);
     }

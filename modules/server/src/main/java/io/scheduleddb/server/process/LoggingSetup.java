@@ -14,11 +14,11 @@ import java.util.logging.Logger;
 import java.util.logging.StreamHandler;
 import org.jspecify.annotations.Nullable;
 
-/// Sets the process's logging up: one line a message, as text or JSON.
+/// Configures logging for the process: one line per message, as text or JSON.
 public final class LoggingSetup {
   /// Loggers with a level of their own, kept here because the log manager holds them weakly.
   private static final List<Logger> KEPT =
-      LogFormatter.TALKATIVE.stream().map(Logger::getLogger).toList();
+      LogFormatter.VERBOSE_LIBRARIES.stream().map(Logger::getLogger).toList();
 
   private static final Logger LISTENER = Logger.getLogger("io.helidon.webserver.LoomServer");
 
@@ -26,18 +26,18 @@ public final class LoggingSetup {
 
   private static final long CLOSING_MILLIS = 1_000;
 
-  private static volatile @Nullable Lasting handler;
+  private static volatile @Nullable PersistentHandler handler;
 
   private LoggingSetup() {}
 
-  /// To stdout.
+  /// Logs to stdout.
   ///
-  /// @param node the name of this node, in every line of JSON
+  /// @param node this node's name, which every JSON line includes
   public static void setUp(Configuration.Logging logging, String node) {
     setUp(logging, node, System.out);
   }
 
-  /// The same to `out`.
+  /// Logs to `out`.
   public static void setUp(Configuration.Logging logging, String node, PrintStream out) {
     handler = null;
     LogManager.getLogManager().reset();
@@ -45,14 +45,14 @@ public final class LoggingSetup {
     root.setLevel(level(logging.level()));
     boolean quiet = logging.level().compareTo(Configuration.Level.DEBUG) < 0;
     boolean json = logging.format() == Configuration.Format.JSON;
-    Lasting lasting =
-        new Lasting(out, json ? new JsonLogFormatter(quiet, node) : new TextLogFormatter(quiet));
-    // Says it again, as the JVM forgets the levels of the loggers when it ends.
-    lasting.setLevel(level(logging.level()));
-    lasting.setFilter(record -> !quiet || !(isTalk(record) || RATIS.isRoutine(record)));
-    handler = lasting;
-    root.addHandler(lasting);
-    // Tells a port that is taken as a stack trace; the start says it in a line.
+    PersistentHandler persistent =
+        new PersistentHandler(out, json ? new JsonLogFormatter(quiet, node) : new TextLogFormatter(quiet));
+    // Set on the handler too, because the JVM resets the loggers' levels during shutdown.
+    persistent.setLevel(level(logging.level()));
+    persistent.setFilter(record -> !quiet || !(isLibraryNoise(record) || RATIS.isRoutine(record)));
+    handler = persistent;
+    root.addHandler(persistent);
+    // Helidon logs a port conflict with a stack trace; startup reports it in one line.
     LISTENER.setLevel(Level.OFF);
     KEPT.forEach(logger -> logger.setLevel(quiet ? Level.WARNING : level(logging.level())));
     if (quiet) {
@@ -66,11 +66,11 @@ public final class LoggingSetup {
     RATIS.stoppedMembers(mentioned);
   }
 
-  /// What a library tells below a warning.
-  private static boolean isTalk(LogRecord record) {
+  /// Returns whether the record is a library message below `warn`.
+  private static boolean isLibraryNoise(LogRecord record) {
     String name = String.valueOf(record.getLoggerName());
     return record.getLevel().intValue() < Level.WARNING.intValue()
-        && LogFormatter.TALKATIVE.stream().anyMatch(name::startsWith);
+        && LogFormatter.VERBOSE_LIBRARIES.stream().anyMatch(name::startsWith);
   }
 
   private static Level level(Configuration.Level level) {
@@ -83,24 +83,26 @@ public final class LoggingSetup {
     };
   }
 
-  /// To be called first when the process was asked to end: waits until the JVM has closed the
-  /// handlers, which it does at once and on another thread. What is told meanwhile would be lost.
+  /// Waits until the JVM has closed the log handlers, which it does on another thread as soon as
+  /// shutdown begins. Call this first in a shutdown hook, because messages logged before then would
+  /// be lost.
   public static void outliveTheJvm() {
-    Lasting lasting = handler;
+    PersistentHandler persistent = handler;
     try {
-      if (lasting != null) {
-        lasting.closed.await(CLOSING_MILLIS, TimeUnit.MILLISECONDS);
+      if (persistent != null) {
+        persistent.closed.await(CLOSING_MILLIS, TimeUnit.MILLISECONDS);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  /// Writes each message at once, and goes on when the JVM closes it: a stop has things to tell.
-  private static final class Lasting extends StreamHandler {
+  /// Flushes every message, and reinstalls itself when the JVM closes it, so that the shutdown can
+  /// be logged.
+  private static final class PersistentHandler extends StreamHandler {
     private final CountDownLatch closed = new CountDownLatch(1);
 
-    Lasting(PrintStream out, Formatter formatter) {
+    PersistentHandler(PrintStream out, Formatter formatter) {
       super(out, formatter);
     }
 

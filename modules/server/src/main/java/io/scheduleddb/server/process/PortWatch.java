@@ -11,24 +11,22 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Ends the process when nobody listens on the port of the API any more. Helidon stops listening
-/// for good after any failure to accept a connection, such as that the process has too many files
-/// open; the node would go on without clients, probes or followers that can join, and nobody would
-/// know.
+/// Ends the process if the API port stops accepting connections. Helidon stops listening
+/// permanently after any failure to accept a connection, such as too many open files. The node
+/// would otherwise keep running unnoticed, unreachable for clients, probes and joining nodes.
 ///
-/// It connects to the port now and then, on the thread `port-watch`. Only a refusal counts: a
-/// connection that isn't accepted yet, or can't be made for want of files, says nothing about the
-/// listener.
+/// The thread `port-watch` connects to the port periodically. Only a refused connection counts as a
+/// failure: a timeout or a lack of file descriptors reveals nothing about the listener.
 public final class PortWatch implements AutoCloseable {
   private static final Duration PERIOD = Duration.ofSeconds(10);
 
-  /// The part of the period after which it looks again when it was refused.
-  private static final int SOONER = 5;
+  /// After a refusal, the period is divided by this factor.
+  private static final int RETRY_DIVISOR = 5;
 
-  /// How many refusals in a row are needed.
+  /// The number of consecutive refusals that ends the process.
   private static final int REFUSALS = 3;
 
-  private static final int PATIENCE_MILLIS = 1_000;
+  private static final int CONNECT_TIMEOUT_MILLIS = 1_000;
 
   private final InetSocketAddress address;
   private final Duration period;
@@ -41,9 +39,9 @@ public final class PortWatch implements AutoCloseable {
     this.failStop = failStop;
   }
 
-  /// Watches a port of this machine.
+  /// Watches a local port.
   ///
-  /// @param host the address that is listened on
+  /// @param host the address that the server listens on
   public static PortWatch start(String host, int port, FailStop failStop) {
     return start(host, port, PERIOD, failStop);
   }
@@ -54,7 +52,7 @@ public final class PortWatch implements AutoCloseable {
     return watch;
   }
 
-  /// Who listens on all addresses is reached on that of the loopback.
+  /// Returns the address to connect to, which is the loopback address for a wildcard listener.
   private static InetSocketAddress reachable(String host, int port) {
     InetSocketAddress address = new InetSocketAddress(host, port);
     InetAddress listening = address.getAddress();
@@ -65,13 +63,13 @@ public final class PortWatch implements AutoCloseable {
 
   private void run() {
     try {
-      long pause = period.toMillis();
-      for (int refusals = 0; !closed.await(pause, TimeUnit.MILLISECONDS); ) {
+      long delay = period.toMillis();
+      for (int refusals = 0; !closed.await(delay, TimeUnit.MILLISECONDS); ) {
         ConnectException refusal = refusal();
         refusals = refusal == null ? 0 : refusals + 1;
-        pause = refusal == null ? period.toMillis() : period.toMillis() / SOONER;
+        delay = refusal == null ? period.toMillis() : period.toMillis() / RETRY_DIVISOR;
         if (refusal != null && refusals == REFUSALS && closed.getCount() > 0) {
-          failStop.fail("nobody listens on the port of the API any more, " + address, refusal);
+          failStop.fail("the API is no longer listening on " + address, refusal);
           return;
         }
       }
@@ -82,7 +80,7 @@ public final class PortWatch implements AutoCloseable {
 
   private @Nullable ConnectException refusal() {
     try (Socket socket = new Socket()) {
-      socket.connect(address, PATIENCE_MILLIS);
+      socket.connect(address, CONNECT_TIMEOUT_MILLIS);
       return null;
     } catch (ConnectException e) {
       return e;

@@ -3,8 +3,9 @@ package io.scheduleddb.server.process;
 import io.scheduleddb.api.FailStop;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/// Ends the process when this node can't do its work: one line on stderr, then a halt, without the
-/// shutdown hooks, which would wait for what no longer works. Replay of the log repairs the store.
+/// Ends the process when the node can't continue. Prints one line to stderr and halts without
+/// running the shutdown hooks, which would wait for failed components. Replaying the log at the
+/// next start repairs the store.
 public final class ProcessHalt implements FailStop {
   /// The exit code: EX_SOFTWARE of sysexits.h.
   public static final int EXIT_CODE = 70;
@@ -18,14 +19,14 @@ public final class ProcessHalt implements FailStop {
     }
   }
 
-  /// What the product found wrong by itself says all in its message.
+  /// Describes a failure. For one that the node detected itself, the message alone is enough.
   static String told(Throwable cause) {
     String message = cause.getMessage();
     boolean own = cause.getClass() == IllegalStateException.class && cause.getCause() == null;
     return own && message != null ? message : chain(cause);
   }
 
-  /// Says why in one line and ends the process at once.
+  /// Prints the reason on one line and halts immediately.
   public static void halt(int exitCode, String why) {
     say(why);
     Runtime.getRuntime().halt(exitCode);
@@ -36,7 +37,7 @@ public final class ProcessHalt implements FailStop {
     System.err.flush();
   }
 
-  /// `cause` and what caused it, in a line; a cause whose message another repeats isn't told twice.
+  /// Returns `cause` and its causes on one line, omitting causes whose message is already included.
   static String chain(Throwable cause) {
     StringBuilder line = new StringBuilder(cause.toString());
     for (Throwable next = cause.getCause(); next != null; next = next.getCause()) {

@@ -26,7 +26,7 @@ final class TextLogFormatter extends LogFormatter {
     }
     Throwable thrown = record.getThrown();
     if (thrown != null) {
-      line.append(isBrief(record) ? ": " : System.lineSeparator()).append(told(record, thrown));
+      line.append(isBrief(record) ? ": " : System.lineSeparator()).append(describe(record, thrown));
     }
     if (thrown == null || isBrief(record)) {
       line.append(System.lineSeparator());
@@ -34,7 +34,7 @@ final class TextLogFormatter extends LogFormatter {
     return line.toString();
   }
 
-  /// Quoted, as in JSON, where one couldn't tell its end.
+  /// Appends a field, quoting the value as in JSON if its end would be ambiguous.
   private static void append(String name, Object value, StringBuilder line) {
     String text = value.toString();
     line.append(' ').append(name).append('=');

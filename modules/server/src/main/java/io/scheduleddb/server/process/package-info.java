@@ -1,2 +1,2 @@
-/// Logs, and the ways in which the process ends.
+/// Logging and process termination.
 package io.scheduleddb.server.process;

@@ -1,2 +1,2 @@
-/// Keeps a node with the wrong key for secrets from doing harm.
+/// Protects the cluster from a node that has the wrong encryption key for secrets.
 package io.scheduleddb.server.secret;
