@@ -159,7 +159,7 @@ class BackupIT {
       Path report = folder.resolve("report");
       assertEquals(0, node.pipe(PATIENCE, backup, report, "restore", "--check", "-"));
       assertTrue(Files.readString(report).contains("jobs: 1, 1 pending"), Files.readString(report));
-      assertSays(node, 0, "It leads the cluster.", "health");
+      assertSays(node, 0, "It is the leader.", "health");
       node.set("CLUSTER_TOKEN", "another-token");
       assertSays(node, UNAVAILABLE, "invalid cluster token", "backup", "--output", "-");
     }
@@ -176,7 +176,7 @@ class BackupIT {
       Files.createDirectories(node.data().resolve("state/half"));
       node.start();
       assertEquals(WRONG_SETTING, node.awaitEnd(PATIENCE));
-      assertTrue(node.lastOutput().contains("a restore that didn't come to its end"));
+      assertTrue(node.lastOutput().contains("an incomplete restore"));
       assertEquals(0, node.pipe(PATIENCE, backup, folder.resolve("out"), "restore", "-"));
       assertSays(node, WRONG_SETTING, "isn't empty", "restore", backup.toString());
       assertEquals(node, cluster.form(PATIENCE));

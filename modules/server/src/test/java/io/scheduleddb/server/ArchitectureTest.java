@@ -21,10 +21,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// The shape of the whole, read from the descriptors of the modules that the server runs with.
+/// Checks the architecture against the descriptors of the modules that the server runs with.
 ///
-/// `modules.txt` holds all our descriptors, so that a new arrow is seen in a review. After an
-/// intended change: `scripts/test -Dgolden.update`.
+/// `modules.txt` holds all our descriptors, so that a new dependency shows up in review. After an
+/// intended change, run `scripts/test -Dgolden.update`.
 class ArchitectureTest {
   private static final String OURS = "io.scheduleddb.";
   private static final Path GOLDEN = Path.of("src/test/golden/modules.txt");
@@ -58,8 +58,8 @@ class ArchitectureTest {
         Set.copyOf(OWN.stream().map(d -> d.name().substring(OURS.length())).toList()));
   }
 
-  /// Foreign modules may here, where Helidon's Micrometer provider finds the original jars; in the
-  /// image none may.
+  /// Third-party modules may require automatic modules here, where Helidon's Micrometer provider
+  /// finds the original jars. In the image, no module may.
   @Test
   void noneOfOursRequiresAnAutomaticModule() {
     assertEquals(Set.of(), ownersOf(r -> ALL.containsKey(r) && ALL.get(r).isAutomatic()));
@@ -72,8 +72,8 @@ class ArchitectureTest {
             .map(d -> () -> assertTrue(!d.isOpen() && d.opens().isEmpty(), d.name() + " opens")));
   }
 
-  /// What a module offers lies in the package with its name. The api is the vocabulary of all, and
-  /// options, and the state of a node, have to be below the classes that they are handed to.
+  /// A module exports only its root package. The exceptions are the api module, which all others
+  /// share, and packages for options and node state, which must be below the classes that use them.
   @Test
   void modulesExportTheirRootAlone() {
     Set<String> others =
@@ -99,10 +99,10 @@ class ArchitectureTest {
     assertEquals(Set.of("java.base"), requiredBy(ALL.get(OURS + "api")));
   }
 
-  /// One arrow more: the scheduler asks the schedule module, which is a pure function and no
+  /// One exception: the scheduler depends on the schedule module, which is pure logic and not an
   /// adapter.
   @Test
-  void everyArrowEndsAtTheApiExceptTheServers() {
+  void modulesOtherThanTheServerDependOnlyOnTheApi() {
     assertAll(
         OWN.stream()
             .filter(d -> !d.name().equals(OURS + "server"))
@@ -160,7 +160,7 @@ class ArchitectureTest {
     assertEquals(Files.readString(GOLDEN), actual, "if intended, see the command in this class");
   }
 
-  /// Those of our modules that require, at run time, a module for which `foreign` holds.
+  /// Returns our modules that have a run-time dependency matching `foreign`.
   private static Set<String> ownersOf(Predicate<String> foreign) {
     return namesOf(d -> d.name().startsWith(OURS) && requiredBy(d).stream().anyMatch(foreign));
   }

@@ -24,8 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// What a whole node, with log and store, makes of jobs that it can't keep: a refusal that names
-/// the field, and not a trace of it in the database.
+/// Checks that a complete node, with log and store, rejects invalid jobs with an error that names
+/// the field, and stores nothing.
 class BadInputTest {
   private static final String CALL = "\"webhook_url\":\"http://localhost:9/\"";
 
@@ -63,7 +63,7 @@ class BadInputTest {
     assertEquals(201, post("{\"id\":\"good\",\"delay\":\"1h\"," + CALL + "}").statusCode());
   }
 
-  /// A node listens before it is a member of a cluster, its own or another.
+  /// A node listens before it has founded or joined a cluster.
   private static void awaitReady() throws IOException, InterruptedException {
     HttpRequest question = request("/health/ready").build();
     Instant deadline = Instant.now().plusSeconds(60);
@@ -95,7 +95,7 @@ class BadInputTest {
     return send("POST", "/jobs", body);
   }
 
-  /// Whatever is sent is held against the OpenAPI file, too.
+  /// Sends a request and also validates the exchange against the OpenAPI file.
   private static HttpResponse<String> send(HttpRequest request)
       throws IOException, InterruptedException {
     HttpResponse<String> answer = client.send(request, HttpResponse.BodyHandlers.ofString());
@@ -175,7 +175,7 @@ class BadInputTest {
         "/queue           | \"delay\":\"5s\",\"queue\":\"a b\"",
         "/nonsense        | \"delay\":\"5s\",\"nonsense\":1",
       })
-  void refusesWhatItCanNotKeep(String pointer, String fields) throws Exception {
+  void rejectsAnInvalidJob(String pointer, String fields) throws Exception {
     String soon = java.time.Instant.now().plusSeconds(60).toString();
     String before = get("/jobs") + get("/slots?from=2026-01-01T00:00:00Z&to=2026-01-02T00:00:00Z");
     HttpResponse<String> answer =
@@ -188,7 +188,7 @@ class BadInputTest {
         before, get("/jobs") + get("/slots?from=2026-01-01T00:00:00Z&to=2026-01-02T00:00:00Z"));
   }
 
-  /// It is no change: the job keeps its revision, also when it is over.
+  /// Sending a job back unmodified keeps its revision, even if the job has finished.
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -202,7 +202,7 @@ class BadInputTest {
         "\"interval\":\"90 minutes\",\"queue\":\"q\",\"priority\":7",
         "\"rrule\":\"FREQ=DAILY;COUNT=30;\",\"exclude\":{\"weekdays\":[\"sunday\"]}",
       })
-  void takesBackWhatItAnswered(String fields) throws Exception {
+  void acceptsItsOwnResponseAsInput(String fields) throws Exception {
     String made = post("{\"id\":\"back\"," + fields + "," + CALL + "}").body();
     String shown = get("/jobs/back");
     HttpResponse<String> put = send("PUT", "/jobs/back", shown);

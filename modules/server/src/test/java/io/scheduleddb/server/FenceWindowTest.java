@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class FenceWindowTest {
   @Test
-  void thatOfSimulationsIsTheOneOfTheLog() {
+  void simulationsUseTheSameWindowAsTheLog() {
     assertEquals(ConsensusOptions.Pace.DEFAULT.fence(), SimulationSettings.FENCE);
   }
 }

@@ -24,8 +24,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// What programs and people write without a second thought is understood. Each row has the fields
-/// of a job, at the beginning of 1 June 2026, and a piece of what the server makes of them.
+/// Checks that the server accepts input that people and programs commonly write. Each row has the
+/// fields of a job, submitted at the start of June 1, 2026, and a fragment of the expected
+/// response.
 class OrdinaryInputTest {
   @TempDir static Path directory;
   private static RestServer rest;
@@ -127,7 +128,7 @@ class OrdinaryInputTest {
         "\"cron_expression\":\"0 9 * * *\",\"time_zone\":\"Europe/Berlin\",\"start_date\":\"2026-07-01\",\"last_date\":\"2026-07-02\""
             + " | \"next\":[\"2026-07-01T07:00:00.000Z\",\"2026-07-02T07:00:00.000Z\"]",
       })
-  void isTakenAsItIsMeant(String fields, String expected) throws Exception {
+  void isInterpretedAsIntended(String fields, String expected) throws Exception {
     String job = "{" + fields + ",\"webhook_url\":\"http://h/\"}";
     HttpRequest request =
         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + rest.port() + "/jobs?dry_run=true"))
@@ -145,7 +146,7 @@ class OrdinaryInputTest {
         ManualTable.rows(Path.of("../../docs/schedules.md"), "Times, durations and zones");
     assertEquals(10, rows.size());
     for (List<String> row : rows) {
-      isTakenAsItIsMeant(row.get(0), row.get(1));
+      isInterpretedAsIntended(row.get(0), row.get(1));
     }
   }
 }

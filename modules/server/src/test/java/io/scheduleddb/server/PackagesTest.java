@@ -29,15 +29,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// Where a class belongs: packages are layers, and a name leads to one class. And how much it may
-/// do: what needs many others is several classes.
+/// Checks that packages form layers, that class names are unique, and that no class has too many
+/// collaborators.
 class PackagesTest {
   private static final String OURS = "io.scheduleddb.";
 
-  /// Parameters of a constructor. Records may have more: they hold data, and do nothing with it.
+  /// The maximum number of constructor parameters. Records are exempt, because they only hold data.
   private static final int MAX_COLLABORATORS = 8;
 
-  /// A class of ours in a descriptor; its package.
+  /// Matches one of our classes in a descriptor and captures its package.
   private static final Pattern TYPE = Pattern.compile("L(io/scheduleddb/[a-z/]+)/[A-Z]");
 
   private static List<ResolvedModule> modules() {
@@ -88,7 +88,7 @@ class PackagesTest {
     return packages;
   }
 
-  /// Whether `package` uses itself, over others.
+  /// Returns whether `start` depends on itself through other packages.
   private static boolean isInCycle(String start, Map<String, Set<String>> uses) {
     Set<String> seen = new TreeSet<>();
     Deque<String> next = new ArrayDeque<>(Set.of(start));
@@ -119,8 +119,8 @@ class PackagesTest {
     assertEquals(List.of(), circles);
   }
 
-  /// The compiler adds some: the outer instance, what a local class uses of its surroundings, and
-  /// name and number of an enum constant.
+  /// The count includes synthetic parameters: the outer instance, captured variables, and the name
+  /// and ordinal of an enum constant.
   private static boolean takesTooMany(ClassModel type) {
     return type.findAttribute(Attributes.record()).isEmpty()
         && type.methods().stream()
@@ -128,7 +128,7 @@ class PackagesTest {
             .anyMatch(each -> each.methodTypeSymbol().parameterCount() > MAX_COLLABORATORS);
   }
 
-  /// A record that only carries them doesn't help: see what of the class is a class of its own.
+  /// To fix a violation, split the class. Bundling the parameters in a record doesn't help.
   @Test
   void noConstructorTakesMoreThanEightCollaborators() throws IOException {
     List<String> greedy = new ArrayList<>();
@@ -145,8 +145,8 @@ class PackagesTest {
     assertEquals(List.of(), greedy);
   }
 
-  /// Tests among them: who looks for a name finds one file. But the client is for people who know
-  /// none of the other modules, and a job is a `Job` there, too.
+  /// Includes tests, so that a search for a name finds one file. The client is exempt, because its
+  /// users see no other module and expect names such as `Job`.
   @Test
   void noNameIsGivenTwice() throws IOException {
     Map<String, Set<Path>> files =
@@ -163,7 +163,8 @@ class PackagesTest {
     assertEquals(List.of(), files.values().stream().filter(each -> each.size() > 1).toList());
   }
 
-  /// All below `src` of the modules in a folder. In `target`, files come and go while others build.
+  /// Returns the files under each module's `src`. Skips `target`, which changes during parallel
+  /// builds.
   private static List<Path> sources(Path modules) throws IOException {
     List<Path> sources = new ArrayList<>();
     try (Stream<Path> all = Files.list(modules)) {

@@ -9,7 +9,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// What a node tells of itself in its log: each change in one line.
+/// Checks that a node logs each change of readiness or capacity in one line.
 class ReadinessWatchTest {
   private final ToldEvents told = new ToldEvents();
   private Readiness readiness = new Readiness(List.of("member"), "2 more nodes", null);
@@ -25,7 +25,7 @@ class ReadinessWatchTest {
   }
 
   @Test
-  void readinessIsToldWhenItChangesAndWhy() {
+  void logsEachReadinessChangeWithItsReason() {
     ReadinessWatch watch = watch();
     watch.look();
     watch.look();
@@ -48,7 +48,7 @@ class ReadinessWatchTest {
   }
 
   @Test
-  void theLackOfRoomIsToldOnceAndItsEnd() {
+  void logsTheStartAndEndOfAShortageOnce() {
     readiness = new Readiness(List.of(), null, null);
     ReadinessWatch watch = watch();
     watch.look();

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Where a backup may go, and where the log begins then.
+/// Checks where a backup can be restored, and where the new log starts.
 class RestoreTest {
   private static final Instant MADE = Instant.parse("2026-06-01T12:00:00Z");
 
@@ -73,7 +73,7 @@ class RestoreTest {
     filled.mark().end();
     filled.close();
     String message = refusal(() -> DataDirectory.forRestore(with()));
-    assertTrue(message.contains(directory + " isn't empty, it has node.properties"), message);
+    assertTrue(message.contains(directory + " isn't empty (it contains node.properties"), message);
     DataDirectory.open(with()).close();
   }
 
@@ -86,12 +86,12 @@ class RestoreTest {
   }
 
   @Test
-  void noNodeStartsOnHalfARestoreAndTheNextOneBeginsAnew() throws Exception {
+  void anIncompleteRestoreBlocksStartupAndCanBeRepeated() throws Exception {
     DataDirectory interrupted = DataDirectory.forRestore(with());
     Files.createDirectories(interrupted.database());
     interrupted.close();
     String message = refusal(() -> DataDirectory.open(with()));
-    assertTrue(message.contains("a restore that didn't come to its end"), message);
+    assertTrue(message.contains("an incomplete restore"), message);
     try (DataDirectory again = DataDirectory.forRestore(with("--node-id=n2"))) {
       assertTrue(Files.notExists(again.database()));
       assertTrue(again.peer().startsWith("n2"), again.peer());
@@ -103,7 +103,7 @@ class RestoreTest {
   }
 
   @Test
-  void theLogBeginsBehindWhateverAnyClusterHasComeTo() {
+  void theLogStartsAfterAnyIndexThatAnEarlierClusterReached() {
     Instant now = MADE.plusSeconds(3600);
     LogPosition first = at(now, 4711).first();
     assertEquals(8, first.term());
@@ -125,7 +125,7 @@ class RestoreTest {
   }
 
   @Test
-  void slotsMustBeAsLong() {
+  void theSlotLengthMustMatchTheBackup() {
     String message = refusal(() -> at(MADE, 4711, "--slot-gap=20s"));
     assertTrue(message.contains("SLOT_GAP (--slot-gap): \"PT20S\""), message);
     assertTrue(message.contains("\"PT10S\""), message);
@@ -144,7 +144,7 @@ class RestoreTest {
   }
 
   @Test
-  void tellsWhatABackupHolds() {
+  void reportsTheContentsOfABackup() {
     assertEquals(
         """
         backup of cluster 0198c0de-0000-7000-8000-000000000001 "prod", made by n2 at 2026-06-01T12:00:00Z
@@ -194,7 +194,7 @@ class RestoreTest {
   }
 
   @Test
-  void asksTheServerOfUsersCommandsWhenNoneIsNamed() {
+  void defaultsToTheServerOfClientCommands() {
     Configuration configuration = Configuration.of(new SettingSource(List.of(), Map.of()));
     Map<String, String> variable = Map.of("SCHEDULED_DB_URL", "https://n3:8080");
     CommandArguments none = CommandArguments.of(List.of(), Set.of(), Set.of());
@@ -206,7 +206,7 @@ class RestoreTest {
   }
 
   @Test
-  void asksWithTheKeyThatUsersCommandsHave() throws IOException {
+  void usesTheKeyOfClientCommands() throws IOException {
     Path key = Files.writeString(directory.resolve("key"), "0123456789abcdef".repeat(4));
     Map<String, String> variable = Map.of("SCHEDULED_DB_KEY_FILE", key.toString());
     CommandArguments option =

@@ -48,11 +48,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Playing a job without storing it.
+/// Tests simulating a job without storing it.
 class SimulateTest {
   private static final Instant FROM = Instant.parse("2026-06-01T00:00:00Z");
 
-  /// The clock of a node that has all the time in the world.
+  /// A fixed clock, so that the time limit is never reached.
   static final InstantSource PATIENT = InstantSource.fixed(FROM);
 
   private static final Duration MINUTE = Duration.ofMinutes(1);
@@ -75,7 +75,8 @@ class SimulateTest {
 
   @TempDir Path directory;
 
-  /// Those of a node whose log takes nothing, and whose courier calls nobody.
+  /// Returns the services of a node whose log rejects all commands and whose courier makes no
+  /// calls.
   static Services services(Path scratch, InstantSource clock) {
     return services(scratch, clock, new MemoryJobStore(new MemoryJobStore.Files()));
   }
@@ -184,7 +185,7 @@ class SimulateTest {
   }
 
   @Test
-  void obeysTheQueuesOfTheClusterAndPassesOverTheTimeInWhichTheyLetNobodyGo() {
+  void appliesQueueLimitsAndSkipsTheTimeSpentWaiting() {
     MemoryJobStore store = new MemoryJobStore(new MemoryJobStore.Files());
     Queue.Rate weekly = new Queue.Rate(1, Duration.ofDays(7));
     store.write(writer -> {
@@ -201,7 +202,7 @@ class SimulateTest {
     List<Instant> calls =
         played.occurrences().stream().flatMap(each -> each.calls().stream()).toList();
     assertEquals(52, calls.size());
-    // Each a little later than a week after the one before, so that its receiver never sees two.
+    // The calls are slightly more than a week apart, so the receiver never sees two in one week.
     Duration late = Duration.between(FROM.plus(Duration.ofDays(1 + 7 * 51)), calls.getLast());
     assertTrue(late.isPositive() && late.compareTo(Duration.ofSeconds(5)) < 0, "late by " + late);
   }
@@ -211,7 +212,7 @@ class SimulateTest {
   }
 
   @Test
-  void passesOverYearsInWhichNothingIsDue() {
+  void skipsYearsInWhichNothingIsDue() {
     JobSimulation played = play(Duration.ofDays(200), script(Duration.ofDays(3_650), WELL));
     assertEquals(End.COMPLETE, played.end());
     assertEquals(18, played.occurrences().size());
@@ -238,7 +239,7 @@ class SimulateTest {
   }
 
   @Test
-  void tellsOfACallThatNobodyRecorded() {
+  void reportsACallThatWasNeverRecorded() {
     Outage amidst = new Outage(FROM.plusSeconds(65), FROM.plusSeconds(70));
     Receiver slow = new Receiver(Duration.ofSeconds(10), 200, 0);
     var first =

@@ -23,7 +23,7 @@ class AuditCheckTest {
     return new AuditEntry(request, subject, AuditEntry.Result.DONE, 1);
   }
 
-  /// The newest first.
+  /// Returns a log, newest line first.
   private static List<AuditRecord> log(int lines) {
     List<AuditRecord> log = new ArrayList<>();
     @Nullable AuditRecord last = null;
@@ -47,22 +47,22 @@ class AuditCheckTest {
   }
 
   @Test
-  void aLogThatNobodyChangedIsGood() {
+  void acceptsAnUnmodifiedLog() {
     List<AuditRecord> log = log(5);
     String last = "5:" + log.getFirst().hash();
     assertEquals(
-        "5 lines, from 1 to 5: each follows the one before.\nTo compare later: --known %s\n"
+        "5 lines, from 1 to 5: the hash chain is intact.\nTo compare later: --known %s\n"
             .formatted(last),
         check(null, log));
-    assertTrue(check(last, log).contains("Line 5 is still the same."));
+    assertTrue(check(last, log).contains("Line 5 is unchanged."));
     assertTrue(check(null, log.subList(0, 2)).startsWith("2 lines, from 4 to 5"), "purged");
     String old = "2:" + log.get(3).hash();
-    assertTrue(check(old, log.subList(0, 2)).contains("Line 2 isn't kept any more"));
+    assertTrue(check(old, log.subList(0, 2)).contains("Line 2 is no longer retained"));
     assertEquals("The audit log is empty.\n", check(null, List.of()));
   }
 
   @Test
-  void whatWasChangedIsFound() {
+  void detectsModifications() {
     List<AuditRecord> log = log(5);
     for (int i = 0; i < 5; i++) {
       List<AuditRecord> changed = new ArrayList<>(log);
@@ -76,7 +76,7 @@ class AuditCheckTest {
   }
 
   @Test
-  void aLogThatWasWrittenAnewIsFoundByWhatWasNoted() {
+  void detectsARewrittenLogWithAKnownLine() {
     String known = "5:" + log(5).getFirst().hash();
     assertEquals("the audit log was changed: line 5 is missing", refusal(known, log(4)));
     List<AuditRecord> anew = new ArrayList<>();

@@ -8,23 +8,23 @@ import org.junit.jupiter.api.Test;
 
 class HealthCommandTest {
   @Test
-  void tellsWhoLeads() {
+  void namesTheLeader() {
     assertEquals(
-        "n1 is ready. It leads the cluster.\n  Version 1.2\n",
+        "n1 is ready. It is the leader.\n  Version 1.2\n",
         HealthCommand.inWords(
             new NodeHealth("n1", "1.2", true, "leader", "n1", null, null, List.of())));
     assertEquals(
-        "n2 is ready. It is a follower; n1 leads.\n  Version 1.2\n",
+        "n2 is ready. It is a follower; n1 is the leader.\n  Version 1.2\n",
         HealthCommand.inWords(
             new NodeHealth("n2", "1.2", true, "follower", "n1", null, null, List.of())));
   }
 
   @Test
-  void tellsOfAFollowerWithoutALeader() {
+  void reportsAFollowerWithoutALeader() {
     assertEquals(
         """
-        n1 isn't ready. It is a follower; it knows no leader.
-          Trouble: there is no leader
+        n1 is not ready. It is a follower; no leader is known.
+          Problem: there is no leader
           Version 1.2
         """,
         HealthCommand.inWords(
@@ -33,12 +33,12 @@ class HealthCommandTest {
   }
 
   @Test
-  void tellsWhatANodeWaitsFor() {
+  void reportsWhatANodeWaitsFor() {
     assertEquals(
         """
-        n1 isn't ready. It knows no leader.
-          It waits: 2 more nodes
-          Trouble: the log has failed
+        n1 is not ready. No leader is known.
+          Waiting: 2 more nodes
+          Problem: the log has failed
           Version 1.2
         """,
         HealthCommand.inWords(
@@ -54,12 +54,12 @@ class HealthCommandTest {
   }
 
   @Test
-  void tellsWhichCheckFailsWhenNothingElseExplainsIt() {
+  void listsFailingChecksWhenThereIsNoOtherExplanation() {
     assertEquals(
         """
-        n1 isn't ready. It is a follower; n2 leads.
+        n1 is not ready. It is a follower; n2 is the leader.
           It hasn't caught up with the log yet.
-          The check "new" doesn't hold.
+          The check "new" is failing.
           Version 1.2
         """,
         HealthCommand.inWords(

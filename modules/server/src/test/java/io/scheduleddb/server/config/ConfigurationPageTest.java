@@ -16,14 +16,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/// Holds `docs/configuration.md` to [Setting] and to what [Configuration] allows. Each row has five
-/// columns: name, meaning, default and allowed values come from the code, and when to change it is
-/// written by hand. After a change `scripts/test -Dgolden.update` writes the others anew.
+/// Checks `docs/configuration.md` against [Setting] and the values that [Configuration] allows. The
+/// name, description, default and allowed values in each row come from the code; the last column is
+/// written manually. After a change, `scripts/test -Dgolden.update` regenerates the table.
 class ConfigurationPageTest {
   private static final Path PAGE = Path.of("../../docs/configuration.md");
   private static final Pattern ROW = Pattern.compile("(?m)^\\| `([A-Z][A-Z_]+)` \\|.*\\|(.*)\\|$");
 
-  /// No setting takes it, but for those that take any text.
+  /// Invalid for every setting except those that accept any text.
   private static final String WRONG = "\0";
 
   @Test
@@ -48,7 +48,7 @@ class ConfigurationPageTest {
   private static String row(MatchResult row) {
     Setting setting = Setting.valueOf(row.group(1));
     return "| `%s` | %s | %s | %s |%s|"
-        .formatted(setting, meaning(setting), standard(setting), allowed(setting), row.group(2));
+        .formatted(setting, meaning(setting), defaultValue(setting), allowed(setting), row.group(2));
   }
 
   private static String meaning(Setting setting) {
@@ -57,16 +57,16 @@ class ConfigurationPageTest {
         .collect(Collectors.joining("; "));
   }
 
-  private static String standard(Setting setting) {
+  private static String defaultValue(Setting setting) {
     return Arrays.stream(setting.meaning().split("; "))
         .filter(part -> part.startsWith("default"))
         .map(part -> part.replaceFirst("default:? ", ""))
         .collect(Collectors.joining());
   }
 
-  /// What the refusal of a wrong value says.
+  /// Extracts the allowed values from the error message for an invalid value.
   private static String allowed(Setting setting) {
-    // Some settings of traces are read only beside these two.
+    // Some tracing settings are read only when these two are set.
     String collector = Setting.OTEL_EXPORTER_OTLP_ENDPOINT.flag() + "=http://localhost:4318";
     String sampler = Setting.OTEL_TRACES_SAMPLER.flag() + "=traceidratio";
     String wrong = setting.flag() + "=" + WRONG;
@@ -78,7 +78,7 @@ class ConfigurationPageTest {
           .replaceFirst("(?s).* must be ", "")
           .replace("; its value isn't shown", "")
           .replace(DurationParser.SHAPE, "a duration")
-          .replaceAll("^like (.*)$", "`$1`")
+          .replaceAll("^text that matches (.*)$", "`$1`")
           .replaceAll("^one of \\[(.*)]$", "$1")
           .replace("|", "\\|");
     }

@@ -103,7 +103,7 @@ class ConfigurationTest {
     assertEquals(3, read(Map.of("DISCOVERY_STRATEGY", "static")).cluster().expect());
   }
 
-  /// An operator who has closed the API may not know that the same jobs lie behind another port.
+  /// An operator who has secured the API may not know that the Raft port exposes the same jobs.
   @ParameterizedTest
   @CsvSource({
     "0.0.0.0, 0.0.0.0, required, true",
@@ -125,7 +125,7 @@ class ConfigurationTest {
   }
 
   @Test
-  void anIdentityProviderHasEverybodySignIn() {
+  void anIdentityProviderMakesAuthenticationRequired() {
     assertEquals(AccessMode.OFF, read(Map.of()).access().mode());
     String issuer = "https://id.example.com/";
     AccessSettings access = read(Map.of("OIDC_ISSUER", issuer)).access();

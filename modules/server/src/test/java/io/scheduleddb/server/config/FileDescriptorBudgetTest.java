@@ -9,7 +9,7 @@ class FileDescriptorBudgetTest {
   private static final FileDescriptorBudget WANTED = new FileDescriptorBudget(8192, 1024, 512);
 
   @Test
-  void leavesEverythingAsItIsWhereThereAreFilesEnough() {
+  void changesNothingWhenThereAreEnoughDescriptors() {
     assertEquals(WANTED, WANTED.within(1 << 20));
     assertEquals(WANTED, WANTED.within(FileDescriptorBudget.OWN + 8192 + 1024 + 512));
   }
@@ -21,7 +21,7 @@ class FileDescriptorBudgetTest {
   }
 
   @Test
-  void neverSharesOutMoreThanThereIs() {
+  void neverExceedsTheLimit() {
     for (int files = 200; files < 12_000; files += 7) {
       FileDescriptorBudget budget = WANTED.within(files);
       int all = budget.connections() + budget.calls() + budget.idleCalls();

@@ -21,7 +21,7 @@ class StorageLimitTest {
     assertEquals(new StorageLimit(0, 8_388_607L << 40), StorageLimit.parse("8388607TB"));
   }
 
-  /// The last ones don't fit into a number of bytes.
+  /// The last values overflow a `long` byte count.
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -36,7 +36,7 @@ class StorageLimitTest {
         "16777217TB",
         "999999999TB"
       })
-  void saysNothingElse(String text) {
+  void rejectsInvalidValues(String text) {
     assertNull(StorageLimit.parse(text));
   }
 
@@ -58,7 +58,7 @@ class StorageLimitTest {
   }
 
   @Test
-  void aStartThatIsRefusedSaysWhatIsAllowed() {
+  void theErrorListsTheAllowedValues() {
     SettingSource settings =
         new SettingSource(List.of(), Map.of("QUEUE_STORAGE_LIMIT", "16777217TB"));
     InvalidSettingException refused =

@@ -38,7 +38,7 @@ class TracingSettingsTest {
     return environment;
   }
 
-  /// The one warning that these variables give.
+  /// Returns the only warning that these variables cause.
   private static String warning(String... namesAndValues) {
     TracingSettings.Read read =
         TracingSettings.read(new SettingSource(List.of(), environment(namesAndValues)));
@@ -54,9 +54,9 @@ class TracingSettingsTest {
     assertNull(read(environment("OTEL_TRACES_EXPORTER", "none")));
   }
 
-  /// As one that sets the same for all processes of a cluster.
+  /// An operator may set the same variables for every process in a cluster.
   @Test
-  void anOperatorsOtherWishesCountOnlyWhereThereAreTraces() {
+  void otherVariablesAreIgnoredWhileTracingIsOff() {
     assertNull(read(Map.of("OTEL_EXPORTER_OTLP_PROTOCOL", "grpc")));
     assertNull(read(Map.of("OTEL_EXPORTER_OTLP_CERTIFICATE", "/ca.pem")));
     on("OTEL_METRICS_EXPORTER", "otlp", "OTEL_BSP_SCHEDULE_DELAY", "1", "OTEL_LOG_LEVEL", "x");
@@ -109,21 +109,21 @@ class TracingSettingsTest {
     assertTrue(sampling.kind().name().equalsIgnoreCase(sampler));
   }
 
-  /// The collector couldn't be spoken to as was asked for.
+  /// The collector can't be contacted as configured.
   @ParameterizedTest
   @CsvSource({
-    "OTEL_EXPORTER_OTLP_ENDPOINT,collector:4318,like http://",
+    "OTEL_EXPORTER_OTLP_ENDPOINT,collector:4318,such as http://",
     "OTEL_EXPORTER_OTLP_ENDPOINT,http://c/?token=x,without",
-    "OTEL_EXPORTER_OTLP_TRACES_ENDPOINT,ftp://c/,like http://",
+    "OTEL_EXPORTER_OTLP_TRACES_ENDPOINT,ftp://c/,such as http://",
     "OTEL_EXPORTER_OTLP_PROTOCOL,grpc,must be http/protobuf",
     "OTEL_EXPORTER_OTLP_PROTOCOL,http/json,must be http/protobuf",
     "OTEL_TRACES_EXPORTER,console,otlp or none",
     "OTEL_TRACES_EXPORTER,'zipkin,logging',otlp or none",
   })
-  void goesOnWithoutTraces(String name, String value, String allowed) {
+  void disablesTracing(String name, String value, String allowed) {
     String message = warning(name, value);
     assertTrue(message.contains(name) && message.contains(value), message);
-    assertTrue(message.contains(allowed) && message.endsWith("there are no traces"), message);
+    assertTrue(message.contains(allowed) && message.endsWith("tracing is disabled"), message);
     assertNull(read(environment(name, value)));
   }
 
@@ -137,10 +137,10 @@ class TracingSettingsTest {
     "OTEL_RESOURCE_ATTRIBUTES,novalue,name=value",
     "OTEL_RESOURCE_ATTRIBUTES,a=%zz,name=value",
   })
-  void goesOnWithTheDefault(String name, String value, String allowed) {
+  void fallsBackToTheDefault(String name, String value, String allowed) {
     String message = warning(name, value);
     assertTrue(message.contains(name) && message.contains(value), message);
-    assertTrue(message.contains(allowed) && message.endsWith("going on without it"), message);
+    assertTrue(message.contains(allowed) && message.endsWith("ignoring it"), message);
     assertEquals(on(), on(name, value));
   }
 
@@ -149,7 +149,7 @@ class TracingSettingsTest {
     assertEquals(on(), on("OTEL_TRACES_EXPORTER", "console, OTLP"));
   }
 
-  /// It is meant for this node alone.
+  /// A flag is meant for this node specifically.
   @Test
   void refusesAWrongFlag() {
     for (List<String> flag :
@@ -182,7 +182,7 @@ class TracingSettingsTest {
         "OTEL_EXPORTER_OTLP_TRACES_HEADERS",
         "OTEL_EXPORTER_OTLP_TRACES_PROTOCOL"
       })
-  void hasNoTracesWithoutWhatTheyWereToBeSentWith(String name) {
+  void anUnsupportedExporterVariableDisablesTracing(String name) {
     assertTrue(warning(name, "x").contains(name));
     assertNull(read(environment(name, "x")));
   }

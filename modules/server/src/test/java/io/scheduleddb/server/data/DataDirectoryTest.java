@@ -42,7 +42,7 @@ class DataDirectoryTest {
 
   /// Jobs can have passwords in their headers.
   @Test
-  void aNewOneIsItsOwnersAlone() throws Exception {
+  void aNewDirectoryIsAccessibleToItsOwnerOnly() throws Exception {
     Path made = directory.resolve("srv/data");
     DataDirectory.open(with("--data-dir=" + made)).close();
     assertEquals("rwx------", PosixFilePermissions.toString(Files.getPosixFilePermissions(made)));
@@ -75,7 +75,7 @@ class DataDirectoryTest {
   }
 
   @Test
-  void refusesDataOfWhichItIsNotSaidWhoseItIs() throws Exception {
+  void refusesDataWithoutNodeProperties() throws Exception {
     DataDirectory.open(with()).close();
     Path file = directory.resolve("node.properties");
     for (String damaged : List.of("", "format=2", "format=\\u00zz")) {
@@ -88,7 +88,7 @@ class DataDirectoryTest {
   }
 
   @Test
-  void drawsAPeerIdAndKeepsIt() {
+  void generatesAPeerIdAndKeepsIt() {
     DataDirectory first = DataDirectory.open(with());
     String peer = first.peer();
     first.close();
@@ -118,7 +118,7 @@ class DataDirectoryTest {
     first.close();
   }
 
-  /// A node that is scaled away learns of its removal on two threads, at nearly the same time.
+  /// A node that is scaled down detects its removal on two threads at nearly the same time.
   @Test
   void keepsChangesThatAreMadeAtTheSameTime() throws Exception {
     MembershipState member = MembershipState.NEW.founding(UUID.randomUUID(), 3).asMember();
@@ -185,9 +185,9 @@ class DataDirectoryTest {
     }
   }
 
-  /// What was removed from its cluster may begin anew on the same disk.
+  /// A node that was removed from its cluster can start over on the same disk.
   @Test
-  void anEmptiedOneIsThatOfANewNode() throws Exception {
+  void anEmptiedDirectoryStartsANewNode() throws Exception {
     String before;
     try (DataDirectory opened = DataDirectory.open(with())) {
       before = opened.peer();

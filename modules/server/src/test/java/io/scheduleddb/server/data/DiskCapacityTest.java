@@ -30,7 +30,7 @@ class DiskCapacityTest {
   }
 
   @Test
-  void aLookSaysHowFullTheDiskIs(@TempDir Path directory) throws IOException {
+  void measuresDiskUsage(@TempDir Path directory) throws IOException {
     DiskCapacity.Look look =
         new DiskCapacity(
                 directory, new StorageLimit(80, 0), InstantSource.system(), () -> Footprint.NONE)

@@ -15,6 +15,6 @@ final class PartialFileTest {
     CommandFailedException failure =
         assertThrows(CommandFailedException.class, () -> PartialFile.in(folder));
     assertEquals(CommandFailedException.OUTPUT, failure.exitCode());
-    assertEquals("there is no folder " + folder, failure.getMessage());
+    assertEquals("no such directory: " + folder, failure.getMessage());
   }
 }

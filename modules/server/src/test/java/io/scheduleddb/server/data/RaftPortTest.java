@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RaftPortTest {
   @TempDir Path folder;
 
-  /// What a start with this `RAFT_PORT` listens on.
+  /// Returns the port that a node listens on when started with this `RAFT_PORT`.
   private int start(String port) {
     Map<String, String> environment =
         Map.of("DATA_DIR", folder.toString(), "RAFT_HOST", "127.0.0.1", "RAFT_PORT", port);
@@ -51,7 +51,7 @@ class RaftPortTest {
   }
 
   @Test
-  void zeroIsThePortThatWasSaidBefore() {
+  void zeroReusesThePreviouslyConfiguredPort() {
     int port = start("0") == 31_999 ? 31_998 : 31_999;
     assertEquals(port, start(Integer.toString(port)));
     assertEquals(port, start("0"));
@@ -65,7 +65,7 @@ class RaftPortTest {
     }
   }
 
-  /// Of a node from before its port was remembered.
+  /// Covers a node that was created before the port was stored.
   @Test
   void zeroIsThePortUnderWhichTheClusterKnowsTheNode() throws Exception {
     start("0");

@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What a node for tests can be told.
+/// Tests the flags of a test node.
 class DevSettingsTest {
   @TempDir private Path folder;
 
@@ -46,8 +46,8 @@ class DevSettingsTest {
   }
 
   @Test
-  void refusesWhatMeansNothingToIt() {
-    assertTrue(refusal("--peers", "a:1").contains("\"--peers\" is not a flag of a node for tests"));
+  void rejectsUnsupportedFlags() {
+    assertTrue(refusal("--peers", "a:1").contains("\"--peers\" is not a flag of a test node"));
     assertTrue(refusal("--data-dir=data").contains("is not a flag"));
     assertTrue(refusal("--port").contains("--port has no value"));
     assertTrue(refusal("--now", "monday").contains("such as 2027-03-01T08:00:00Z, not \"monday\""));

@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/// Both formats of a line of the log.
+/// Tests the text and JSON log formats.
 class LogFormatterTest {
   private static final Event LEADS =
       Event.of("leads").with("term", 7L).with("job", null).with("from", "a \"b\"");
@@ -25,7 +25,7 @@ class LogFormatterTest {
     return record;
   }
 
-  /// A member of the line, as a reader of JSON has it; empty when there is none.
+  /// Returns a member of the parsed JSON line, or an empty string if it is absent.
   private static String json(LogRecord record, String member) {
     String line = new JsonLogFormatter(true, "n1").format(record);
     assertEquals(line.length() - 1, line.indexOf('\n'), line);
@@ -105,7 +105,7 @@ class LogFormatterTest {
   }
 
   @Test
-  void whatALibraryFailsWithIsToldInALine() {
+  void aLibraryExceptionIsLoggedOnOneLine() {
     LogRecord record = record("m");
     record.setThrown(new IllegalStateException("broken", new IllegalArgumentException("deeper")));
     assertTrue(json(record, "error").contains("\tat "));

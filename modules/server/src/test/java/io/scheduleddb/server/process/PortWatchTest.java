@@ -12,11 +12,11 @@ import org.junit.jupiter.api.Test;
 
 class PortWatchTest {
   @Test
-  void tellsWhenNobodyListensAnyMore() throws Exception {
+  void failsWhenThePortStopsListening() throws Exception {
     CompletableFuture<String> told = new CompletableFuture<>();
     try (PortWatch _ = watchAPortThatIsClosed(told)) {
       String what = told.get(20, TimeUnit.SECONDS);
-      assertTrue(what.startsWith("nobody listens"), what);
+      assertTrue(what.startsWith("the API is no longer listening"), what);
     }
   }
 
@@ -29,7 +29,7 @@ class PortWatchTest {
               listening.getLocalPort(),
               Duration.ofMillis(5),
               (what, _) -> told.complete(what));
-      // The watch has connected, so it looks at the right port.
+      // The watch has connected, which shows that it checks the right port.
       listening.accept().close();
       assertFalse(told.isDone());
       return watch;

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class ProcessHaltTest {
   @Test
-  void tellsCausesInALineAndNoneTwice() {
+  void listsCausesOnOneLineWithoutDuplicates() {
     Exception disk = new IOException("No space left\non device");
     Exception log = new IllegalStateException("the log can't be written", disk);
     assertEquals(
