@@ -219,7 +219,8 @@ public final class Main {
     if (failure instanceof VirtualMachineError) {
       failStop.fail("thread " + thread.getName() + " failed", failure);
     }
-    log.log(Level.SEVERE, "thread " + thread.getName() + " ended with an uncaught exception", failure);
+    log.log(
+        Level.SEVERE, "thread " + thread.getName() + " ended with an uncaught exception", failure);
   }
 
   private static String version() {

@@ -30,7 +30,8 @@ final class ShutdownHook {
       // After SIGTERM the JVM would exit with 143, which looks like a failure.
       Runtime.getRuntime().halt(0);
     } catch (InterruptedException | ExecutionException | TimeoutException | RuntimeException e) {
-      log.log(Level.SEVERE, "shutdown failed; the node will recover from its log at the next start", e);
+      log.log(
+          Level.SEVERE, "shutdown failed; the node will recover from its log at the next start", e);
       Runtime.getRuntime().halt(ProcessHalt.EXIT_CODE);
     }
   }

@@ -30,7 +30,8 @@ public final class AuditCommand {
                 NodeUrl.SERVER, NodeUrl.URL, CommandArguments.KEY_FILE, NodeTrust.CA_FILE, KNOWN),
             Set.of());
     if (!words.objects().equals(List.of("verify"))) {
-      throw new InvalidSettingException("expected the subcommand verify: scheduled-db audit verify");
+      throw new InvalidSettingException(
+          "expected the subcommand verify: scheduled-db audit verify");
     }
     Map<String, String> environment = System.getenv();
     Configuration configuration = words.configuration(environment);

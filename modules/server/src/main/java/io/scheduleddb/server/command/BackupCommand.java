@@ -92,7 +92,8 @@ public final class BackupCommand {
       throw CommandFailedException.refused(node + " refused the backup request", e.problem());
     } catch (PeerLinkException e) {
       throw new CommandFailedException(
-          CommandFailedException.UNAVAILABLE, "the backup failed: " + String.valueOf(e.getMessage()));
+          CommandFailedException.UNAVAILABLE,
+          "the backup failed: " + String.valueOf(e.getMessage()));
     } catch (UncheckedIOException e) {
       throw new CommandFailedException(
           CommandFailedException.OUTPUT, "the backup " + String.valueOf(e.getMessage()));

@@ -64,6 +64,7 @@ public final class NodeUrl {
     } catch (IllegalArgumentException e) {
       // Reported below.
     }
-    throw new InvalidSettingException(SERVER + ": \"" + given + "\" must be a URL such as http://host:8080");
+    throw new InvalidSettingException(
+        SERVER + ": \"" + given + "\" must be a URL such as http://host:8080");
   }
 }

@@ -119,7 +119,12 @@ public final class RecoverCommand {
     StringBuilder report = new StringBuilder();
     report.append("cluster ").append(lost).append(" had the members\n");
     for (Peer member : found.members()) {
-      report.append("  ").append(member.id()).append("  ").append(member.httpAddress()).append('\n');
+      report
+          .append("  ")
+          .append(member.id())
+          .append("  ")
+          .append(member.httpAddress())
+          .append('\n');
     }
     report.append(
         "%s, whose log ends at term %d, index %d, is the only node of the new cluster %s.\n"

@@ -157,7 +157,8 @@ public record Configuration(
   }
 
   /// Port 0 selects any free port.
-  private static Address address(SettingSource settings, Setting host, Setting port, int defaultPort) {
+  private static Address address(
+      SettingSource settings, Setting host, Setting port, int defaultPort) {
     return new Address(
         settings.text(host, "0.0.0.0", HOST), (int) settings.number(port, defaultPort, 0, 65_535));
   }

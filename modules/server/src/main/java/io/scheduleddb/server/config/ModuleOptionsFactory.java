@@ -51,7 +51,8 @@ public record ModuleOptionsFactory(Configuration configuration, String version) 
           .with("limit", FileDescriptorBudget.limit())
           .with("connections", files.connections())
           .with("max_in_flight", files.calls())
-          .warn("the open file limit (ulimit -n) is low; reducing connections and concurrent calls");
+          .warn(
+              "the open file limit (ulimit -n) is low; reducing connections and concurrent calls");
     }
   }
 

@@ -20,7 +20,8 @@ public enum Setting {
       "time without a message from the leader before an election starts, 100ms to 1m;"
           + " default 500ms"),
   DATA_DIR("directory for all data; default ./data"),
-  SLOT_GAP("length of a slot (the window in which due jobs are grouped), 1s to 1h, fixed at the first start; default 10s"),
+  SLOT_GAP(
+      "length of a slot (the window in which due jobs are grouped), 1s to 1h, fixed at the first start; default 10s"),
   CLUSTER_NAME("name of the cluster, fixed at the first start; default scheduled-db"),
   CLUSTER_TOKEN(
       "secret shared by all nodes of the cluster; default none: anyone who can reach the"
@@ -28,15 +29,14 @@ public enum Setting {
   CLUSTER_TOKEN_ALSO(
       "second token to accept during a token change, or none to accept nodes without a token"),
   BOOTSTRAP_EXPECT(
-      "number of nodes that form a new cluster, 1 to 7; default: 1 without discovery," + " otherwise 3"),
+      "number of nodes that form a new cluster, 1 to 7; default: 1 without discovery,"
+          + " otherwise 3"),
   DISCOVERY_STRATEGY(
       "how nodes find each other: none, static, dns, kubernetes or gossip; default none"),
   PEERS(
       "addresses of other nodes; for static: host:http_port,...; for gossip: host or"
           + " host:gossip_port,..."),
-  DNS_NAME(
-      "for dns: name that resolves to all nodes, or to SRV records if it begins"
-          + " with _"),
+  DNS_NAME("for dns: name that resolves to all nodes, or to SRV records if it begins" + " with _"),
   KUBERNETES_NAMESPACE("for kubernetes: namespace of the service; default: the pod's namespace"),
   KUBERNETES_SERVICE_NAME(
       "for kubernetes: headless service of the nodes; default: the pod's service"),
@@ -46,14 +46,13 @@ public enum Setting {
           + " ADMIN_KEY_FILE, otherwise off"),
   ADMIN_KEY_FILE("file with the administrator's key; default none: API keys are disabled"),
   METRICS_AUTH("whether /metrics needs an API key: off or required; default off"),
-  OIDC_ISSUER(
-      "issuer URL of the OpenID Connect provider that signs users in; default none"),
+  OIDC_ISSUER("issuer URL of the OpenID Connect provider that signs users in; default none"),
   OIDC_CLIENT_ID("client ID of this cluster at the identity provider; default scheduled-db"),
-  OIDC_CLIENT_SECRET_FILE(
-      "file with the client secret for the identity provider; default none"),
+  OIDC_CLIENT_SECRET_FILE("file with the client secret for the identity provider; default none"),
   OIDC_AUDIENCE(
       "token audiences to accept in addition to OIDC_CLIENT_ID, comma-separated; default none"),
-  OIDC_ROLES_CLAIM("token claim that lists roles or groups, such as realm_access.roles; default roles"),
+  OIDC_ROLES_CLAIM(
+      "token claim that lists roles or groups, such as realm_access.roles; default roles"),
   ROLES_FILE(
       "JSON file that defines and assigns roles; default: the built-in admin, editor, operator, viewer"),
   TLS_CERT_FILE("PEM file with this node's certificate chain; default none"),
@@ -82,15 +81,13 @@ public enum Setting {
   EGRESS_PROXY(
       "proxy for all calls, such as http://proxy:3128, or environment for HTTPS_PROXY, HTTP_PROXY"
           + " and NO_PROXY; default none"),
-  EGRESS_CA_FILE(
-      "PEM file with additional CAs to trust for receivers' certificates"),
+  EGRESS_CA_FILE("PEM file with additional CAs to trust for receivers' certificates"),
   EGRESS_CLIENT_CERTS(
       "client certificates for receivers: host=folder with tls.crt and tls.key, comma-separated"),
-  ON_FAILURE_URL(
-      "URL for failure notifications, unless a job or queue sets its own; default none"),
-  ON_FAILURE_AFTER("consecutive failures of a recurring job before a notification, 1 to 1000; default 1"),
-  ON_SUCCESS_URL(
-      "URL for success notifications, unless a job or queue sets its own; default none"),
+  ON_FAILURE_URL("URL for failure notifications, unless a job or queue sets its own; default none"),
+  ON_FAILURE_AFTER(
+      "consecutive failures of a recurring job before a notification, 1 to 1000; default 1"),
+  ON_SUCCESS_URL("URL for success notifications, unless a job or queue sets its own; default none"),
   CATCH_UP_RATE("overdue calls started per second after an outage; default 500"),
   MAX_REQUEST_BODY_SIZE("maximum size of a request body, in bytes or with KB or MB; default 1MB"),
   EXECUTION_HISTORY_RETENTION(
@@ -107,7 +104,8 @@ public enum Setting {
   OTEL_EXPORTER_OTLP_ENDPOINT(
       "URL of the trace collector (OTLP over HTTP), without /v1/traces; default none:"
           + " no traces"),
-  OTEL_EXPORTER_OTLP_TRACES_ENDPOINT("full URL of the trace collector, overriding OTEL_EXPORTER_OTLP_ENDPOINT"),
+  OTEL_EXPORTER_OTLP_TRACES_ENDPOINT(
+      "full URL of the trace collector, overriding OTEL_EXPORTER_OTLP_ENDPOINT"),
   OTEL_EXPORTER_OTLP_HEADERS(
       "headers for the collector, kept secret: name=value,..., percent-encoded"),
   OTEL_EXPORTER_OTLP_PROTOCOL("protocol of the collector; only http/protobuf is supported"),

@@ -191,7 +191,9 @@ public final class SettingSource {
     }
     if (bytes < min || bytes > max) {
       throw InvalidSettingException.of(
-          setting, value, "a size in bytes, KB or MB (powers of 1024), %d to %d bytes".formatted(min, max));
+          setting,
+          value,
+          "a size in bytes, KB or MB (powers of 1024), %d to %d bytes".formatted(min, max));
     }
     return (int) bytes;
   }

@@ -41,7 +41,8 @@ public final class EgressTls {
             : new TrustedAuthorities(
                 ReloadedFile.of(
                     "EGRESS_CA_FILE",
-                    () -> TrustedAuthorities.of(withPlatformCas(CertificateFile.read(authorities)))));
+                    () ->
+                        TrustedAuthorities.of(withPlatformCas(CertificateFile.read(authorities)))));
     try {
       SSLContext context = SSLContext.getInstance("TLS");
       context.init(

@@ -16,7 +16,8 @@ import java.util.Set;
 public record PartialFile(Path file, FileChannel channel) implements AutoCloseable {
 
   public static Path folder(Path file) {
-    return Objects.requireNonNull(file.toAbsolutePath().getParent(), "the root directory is not a file");
+    return Objects.requireNonNull(
+        file.toAbsolutePath().getParent(), "the root directory is not a file");
   }
 
   /// @throws CommandFailedException if the directory doesn't exist

@@ -50,7 +50,8 @@ public final class TemporarySqliteStores implements TemporaryStores {
   @Override
   public <R> R lend(Function<JobStore, R> work) {
     if (!tryAcquire()) {
-      throw new ProblemException(Problem.Kind.UNAVAILABLE, "this node is busy with another simulation");
+      throw new ProblemException(
+          Problem.Kind.UNAVAILABLE, "this node is busy with another simulation");
     }
     CompletableFuture<R> result = new CompletableFuture<>();
     Thread.ofPlatform().name("workbench").daemon().start(() -> work(work, result));

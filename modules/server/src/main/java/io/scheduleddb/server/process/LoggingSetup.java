@@ -46,7 +46,8 @@ public final class LoggingSetup {
     boolean quiet = logging.level().compareTo(Configuration.Level.DEBUG) < 0;
     boolean json = logging.format() == Configuration.Format.JSON;
     PersistentHandler persistent =
-        new PersistentHandler(out, json ? new JsonLogFormatter(quiet, node) : new TextLogFormatter(quiet));
+        new PersistentHandler(
+            out, json ? new JsonLogFormatter(quiet, node) : new TextLogFormatter(quiet));
     // Set on the handler too, because the JVM resets the loggers' levels during shutdown.
     persistent.setLevel(level(logging.level()));
     persistent.setFilter(record -> !quiet || !(isLibraryNoise(record) || RATIS.isRoutine(record)));

@@ -48,7 +48,8 @@ class ConfigurationPageTest {
   private static String row(MatchResult row) {
     Setting setting = Setting.valueOf(row.group(1));
     return "| `%s` | %s | %s | %s |%s|"
-        .formatted(setting, meaning(setting), defaultValue(setting), allowed(setting), row.group(2));
+        .formatted(
+            setting, meaning(setting), defaultValue(setting), allowed(setting), row.group(2));
   }
 
   private static String meaning(Setting setting) {
