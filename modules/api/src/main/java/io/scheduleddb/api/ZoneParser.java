@@ -55,7 +55,7 @@ public final class ZoneParser {
   }
 
   /// Returns the error message for a name that [#parse] rejects.
-  public static String objection(String text) {
+  public static String rejectionReason(String text) {
     String name = text.strip();
     String unknown = "\"" + name + "\" is not an IANA time zone, such as Europe/Berlin";
     if (name.endsWith(" Time")) {

@@ -44,6 +44,6 @@ class ZoneParserTest {
   })
   void explainsWhyAZoneIsRejected(String text, String why) {
     assertNull(ZoneParser.parse(text));
-    assertTrue(ZoneParser.objection(text).contains(why));
+    assertTrue(ZoneParser.rejectionReason(text).contains(why));
   }
 }

@@ -137,7 +137,7 @@ record ChartCurve(
   }
 
   /// Why a point isn't measured now; empty when it is.
-  String objection(int place, BenchOptions options) throws IOException {
+  String rejectionReason(int place, BenchOptions options) throws IOException {
     int machine = Runtime.getRuntime().availableProcessors();
     if (place * processors >= machine) {
       return "nothing of the %d processors would be left for the receiver".formatted(machine);

@@ -57,9 +57,9 @@ final class ChartScenario {
 
   private void measure(ChartCurve curve, int place) throws IOException, InterruptedException {
     System.out.printf("%s at %d%n", curve.name(), place);
-    String objection = curve.objection(place, options);
-    if (!objection.isEmpty()) {
-      System.out.println("skipped     " + objection);
+    String rejectionReason = curve.rejectionReason(place, options);
+    if (!rejectionReason.isEmpty()) {
+      System.out.println("skipped     " + rejectionReason);
       return;
     }
     try {

@@ -46,9 +46,9 @@ final class CallContext implements AutoCloseable {
     return options;
   }
 
-  /// Implements [io.scheduleddb.api.delivery.Courier#objection].
-  @Nullable String objection(String url) {
-    return check.objection(url);
+  /// Implements [io.scheduleddb.api.delivery.Courier#rejectionReason].
+  @Nullable String rejectionReason(String url) {
+    return check.rejectionReason(url);
   }
 
   String userAgent() {

@@ -108,9 +108,9 @@ final class Dialer {
         rules.permitted(origin.host(), List.of(new InetSocketAddress(address, origin.port())));
       }
     } catch (UnknownHostException e) {
-      String objection = rules.objection(origin.host(), origin.port());
-      if (objection != null) {
-        throw new BlockedTargetException(objection);
+      String rejectionReason = rules.rejectionReason(origin.host(), origin.port());
+      if (rejectionReason != null) {
+        throw new BlockedTargetException(rejectionReason);
       }
     }
   }

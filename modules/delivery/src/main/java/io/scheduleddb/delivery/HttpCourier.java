@@ -39,8 +39,8 @@ public final class HttpCourier implements Courier {
   }
 
   @Override
-  public @Nullable String objection(String url) {
-    return context.objection(url);
+  public @Nullable String rejectionReason(String url) {
+    return context.rejectionReason(url);
   }
 
   /// Waits only for the calls in flight now, not for those that start later.

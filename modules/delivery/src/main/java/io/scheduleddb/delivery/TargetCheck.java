@@ -34,7 +34,7 @@ final class TargetCheck {
   /// The last result, because consecutive jobs often have the same URL.
   private volatile @Nullable Recent recent;
 
-  private record Result(@Nullable String objection, long at) {
+  private record Result(@Nullable String rejectionReason, long at) {
     boolean isFresh(long now) {
       return now - at <= CACHE_TTL.toNanos();
     }
@@ -47,15 +47,15 @@ final class TargetCheck {
     this.rules = rules;
   }
 
-  @Nullable String objection(String url) {
+  @Nullable String rejectionReason(String url) {
     long now = System.nanoTime();
     Recent last = recent;
     if (last != null && last.url.equals(url) && last.result.isFresh(now)) {
-      return last.result.objection;
+      return last.result.rejectionReason;
     }
     Result result = result(Origin.of(HttpUrl.of(url)), now);
     recent = new Recent(url, result);
-    return result.objection;
+    return result.rejectionReason;
   }
 
   private Result result(Origin origin, long now) {

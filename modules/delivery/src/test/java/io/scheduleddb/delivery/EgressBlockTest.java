@@ -95,12 +95,15 @@ class EgressBlockTest {
                 },
                 1)) {
       EgressRules rules = EgressRules.of(Preset.PUBLIC, "", "");
-      String objection = new TargetCheck(resolver, rules).objection("http://a.test/hook");
-      assertEquals("can't be called: 10.0.0.1 isn't allowed: EGRESS_PRESET is public", objection);
-      assertNull(new TargetCheck(resolver, EgressRules.OPEN).objection("http://a.test/hook"));
-      assertNull(new TargetCheck(nowhere, rules).objection("http://a.test/hook"));
+      String rejectionReason =
+          new TargetCheck(resolver, rules).rejectionReason("http://a.test/hook");
+      assertEquals(
+          "can't be called: 10.0.0.1 isn't allowed: EGRESS_PRESET is public", rejectionReason);
+      assertNull(new TargetCheck(resolver, EgressRules.OPEN).rejectionReason("http://a.test/hook"));
+      assertNull(new TargetCheck(nowhere, rules).rejectionReason("http://a.test/hook"));
       assertNotNull(
-          new TargetCheck(nowhere, EgressRules.OPEN).objection("http://169.254.169.254/latest"));
+          new TargetCheck(nowhere, EgressRules.OPEN)
+              .rejectionReason("http://169.254.169.254/latest"));
     }
   }
 }

@@ -80,7 +80,7 @@ public final class OidcIdentityProvider implements IdentityProvider {
   }
 
   @Override
-  public String objection(String token) {
+  public String rejectionReason(String token) {
     try {
       var _ = verify(token);
       return "it is valid now";
@@ -109,7 +109,7 @@ public final class OidcIdentityProvider implements IdentityProvider {
     if (identify(token) == null) {
       throw new ProblemException(
           Problem.Kind.UNAUTHORIZED,
-          "the identity provider sent a token that isn't valid here: " + objection(token));
+          "the identity provider sent a token that isn't valid here: " + rejectionReason(token));
     }
     return token;
   }

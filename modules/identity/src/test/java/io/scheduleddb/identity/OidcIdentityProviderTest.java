@@ -88,7 +88,7 @@ class OidcIdentityProviderTest {
     IdentityProvider provider = provider();
     String old = token(CLIENT, -90, Map.of());
     assertNull(provider.identify(old));
-    assertTrue(provider.objection(old).contains("xpired"), provider.objection(old));
+    assertTrue(provider.rejectionReason(old).contains("xpired"), provider.rejectionReason(old));
     // One minute of clock skew is tolerated.
     assertNotNull(provider.identify(token(CLIENT, -20, Map.of())));
     assertNull(provider.identify(token("another", 60, Map.of())));

@@ -172,8 +172,8 @@ final class TimedCourier implements Courier {
   }
 
   @Override
-  public @Nullable String objection(String url) {
-    return courier.objection(url);
+  public @Nullable String rejectionReason(String url) {
+    return courier.rejectionReason(url);
   }
 
   @Override

@@ -218,9 +218,9 @@ public final class InMemoryScheduling implements JobService, PauseService {
   }
 
   private void check(JobId id, Precondition expected) {
-    String objection = expected.objection(id, jobs.get(id.value()));
-    if (objection != null) {
-      throw new ProblemException(Problem.Kind.PRECONDITION_FAILED, objection);
+    String rejectionReason = expected.rejectionReason(id, jobs.get(id.value()));
+    if (rejectionReason != null) {
+      throw new ProblemException(Problem.Kind.PRECONDITION_FAILED, rejectionReason);
     }
   }
 

@@ -22,7 +22,7 @@ public interface IdentityProvider {
   @Nullable Identity identify(String token);
 
   /// Returns the reason why `token` is invalid.
-  String objection(String token);
+  String rejectionReason(String token);
 
   /// Starts a browser sign-in.
   ///

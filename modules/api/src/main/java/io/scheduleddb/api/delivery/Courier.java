@@ -19,7 +19,7 @@ public interface Courier extends AutoCloseable {
 
   /// Returns the reason why `url` can't be called, as the predicate of a sentence about the URL.
   /// Returns null if it can be called, or if that can't be determined yet. May block briefly.
-  default @Nullable String objection(String url) {
+  default @Nullable String rejectionReason(String url) {
     return null;
   }
 

@@ -43,13 +43,13 @@ public sealed interface Precondition {
   ///
   /// @param job null if the id isn't in use
   default @Nullable Problem violation(JobId id, @Nullable Job job) {
-    String objection = objection(id, job);
-    if (objection == null) {
+    String rejectionReason = rejectionReason(id, job);
+    if (rejectionReason == null) {
       return null;
     }
     boolean deleted = this instanceof SameJob same && !same.isOf(job);
     return Problem.of(
-        deleted ? Problem.Kind.NOT_FOUND : Problem.Kind.PRECONDITION_FAILED, objection);
+        deleted ? Problem.Kind.NOT_FOUND : Problem.Kind.PRECONDITION_FAILED, rejectionReason);
   }
 
   /// Returns a precondition that always holds.
@@ -59,12 +59,12 @@ public sealed interface Precondition {
 
   /// Returns why `job` doesn't meet this precondition, or null if it does. `job` is null if the ID
   /// isn't in use.
-  default @Nullable String objection(JobId id, @Nullable Job job) {
+  default @Nullable String rejectionReason(JobId id, @Nullable Job job) {
     return switch (this) {
       case None _ -> null;
       case SameJob same ->
           same.isOf(job)
-              ? same.condition.objection(id, job)
+              ? same.condition.rejectionReason(id, job)
               : "job \"" + id + "\" was deleted while the request was in progress";
       case Absent _ ->
           job == null ? null : "job \"" + id + "\" exists, with revision " + job.revision();

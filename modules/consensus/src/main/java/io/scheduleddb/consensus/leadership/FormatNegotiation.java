@@ -108,13 +108,13 @@ public final class FormatNegotiation {
   }
 
   /// Returns why this leader can't log `command` in `format`, or null if it can.
-  public @Nullable Problem objection(Command command, int format) {
+  public @Nullable Problem rejectionReason(Command command, int format) {
     // Every command fits the newest format, and computing the required format is slow.
     int needed = format >= LogFormat.NEWEST ? LogFormat.FIRST : LogFormat.of(command);
-    return needed <= format ? null : objection(needed);
+    return needed <= format ? null : rejectionReason(needed);
   }
 
-  private Problem objection(int needed) {
+  private Problem rejectionReason(int needed) {
     Collection<String> members = others.get();
     List<String> behind =
         members.stream().filter(each -> reported.getOrDefault(each, needed) < needed).toList();
@@ -132,7 +132,7 @@ public final class FormatNegotiation {
 
   /// Returns why `command` can't be forwarded to the leader of `term`, which would misread it, or
   /// null if it can. The problem is `UNAVAILABLE` until that leader has reported its format.
-  public @Nullable Problem objection(Command command, long term, String node) {
+  public @Nullable Problem rejectionReason(Command command, long term, String node) {
     Leader known = leader;
     int reads = known.term == term ? known.reads : LogFormat.FIRST;
     int needed = reads >= LogFormat.NEWEST ? LogFormat.FIRST : LogFormat.of(command);

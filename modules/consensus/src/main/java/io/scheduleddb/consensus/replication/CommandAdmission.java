@@ -28,8 +28,8 @@ public final class CommandAdmission {
   ///
   /// @param format the format of the entry that would contain the command
   /// @param machine determines whether the command needs disk space
-  @Nullable Problem objection(Command command, int format, StateMachine machine) {
-    Problem unsupported = formats.objection(command, format);
+  @Nullable Problem rejectionReason(Command command, int format, StateMachine machine) {
+    Problem unsupported = formats.rejectionReason(command, format);
     if (unsupported != null) {
       return unsupported;
     }

@@ -197,13 +197,14 @@ public final class CommandForwarder implements AutoCloseable {
 
   /// Returns whether the leader can read this command. If not, rejects it or schedules a retry.
   private boolean checkSupported(PendingRequest request, MemberRoutes.Leader leader) {
-    Problem objection = formats.objection(request.command(), leader.term(), leader.node());
-    if (objection != null && objection.kind() == Problem.Kind.UNAVAILABLE) {
-      retryLater(request, objection.detail());
-    } else if (objection != null) {
-      requests.refuse(request, objection);
+    Problem rejectionReason =
+        formats.rejectionReason(request.command(), leader.term(), leader.node());
+    if (rejectionReason != null && rejectionReason.kind() == Problem.Kind.UNAVAILABLE) {
+      retryLater(request, rejectionReason.detail());
+    } else if (rejectionReason != null) {
+      requests.refuse(request, rejectionReason);
     }
-    return objection == null;
+    return rejectionReason == null;
   }
 
   /// Adds a command unless it was withdrawn. One that can't be encoded fails as it would on the

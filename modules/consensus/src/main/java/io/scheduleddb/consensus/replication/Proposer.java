@@ -121,9 +121,10 @@ public final class Proposer implements AutoCloseable {
       next.fate().turnedAway("this node is not the leader");
       return;
     }
-    Problem objection = admission.objection(next.command(), batch.format(), stateMachine);
-    if (objection != null) {
-      refuse(next, objection);
+    Problem rejectionReason =
+        admission.rejectionReason(next.command(), batch.format(), stateMachine);
+    if (rejectionReason != null) {
+      refuse(next, rejectionReason);
       return;
     }
     if (!next.fate().sent(term)) {
@@ -140,11 +141,11 @@ public final class Proposer implements AutoCloseable {
   }
 
   /// Rejects a proposal. A temporary problem is reported as retryable.
-  private static void refuse(Proposal proposal, Problem objection) {
-    if (objection.kind() == Problem.Kind.UNAVAILABLE) {
-      proposal.fate().turnedAway(objection.detail());
+  private static void refuse(Proposal proposal, Problem rejectionReason) {
+    if (rejectionReason.kind() == Problem.Kind.UNAVAILABLE) {
+      proposal.fate().turnedAway(rejectionReason.detail());
     } else {
-      proposal.fate().refused(objection);
+      proposal.fate().refused(rejectionReason);
     }
   }
 

@@ -102,9 +102,11 @@ class ProposerTest {
             new Command.PutSecret("s", "sealed", Instant.EPOCH),
             new Command.PutQueue(Queue.unlimited("q"), false))) {
       assertEquals(
-          Problem.Kind.CAPACITY, admission.objection(command, LogFormat.NEWEST, machine).kind());
+          Problem.Kind.CAPACITY,
+          admission.rejectionReason(command, LogFormat.NEWEST, machine).kind());
     }
-    assertNull(admission.objection(new Command.DeleteCalendar("c"), LogFormat.NEWEST, machine));
+    assertNull(
+        admission.rejectionReason(new Command.DeleteCalendar("c"), LogFormat.NEWEST, machine));
   }
 
   private void offer(long number) {

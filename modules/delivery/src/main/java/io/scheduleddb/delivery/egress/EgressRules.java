@@ -67,18 +67,18 @@ public final class EgressRules {
   public List<InetSocketAddress> permitted(String host, List<InetSocketAddress> addresses) {
     List<InetSocketAddress> permitted =
         addresses.stream()
-            .filter(each -> objection(host, each.getAddress(), each.getPort()) == null)
+            .filter(each -> rejectionReason(host, each.getAddress(), each.getPort()) == null)
             .toList();
     if (permitted.isEmpty()) {
       InetSocketAddress first = addresses.getFirst();
       throw new BlockedTargetException(
-          String.valueOf(objection(host, first.getAddress(), first.getPort())));
+          String.valueOf(rejectionReason(host, first.getAddress(), first.getPort())));
     }
     return permitted;
   }
 
   /// Returns why a receiver may not be called, or null if it may.
-  @Nullable String objection(String host, InetAddress address, int port) {
+  @Nullable String rejectionReason(String host, InetAddress address, int port) {
     String shown = address.getHostAddress();
     if (SpecialAddresses.isMetadata(address)) {
       return shown + " is a cloud metadata address, which is never called";
@@ -97,7 +97,7 @@ public final class EgressRules {
 
   /// Returns why a receiver that only a proxy can resolve may not be called, or null if it may.
   /// Address patterns cannot be checked in that case.
-  public @Nullable String objection(String host, int port) {
+  public @Nullable String rejectionReason(String host, int port) {
     for (EgressPattern pattern : denied) {
       if (pattern.hasHost(host, port)) {
         return "it isn't allowed: EGRESS_DENY has " + pattern;

@@ -15,7 +15,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class EgressRulesTest {
   private static String verdict(EgressRules rules, String host, String address, int port) {
-    return rules.objection(host, InetAddress.ofLiteral(address), port) == null ? "open" : "closed";
+    return rules.rejectionReason(host, InetAddress.ofLiteral(address), port) == null
+        ? "open"
+        : "closed";
   }
 
   @ParameterizedTest

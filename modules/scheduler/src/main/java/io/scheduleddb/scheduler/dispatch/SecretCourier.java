@@ -176,8 +176,8 @@ public record SecretCourier(
   }
 
   @Override
-  public @Nullable String objection(String url) {
-    return courier.objection(SecretText.blank(url));
+  public @Nullable String rejectionReason(String url) {
+    return courier.rejectionReason(SecretText.blank(url));
   }
 
   @Override

@@ -97,9 +97,10 @@ public final class JobAdmission {
   }
 
   private void checkReceiver(JobSpec spec) {
-    String objection = spec.target().isCalled() ? courier.objection(spec.target().url()) : null;
-    if (objection != null) {
-      throw bad("/webhook_url", objection);
+    String rejectionReason =
+        spec.target().isCalled() ? courier.rejectionReason(spec.target().url()) : null;
+    if (rejectionReason != null) {
+      throw bad("/webhook_url", rejectionReason);
     }
     checkNotice(spec.notices().onFailure(), JobSchema.ON_FAILURE);
     checkNotice(spec.notices().onSuccess(), JobSchema.ON_SUCCESS);
@@ -107,9 +108,9 @@ public final class JobAdmission {
 
   private void checkNotice(@Nullable NoticeRule rule, JobField<?> field) {
     String url = rule == null || !rule.isCalled() ? null : rule.url();
-    String objection = url == null ? null : courier.objection(url);
-    if (objection != null) {
-      throw bad("/" + field + "/url", objection);
+    String rejectionReason = url == null ? null : courier.rejectionReason(url);
+    if (rejectionReason != null) {
+      throw bad("/" + field + "/url", rejectionReason);
     }
   }
 

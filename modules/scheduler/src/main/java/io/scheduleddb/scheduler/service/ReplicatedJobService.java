@@ -168,9 +168,9 @@ public final class ReplicatedJobService implements JobService {
     JobId id = Objects.requireNonNull(draft.id());
     commandClient.catchUp(Consistency.LINEARIZABLE);
     Job stored = reader.job(id);
-    String objection = expected.objection(id, stored);
-    if (objection != null) {
-      throw new ProblemException(Problem.Kind.PRECONDITION_FAILED, objection);
+    String rejectionReason = expected.rejectionReason(id, stored);
+    if (rejectionReason != null) {
+      throw new ProblemException(Problem.Kind.PRECONDITION_FAILED, rejectionReason);
     }
     if (stored == null) {
       return preview(draft, count);

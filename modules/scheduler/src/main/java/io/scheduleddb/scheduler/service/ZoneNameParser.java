@@ -14,7 +14,7 @@ final class ZoneNameParser {
   static ZoneId read(String pointer, String name) {
     ZoneId zone = ZoneParser.parse(name);
     if (zone == null) {
-      throw JobAdmission.bad(pointer, ZoneParser.objection(name));
+      throw JobAdmission.bad(pointer, ZoneParser.rejectionReason(name));
     }
     return zone;
   }

@@ -64,8 +64,8 @@ final class SharedCourier implements Courier {
   }
 
   @Override
-  public @Nullable String objection(String url) {
-    return own.objection(url);
+  public @Nullable String rejectionReason(String url) {
+    return own.rejectionReason(url);
   }
 
   @Override

@@ -20,13 +20,14 @@ final class BatchTransitions {
 
   static Reply create(Command.CreateJobs create, ApplyContext context) {
     IdempotencyKey key = create.key();
-    Reply.Refused reused = key == null ? null : IdempotencyTransitions.objection(key, context);
+    Reply.Refused reused =
+        key == null ? null : IdempotencyTransitions.rejectionReason(key, context);
     if (reused != null) {
       return reused;
     }
-    Problem objection = objection(create.jobs(), context);
-    if (objection != null) {
-      return new Reply.Refused(objection);
+    Problem rejectionReason = rejectionReason(create.jobs(), context);
+    if (rejectionReason != null) {
+      return new Reply.Refused(rejectionReason);
     }
     Reply.Refused limit = limit(create.jobs(), context);
     if (limit != null) {
@@ -52,17 +53,18 @@ final class BatchTransitions {
         .distinct()
         .forEach(id -> more.merge(id.namespace(), 1, Integer::sum));
     for (Map.Entry<NamespaceName, Integer> each : more.entrySet()) {
-      Reply.Refused objection =
-          NamespaceTransitions.objection(each.getKey(), each.getValue(), context);
-      if (objection != null) {
-        return objection;
+      Reply.Refused rejectionReason =
+          NamespaceTransitions.rejectionReason(each.getKey(), each.getValue(), context);
+      if (rejectionReason != null) {
+        return rejectionReason;
       }
     }
     return null;
   }
 
   /// Returns the problem of the first job that can't be stored, or null if all can.
-  private static @Nullable Problem objection(List<Command.CreateJob> jobs, ApplyContext context) {
+  private static @Nullable Problem rejectionReason(
+      List<Command.CreateJob> jobs, ApplyContext context) {
     Map<JobId, @Nullable String> before = HashMap.newHashMap(jobs.size());
     for (int i = 0; i < jobs.size(); i++) {
       Command.CreateJob job = jobs.get(i);

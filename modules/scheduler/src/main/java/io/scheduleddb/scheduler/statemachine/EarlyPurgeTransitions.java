@@ -74,7 +74,7 @@ public final class EarlyPurgeTransitions {
   }
 
   /// Returns the refusal to create a job under the id of a purged one; null for other ids.
-  static @Nullable Reply objection(JobId id, ApplyContext context) {
+  static @Nullable Reply rejectionReason(JobId id, ApplyContext context) {
     Instant through = context.writer().earlyPurge().purgedThrough(id);
     return through == null
         ? null

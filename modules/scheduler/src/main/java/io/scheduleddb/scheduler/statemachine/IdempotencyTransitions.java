@@ -62,9 +62,9 @@ final class IdempotencyTransitions {
 
   /// Reserves a key for a request that consists of parts, each with its own key.
   static Reply use(IdempotencyKey key, ApplyContext context) {
-    Reply.Refused objection = objection(key, context);
-    if (objection != null) {
-      return objection;
+    Reply.Refused rejectionReason = rejectionReason(key, context);
+    if (rejectionReason != null) {
+      return rejectionReason;
     }
     if (context.writer().idempotencyKey(key.value()) == null) {
       put(key.value(), new KeyUse(0, key.fingerprint()), context);
@@ -73,7 +73,7 @@ final class IdempotencyTransitions {
   }
 
   /// Returns a refusal if the key was used for a different request, or null.
-  static Reply.@Nullable Refused objection(IdempotencyKey key, ApplyContext context) {
+  static Reply.@Nullable Refused rejectionReason(IdempotencyKey key, ApplyContext context) {
     KeyUse use = context.writer().idempotencyKey(key.value());
     return use == null || key.fingerprint().equals(use.fingerprint()) ? null : reused(key.value());
   }

@@ -23,8 +23,9 @@ final class JobTransitions {
     if (answered != null) {
       return answered;
     }
-    Reply objection = NamespaceTransitions.objection(create.spec().id().namespace(), 1, context);
-    return objection != null ? objection : store(create, context);
+    Reply rejectionReason =
+        NamespaceTransitions.rejectionReason(create.spec().id().namespace(), 1, context);
+    return rejectionReason != null ? rejectionReason : store(create, context);
   }
 
   /// Stores a new job.
@@ -65,7 +66,7 @@ final class JobTransitions {
     }
     Job job = context.writer().job(create.spec().id());
     if (job == null) {
-      return EarlyPurgeTransitions.objection(create.spec().id(), context);
+      return EarlyPurgeTransitions.rejectionReason(create.spec().id(), context);
     }
     String stored = context.writer().fingerprint(job.number());
     return stored != null && stored.equals(create.fingerprint())

@@ -128,7 +128,7 @@ public final class NamespaceTransitions {
 
   /// Refuses a command that would store a resource in a deleted namespace, where the next user of
   /// that name would find it. Otherwise, checks the [StorageQuotas].
-  static Reply.@Nullable Refused objection(Command command, ApplyContext context) {
+  static Reply.@Nullable Refused rejectionReason(Command command, ApplyContext context) {
     NamespaceName name =
         switch (command) {
           case Command.PutQueue put -> NamespaceName.of(put.queue().name());
@@ -139,12 +139,13 @@ public final class NamespaceTransitions {
           default -> NamespaceName.DEFAULT;
         };
     return exists(name, context)
-        ? StorageQuotas.objection(command, context)
+        ? StorageQuotas.rejectionReason(command, context)
         : refused(Problem.of(Problem.Kind.NOT_FOUND, missing(name)));
   }
 
   /// Returns a refusal if a namespace can't accept `more` new jobs, or null.
-  static Reply.@Nullable Refused objection(NamespaceName name, int more, ApplyContext context) {
+  static Reply.@Nullable Refused rejectionReason(
+      NamespaceName name, int more, ApplyContext context) {
     Namespace namespace = context.writer().namespaces().namespace(name);
     if (!exists(name, context)) {
       return refused(Problem.of(Problem.Kind.NOT_FOUND, missing(name)));

@@ -48,7 +48,7 @@ final class NoticeOverflow {
   private static boolean fitsQuota(
       Command.SendNotices send, NamespaceName owner, ApplyContext context) {
     return StorageQuotas.newJobs(send.jobs(), context) == null
-        && NamespaceTransitions.objection(owner, send.jobs().size(), context) == null;
+        && NamespaceTransitions.rejectionReason(owner, send.jobs().size(), context) == null;
   }
 
   private static boolean removeFinished(NamespaceName owner, ApplyContext context) {

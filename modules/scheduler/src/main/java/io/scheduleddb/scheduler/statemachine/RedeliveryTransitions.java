@@ -46,9 +46,9 @@ public final class RedeliveryTransitions {
     if (job == null) {
       return JobTransitions.notFound(wanted.id());
     }
-    Problem objection = objection(job, due, context);
-    if (objection != null) {
-      return new Reply.Refused(objection);
+    Problem rejectionReason = rejectionReason(job, due, context);
+    if (rejectionReason != null) {
+      return new Reply.Refused(rejectionReason);
     }
     int before = context.writer().redeliveries().reopen(job.number(), due);
     Cause cause = new Cause(Origin.REDELIVERED, null, before, wanted.reason());
@@ -64,7 +64,7 @@ public final class RedeliveryTransitions {
       Job job = context.writer().job(each.job());
       boolean same =
           each.at().equals(context.writer().redeliveries().recordedAt(each.job(), each.due()));
-      if (job != null && same && objection(job, each.due(), context) == null) {
+      if (job != null && same && rejectionReason(job, each.due(), context) == null) {
         int before = context.writer().redeliveries().reopen(each.job(), each.due());
         Cause cause = new Cause(Origin.REDELIVERED, null, before, wanted.reason());
         fill(open(job, each.due(), cause, context), context);
@@ -75,7 +75,7 @@ public final class RedeliveryTransitions {
   }
 
   /// Returns why an occurrence can't be redelivered, or null if it can.
-  private static @Nullable Problem objection(Job job, Instant due, ApplyContext context) {
+  private static @Nullable Problem rejectionReason(Job job, Instant due, ApplyContext context) {
     String which = "the execution of job \"" + job.id() + "\" at " + due;
     if (job.status() == JobStatus.CANCELLED) {
       return cancelled(job);

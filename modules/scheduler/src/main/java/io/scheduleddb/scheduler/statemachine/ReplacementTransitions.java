@@ -48,10 +48,10 @@ final class ReplacementTransitions {
       return reschedule(job, replace, context);
     }
     if (EarlyPurgeTransitions.mayHaveRun(spec.id(), replace.job().firstDue(), context)) {
-      return Objects.requireNonNull(EarlyPurgeTransitions.objection(spec.id(), context));
+      return Objects.requireNonNull(EarlyPurgeTransitions.rejectionReason(spec.id(), context));
     }
-    Reply objection = NamespaceTransitions.objection(spec.id().namespace(), 1, context);
-    return objection != null ? objection : JobTransitions.store(replace.job(), context);
+    Reply rejectionReason = NamespaceTransitions.rejectionReason(spec.id().namespace(), 1, context);
+    return rejectionReason != null ? rejectionReason : JobTransitions.store(replace.job(), context);
   }
 
   /// Replaces a spec that has the same due instants. Pending entries are kept.

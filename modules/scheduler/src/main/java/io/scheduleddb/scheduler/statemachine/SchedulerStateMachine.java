@@ -154,8 +154,8 @@ public final class SchedulerStateMachine implements StateMachine {
   }
 
   private Reply apply(Command command, ApplyContext context) {
-    Reply objection = NamespaceTransitions.objection(command, context);
-    return objection != null ? objection : execute(command, context);
+    Reply rejectionReason = NamespaceTransitions.rejectionReason(command, context);
+    return rejectionReason != null ? rejectionReason : execute(command, context);
   }
 
   private Reply execute(Command command, ApplyContext context) {

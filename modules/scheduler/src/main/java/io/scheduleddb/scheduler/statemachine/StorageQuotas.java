@@ -34,7 +34,7 @@ final class StorageQuotas {
   private StorageQuotas() {}
 
   /// Returns the refusal of a command that exceeds a limit, or null. Changes nothing.
-  static Reply.@Nullable Refused objection(Command command, ApplyContext context) {
+  static Reply.@Nullable Refused rejectionReason(Command command, ApplyContext context) {
     if (!context.isSince(SINCE)) {
       return null;
     }
@@ -99,9 +99,9 @@ final class StorageQuotas {
       }
     }
     for (Map.Entry<NamespaceName, Long> each : bytes.entrySet()) {
-      Reply.Refused objection = moreBytes(each.getKey(), each.getValue(), context);
-      if (objection != null) {
-        return objection;
+      Reply.Refused rejectionReason = moreBytes(each.getKey(), each.getValue(), context);
+      if (rejectionReason != null) {
+        return rejectionReason;
       }
     }
     return null;

@@ -74,7 +74,7 @@ public final class AccessControl {
 
   /// Returns whether the caller has the permission in the namespaces that they can access.
   public boolean allows(AccessRights rights, Permission needed) {
-    return rights.isAnyone() ? !needsKey(needed) : rights.objection(needed) == null;
+    return rights.isAnyone() ? !needsKey(needed) : rights.rejectionReason(needed) == null;
   }
 
   /// Returns the rights of `key`, or null if it is invalid. Repeated failures are delayed.
@@ -116,10 +116,10 @@ public final class AccessControl {
     }
     AccessRights known = sent == null ? null : authenticator.rights(sent);
     if (known != null) {
-      String objection = known.objection(needed, namespace);
-      if (objection != null) {
+      String rejectionReason = known.rejectionReason(needed, namespace);
+      if (rejectionReason != null) {
         audit.forbidden(known, request, action);
-        throw new ProblemException(Problem.Kind.FORBIDDEN, objection);
+        throw new ProblemException(Problem.Kind.FORBIDDEN, rejectionReason);
       }
       return known;
     }
@@ -168,7 +168,7 @@ public final class AccessControl {
           : "invalid cluster token: it doesn't match this node's CLUSTER_TOKEN";
     }
     if (sent != null) {
-      return authenticator.objection(sent);
+      return authenticator.rejectionReason(sent);
     }
     return mode == AccessMode.OFF && authenticator.adminKeys().get().isEmpty()
         ? "this request requires an API key, but API keys are disabled: set ADMIN_KEY_FILE on the nodes first"

@@ -37,9 +37,9 @@ public record AccessRights(
 
   /// Throws a [ProblemException] if the caller lacks the permission.
   public void require(Permission needed) {
-    String objection = objection(needed);
-    if (objection != null) {
-      throw new ProblemException(Problem.Kind.FORBIDDEN, objection);
+    String rejectionReason = rejectionReason(needed);
+    if (rejectionReason != null) {
+      throw new ProblemException(Problem.Kind.FORBIDDEN, rejectionReason);
     }
   }
 
@@ -88,7 +88,7 @@ public record AccessRights(
   }
 
   /// Returns why the caller lacks the permission in `namespace`, or null if they have it.
-  @Nullable String objection(Permission needed, @Nullable NamespaceName namespace) {
+  @Nullable String rejectionReason(Permission needed, @Nullable NamespaceName namespace) {
     // Cluster-wide permissions belong to no namespace and are checked below.
     boolean anywhere =
         needed == Permission.NONE || needed == Permission.NAMESPACES || needed.concernsAll();
@@ -98,10 +98,10 @@ public record AccessRights(
               ? "it has no access to some namespaces"
               : "it has no access to namespace \"" + namespace + "\"" + namespaceHint());
     }
-    String objection = objection(needed);
-    return objection == null && needed == Permission.KEYS && !mayManageKeys(namespace)
+    String rejectionReason = rejectionReason(needed);
+    return rejectionReason == null && needed == Permission.KEYS && !mayManageKeys(namespace)
         ? refusal("it is restricted, so it could manage keys with more access than its own")
-        : objection;
+        : rejectionReason;
   }
 
   /// Keys that are created in the default namespace can grant access to all namespaces.
@@ -134,7 +134,7 @@ public record AccessRights(
   }
 
   /// Returns why the caller lacks the permission, or null if they have it.
-  @Nullable String objection(Permission needed) {
+  @Nullable String rejectionReason(Permission needed) {
     Scope scope = needed.scope();
     if (scope != null && !scopes.contains(scope) && !scopes.contains(Scope.ADMIN)) {
       return refusal("it needs the scope " + scope.text());

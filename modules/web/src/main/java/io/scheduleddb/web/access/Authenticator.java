@@ -55,9 +55,9 @@ public record Authenticator(
   }
 
   /// Returns why the credential is invalid.
-  String objection(String sent) {
+  String rejectionReason(String sent) {
     return identityProvider != null && IdentityProvider.isToken(sent)
-        ? "invalid token: " + identityProvider.objection(sent)
+        ? "invalid token: " + identityProvider.rejectionReason(sent)
         : "invalid API key: it is mistyped, expired or deleted";
   }
 

@@ -47,7 +47,7 @@ public final class CalendarFile {
   private static EventZone requested(String zone) {
     ZoneId found = ZoneNames.iana(zone);
     if (found == null && !zone.equals(Exclusions.JOB_ZONE)) {
-      throw new ProblemException(Problem.field("?time_zone", ZoneParser.objection(zone)));
+      throw new ProblemException(Problem.field("?time_zone", ZoneParser.rejectionReason(zone)));
     }
     return found == null ? EventZone.JOB : EventZone.of(found);
   }

@@ -96,7 +96,7 @@ final class DateTimeParser {
   private static ZoneId zone(String name) {
     ZoneId zone = ZoneParser.parse(name);
     if (zone == null) {
-      throw new InvalidFieldException(ZoneParser.objection(name));
+      throw new InvalidFieldException(ZoneParser.rejectionReason(name));
     }
     return zone;
   }

@@ -42,7 +42,7 @@ public record LocalInstants(@Nullable String name, FieldErrors errors) {
     }
     ZoneId zone = ZoneParser.parse(name);
     if (zone == null) {
-      errors.add("/time_zone", ZoneParser.objection(name));
+      errors.add("/time_zone", ZoneParser.rejectionReason(name));
     }
     return zone;
   }

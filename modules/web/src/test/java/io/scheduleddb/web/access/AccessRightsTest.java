@@ -34,7 +34,8 @@ class AccessRightsTest {
     TreeSet<String> counts = new TreeSet<>(namespaces.isEmpty() ? List.of() : List.of(namespaces));
     KeyBinding binding = new KeyBinding(new TreeSet<>(), bound, counts);
     AccessRights rights = new AccessRights("ada", null, EnumSet.of(Scope.ADMIN), binding);
-    String objection = rights.objection(Permission.KEYS, new NamespaceName(where));
-    assertEquals(verdict, objection == null ? "may" : "may not", String.valueOf(objection));
+    String rejectionReason = rights.rejectionReason(Permission.KEYS, new NamespaceName(where));
+    assertEquals(
+        verdict, rejectionReason == null ? "may" : "may not", String.valueOf(rejectionReason));
   }
 }
