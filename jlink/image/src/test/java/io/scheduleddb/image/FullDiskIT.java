@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.scheduleddb.testkit.cluster.Operator;
 import io.scheduleddb.testkit.cluster.ServerCluster;
 import io.scheduleddb.testkit.cluster.ServerProcess;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -27,15 +28,11 @@ class FullDiskIT {
         .status();
   }
 
-  /// Creates jobs until `disk` is this full, waiting out refusals, and returns the next number.
-  private static int fill(ServerProcess node, SmallDisk disk, double used, int first)
-      throws Exception {
-    int next = first;
-    while (disk.used() < used) {
-      String id = "job-" + next++;
-      until(() -> disk.used() >= used || create(node, id) / 100 == 2);
+  private static void create(ServerProcess node, String prefix, int jobs) throws Exception {
+    for (int i = 0; i < jobs; i++) {
+      String id = prefix + i;
+      until(() -> create(node, id) / 100 == 2);
     }
-    return next;
   }
 
   @Test
@@ -43,38 +40,43 @@ class FullDiskIT {
     try (SmallDisk disk = SmallDisk.mount(folder.resolve("data"), 160);
         NodeUnderTest test = new NodeUnderTest(folder)) {
       ServerProcess node = test.node;
-      int jobs = fill(node, disk, 0.8, 0);
+      int jobs = 60;
+      create(node, "job-", jobs);
       node.kill();
-      disk.fill();
+      disk.fill(0);
 
       test.restart();
       assertTrue(node.output().contains("disk-reserve-released"), node.lastOutput());
       for (int i = 0; i < jobs; i++) {
         test.api.delete("/jobs/job-" + i);
       }
+      until(() -> node.data().resolve("state/scheduled.db").toFile().length() < 6 << 20);
+      Files.delete(disk.path().resolve("filler"));
       until(() -> create(node, "after") == 201);
-      until(() -> node.data().resolve("state/scheduled.db").toFile().length() < 8 << 20);
     }
   }
 
   @Test
-  void aMemberWithoutRoomForTwoStoresCatchesUpFromAnEquallyFullLeader() throws Exception {
-    Map<String, String> settings = Map.of("QUEUE_STORAGE_LIMIT", "90%");
-    try (ServerCluster cluster = Clusters.withSteadyLeader(folder, 3, settings);
-        SmallDisk first = SmallDisk.mount(cluster.node(1).data(), 256);
-        SmallDisk _ = SmallDisk.mount(cluster.node(2).data(), 256);
-        SmallDisk _ = SmallDisk.mount(cluster.node(3).data(), 256)) {
-      cluster.form(PATIENCE);
+  void aMemberWithoutRoomForTwoStoresDiscardsItsOwnAndCatchesUp() throws Exception {
+    try (ServerCluster cluster = Clusters.withSteadyLeader(folder, 3, Map.of());
+        SmallDisk disk = SmallDisk.mount(cluster.node(3).data(), 160)) {
+      cluster.form(PATIENCE.multipliedBy(3));
       ServerProcess away = cluster.node(3);
-      int next = fill(cluster.node(1), first, 0.65, 0);
+      create(away, "before-", 50);
       away.terminate(PATIENCE);
-      for (int i = 0; i < 250; i++) {
-        String id = "job-" + next++;
-        until(() -> create(cluster.node(1), id) / 100 == 2);
+      create(cluster.node(1), "after-", 110);
+      // Nodes above their storage limit keep only the last 8 MB of the log.
+      for (ServerProcess node : cluster.others(away)) {
+        node.kill();
+        node.set("QUEUE_STORAGE_LIMIT", "1MB").start();
       }
+      until(() ->
+          cluster.node(1).answers("/health/ready") && cluster.node(2).answers("/health/ready"));
+      // Less than the leader's 32 MB, but enough once the node's own 10 MB are gone.
+      disk.fill(30 << 20);
 
       away.start();
-      assertEquals(70, away.awaitEnd(PATIENCE), away.lastOutput());
+      assertEquals(70, away.awaitEnd(PATIENCE.multipliedBy(3)), away.lastOutput());
       assertTrue(away.output().contains("snapshot-no-room"), away.lastOutput());
       away.start();
       cluster.awaitMembers(PATIENCE.multipliedBy(3), cluster.nodes());

@@ -27,15 +27,10 @@ record SmallDisk(Path path) implements AutoCloseable {
     }
   }
 
-  /// Returns the used fraction, from 0 to 1.
-  double used() {
-    return 1 - (double) path.toFile().getUsableSpace() / path.toFile().getTotalSpace();
-  }
-
-  /// Takes all free space.
-  void fill() throws IOException {
+  /// Takes all free space except `freeBytes`.
+  void fill(long freeBytes) throws IOException {
     try (OutputStream out = Files.newOutputStream(path.resolve("filler"))) {
-      for (long left = path.toFile().getUsableSpace(); left >= 4_096; left -= 4_096) {
+      for (long left = path.toFile().getUsableSpace() - freeBytes; left >= 4_096; left -= 4_096) {
         out.write(new byte[4_096]);
       }
     }

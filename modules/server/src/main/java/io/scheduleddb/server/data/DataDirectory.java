@@ -110,7 +110,7 @@ public final class DataDirectory implements AutoCloseable {
       delete(path.resolve("copies"));
       Files.deleteIfExists(path.resolve("incoming.db"));
     }
-    new DiskReserve(path).releaseIfFull();
+    new DiskReserve(path).releaseIfFull(Path.of(database(path) + "-wal").toFile().length());
   }
 
   /// A new one is its owner's alone, since jobs can have passwords in them; one that is there stays

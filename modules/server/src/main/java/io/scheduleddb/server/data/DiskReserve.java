@@ -19,6 +19,11 @@ public final class DiskReserve {
 
   private static final int DISK_PART = 20;
 
+  /// On a small disk it is larger, up to a sixth, because it must hold a write-ahead log.
+  private static final long MIN_BYTES = 24 << 20;
+
+  private static final int SMALL_DISK_PART = 6;
+
   /// No reserve is written while this much is free.
   private static final long AMPLE_BYTES = 8L << 30;
 
@@ -45,8 +50,11 @@ public final class DiskReserve {
 
   /// Frees enough of the reserve for a start. The rest stays for another start, in case the disk
   /// fills up again before the operator has acted.
-  void releaseIfFull() {
-    long missing = START_BYTES - directory.getUsableSpace();
+  ///
+  /// @param walBytes the size of the write-ahead log; the database can grow by that much at the
+  ///   start
+  void releaseIfFull(long walBytes) {
+    long missing = START_BYTES + walBytes - directory.getUsableSpace();
     long held = bytes();
     if (missing <= 0 || held == 0) {
       return;
@@ -64,7 +72,9 @@ public final class DiskReserve {
 
   /// Restores the reserve if the disk has room for it.
   void refill() {
-    long wanted = Math.min(MAX_BYTES, directory.getTotalSpace() / DISK_PART);
+    long total = directory.getTotalSpace();
+    long wanted =
+        Math.clamp(total / DISK_PART, Math.min(MIN_BYTES, total / SMALL_DISK_PART), MAX_BYTES);
     long missing = wanted - bytes();
     long free = directory.getUsableSpace();
     if (missing <= 0 || free > AMPLE_BYTES || free - missing < wanted * FREE_PER_BYTE) {
