@@ -1,6 +1,6 @@
-/// What tests share; never shipped.
+/// Shared test support. Not shipped.
 @org.jspecify.annotations.NullMarked
-@SuppressWarnings("requires-automatic") // The classes of OTLP, for those tests that collect traces.
+@SuppressWarnings("requires-automatic") // The OTLP classes, for tests that collect traces.
 module io.scheduleddb.testkit {
   requires transitive io.scheduleddb.api;
   requires transitive java.net.http;

@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/// Holds a [History] against having happened at all: one in which no job was acknowledged, none was
-/// seen by a read, or none was delivered breaks no promise, and shows nothing.
+/// Checks that a [History] exercised the cluster. A history in which no job was acknowledged, read
+/// or delivered would pass all other checks without proving anything.
 public final class ActivityChecker {
   private ActivityChecker() {}
 

@@ -7,19 +7,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// For how long nothing was acknowledged, around each fault of a leader: the longest time between
-/// two acknowledgements in a row.
+/// The longest interval without an acknowledged write after each fault of a leader.
 ///
-/// @param gaps sorted
+/// @param gaps the intervals, in ascending order
 public record AvailabilityGaps(List<Duration> gaps) {
-  /// How long after a fault the longest gap is looked for.
+  /// How long after a fault to search for the longest gap.
   private static final Duration AFTER = Duration.ofSeconds(10);
 
   public AvailabilityGaps {
     gaps = gaps.stream().sorted().toList();
   }
 
-  /// Those of `history`.
+  /// Computes the gaps of `history`.
   public static AvailabilityGaps of(History history) {
     List<Instant> acknowledged =
         Stream.concat(
@@ -52,7 +51,7 @@ public record AvailabilityGaps(List<Duration> gaps) {
         return longest;
       }
     }
-    // Nothing more came: the gap lasts to the end, unless the clients had stopped by then.
+    // With no acknowledgement after the fault, the gap lasts to the end of the history.
     return before.equals(fault) ? Duration.between(fault, end) : longest;
   }
 
@@ -60,12 +59,12 @@ public record AvailabilityGaps(List<Duration> gaps) {
     return a.compareTo(b) >= 0 ? a : b;
   }
 
-  /// Zero when there was no fault.
+  /// Returns the median gap, or zero if there was no fault.
   public Duration median() {
     return gaps.isEmpty() ? Duration.ZERO : gaps.get(gaps.size() / 2);
   }
 
-  /// Zero when there was no fault.
+  /// Returns the longest gap, or zero if there was no fault.
   public Duration max() {
     return gaps.isEmpty() ? Duration.ZERO : gaps.getLast();
   }

@@ -17,15 +17,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// Holds a [History] against what is promised about deliveries:
+/// Checks a [History] against the delivery guarantees:
 ///
-/// - an acknowledged job is there at the end; a refused one never was
-/// - nothing is delivered before its due instant, nor after `cancelled` was answered
-/// - every due instant has one outcome, and what is said to be completed did arrive
-/// - a second delivery of an occurrence follows a failed one, or comes from a later grant, and one
-///   of the two was in flight in a fault of the leader
+/// - An acknowledged job exists at the end, and a rejected job never existed.
+/// - No call arrives before its due time or after a `cancelled` response.
+/// - Every due time has one outcome, and every completed occurrence arrived.
+/// - An occurrence is delivered again only after a failure, or under a later grant when one of the
+///   two calls was in flight during a fault of the leader.
 ///
-/// What nobody knows (`INFO`) may have happened or not; what came of it must be right all the same.
+/// An operation with an unknown result (`INFO`) may or may not have taken effect. Any effect that
+/// it had must still be correct.
 public final class DeliveryChecker {
   private final History history;
   private final Tolerance tolerance;
@@ -46,7 +47,7 @@ public final class DeliveryChecker {
     }
   }
 
-  /// All that is wrong with `history`.
+  /// Returns all violations in `history`.
   public static List<Violation> check(History history, Tolerance tolerance) {
     DeliveryChecker checker = new DeliveryChecker(history, tolerance);
     Set<String> known = new HashSet<>();
@@ -122,8 +123,8 @@ public final class DeliveryChecker {
     }
   }
 
-  /// The one under the older grant was in flight in a fault. It isn't always the one that arrived
-  /// first: a stopped process may send it when it goes on.
+  /// Returns whether the call under the older grant was in flight during a fault. That call doesn't
+  /// always arrive first, because a suspended process can send it when it resumes.
   private boolean isExplained(Received before, Received again) {
     if (before.fence() == again.fence()) {
       return false;
@@ -165,8 +166,8 @@ public final class DeliveryChecker {
     }
   }
 
-  /// The instants that must be settled: due before the end, and before a cancel was asked for that
-  /// may have been the one that counted.
+  /// Returns the due times that must have an outcome: those before the end of the history and
+  /// before any cancel request that may have taken effect.
   private Set<Instant> dues(Create create, FinalJob found) {
     Instant end =
         cancels.getOrDefault(create.job(), List.of()).stream()

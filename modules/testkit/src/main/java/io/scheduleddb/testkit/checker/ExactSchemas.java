@@ -9,14 +9,13 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/// The OpenAPI file describes everything in plain types, because that is what generators of clients
-/// understand. What else holds, the file says in words or in extensions; here it becomes JSON
-/// Schema, by which a validator can go.
+/// Derives strict JSON Schemas from the OpenAPI file. The file uses only plain types, which client
+/// generators understand, and states further constraints in prose or in extensions.
 final class ExactSchemas {
   private ExactSchemas() {}
 
-  /// The file with schemas that take only what is described: each object its fields, each text with
-  /// `x-extensible-enum` the values that are known today.
+  /// Returns the file with closed schemas: objects allow only their listed fields, and strings with
+  /// `x-extensible-enum` allow only the listed values.
   static JsonNode ofAnswers(JsonNode file) {
     Set<String> parts = new HashSet<>();
     file.findValues("allOf").forEach(all -> parts.addAll(all.findValuesAsString("$ref")));
@@ -25,8 +24,8 @@ final class ExactSchemas {
     return exact;
   }
 
-  /// The same for requests, in which an instant may also be a number, and some fields have further
-  /// types, which `x-also-accepts` names.
+  /// Returns the schemas for requests, in which an instant can also be a number and fields accept
+  /// the additional types in `x-also-accepts`.
   static JsonNode ofRequests(JsonNode answers) {
     JsonNode exact = answers.deepCopy();
     for (JsonNode parent : exact.findParents("format")) {
@@ -46,13 +45,13 @@ final class ExactSchemas {
     return exact;
   }
 
-  /// @param parts schemas that others extend
+  /// Closes the schemas under `node`, except for `parts`, which other schemas extend.
   private static void close(String at, JsonNode node, Set<String> parts) {
     boolean extended = parts.contains("#" + at) || at.contains("/allOf/");
     if (node instanceof ObjectNode schema && !extended && !at.endsWith("/properties")) {
       boolean part = parts.contains(schema.path("$ref").asString(""));
       if (part || schema.has("properties") || schema.has("allOf")) {
-        // Old clients must take fields that come later; this server has none but those.
+        // Clients must tolerate future fields, but this server must send only the listed ones.
         schema.remove("additionalProperties");
         schema.put("unevaluatedProperties", false);
       }
@@ -68,7 +67,7 @@ final class ExactSchemas {
     }
   }
 
-  /// A body without the fields that are null: they are as good as left out.
+  /// Returns `body` without its null fields, which are equivalent to omitted ones.
   static JsonNode withoutNulls(JsonNode body) {
     if (body instanceof ObjectNode object) {
       ObjectNode rest = JsonNodeFactory.instance.objectNode();
@@ -87,7 +86,7 @@ final class ExactSchemas {
     return JsonNodeFactory.instance.arrayNode().addAll(elements);
   }
 
-  /// The name as a JSON Pointer has it.
+  /// Escapes a name for use in a JSON Pointer.
   static String escaped(String name) {
     return name.replace("~", "~0").replace("/", "~1");
   }

@@ -4,39 +4,39 @@ import io.scheduleddb.testkit.receiver.Received;
 import java.time.Duration;
 import java.time.Instant;
 
-/// Harm that was done to a node.
+/// A fault that was injected into a node.
 ///
-/// @param asked when it began
-/// @param ended when it was done: the process was gone, or stopped, or cut off
-/// @param leader whether the node led then
-/// @param index what a leader had committed then: every fence of a grant that it could know is at
-///   most that
+/// @param asked when the injection began
+/// @param ended when the injection had taken effect
+/// @param leader whether the node was the leader
+/// @param index the leader's commit index, an upper bound on the fences of the grants that it knew
 public record Fault(
     Kind kind, String node, Instant asked, Instant ended, boolean leader, long index) {
 
-  /// What was done.
+  /// The kind of fault.
   public enum Kind {
     /// `kill -9`.
     KILL,
     /// SIGSTOP.
     PAUSE,
-    /// Cut off from its peers, in one direction at least.
+    /// A network partition from its peers, in one or both directions.
     CUT,
     /// SIGTERM.
     STOP,
-    /// Nothing: another node became the leader by itself.
+    /// No injected fault: another node was elected spontaneously.
     ELECTION
   }
 
-  /// Whether the node may go on without knowing that it leads no more.
+  /// Returns whether the node can keep running without knowing that it was deposed.
   boolean mayLinger() {
     return kind == Kind.PAUSE || kind == Kind.CUT;
   }
 
-  /// Whether a delivery may have been in flight in it, so that nobody recorded its outcome.
+  /// Returns whether a call may have been in flight during this fault, so that its outcome was
+  /// never recorded.
   ///
-  /// @param unrecorded how long before the fault it may have ended and still be unrecorded
-  /// @param fenceWindow how long a node that can't know of its end may go on
+  /// @param unrecorded how long before the fault a call can end and still be unrecorded
+  /// @param fenceWindow how long a deposed leader can continue to start calls
   boolean mayHaveLost(Received delivery, Duration unrecorded, Duration fenceWindow) {
     if (!leader) {
       return false;
@@ -47,8 +47,8 @@ public record Fault(
     return arrived || wasOnItsWay(delivery);
   }
 
-  /// Whether it had been sent before the fault, however late it arrived: what a stopped process had
-  /// begun to send is sent when it goes on. True for what was sent within the last second before.
+  /// Returns whether a call was sent within about a second before a suspension. Such a call can
+  /// arrive arbitrarily late, because the process finishes sending it when it resumes.
   boolean wasOnItsWay(Received delivery) {
     return kind == Kind.PAUSE
         && delivery.sentSecond() <= asked.getEpochSecond()

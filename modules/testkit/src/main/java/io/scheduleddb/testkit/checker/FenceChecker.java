@@ -10,15 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Holds the fences of a [History]'s deliveries against the rule that a slot has one owner:
+/// Uses the fences in a [History] to check that each slot has one owner:
 ///
-/// - a call with a lower fence doesn't arrive long after a call of the same slot with a higher one
-/// - a leader that was stopped or cut off delivers nothing under the grants that it knew, once the
-///   fence window is over
+/// - A call doesn't arrive long after a call of the same slot with a higher fence.
+/// - A suspended or partitioned leader makes no call under its old grants after the fence window.
 ///
-/// Both are rules for first deliveries: what a receiver refused is delivered again in a later slot.
-/// So is what was stored only when it was due already, such as the next occurrence of a job that is
-/// behind after an outage.
+/// Both rules apply only to first attempts, because retries belong to a later slot. So does an
+/// entry that was stored after it became due, such as a job's next occurrence after an outage.
 public final class FenceChecker {
   private final History history;
   private final Tolerance tolerance;
@@ -35,8 +33,8 @@ public final class FenceChecker {
         .forEach(each -> ofJob.computeIfAbsent(each.job(), any -> new ArrayList<>()).add(each));
   }
 
-  /// All deliveries by nodes that had nothing to deliver any more. The leaders among the nodes that
-  /// were paused or cut off must have been replaced.
+  /// Returns the calls that deposed leaders made. Every leader that was suspended or partitioned
+  /// must have been replaced.
   public static List<Violation> check(History history, Tolerance tolerance) {
     FenceChecker checker = new FenceChecker(history, tolerance);
     Map<Long, List<Received>> slots = new TreeMap<>();
@@ -57,7 +55,7 @@ public final class FenceChecker {
     return history.deliveries().stream().filter(one -> one.attempt() == 1).toList();
   }
 
-  /// The next occurrence of a job is stored when the outcome of the one before is recorded.
+  /// A job's next occurrence is stored when the previous one's outcome is recorded.
   private boolean mayHaveBeenStoredLate(Received one) {
     Instant created = createdAt.getOrDefault(one.job(), Instant.MIN);
     Instant before = one.due().minus(tolerance.travel());

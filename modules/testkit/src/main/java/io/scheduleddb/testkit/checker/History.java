@@ -7,11 +7,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// What was asked, what was answered, what arrived, and what was found at the end; all instants by
-/// one clock.
+/// The requests, responses, calls and final state of a trial. All instants come from one clock.
 ///
-/// @param end the instants due before it are to be settled in `jobs`
-/// @param jobs by id; one that wasn't found isn't in it
+/// @param end every earlier due time must have an outcome in `jobs`
+/// @param jobs the jobs that were found at the end, by id
 public record History(
     List<Create> creates,
     List<Cancel> cancels,
@@ -30,39 +29,39 @@ public record History(
     jobs = Map.copyOf(jobs);
   }
 
-  /// How an operation ended.
+  /// The result of an operation.
   public enum Kind {
     /// It was acknowledged.
     OK,
-    /// It was refused: it had no effect.
+    /// It was rejected and had no effect.
     FAIL,
-    /// Nobody knows.
+    /// Its result is unknown.
     INFO
   }
 
-  /// A job that was to be created.
+  /// A create request.
   ///
-  /// @param due of a one-time job; the first of a recurring one
+  /// @param due the job's first or only due time
   /// @param interval null for a one-time job
   public record Create(
       String job, Instant due, @Nullable Duration interval, Instant answered, Kind kind) {}
 
-  /// A job that was to be cancelled.
+  /// A cancel request.
   ///
-  /// @param certain whether `cancelled` was answered, not `in_flight`
+  /// @param certain whether the response was `cancelled` rather than `in_flight`
   public record Cancel(String job, Instant asked, Instant answered, Kind kind, boolean certain) {}
 
-  /// A job that was read, as of the moment of the question.
+  /// A linearizable read of a job.
   ///
-  /// @param status null when there was no such job
+  /// @param status null if the job wasn't found
   public record Read(
       String job, String node, Instant asked, Instant answered, @Nullable String status) {}
 
-  /// A job as it was found at the end.
+  /// The final state of a job.
   ///
-  /// @param createdAt when the node stored it: a recurring job has no occurrence before, even if
+  /// @param createdAt when the job was stored; a recurring job has no earlier occurrence, even if
   ///   its anchor is older
-  /// @param said all that the node says of it, its ledger included
+  /// @param said the node's complete responses for the job and its history
   public record FinalJob(
       String status, Instant createdAt, List<Occurrence> occurrences, String said) {
     public FinalJob {

@@ -6,12 +6,11 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 
-/// Tables of the manual whose rows are examples: tests run them.
+/// Reads tables of examples from the manual, so that tests can run them.
 public final class ManualTable {
   private ManualTable() {}
 
-  /// The cells of the rows of the first table of a section, without the first column, which is the
-  /// rule.
+  /// Returns the rows of a section's first table, without the first column, which states the rule.
   public static List<List<String>> rows(Path page, String section) throws IOException {
     return Files.readString(page)
         .split("\n## " + section + "\n", -1)[1]

@@ -27,32 +27,31 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
-/// An OpenAPI 3.1 file, against which requests, answers and its own examples are held by a JSON
-/// Schema validator. Any thread.
+/// Validates requests, responses and examples against an OpenAPI 3.1 file. Thread-safe.
 public final class OpenApiValidator {
   private static final String ID = "https://openapi.test/file";
 
-  /// Longer texts would take longer than they tell.
+  /// Longer bodies are skipped, because validating them takes too long.
   private static final int MOST = 1 << 16;
 
-  /// What any request may be answered with, of which no operation says so.
+  /// Statuses that any request can get, although no operation lists them.
   private static final Set<Integer> ALWAYS = Set.of(414, 500);
 
   private static final Pattern NAMESPACE = Pattern.compile("^/namespaces/[^/]+(?=/)");
 
-  /// A batch of which a part was refused.
+  /// Matches the response to a partially rejected batch.
   private static final Pattern PARTLY = Pattern.compile("\"refused\":[1-9]");
 
-  /// A dry run is answered with a type of its own, which `x-dry-run` names.
+  /// The response to a dry run has its own type, which `x-dry-run` names.
   private static final Pattern DRY_RUN = Pattern.compile("(.*&)?dry_run(=true)?(&.*)?");
 
   private final JsonNode file;
   private final Schemas answers;
   private final Schemas requests;
 
-  /// One that describes all there is.
+  /// Creates a strict validator, which rejects anything that the file doesn't describe.
   ///
-  /// @throws RuntimeException when it isn't YAML
+  /// @throws RuntimeException if the text isn't YAML
   public OpenApiValidator(String yaml) {
     this(new YAMLMapper().readTree(yaml), true);
   }
@@ -64,8 +63,8 @@ public final class OpenApiValidator {
     requests = new Schemas(ExactSchemas.ofRequests(exact));
   }
 
-  /// What the file says against a request that was answered so; empty when all is as it says. What
-  /// the server takes must be valid; what it refuses may be.
+  /// Returns the ways in which a request and its response violate the file. A request that the
+  /// server accepts must be valid; a rejected one can be valid or invalid.
   public List<String> objections(HttpRequest request, HttpResponse<String> answer) {
     String method = request.method().toLowerCase(Locale.ROOT);
     String path = path(local(request), method);
@@ -100,13 +99,13 @@ public final class OpenApiValidator {
     return objections;
   }
 
-  /// The path from the server on: each namespace is one.
+  /// Returns the request's path without its namespace prefix.
   private static String local(HttpRequest request) {
     return NAMESPACE.matcher(request.uri().getPath()).replaceFirst("");
   }
 
-  /// There may be no such namespace, whatever is asked for, and of all of them there are lists
-  /// only.
+  /// Any namespaced route can return 404 for an unknown namespace, or 405 for an operation other
+  /// than a list across all namespaces.
   private static boolean isNowhere(HttpRequest request, HttpResponse<String> answer) {
     return Set.of(404, 405).contains(answer.statusCode())
         && !local(request).equals(request.uri().getPath());
@@ -131,7 +130,7 @@ public final class OpenApiValidator {
     }
   }
 
-  /// `PUT` takes what `GET` answered: what only answers have is passed over.
+  /// Removes response-only fields, because `PUT` accepts the response of `GET`.
   private void passOver(String schema, String shownBy, JsonNode body) {
     String answer = resolved(shownBy) + "/content/application~1json/schema";
     Set<String> shown = new HashSet<>(file.at(resolved(answer) + "/properties").propertyNames());
@@ -141,12 +140,12 @@ public final class OpenApiValidator {
     }
   }
 
-  /// That of an earlier release, by which clients were made: answers may have more than it tells.
+  /// Creates a validator for an earlier release's file, which allows additions in responses.
   public static OpenApiValidator released(String yaml) {
     return new OpenApiValidator(new YAMLMapper().readTree(yaml), false);
   }
 
-  /// What a client that was made from this file would say against an answer to what it may ask.
+  /// Returns the ways in which a response would break a client generated from this file.
   public List<String> surprises(HttpRequest request, HttpResponse<String> answer) {
     String method = request.method().toLowerCase(Locale.ROOT);
     String path = path(local(request), method);
@@ -164,7 +163,7 @@ public final class OpenApiValidator {
     return surprises;
   }
 
-  /// Whether the file has all query parameters of a request: others come from newer clients.
+  /// Returns whether the file lists all query parameters of a request. Others imply a newer client.
   private boolean asksWhatIsKnown(HttpRequest request, String parameters) {
     String query = request.uri().getQuery();
     if (query == null) {
@@ -193,7 +192,7 @@ public final class OpenApiValidator {
     }
   }
 
-  /// Whether there is a schema to hold a body against.
+  /// Returns whether the body can be validated, and reports an undocumented media type.
   private boolean isDescribed(
       String content, String type, String body, String what, List<String> objections) {
     if (file.at(content).isMissingNode()) {
@@ -207,7 +206,7 @@ public final class OpenApiValidator {
     return body.length() > 1_000 ? body.substring(0, 1_000) + "…" : body;
   }
 
-  /// What the schemas say against the examples that stand beside them.
+  /// Returns the examples that violate their schemas.
   public List<String> wrongExamples() {
     List<String> wrong = new ArrayList<>();
     examples("", file, wrong);
@@ -235,13 +234,13 @@ public final class OpenApiValidator {
     answers.at(schema).validate(example).forEach(error -> wrong.add(schema + ": " + error));
   }
 
-  /// Where a reference leads; the place itself when there is none.
+  /// Returns the target of the reference at `pointer`, or `pointer` if there is no reference.
   private String resolved(String pointer) {
     JsonNode reference = file.at(pointer + "/$ref");
     return reference.isMissingNode() ? pointer : reference.asString().substring(1);
   }
 
-  /// The path with its variable parts as the file has them: of several, that with the fewest.
+  /// Returns the matching path template with the fewest variables, or null if none matches.
   private @Nullable String path(String said, String method) {
     String[] parts = said.split("/", -1);
     return file.get("paths").propertyNames().stream()
@@ -263,7 +262,7 @@ public final class OpenApiValidator {
     return header.replaceFirst("\\s*;.*", "").strip().toLowerCase(Locale.ROOT);
   }
 
-  /// The schemas of a file by their places.
+  /// The schemas of a file, by JSON Pointer.
   private static final class Schemas {
     private final SchemaRegistry registry;
     private final Map<String, Schema> known = new ConcurrentHashMap<>();

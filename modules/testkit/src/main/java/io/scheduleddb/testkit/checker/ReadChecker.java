@@ -13,11 +13,12 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Holds the reads of a [History] against linearizability, job by job. A job's existence only
-/// grows: once its creation was acknowledged, or once a read has seen it, every read on any node
-/// that begins after that must see it. The same for its being cancelled, and completed: a job that
-/// was cancelled while its call was on its way is completed when that succeeds, but not one of
-/// which the cancel said that nothing was.
+/// Checks that the reads of a [History] are linearizable, job by job. Once a job's creation has
+/// been acknowledged or observed, every later read on any node must find the job. The same applies
+/// to its cancellation and completion.
+///
+/// A job that was cancelled with a call in flight becomes completed if that call succeeds. A job
+/// whose cancel response reported no call in flight must not.
 public final class ReadChecker {
   private static final String CANCELLED = "cancelled";
   private static final String COMPLETED = "completed";
@@ -44,7 +45,7 @@ public final class ReadChecker {
     }
   }
 
-  /// All stale reads of `history`.
+  /// Returns the stale reads in `history`.
   public static List<Violation> check(History history) {
     ReadChecker checker = new ReadChecker(history);
     history.reads().forEach(checker::learn);

@@ -9,16 +9,16 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Holds what each node keeps against what was acknowledged, and against what the others keep. For
-/// nodes that have applied the same log and in which nothing moves any more.
+/// Checks that every replica has all acknowledged jobs and agrees with the others. The nodes must
+/// be idle and must have applied the same log.
 public final class ReplicaChecker {
   private static final String NOTHING = "nothing";
 
   private ReplicaChecker() {}
 
-  /// All jobs that some node lacks, or of which nodes don't say the same.
+  /// Returns the jobs that a node lacks or on which nodes disagree.
   ///
-  /// @param replicas what each node has, by its name
+  /// @param replicas the jobs of each node, by node name
   public static List<Violation> check(
       List<Create> creates, Map<String, Map<String, FinalJob>> replicas) {
     List<Violation> violations = new ArrayList<>();

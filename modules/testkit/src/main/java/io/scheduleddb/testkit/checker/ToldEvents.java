@@ -8,7 +8,7 @@ import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 
-/// Collects the events that the product tells in its log, while it is open.
+/// Collects the product's log events until it is closed.
 public final class ToldEvents implements AutoCloseable {
   private static final Logger LOG = Logger.getLogger("scheduled-db");
 

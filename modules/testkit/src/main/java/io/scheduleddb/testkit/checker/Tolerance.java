@@ -3,16 +3,16 @@ package io.scheduleddb.testkit.checker;
 import io.scheduleddb.testkit.cluster.ServerCluster;
 import java.time.Duration;
 
-/// What isn't a violation yet.
+/// The timing margins of the checkers.
 ///
-/// @param unrecorded how long before a fault a delivery may have ended and still be unrecorded
-/// @param fenceWindow how long a leader that can't reach a majority may still start deliveries
-/// @param travel how long a delivery may take from its start until it is seen
+/// @param unrecorded how long before a fault a call can end and still be unrecorded
+/// @param fenceWindow how long a leader without a majority can still start calls
+/// @param travel the maximum time between the start of a call and its arrival
 /// @param slotGap the length of a slot
 public record Tolerance(
     Duration unrecorded, Duration fenceWindow, Duration travel, Duration slotGap) {
 
-  /// For a [ServerCluster].
+  /// Returns the margins for a [ServerCluster].
   public static Tolerance standard() {
     Duration fenceWindow = Duration.ofSeconds(2);
     Duration travel = Duration.ofMillis(500);

@@ -1,37 +1,37 @@
 package io.scheduleddb.testkit.checker;
 
-/// A promise that wasn't kept.
+/// A violation of a guarantee.
 ///
-/// @param job empty when it is about no job
+/// @param job empty if the violation concerns no particular job
 public record Violation(Kind kind, String job, String what) {
 
-  /// Which promise.
+  /// The kind of violation.
   public enum Kind {
-    /// A job that was acknowledged isn't there.
+    /// An acknowledged job is missing.
     LOST,
-    /// A job that was refused is there, or is delivered.
+    /// A rejected job exists or was delivered.
     GHOST,
-    /// Delivered before its due instant.
+    /// A call arrived before its due time.
     EARLY,
-    /// Due, and without an outcome.
+    /// A due occurrence has no outcome.
     UNSETTLED,
-    /// Two outcomes for one due instant.
+    /// One due time has two outcomes.
     SETTLED_TWICE,
-    /// An occurrence at an instant at which none was due.
+    /// An occurrence exists at a time that isn't in the schedule.
     UNEXPECTED,
-    /// Said to be completed, and never delivered.
+    /// A completed occurrence was never delivered.
     NEVER_DELIVERED,
-    /// Delivered again without a failure or a fault that would explain it.
+    /// A call was repeated without a failure or fault that explains it.
     DOUBLED,
-    /// Delivered after `cancelled` was answered.
+    /// A call arrived after a `cancelled` response.
     AFTER_CANCEL,
-    /// Delivered under a grant that had long been handed to another node.
+    /// A call was made under a grant that had long since passed to another node.
     DEPOSED,
-    /// A linearizable read didn't see what had been acknowledged or read before.
+    /// A linearizable read missed an earlier acknowledged write or read result.
     STALE_READ,
-    /// Nodes that have applied the same log don't say the same.
+    /// Nodes that applied the same log disagree.
     UNEQUAL,
-    /// Too little happened for a promise to be broken.
+    /// Too little happened to test the guarantees.
     IDLE
   }
 

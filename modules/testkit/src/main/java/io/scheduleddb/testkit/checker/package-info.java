@@ -1,2 +1,2 @@
-/// Holds what clients and receivers of a real cluster saw against the promises.
+/// Checks the observations of a real cluster's clients and receivers against the guarantees.
 package io.scheduleddb.testkit.checker;

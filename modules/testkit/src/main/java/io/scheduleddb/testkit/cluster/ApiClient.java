@@ -12,7 +12,7 @@ import java.util.Map;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/// Asks a node over its HTTP API; JSON goes in and comes out as text. Any thread.
+/// A client for a node's HTTP API that exchanges JSON as text. Thread-safe.
 public final class ApiClient implements AutoCloseable {
   static final Duration PATIENCE = Duration.ofSeconds(20);
   private static final String AUTHORIZATION = "Authorization";
@@ -22,18 +22,20 @@ public final class ApiClient implements AutoCloseable {
   private final Duration patience;
   private final @Nullable String key;
 
-  /// @param base such as `http://127.0.0.1:8080`
+  /// Creates a client for a base URL such as `http://127.0.0.1:8080`.
   public ApiClient(String base) {
     this(base, PATIENCE);
   }
 
-  /// @param patience how long an answer may take
+  /// Creates a client with `patience` as its request timeout.
   public ApiClient(String base, Duration patience) {
     this(base, patience, null, null);
   }
 
-  /// @param key an API key that is sent unless a request has another; null: none
-  /// @param tls by what an `https` node is known; null: by what the platform knows
+  /// Creates a client.
+  ///
+  /// @param key the API key for requests without an `Authorization` header, or null
+  /// @param tls the context that verifies an `https` node, or null for the platform's default
   ApiClient(String base, Duration patience, @Nullable String key, @Nullable SSLContext tls) {
     this.base = URI.create(base);
     this.patience = patience;
@@ -45,10 +47,10 @@ public final class ApiClient implements AutoCloseable {
     this.http = (tls == null ? client : client.sslContext(tls)).build();
   }
 
-  /// What was answered.
+  /// A response.
   ///
-  /// @param next the path of the next page; null when there is none
-  /// @param index what the node had applied of the log; -1 when it doesn't say
+  /// @param next the path of the next page, or null if there is none
+  /// @param index the node's applied log index, or -1 if the response doesn't include it
   public record Answer(int status, String body, @Nullable String next, long index) {
     public boolean isOk() {
       return status / 100 == 2;
@@ -71,9 +73,9 @@ public final class ApiClient implements AutoCloseable {
     return send("DELETE", path, "", Map.of());
   }
 
-  /// Any request.
+  /// Sends a request.
   ///
-  /// @param body empty when there is none
+  /// @param body empty for a request without a body
   public Answer send(String method, String path, String body, Map<String, String> headers)
       throws IOException, InterruptedException {
     HttpRequest.Builder request =

@@ -7,20 +7,21 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
-/// Waits for what another process does, of which no event tells: asks again and again.
+/// Polls for a change in another process for which no event is available.
 public final class Await {
   private static final long MILLIS_BETWEEN = 50;
 
   private Await() {}
 
-  /// What is asked for.
+  /// The condition to poll.
   @FunctionalInterface
   public interface Condition<E extends Exception> {
     boolean holds() throws E, InterruptedException;
   }
 
-  /// Asks until `condition` holds; how long that took. Throws [TimeoutException] with what `state`
-  /// says when it doesn't hold in time.
+  /// Polls until `condition` holds and returns how long that took.
+  ///
+  /// @throws TimeoutException after `patience`, with `state` in its message
   public static <E extends Exception> Duration until(
       Duration patience, Condition<E> condition, Supplier<String> state)
       throws E, InterruptedException, TimeoutException {
@@ -34,7 +35,7 @@ public final class Await {
     return Duration.between(start, Instant.now());
   }
 
-  /// Lets time pass, as part of what is tested: how long a node is away, say.
+  /// Waits for a time that is part of the scenario, such as a node's downtime.
   public static void pause(Duration time) throws InterruptedException {
     boolean opened = new CountDownLatch(1).await(time.toNanos(), TimeUnit.NANOSECONDS);
     if (opened) {

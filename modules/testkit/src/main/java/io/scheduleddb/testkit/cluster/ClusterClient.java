@@ -13,47 +13,49 @@ import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/// How clients reach a cluster: a request goes to any node, and where that fails once more to
-/// another one. Any thread.
+/// A client that sends each request to a random node, and can retry it once on another.
+/// Thread-safe.
 public final class ClusterClient implements AutoCloseable {
-  /// The status of a request that was never received.
+  /// The status of a request that certainly wasn't received.
   static final int UNSENT = 0;
 
-  /// The status of one that may have been.
+  /// The status of a request that may have been received.
   static final int UNKNOWN = 599;
 
   private final Options options;
   private final List<Door> doors = new CopyOnWriteArrayList<>();
   private final Map<Door, Instant> avoidedUntil = new ConcurrentHashMap<>();
 
-  /// @param retries whether a request that failed goes to another node
-  /// @param avoid for how long a node isn't asked after it failed; zero: it is asked all the same
-  /// @param patience how long an answer may take
+  /// The client's configuration.
+  ///
+  /// @param retries whether to retry a failed request on another node
+  /// @param avoid how long to avoid a node after it failed; zero disables this
+  /// @param patience the request timeout
   public record Options(boolean retries, Duration avoid, Duration patience) {}
 
   private record Door(String node, ApiClient api) {}
 
-  /// What was answered in the end.
+  /// The final response to a request.
   ///
-  /// @param certain whether an earlier try can't have had an effect
-  /// @param took how long the client waited for it, all in all
+  /// @param certain whether it is certain that no earlier attempt took effect
+  /// @param took the total time of all attempts
   public record Reached(String node, Answer answer, boolean certain, Duration took) {}
 
   public ClusterClient(Options options) {
     this.options = options;
   }
 
-  /// Sends requests to this node, too, from now on.
+  /// Adds a node to the targets.
   public void open(ServerProcess node) {
     doors.add(new Door(node.node(), new ApiClient(node.url(), options.patience())));
   }
 
-  /// Sends nothing to this node any more.
+  /// Removes a node from the targets.
   public void shut(ServerProcess node) {
     doors.removeIf(door -> door.node().equals(node.node()));
   }
 
-  /// Sends a request where `random` says.
+  /// Sends a request to a node that `random` selects.
   public Reached send(String method, String path, String body, Random random)
       throws InterruptedException {
     List<Door> order = order(random);

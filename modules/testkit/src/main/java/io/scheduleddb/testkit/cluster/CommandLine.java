@@ -5,16 +5,16 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/// Runs short commands of the system. What they print is part of the failure when they fail.
+/// Runs short system commands. The exception for a failed command includes its output.
 final class CommandLine {
   private CommandLine() {}
 
-  /// Runs one and returns what it printed; throws [IllegalStateException] when it fails.
+  /// Runs a command and returns its output. Throws [IllegalStateException] if it fails.
   static String run(String... words) {
     return run(List.of(words), "");
   }
 
-  /// Runs one with `input` as its standard input.
+  /// Runs a command with `input` as its standard input.
   static String run(List<String> words, String input) {
     Result result = result(words, input);
     if (result.status() != 0) {
@@ -24,7 +24,7 @@ final class CommandLine {
     return result.output();
   }
 
-  /// Whether it runs and succeeds.
+  /// Returns whether a command can be started and succeeds.
   static boolean succeeds(String... words) {
     try {
       return result(List.of(words), "").status() == 0;
@@ -35,7 +35,7 @@ final class CommandLine {
 
   private record Result(int status, String output) {}
 
-  /// Waits to the end even when the thread is interrupted: half a clean-up would be worse.
+  /// Ignores interrupts while waiting, so that a cleanup always completes.
   private static Result result(List<String> words, String input) {
     try {
       Process process = new ProcessBuilder(words).redirectErrorStream(true).start();

@@ -13,29 +13,29 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/// What nodes look names up in, in the place of a name server with a cache: a change is told only
-/// after a while. Any thread.
+/// A hosts file that simulates a caching name server: changes become visible after a delay.
+/// Thread-safe.
 public final class HostsFile implements AutoCloseable {
   private final Path file;
   private final Duration cached;
   private final Map<String, String> addresses = new TreeMap<>(Map.of("localhost", "127.0.0.1"));
   private final ScheduledExecutorService later = Executors.newSingleThreadScheduledExecutor();
 
-  /// @param cached how long the address before is told after a change
+  /// Creates a hosts file that keeps the old address for `cached` after a change.
   public HostsFile(Path file, Duration cached) {
     this.file = file;
     this.cached = cached;
   }
 
-  /// The option by which a JVM looks up names here and nowhere else.
+  /// Returns the JVM option that makes this file the only source of names.
   public String option() {
     return "-Djdk.net.hosts.file=" + file;
   }
 
-  /// A name gets its first address, at once, or another.
+  /// Sets a name's address. Only its first address takes effect immediately.
   public synchronized void set(String name, String address) {
     if (addresses.containsKey(name)) {
-      // Nobody waits for it: what goes wrong shows in nodes that aren't found.
+      // The result is ignored: a failure shows up as a node that can't be resolved.
       var _ = later.schedule(() -> tell(name, address), cached.toMillis(), TimeUnit.MILLISECONDS);
     } else {
       tell(name, address);
@@ -57,7 +57,7 @@ public final class HostsFile implements AutoCloseable {
     }
   }
 
-  /// What hasn't been told by now never is.
+  /// Discards pending changes.
   @Override
   public void close() {
     later.shutdownNow();

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Reads JSON into maps, lists, strings, doubles, booleans and null. For answers that are JSON;
-/// what isn't throws [IllegalArgumentException].
+/// Parses JSON responses into maps, lists, strings, doubles, booleans and null. Malformed input
+/// throws [IllegalArgumentException].
 public final class Json {
   private final String text;
   private int position;
@@ -16,7 +16,7 @@ public final class Json {
     this.text = text;
   }
 
-  /// The object that `text` is.
+  /// Parses a JSON object.
   @SuppressWarnings("unchecked")
   public static Map<String, @Nullable Object> object(String text) {
     Json json = new Json(text);
@@ -26,7 +26,7 @@ public final class Json {
     throw json.malformed();
   }
 
-  /// The objects in the list `name` of `object`; none when there is no such list.
+  /// Returns the objects in the array `name`, or an empty list if it is absent.
   @SuppressWarnings("unchecked")
   public static List<Map<String, @Nullable Object>> objects(
       Map<String, @Nullable Object> object, String name) {
@@ -34,7 +34,7 @@ public final class Json {
     return list == null ? List.of() : (List<Map<String, @Nullable Object>>) list;
   }
 
-  /// The object `name` in `object`; an empty one when it isn't there.
+  /// Returns the object `name`, or an empty map if it is absent.
   @SuppressWarnings("unchecked")
   public static Map<String, @Nullable Object> child(
       Map<String, @Nullable Object> object, String name) {
@@ -42,7 +42,7 @@ public final class Json {
     return child == null ? Map.of() : (Map<String, @Nullable Object>) child;
   }
 
-  /// The text `name` of `object`; null when it isn't there.
+  /// Returns the string `name`, or null if it is absent.
   public static @Nullable String text(Map<String, @Nullable Object> object, String name) {
     return (String) object.get(name);
   }
@@ -143,7 +143,7 @@ public final class Json {
     position++;
   }
 
-  /// The next character that isn't white space, without passing it; 0 at the end.
+  /// Skips white space and returns the next character without consuming it, or 0 at the end.
   private char next() {
     while (position < text.length() && text.charAt(position) <= ' ') {
       position++;

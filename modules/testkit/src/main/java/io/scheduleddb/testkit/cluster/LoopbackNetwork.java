@@ -4,7 +4,7 @@ import java.net.InetAddress;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// All nodes on the loopback address, each with ports of its own.
+/// A network in which all nodes use the loopback address, with distinct ports.
 final class LoopbackNetwork implements Network {
   private final Map<String, NodePlace> places = new ConcurrentHashMap<>();
 
@@ -20,6 +20,6 @@ final class LoopbackNetwork implements Network {
 
   @Override
   public void close() {
-    // It holds nothing.
+    // There is nothing to release.
   }
 }

@@ -18,13 +18,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/// A network namespace for each node, all joined by a bridge to which this process has access, too:
-/// so a node can be cut off from its peers and still reach receivers and be reached by clients.
-/// Needs root, `ip` and `nft`.
+/// A network with one Linux namespace per node, joined by a bridge that this process can also
+/// reach. A node can thus be partitioned from its peers while it stays connected to clients and
+/// receivers. Requires root, `ip` and `nft`.
 ///
-/// Each instance has a subnet of its own, `10.99.<number>.0/24`, and all its names carry the
-/// number. A lock on a file holds the number while this process lives; whoever gets it next first
-/// removes what a process that was killed has left.
+/// Each instance has its own subnet, `10.99.<number>.0/24`, and all its names contain the number. A
+/// file lock reserves the number for the life of this process. The next owner first removes
+/// anything that a killed process left behind.
 public final class NamespaceNetwork implements Network {
   private static final int NUMBERS = 200;
   private static final int HERE = 254;
@@ -43,7 +43,7 @@ public final class NamespaceNetwork implements Network {
     this.held = held;
   }
 
-  /// Why there can be none on this machine; null when there can.
+  /// Returns why this machine can't create such a network, or null if it can.
   public static @Nullable String missing() {
     String missing = ExternalProgram.missing(ExternalProgram.IP, ExternalProgram.NFT);
     if (missing != null) {
@@ -58,7 +58,7 @@ public final class NamespaceNetwork implements Network {
     return filters ? null : "nft isn't allowed here";
   }
 
-  /// A new network without nodes.
+  /// Creates a network without nodes.
   public static NamespaceNetwork open() {
     for (int number = 0; number < NUMBERS; number++) {
       FileChannel held = tryHold(number);
@@ -73,7 +73,7 @@ public final class NamespaceNetwork implements Network {
     throw new IllegalStateException("all numbers are taken");
   }
 
-  /// The lock goes with the channel, and with the process.
+  /// Locks a number. Closing the channel or exiting the process releases the lock.
   private static @Nullable FileChannel tryHold(int number) {
     Path file = Path.of("/tmp", "scheduled-db-network-" + number + ".lock");
     try {
@@ -135,8 +135,8 @@ public final class NamespaceNetwork implements Network {
     return new NodePlace(node, address(host), HTTP_PORT, RAFT_PORT, prefix);
   }
 
-  /// Gives a node a new address besides that of its place, which stays for the tests' own process;
-  /// what is sent to the one that it got before comes to nobody. For a node that is down.
+  /// Gives a stopped node a new secondary address and removes the previous one, if any. The test
+  /// process keeps using the node's primary address.
   public String move(String node) {
     String address = "10.98." + number + "." + moves.incrementAndGet();
     String before = moved.put(node, address);
@@ -156,27 +156,27 @@ public final class NamespaceNetwork implements Network {
     }
   }
 
-  /// Drops all that goes from a node to other nodes and all that comes from them.
+  /// Drops all traffic between a node and its peers.
   public void isolate(String node) {
     filter(node, drop("input", "saddr") + drop("output", "daddr"));
   }
 
-  /// Drops all that other nodes send to a node; what it sends arrives.
+  /// Drops the traffic from a node's peers to the node.
   public void deafen(String node) {
     filter(node, drop("input", "saddr"));
   }
 
-  /// Drops all that a node sends to other nodes; what they send arrives.
+  /// Drops the traffic from a node to its peers.
   public void mute(String node) {
     filter(node, drop("output", "daddr"));
   }
 
-  /// Lets everything through again.
+  /// Removes the node's filter.
   public void heal(String node) {
     filter(node, "");
   }
 
-  /// The other nodes are all of the subnet but this process; a node reaches itself by `lo`.
+  /// Matches the whole subnet except this process. A node reaches itself through `lo`.
   private String drop(String hook, String side) {
     String way = hook.equals("input") ? "iifname" : "oifname";
     return """
@@ -188,14 +188,14 @@ public final class NamespaceNetwork implements Network {
         .formatted(hook, hook, way, side, address(1), address(HERE - 1));
   }
 
-  /// Replaces the filter of a node in one step.
+  /// Atomically replaces a node's filter.
   private void filter(String node, String chains) {
     String rules = "table inet cut {}\ndelete table inet cut\ntable inet cut {\n" + chains + "}\n";
     List<String> nft = List.of("ip", "netns", "exec", namespace(node), "nft", "-f", "-");
     CommandLine.run(nft, rules);
   }
 
-  /// Removes all that carries this number, and ends what still runs in it.
+  /// Removes this number's namespaces and links, and kills the processes in them.
   private void remove() {
     String prefix = namespace("");
     for (String line : CommandLine.run("ip", "netns", "list").lines().toList()) {
@@ -215,12 +215,12 @@ public final class NamespaceNetwork implements Network {
     }
   }
 
-  /// The kernel gives up a namespace, and the link into it, only when the last connection has
-  /// ended, which can take minutes.
+  /// Removes the links explicitly. The kernel releases a namespace and its link only after the last
+  /// connection has closed, which can take minutes.
   private void removeLinks() {
     String[] links = new File("/sys/class/net").list((_, name) -> name.startsWith(bridge() + "x"));
     for (String link : Objects.requireNonNull(links, "Linux has that folder")) {
-      // It may be gone in this moment.
+      // The link may disappear concurrently.
       CommandLine.succeeds("ip", "link", "del", link);
     }
   }

@@ -2,19 +2,19 @@ package io.scheduleddb.testkit.cluster;
 
 import java.net.InetAddress;
 
-/// Where the nodes of a cluster run, and from where they are driven.
+/// The network that connects the nodes of a cluster and the test process.
 public interface Network extends AutoCloseable {
 
-  /// A place for the node with this name; the same one each time it is asked for.
+  /// Returns the location of the named node, which is the same on every call.
   NodePlace place(String node);
 
-  /// The address of the tests' own process as nodes reach it, to receive deliveries at.
+  /// Returns the address at which nodes can call the test process.
   InetAddress here();
 
   @Override
   void close();
 
-  /// All nodes on the loopback address, each with ports of its own.
+  /// Returns a network in which all nodes use the loopback address, with distinct ports.
   static Network loopback() {
     return new LoopbackNetwork();
   }

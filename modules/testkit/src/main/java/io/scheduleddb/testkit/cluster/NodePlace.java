@@ -8,12 +8,11 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// Where a node runs: its name, its address, its ports, and what its command is put behind.
+/// The location of a node: its name, address, ports and command prefix.
 ///
-/// @param prefix the beginning of the command line, such as one that enters a network namespace
+/// @param prefix the start of the command line, for example to enter a network namespace
 public record NodePlace(String node, String host, int httpPort, int raftPort, List<String> prefix) {
-  /// Below the ports that the kernel gives to clients: one of those could have taken a node's port
-  /// while the node was down.
+  /// Below the ephemeral port range, so that no client takes a node's port while the node is down.
   private static final int FIRST = 20_000;
 
   private static final int COUNT = 12_000;
@@ -25,7 +24,7 @@ public record NodePlace(String node, String host, int httpPort, int raftPort, Li
     prefix = List.copyOf(prefix);
   }
 
-  /// A place on the loopback address, with ports of its own.
+  /// Returns a location on the loopback address with unused ports.
   public static NodePlace onLoopback(String node) {
     return new NodePlace(node, LOOPBACK, freePort(), freePort(), List.of());
   }
@@ -38,7 +37,7 @@ public record NodePlace(String node, String host, int httpPort, int raftPort, Li
     return "http://" + httpAddress();
   }
 
-  /// A port of the loopback that nobody has.
+  /// Returns an unused loopback port.
   public static int freePort() {
     for (int tries = 0; tries < COUNT; tries++) {
       int port = FIRST + Math.floorMod(next.getAndIncrement(), COUNT);
@@ -46,7 +45,7 @@ public record NodePlace(String node, String host, int httpPort, int raftPort, Li
         socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
         return port;
       } catch (IOException e) {
-        // Somebody else has it.
+        // The port is in use.
       }
     }
     throw new IllegalStateException("no port is free from " + FIRST + " on");

@@ -8,11 +8,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// What a node says of the cluster: `GET /debug/cluster`.
+/// A node's response to `GET /debug/cluster`.
 ///
-/// @param leader the name of the leading node; null when it knows of none
-/// @param contentIndex up to which entry of the log the content was hashed; -1 when it wasn't yet
-/// @param contentHash of all jobs, grants and outcomes as of that entry; empty when there is none
+/// @param leader the leader's name, or null if the node knows no leader
+/// @param contentIndex the log index of the last content hash, or -1 if there is none
+/// @param contentHash the hash of all jobs, grants and outcomes at that index, or empty
 public record NodeStatus(
     String node,
     boolean leads,
@@ -35,7 +35,7 @@ public record NodeStatus(
     members = List.copyOf(members);
   }
 
-  /// Asks a node; null when it doesn't answer, or not yet so.
+  /// Returns a node's status, or null if the request fails.
   public static @Nullable NodeStatus of(ApiClient api) throws InterruptedException {
     try {
       Answer answer = api.get("/debug/cluster");
@@ -45,7 +45,7 @@ public record NodeStatus(
     }
   }
 
-  /// The names of the members.
+  /// Returns the names of the members.
   public Set<String> memberNodes() {
     return members.stream().map(Member::node).collect(Collectors.toSet());
   }

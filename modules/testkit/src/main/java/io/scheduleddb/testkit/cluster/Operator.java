@@ -9,23 +9,23 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
 
-/// Whoever looks after a cluster, with its token in hand. Any node does.
+/// Performs administrative operations with the cluster token, through any node.
 public record Operator(ApiClient api) {
   private static final Map<String, String> TOKEN =
       Map.of("Authorization", "Bearer " + ServerCluster.TOKEN);
 
-  /// Removes a member, by the name of its node or its peer id.
+  /// Removes a member by node name or peer id.
   public Answer remove(String id) throws IOException, InterruptedException {
     return api.send("DELETE", "/cluster/nodes/" + id, "", TOKEN);
   }
 
-  /// Hands the leadership over to a node, by its name.
+  /// Transfers leadership to the named node.
   public Answer lead(String node) throws IOException, InterruptedException {
     return api.send("POST", "/cluster/leader", "{\"node_id\":\"" + node + "\"}", TOKEN);
   }
 
-  /// Has every node hash its content at one entry of the log, and waits until each has; the hashes
-  /// that there are: one, when all is well.
+  /// Makes every node hash its content at the same log index, and returns the distinct hashes.
+  /// Consistent replicas produce exactly one.
   public Set<String> contentHashes(List<ServerProcess> nodes, Duration patience)
       throws IOException, InterruptedException, TimeoutException {
     NodeStatus before = NodeStatus.of(api);

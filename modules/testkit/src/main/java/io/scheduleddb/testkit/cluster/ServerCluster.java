@@ -15,31 +15,33 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Several nodes of the linked image, `n1`, `n2` and so on, that are to form one cluster. Nodes are
-/// started and harmed one by one, on one thread; any thread asks them.
+/// A cluster of nodes of the linked image, named `n1`, `n2` and so on. Start and stop nodes from
+/// one thread; any thread can send requests.
 public final class ServerCluster implements AutoCloseable {
-  /// What guards the traffic between the nodes.
+  /// The cluster token, which authenticates traffic between nodes.
   public static final String TOKEN = "the-token-of-the-tests";
 
-  /// How long a slot is, unless the settings say otherwise: short, so that a trial has many.
+  /// The default slot length, which is short so that a trial covers many slots.
   public static final Duration SLOT_GAP = Duration.ofSeconds(2);
 
   private final Options options;
   private final Network network;
   private final List<ServerProcess> nodes = new CopyOnWriteArrayList<>();
 
-  /// @param directory each node has a folder of its own in it
-  /// @param settings of all nodes, besides or instead; with a `DISCOVERY_STRATEGY` among them they
-  ///   are all that there is to find peers by
+  /// The cluster's configuration.
+  ///
+  /// @param directory contains one subdirectory per node
+  /// @param settings additions and overrides for all nodes; if they include `DISCOVERY_STRATEGY`,
+  ///   no default discovery settings are added
   public record Options(Path image, Path directory, Map<String, String> settings) {
     public Options {
       settings = Map.copyOf(settings);
     }
   }
 
-  /// Nodes that don't run yet, each of which knows all of them as its peers.
+  /// Creates nodes that all know each other as peers, without starting them.
   ///
-  /// @param network is closed with the cluster
+  /// @param network closed together with the cluster
   public ServerCluster(Options options, Network network, int size) {
     this.options = options;
     this.network = network;
@@ -47,7 +49,7 @@ public final class ServerCluster implements AutoCloseable {
     names.forEach(name -> nodes.add(create(name, names, Map.of())));
   }
 
-  /// One more node, which isn't running yet and knows all before it and itself as its peers.
+  /// Adds a node, without starting it. Its peers are itself and all existing nodes.
   public ServerProcess add(Map<String, String> settings) {
     String name = "n" + (nodes.size() + 1);
     List<String> names = new ArrayList<>(nodes.stream().map(ServerProcess::node).toList());
@@ -63,7 +65,7 @@ public final class ServerCluster implements AutoCloseable {
       all.putAll(discovery(peers));
     }
     all.put("SLOT_GAP", SLOT_GAP.toSeconds() + "s");
-    // Several nodes have to get by on few cores, and none of them runs for long.
+    // Several short-lived nodes share few cores.
     all.put("SCHEDULED_DB_JVM_OPTIONS", "-Xmx96m -XX:TieredStopAtLevel=1");
     all.putAll(options.settings());
     all.putAll(settings);
@@ -84,7 +86,7 @@ public final class ServerCluster implements AutoCloseable {
         TOKEN);
   }
 
-  /// Node `n1` is number 1.
+  /// Returns a node by its number, which is 1 for `n1`.
   public ServerProcess node(int number) {
     return nodes.get(number - 1);
   }
@@ -93,12 +95,12 @@ public final class ServerCluster implements AutoCloseable {
     return List.copyOf(nodes);
   }
 
-  /// All nodes that have been started and not ended.
+  /// Returns the running nodes.
   public List<ServerProcess> running() {
     return nodes.stream().filter(ServerProcess::isRunning).toList();
   }
 
-  /// All but one.
+  /// Returns all nodes except `node`.
   public List<ServerProcess> others(ServerProcess node) {
     return nodes.stream().filter(each -> each != node).toList();
   }
@@ -107,13 +109,14 @@ public final class ServerCluster implements AutoCloseable {
     return network;
   }
 
-  /// Starts all and waits until they are one cluster; the leader.
+  /// Starts all nodes, waits until they form a cluster, and returns the leader.
   public ServerProcess form(Duration patience) throws InterruptedException, TimeoutException {
     nodes.forEach(ServerProcess::start);
     return awaitMembers(patience, nodes);
   }
 
-  /// Waits until `members` are ready, know one leader, and are the members in its eyes; the leader.
+  /// Waits until `members` are ready and agree on a leader that lists exactly them as members.
+  /// Returns that leader.
   public ServerProcess awaitMembers(Duration patience, List<ServerProcess> members)
       throws InterruptedException, TimeoutException {
     Set<String> names = members.stream().map(ServerProcess::node).collect(Collectors.toSet());
@@ -128,7 +131,7 @@ public final class ServerCluster implements AutoCloseable {
     return awaitAgreed(patience, members);
   }
 
-  /// Waits until `members` are ready and know one leader; the leader.
+  /// Waits until `members` are ready and agree on a leader, and returns it.
   public ServerProcess awaitAgreed(Duration patience, List<ServerProcess> members)
       throws InterruptedException, TimeoutException {
     Await.until(patience, () -> agreed(members) != null, this::describe);
@@ -152,7 +155,7 @@ public final class ServerCluster implements AutoCloseable {
     return members.stream().filter(member -> member.node().equals(name)).findFirst().orElse(null);
   }
 
-  /// The state of all nodes, for the message of a test that fails.
+  /// Describes the state of all nodes, for failure messages.
   public String describe() {
     return nodes.stream().map(ServerCluster::describe).collect(Collectors.joining("\n"));
   }

@@ -15,10 +15,10 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A node of the linked image, as a child process. It can be harmed in many ways, and started again
-/// over the same data. One thread at a time starts and ends it; any thread asks it.
+/// A node of the linked image that runs as a child process. Tests can inject faults and restart it
+/// with the same data. Start and stop it from one thread at a time; any thread can send requests.
 public final class ServerProcess implements AutoCloseable {
-  /// The system property that names the image's folder.
+  /// The system property with the image's directory.
   public static final String IMAGE = "scheduled-db.image";
 
   private final Path output;
@@ -30,9 +30,9 @@ public final class ServerProcess implements AutoCloseable {
   private Path image;
   private volatile @Nullable Process process;
 
-  /// A node that doesn't run yet, with its data below `directory`, where its output goes, too.
+  /// Creates a node without starting it. Its data and output are stored under `directory`.
   ///
-  /// @param settings environment variables besides, or instead
+  /// @param settings environment variables that add to or override the defaults
   public ServerProcess(Path image, Path directory, NodePlace place, Map<String, String> settings) {
     this.image = image;
     this.output = directory.resolve("node.log");
@@ -64,13 +64,13 @@ public final class ServerProcess implements AutoCloseable {
     }
   }
 
-  /// Starts a node called `n1` on the loopback address.
+  /// Starts a node on the loopback address. Its default name is `n1`.
   public static ServerProcess started(Path image, Path directory, Map<String, String> settings) {
     NodePlace place = NodePlace.onLoopback(settings.getOrDefault("NODE_ID", "n1"));
     return new ServerProcess(image, directory, place, settings).start();
   }
 
-  /// Its name.
+  /// Returns the node's name.
   public String node() {
     return place.node();
   }
@@ -79,12 +79,12 @@ public final class ServerProcess implements AutoCloseable {
     return place;
   }
 
-  /// Where the API is.
+  /// Returns the base URL of the API.
   public String url() {
     return url;
   }
 
-  /// A client of its API, which is closed with it.
+  /// Returns an API client, which is closed together with the node.
   public ApiClient api() {
     return api;
   }
@@ -97,19 +97,19 @@ public final class ServerProcess implements AutoCloseable {
     return process().pid();
   }
 
-  /// Changes a setting from the next start on.
+  /// Changes a setting for subsequent starts.
   public ServerProcess set(String name, String value) {
     environment.put(name, value);
     return this;
   }
 
-  /// Runs another image from the next start on.
+  /// Changes the image for subsequent starts.
   public ServerProcess use(Path image) {
     this.image = image;
     return this;
   }
 
-  /// Starts it, for the first time or after it has ended.
+  /// Starts or restarts the node.
   public ServerProcess start() {
     if (isRunning()) {
       throw new IllegalStateException("the node " + node() + " still runs as " + pid());
@@ -118,13 +118,13 @@ public final class ServerProcess implements AutoCloseable {
     return this;
   }
 
-  /// Runs the image's command with this node's settings; its exit code.
+  /// Runs a command of the image with this node's settings and returns its exit code.
   public int run(Duration patience, String... arguments)
       throws InterruptedException, TimeoutException {
     return awaitEnd(launch(builder(arguments)), patience, arguments);
   }
 
-  /// The same with `in` as standard input and `out` as standard output.
+  /// Like [#run], with `in` as standard input and `out` as standard output.
   public int pipe(Duration patience, Path in, Path out, String... arguments)
       throws InterruptedException, TimeoutException {
     ProcessBuilder builder = builder(arguments).redirectErrorStream(false);
@@ -147,7 +147,7 @@ public final class ServerProcess implements AutoCloseable {
     return process != null && process.isAlive();
   }
 
-  /// Waits until `GET /health` answers 200. Throws [TimeoutException] with the end of the output.
+  /// Waits until `GET /health` returns 200. A [TimeoutException] includes the end of the output.
   public ServerProcess awaitHealthy(Duration patience)
       throws TimeoutException, InterruptedException {
     Await.until(patience, () -> !isRunning() || answers("/health"), this::describe);
@@ -157,12 +157,12 @@ public final class ServerProcess implements AutoCloseable {
     return this;
   }
 
-  /// Whether a GET of `path` is answered with 200 now.
+  /// Returns whether a GET of `path` returns 200.
   public boolean answers(String path) throws InterruptedException {
     return answers(path, 200);
   }
 
-  /// Whether it says, of itself, that it isn't ready: not so when it is down.
+  /// Returns whether the node reports that it isn't ready. Returns false if it is down.
   public boolean isUnready() throws InterruptedException {
     return answers("/health/ready", 503);
   }
@@ -175,17 +175,17 @@ public final class ServerProcess implements AutoCloseable {
     }
   }
 
-  /// Ends it as `kill -9` does; returns when it is gone.
+  /// Kills the process with SIGKILL and waits for it to exit.
   public void kill() throws InterruptedException {
     process().destroyForcibly().waitFor();
   }
 
-  /// Stops it in the middle of whatever it does (SIGSTOP).
+  /// Suspends the process with SIGSTOP.
   public void pause() {
     signal("STOP");
   }
 
-  /// Lets it go on where it was stopped (SIGCONT).
+  /// Resumes the process with SIGCONT.
   public void resume() {
     signal("CONT");
   }
@@ -194,13 +194,13 @@ public final class ServerProcess implements AutoCloseable {
     CommandLine.run("sh", "-c", "kill -" + name + " " + pid());
   }
 
-  /// Asks it to end (SIGTERM); its exit code. Throws [TimeoutException] when it doesn't in time.
+  /// Sends SIGTERM and returns the exit code. Throws [TimeoutException] after `patience`.
   public int terminate(Duration patience) throws InterruptedException, TimeoutException {
     process().destroy();
     return awaitEnd(patience);
   }
 
-  /// Waits until it ends; its exit code. Throws [TimeoutException] when it doesn't in time.
+  /// Waits for the process and returns its exit code. Throws [TimeoutException] after `patience`.
   public int awaitEnd(Duration patience) throws InterruptedException, TimeoutException {
     if (!process().waitFor(patience.toMillis(), TimeUnit.MILLISECONDS)) {
       throw new TimeoutException("still runs after " + patience + ": " + describe());
@@ -212,7 +212,7 @@ public final class ServerProcess implements AutoCloseable {
     return process().exitValue();
   }
 
-  /// Loses its disk: all that it kept is gone. For a node that is down.
+  /// Deletes the data of a stopped node, to simulate the loss of its disk.
   public void wipe() {
     if (isRunning()) {
       throw new IllegalStateException("the node " + node() + " still runs as " + pid());
@@ -226,7 +226,7 @@ public final class ServerProcess implements AutoCloseable {
     }
   }
 
-  /// All that it has written so far, over all its starts.
+  /// Returns the output of all of the node's runs.
   public String output() {
     try {
       return Files.exists(output) ? Files.readString(output) : "";
@@ -235,7 +235,7 @@ public final class ServerProcess implements AutoCloseable {
     }
   }
 
-  /// The last of what it has written.
+  /// Returns the end of the output.
   public String lastOutput() {
     String all = output();
     return all.substring(Math.max(0, all.length() - 4000));

@@ -15,12 +15,12 @@ import java.util.Map;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/// Signs certificates for the nodes of a test, with `openssl`, which writes keys as operators have
-/// them.
+/// A certificate authority (CA) for tests. It uses `openssl`, so that keys have the format that
+/// operators use.
 public final class TestAuthority {
   private final Path folder;
 
-  /// @param folder where its own certificate and key are
+  /// Creates a CA whose certificate and key are stored in `folder`.
   public TestAuthority(Path folder) throws IOException, InterruptedException {
     this.folder = Files.createDirectories(folder);
     request(List.of("-keyout", key().toString(), "-out", certificate().toString()), "tests");
@@ -34,8 +34,7 @@ public final class TestAuthority {
     return folder.resolve("ca.key");
   }
 
-  /// Makes a certificate for `127.0.0.1`, in place of an earlier one, and returns the settings of a
-  /// node that has it.
+  /// Issues or replaces a node's certificate for `127.0.0.1`, and returns the node's TLS settings.
   public Map<String, String> certify(String node) throws IOException, InterruptedException {
     Path certificate = folder.resolve(node + ".crt");
     Path key = folder.resolve(node + ".key");
@@ -88,7 +87,7 @@ public final class TestAuthority {
     }
   }
 
-  /// A client that believes the authority whose certificate is in `file`.
+  /// Returns a client context that trusts the CA certificate in `file`.
   static SSLContext trusting(Path file) {
     try (InputStream in = Files.newInputStream(file)) {
       KeyStore store = KeyStore.getInstance("PKCS12");

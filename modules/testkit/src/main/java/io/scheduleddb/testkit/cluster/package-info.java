@@ -1,7 +1,7 @@
-/// Nodes as a user would start them, one or several; never shipped.
+/// Runs single nodes and clusters as a user would.
 ///
-/// A [io.scheduleddb.testkit.cluster.ServerProcess] is the linked image, an
-/// [io.scheduleddb.testkit.cluster.ApiClient] talks to it. A
-/// [io.scheduleddb.testkit.cluster.ServerCluster] is several of them, on the loopback address or in
-/// network namespaces, which can be cut off from each other.
+/// A [io.scheduleddb.testkit.cluster.ServerProcess] runs the linked image, and an
+/// [io.scheduleddb.testkit.cluster.ApiClient] sends requests to it. A
+/// [io.scheduleddb.testkit.cluster.ServerCluster] runs several nodes, either on the loopback
+/// address or in network namespaces that can be partitioned.
 package io.scheduleddb.testkit.cluster;

@@ -7,16 +7,16 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// How a [Receiver] answers on a path. Called on the thread of the connection; several at once.
+/// How a [Receiver] responds on a path. It is called concurrently, on each connection's thread.
 public interface Behaviour {
 
-  /// Answers one call. What it throws ends the connection.
+  /// Responds to one call. An exception closes the connection.
   ///
-  /// @param closed opens when the receiver is closed: what waits, waits for it
-  /// @return the status that was sent, 0 when none was; the connection ends after that
+  /// @param closed released when the receiver is closed; blocking implementations should wait on it
+  /// @return the status that was sent, or 0 to close the connection without a response
   int answer(OutputStream out, CountDownLatch closed) throws IOException, InterruptedException;
 
-  /// Answers `status` with no body.
+  /// Responds with `status` and no body.
   static Behaviour status(int status) {
     String head = "HTTP/1.1 " + status + " Status\r\nContent-Length: 0\r\n\r\n";
     byte[] response = head.getBytes(StandardCharsets.US_ASCII);
@@ -26,7 +26,7 @@ public interface Behaviour {
     };
   }
 
-  /// Answers nothing until the receiver is closed.
+  /// Blocks without responding until the receiver is closed.
   static Behaviour hang() {
     return (out, closed) -> {
       closed.await();
@@ -34,7 +34,7 @@ public interface Behaviour {
     };
   }
 
-  /// Answers as `then` does, but only after `pause`.
+  /// Delegates to `then` after a delay.
   static Behaviour late(Duration pause, Behaviour then) {
     return (out, closed) -> {
       Thread.sleep(pause);
@@ -42,7 +42,7 @@ public interface Behaviour {
     };
   }
 
-  /// Counts the call in `arrivals`, then answers as `then` does.
+  /// Counts down `arrivals` and delegates to `then`.
   static Behaviour counting(CountDownLatch arrivals, Behaviour then) {
     return (out, closed) -> {
       arrivals.countDown();
@@ -50,7 +50,7 @@ public interface Behaviour {
     };
   }
 
-  /// Answers the first `count` calls as `first` does, later ones as `then` does.
+  /// Delegates the first `count` calls to `first` and the rest to `then`.
   static Behaviour first(int count, Behaviour first, Behaviour then) {
     AtomicInteger calls = new AtomicInteger();
     return (out, closed) -> (calls.getAndIncrement() < count ? first : then).answer(out, closed);

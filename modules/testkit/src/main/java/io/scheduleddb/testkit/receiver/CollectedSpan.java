@@ -3,11 +3,11 @@ package io.scheduleddb.testkit.receiver;
 import java.util.List;
 import java.util.Map;
 
-/// A span as a [Collector] got it.
+/// A span that a [Collector] received.
 ///
-/// @param parent the id of its parent; empty for the first of a trace
-/// @param attributes the text of each value, by its name
-/// @param resource what it was told to come from
+/// @param parent the parent's id, or empty for a root span
+/// @param attributes the attribute values as text, by name
+/// @param resource the attributes of its resource
 public record CollectedSpan(
     String name,
     String trace,
@@ -21,7 +21,7 @@ public record CollectedSpan(
     List<Link> links,
     Map<String, String> resource) {
 
-  /// Another span that it has to do with.
+  /// A link to another span.
   public record Link(String trace, String span, Map<String, String> attributes) {}
 
   public CollectedSpan {
@@ -30,17 +30,17 @@ public record CollectedSpan(
     resource = Map.copyOf(resource);
   }
 
-  /// The value of an attribute; empty when there is none.
+  /// Returns an attribute's value, or an empty string if it is absent.
   public String attribute(String name) {
     return attributes.getOrDefault(name, "");
   }
 
-  /// Whether this one is a child of `other`.
+  /// Returns whether this span is a child of `other`.
   public boolean isChildOf(CollectedSpan other) {
     return trace.equals(other.trace) && parent.equals(other.id);
   }
 
-  /// Whether this one is linked to `other`.
+  /// Returns whether this span links to `other`.
   public boolean isLinkedTo(CollectedSpan other) {
     return links.stream()
         .anyMatch(link -> link.trace.equals(other.trace) && link.span.equals(other.id));

@@ -13,15 +13,15 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 
-/// Takes traces by OTLP over HTTP, as a collector does: what it can't read with the classes that
-/// were generated from the protocol, it refuses. Users of it need `opentelemetry-proto`.
+/// An OTLP/HTTP trace collector. It rejects messages that the generated protocol classes can't
+/// parse. Modules that use it must depend on `opentelemetry-proto`.
 public final class Collector implements AutoCloseable {
   private final HttpServer server;
   private final Queue<CollectedSpan> spans = new ConcurrentLinkedQueue<>();
   private final Queue<Map<String, List<String>>> headers = new ConcurrentLinkedQueue<>();
   private volatile int status = 200;
 
-  /// Opens one on a free port of the loopback address.
+  /// Starts a collector on a free loopback port.
   public Collector() {
     try {
       server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -33,12 +33,12 @@ public final class Collector implements AutoCloseable {
     server.start();
   }
 
-  /// Where it is, as `OTEL_EXPORTER_OTLP_ENDPOINT` has it.
+  /// Returns the value for `OTEL_EXPORTER_OTLP_ENDPOINT`.
   public String url() {
     return "http://127.0.0.1:" + server.getAddress().getPort();
   }
 
-  /// Answers with this status from now on; other than 200 it takes nothing.
+  /// Sets the response status. Unless it is 200, spans are discarded.
   public Collector answering(int status) {
     this.status = status;
     return this;
@@ -59,17 +59,17 @@ public final class Collector implements AutoCloseable {
     }
   }
 
-  /// All that it has taken so far.
+  /// Returns all spans received so far.
   public List<CollectedSpan> spans() {
     return List.copyOf(spans);
   }
 
-  /// Those of a name.
+  /// Returns the received spans with this name.
   public List<CollectedSpan> spans(String name) {
     return spans.stream().filter(span -> span.name().equals(name)).toList();
   }
 
-  /// The headers of each message that came, refused or not.
+  /// Returns the headers of every request, including rejected ones.
   public List<Map<String, List<String>>> headers() {
     return List.copyOf(headers);
   }

@@ -12,11 +12,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// A request as it came, and what a delivery's headers say in it.
+/// A raw HTTP request that a receiver has read.
 record IncomingRequest(Instant at, String path, Map<String, String> headers, String body) {
   private static final Pattern JOB = Pattern.compile("\\{\"job_id\":\"([^\"]*)\"");
 
-  /// Reads the next request; null when the connection ends before it.
+  /// Reads the next request, or returns null if the connection has closed.
   static @Nullable IncomingRequest read(InputStream in) throws IOException {
     String requestLine = line(in);
     if (requestLine.isEmpty()) {
@@ -39,7 +39,7 @@ record IncomingRequest(Instant at, String path, Map<String, String> headers, Str
     return new IncomingRequest(at, path, headers, new String(body, StandardCharsets.UTF_8));
   }
 
-  /// The record of this call when it was answered with `status`.
+  /// Returns the record of this call, with the response `status`.
   Received received(int status) {
     Matcher job = JOB.matcher(body);
     return new Received(
@@ -55,7 +55,7 @@ record IncomingRequest(Instant at, String path, Map<String, String> headers, Str
         status);
   }
 
-  /// A line without its end; empty at the end of the stream, too.
+  /// Reads a line without its terminator. Returns an empty string at the end of the stream.
   private static String line(InputStream in) throws IOException {
     StringBuilder line = new StringBuilder(64);
     for (int c = in.read(); c >= 0 && c != '\n'; c = in.read()) {

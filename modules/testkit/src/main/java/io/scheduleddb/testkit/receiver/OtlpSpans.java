@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Spans of the protocol as a test wants to see them.
+/// Converts OTLP spans to [CollectedSpan]s.
 final class OtlpSpans {
   private OtlpSpans() {}
 

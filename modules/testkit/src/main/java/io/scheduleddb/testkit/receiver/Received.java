@@ -5,11 +5,11 @@ import java.util.Map;
 
 /// One call as the receiver saw it.
 ///
-/// @param at when the head of the request had been read, by the receiver's clock
-/// @param job from the envelope; empty when there is none
-/// @param due from `Scheduled-Time`
-/// @param headers names in lower case
-/// @param status what was answered; 0 when nothing was
+/// @param at when the request headers had been read, by the receiver's clock
+/// @param job the job id from the envelope, or empty if there is no envelope
+/// @param due the value of `Scheduled-Time`
+/// @param headers the headers, with lowercase names
+/// @param status the response status, or 0 if there was no response
 public record Received(
     Instant at,
     String path,
@@ -30,8 +30,7 @@ public record Received(
     return status / 100 == 2;
   }
 
-  /// The second since the epoch in which it was sent, by the sender's clock; the one in which it
-  /// arrived when the sender doesn't say.
+  /// Returns the epoch second of `webhook-timestamp`, or of the arrival if that header is absent.
   public long sentSecond() {
     String sent = headers.get("webhook-timestamp");
     return sent == null ? at.getEpochSecond() : Long.parseLong(sent);

@@ -18,9 +18,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 
-/// Takes deliveries over HTTP/1.1 on a port of its own, records each, and answers as it is told for
-/// the path; 200 where nothing is told. A virtual thread per connection; bursts of ten thousand
-/// connections are fine.
+/// An HTTP/1.1 server that records calls and responds as configured for each path, by default with
+/// 200. It uses one virtual thread per connection and handles bursts of 10,000 connections.
 public final class Receiver implements AutoCloseable {
   private static final int BACKLOG = 4096;
 
@@ -45,7 +44,7 @@ public final class Receiver implements AutoCloseable {
     Thread.ofVirtual().name("receiver").start(this::accept);
   }
 
-  /// The address of `path`, which begins with a slash.
+  /// Returns the URL of `path`, which must start with a slash.
   public String url(String path) {
     return "http://"
         + server.getInetAddress().getHostAddress()
@@ -54,13 +53,13 @@ public final class Receiver implements AutoCloseable {
         + path;
   }
 
-  /// Answers calls on `path` as `behaviour` does from now on.
+  /// Sets the behavior for subsequent calls to `path`.
   public Receiver on(String path, Behaviour behaviour) {
     behaviours.put(path, behaviour);
     return this;
   }
 
-  /// All calls that were answered or given up so far, in the order of their ends.
+  /// Returns all finished calls, in the order in which they ended.
   public List<Received> received() {
     return List.copyOf(received);
   }
@@ -84,7 +83,7 @@ public final class Receiver implements AutoCloseable {
       OutputStream out = new BufferedOutputStream(socket.getOutputStream(), 512);
       while (answerNext(in, out)) {}
     } catch (IOException e) {
-      // The caller is gone: what it sent is recorded.
+      // The caller has disconnected. Its requests are already recorded.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
@@ -104,7 +103,7 @@ public final class Receiver implements AutoCloseable {
     } finally {
       received.add(request.received(status));
     }
-    // Not before it is recorded: whoever has the answer finds the call.
+    // Flush only after recording, so that a caller that has the response finds the call.
     out.flush();
     return status != 0;
   }

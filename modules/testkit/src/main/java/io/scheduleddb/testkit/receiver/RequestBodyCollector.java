@@ -14,8 +14,8 @@ public final class RequestBodyCollector implements Flow.Subscriber<ByteBuffer> {
 
   private RequestBodyCollector() {}
 
-  /// The body; empty when there is none, when it is large or of unknown length, and when it is
-  /// encoded: as gzip, or behind a byte-order mark.
+  /// Returns the JSON body. Returns an empty string if the body is absent, large, of unknown length
+  /// or compressed, or starts with a byte order mark.
   public static String of(HttpRequest request) {
     RequestBodyCollector text = new RequestBodyCollector();
     request

@@ -3,10 +3,10 @@ package io.scheduleddb.testkit.store;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// A change of one key of a map, which can be taken back and made again.
+/// A change to one key of a map that can be undone and redone.
 record MapChange<K, V>(Map<K, V> map, K key, @Nullable V before, @Nullable V after) {
 
-  /// Puts a value, or removes it when `after` is null; returns the change that this was.
+  /// Puts a value, or removes the key if `after` is null, and returns the change.
   static <K, V> MapChange<K, V> make(Map<K, V> map, K key, @Nullable V after) {
     MapChange<K, V> change = new MapChange<>(map, key, map.get(key), after);
     change.redo();

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// The API keys of one transaction.
 record MemoryApiKeys(Tables tables, MemoryWriter writer) implements ApiKeyStore.Writer {
 
-  /// The reading side: sees what is committed.
+  /// Reads the committed state.
   record Committed(MemoryJobStore store) implements ApiKeyStore.Reader {
     @Override
     public @Nullable ApiKey key(String id) {

@@ -12,7 +12,7 @@ import java.util.Objects;
 /// The audit log of one transaction.
 record MemoryAudit(Tables tables, MemoryWriter writer) implements AuditStore.Writer {
 
-  /// The reading side: sees what is committed.
+  /// Reads the committed state.
   record Committed(MemoryJobStore store) implements AuditStore.Reader {
     @Override
     public AuditStore.Found records(AuditFilter filter, long before, int limit) {

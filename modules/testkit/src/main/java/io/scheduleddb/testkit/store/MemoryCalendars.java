@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// The calendars of one transaction.
 record MemoryCalendars(Tables tables, MemoryWriter writer) implements CalendarStore.Writer {
 
-  /// The reading side: sees what is committed.
+  /// Reads the committed state.
   record Committed(MemoryJobStore store) implements CalendarStore.Reader {
     @Override
     public @Nullable Calendar calendar(String name) {

@@ -21,7 +21,7 @@ record MemoryEarlyPurge(Tables tables, MemoryWriter writer) implements EarlyPurg
           .thenComparingLong(Recorded::job)
           .thenComparing(Recorded::due);
 
-  /// The reading side: sees what is committed.
+  /// Reads the committed state.
   record Committed(MemoryJobStore store) implements EarlyPurgeStore.Reader {
     @Override
     public boolean isNewCluster() {

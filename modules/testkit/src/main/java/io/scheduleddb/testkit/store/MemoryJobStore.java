@@ -13,25 +13,25 @@ import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// A store in sorted maps. One thread only.
+/// A store backed by sorted maps. Not thread-safe.
 ///
-/// Every change is noted, so that a transaction that fails can be taken back, and after it those
-/// that a power cut takes: see [#cutPower].
+/// It records every change, so that it can roll back a failed transaction and simulate the loss of
+/// committed ones. See [#cutPower].
 public final class MemoryJobStore implements JobStore {
   private final Files files;
   private final MemoryReader reader = new MemoryReader(this);
 
-  /// Transactions that a power cut may take back, the oldest first.
+  /// The transactions that a power cut can lose, oldest first.
   private final List<List<MapChange<?, ?>>> unsafe = new ArrayList<>();
 
   private Tables tables = new Tables();
   private @Nullable List<MapChange<?, ?>> open;
 
-  /// Where copies of stores lie, by name: what stands for the file system.
+  /// A stand-in for the file system that holds copies of stores, by path.
   public static final class Files {
     private final Map<Path, Tables> content = new HashMap<>();
 
-    /// Without any.
+    /// Creates an empty file system.
     public Files() {}
   }
 
@@ -65,7 +65,7 @@ public final class MemoryJobStore implements JobStore {
     }
   }
 
-  /// What is read of the committed content: within a transaction its changes are put aside.
+  /// Reads the committed state. Within a transaction, it temporarily undoes the pending changes.
   <T extends @Nullable Object> T committed(Function<Tables, T> read) {
     List<MapChange<?, ?>> changes = open;
     if (changes == null) {
@@ -94,12 +94,12 @@ public final class MemoryJobStore implements JobStore {
     return applied();
   }
 
-  /// How many transactions a power cut may take back.
+  /// Returns how many transactions a power cut can lose.
   public int unsafe() {
     return unsafe.size();
   }
 
-  /// The power goes: the newest `lost` transactions are taken back, but none before the last
+  /// Simulates a power cut: undoes the newest `lost` transactions, but none from before the last
   /// [#checkpoint].
   public void cutPower(int lost) {
     for (int i = Math.min(lost, unsafe.size()); i > 0; i--) {

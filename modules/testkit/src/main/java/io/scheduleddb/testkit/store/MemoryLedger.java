@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Lists what is over of all jobs, the newest record first.
+/// Lists the finished occurrences of all jobs, most recently recorded first.
 final class MemoryLedger {
   private static final Comparator<LedgerEntry.Place> ORDER =
       Comparator.comparing(LedgerEntry.Place::recordedAt)

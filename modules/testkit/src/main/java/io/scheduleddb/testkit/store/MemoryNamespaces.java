@@ -17,14 +17,14 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Namespaces, in a transaction.
+/// The namespaces of one transaction.
 record MemoryNamespaces(Tables tables, MemoryWriter writer) implements NamespaceStore.Writer {
   static final int BITS = 40;
 
-  /// The number that the next namespace gets, under a name that none has.
+  /// The key of the next namespace number. It is not a valid namespace name.
   private static final String NEXT = "next namespace";
 
-  /// What is committed.
+  /// Reads the committed state.
   record Committed(MemoryJobStore store) implements NamespaceStore.Reader {
     @Override
     public @Nullable Namespace namespace(NamespaceName name) {

@@ -18,7 +18,7 @@ record MemoryNotices(Tables tables, MemoryWriter writer) implements NoticeStore.
           .thenComparingLong(Place::job)
           .thenComparing(Place::due);
 
-  /// The reading side: sees what is committed.
+  /// Reads the committed state.
   record Committed(MemoryJobStore store) implements NoticeStore.Reader {
     @Override
     public List<NoticeStore.Recipient> recipients(NoticeStore.Recipient after, int limit) {

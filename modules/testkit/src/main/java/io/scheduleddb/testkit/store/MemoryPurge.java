@@ -10,8 +10,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
-/// Forgets what is old, in the order in which every store does: finished jobs, the history of
-/// deleted ones, old occurrences, old keys; attempts before their outcome, history before its job.
+/// Purges old data in the order that all stores share: finished jobs, the history of deleted jobs,
+/// old occurrences, old keys. Attempts go before their outcome, and history before its job.
 final class MemoryPurge {
   private static final Comparator<Job> OLDEST =
       Comparator.comparing(Job::updatedAt).thenComparingLong(Job::number);
@@ -79,7 +79,7 @@ final class MemoryPurge {
     take(tables.ledger, List.of(it));
   }
 
-  /// Removes as many as the limit leaves.
+  /// Removes as many keys as the remaining limit allows.
   private <K, V> void take(Map<K, V> table, Collection<K> keys) {
     for (K key : new ArrayList<>(keys)) {
       if (rows == limit) {

@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Queues and who stands in line, as committed.
+/// Reads the committed queues and their tickets.
 final class MemoryQueueReader implements QueueStore.Reader {
   private final MemoryJobStore store;
 

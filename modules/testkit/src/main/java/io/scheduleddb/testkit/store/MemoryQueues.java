@@ -12,7 +12,7 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Queues and who stands in line, within a transaction.
+/// The queues and tickets of one transaction.
 final class MemoryQueues implements QueueStore.Writer {
   private static final Comparator<QueueTicket> BY_NUMBER =
       Comparator.comparingLong(QueueTicket::job).thenComparing(QueueTicket::due);

@@ -40,7 +40,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// The reading side: sees what is committed.
+/// Reads the committed state.
 final class MemoryReader implements JobStore.Reader {
   private final MemoryJobStore store;
 
@@ -239,7 +239,7 @@ final class MemoryReader implements JobStore.Reader {
             .toList());
   }
 
-  /// Without the number of the attempt.
+  /// Returns the entry's position, without its attempt number.
   private static SlotEntry place(SlotEntry entry) {
     return new SlotEntry(entry.slot(), entry.at(), entry.job(), entry.due(), 0);
   }
@@ -336,7 +336,7 @@ final class MemoryReader implements JobStore.Reader {
     return store.committed(tables -> Math.min(limit, tables.slots(from, to).size()));
   }
 
-  /// Rows in place of bytes.
+  /// Reports rows instead of bytes.
   @Override
   public JobStore.Size size() {
     int rows = store.<Integer>committed(tables -> tables.jobs.size() + tables.entries.size());

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Entries that make up for the past, in one transaction.
+/// The redelivery and backfill entries of one transaction.
 record MemoryRedeliveries(Tables tables, MemoryWriter writer) implements RedeliveryStore {
   @Override
   public @Nullable Instant recordedAt(long job, Instant due) {

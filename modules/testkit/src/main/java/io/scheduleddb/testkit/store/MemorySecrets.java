@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /// The secrets of one transaction.
 record MemorySecrets(Tables tables, MemoryWriter writer) implements SecretStore.Writer {
 
-  /// The reading side: sees what is committed.
+  /// Reads the committed state.
   record Committed(MemoryJobStore store) implements SecretStore.Reader {
     @Override
     public @Nullable Secret secret(String name) {

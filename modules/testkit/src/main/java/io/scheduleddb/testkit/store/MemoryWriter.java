@@ -30,7 +30,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// The writing side of one transaction.
+/// The writer of one transaction.
 final class MemoryWriter implements JobStore.Writer {
   private final Tables tables;
   private final List<MapChange<?, ?>> changes;
@@ -41,7 +41,7 @@ final class MemoryWriter implements JobStore.Writer {
     this.changes = changes;
   }
 
-  /// The transaction is over.
+  /// Ends the transaction.
   void close() {
     closed = true;
   }
@@ -51,7 +51,7 @@ final class MemoryWriter implements JobStore.Writer {
     return tables;
   }
 
-  /// Puts a value; removes it when it is null.
+  /// Puts a value, or removes the key if the value is null.
   <K, V> void set(Map<K, V> table, K key, @Nullable V value) {
     changes.add(MapChange.make(table, key, value));
   }
@@ -171,7 +171,7 @@ final class MemoryWriter implements JobStore.Writer {
     set(tables.deleted, job.number(), true);
   }
 
-  /// Removes all of a job but its history.
+  /// Removes a job but keeps its history.
   void forget(Job job) {
     entries(job.number()).forEach(this::remove);
     List.copyOf(Tables.of(job.number(), tables.turns).keySet())

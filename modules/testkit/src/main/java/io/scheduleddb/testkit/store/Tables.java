@@ -31,11 +31,10 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// All that a store in memory holds: maps of values that never change themselves, so that the
-/// [MapChange]s of a transaction are all there is to take back. What is new in the port gets a map
-/// here, and a place in [#all].
+/// The content of an in-memory store. All values are immutable, so undoing a transaction's
+/// [MapChange]s rolls it back completely. Add every new map to [#all].
 final class Tables {
-  /// The only key of the maps of one value.
+  /// The key of the maps that hold a single value.
   static final String ONLY = "";
 
   final NavigableMap<String, LogPosition> applied = new TreeMap<>(Map.of(ONLY, LogPosition.START));
@@ -99,7 +98,7 @@ final class Tables {
   record Ending(
       Outcome outcome, Instant recordedAt, @Nullable String reason, SlotEntry.Origin origin) {}
 
-  /// What an idempotency key stands for.
+  /// The record of an idempotency key.
   record Key(KeyUse use, Instant usedAt) {}
 
   private List<NavigableMap<?, ?>> all() {
@@ -162,24 +161,24 @@ final class Tables {
     return number == null ? null : jobs.get(number);
   }
 
-  /// The entries of the slots from `from` to `to`, both included.
+  /// Returns the entries of the slots from `from` to `to`, inclusive.
   NavigableMap<SlotEntry, SlotEntry> slots(long from, long to) {
     NavigableMap<SlotEntry, SlotEntry> tail = entries.tailMap(before(from), true);
     return to == Long.MAX_VALUE ? tail : tail.headMap(before(to + 1), false);
   }
 
-  /// What comes before every entry of a slot.
+  /// Returns a key that sorts before every entry of a slot.
   static SlotEntry before(long slot) {
     return new SlotEntry(slot, Instant.MIN, Long.MIN_VALUE, Instant.MIN, 0);
   }
 
-  /// What belongs to one job of a table that is ordered by occurrence.
+  /// Returns one job's rows of a table that is keyed by occurrence.
   static <V> NavigableMap<Occurrence, V> of(long job, NavigableMap<Occurrence, V> table) {
     return table.subMap(
         new Occurrence(job, Instant.MIN), true, new Occurrence(job, Instant.MAX), true);
   }
 
-  /// The attempts of the occurrences of a job that are due from `from` to `to`, both included.
+  /// Returns the attempts of a job's occurrences that are due from `from` to `to`, inclusive.
   NavigableMap<Try, Attempt> attempts(long job, Instant from, Instant to) {
     return attempts.subMap(
         new Try(new Occurrence(job, from), 0),
@@ -198,13 +197,13 @@ final class Tables {
     return copy;
   }
 
-  /// The two are the same map of two objects, and so of the same types.
+  /// The cast is safe, because both maps are the same field of two instances.
   @SuppressWarnings("unchecked")
   private static <K, V> void copy(NavigableMap<K, V> from, NavigableMap<?, ?> to) {
     ((NavigableMap<K, V>) to).putAll(from);
   }
 
-  /// Tells two contents apart within one process; to write all of it down took a long time.
+  /// Returns a hash that is comparable only within one process. Serializing would be too slow.
   String hash() {
     return Integer.toHexString(all().hashCode());
   }

@@ -1,3 +1,3 @@
-/// A [io.scheduleddb.api.store.JobStore] in memory, for simulations: as quick as maps, and able to
-/// lose its newest transactions in a power cut.
+/// A fast in-memory [io.scheduleddb.api.store.JobStore] for simulations, which can lose its newest
+/// transactions in a power cut.
 package io.scheduleddb.testkit.store;

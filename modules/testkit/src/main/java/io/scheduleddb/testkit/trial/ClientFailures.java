@@ -7,8 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// What clients were told instead of what they had asked for, and how often, and how long they had
-/// to wait. One thread at a time.
+/// Counts the errors that clients received, and tracks their longest wait. Not thread-safe.
 public final class ClientFailures {
   private static final int MAX_CHARS = 160;
 
@@ -18,7 +17,7 @@ public final class ClientFailures {
 
   ClientFailures() {}
 
-  /// Counts it when it is a failure.
+  /// Records a response's latency, and counts the response if it is an error.
   void note(Reached reached, String job) {
     waited(reached.took());
     Answer answer = reached.answer();
@@ -43,17 +42,17 @@ public final class ClientFailures {
     unserved += other.unserved;
   }
 
-  /// How many requests weren't answered, or by a failure of the server.
+  /// Returns how many requests got no response or a server error.
   public int unserved() {
     return unserved;
   }
 
-  /// The longest time that a client waited for an answer, its second try included.
+  /// Returns the longest time that a client waited for a response, including its retry.
   public Duration longest() {
     return longest;
   }
 
-  /// One for each thing that was said.
+  /// Returns one line per distinct error, with its count.
   public List<String> lines() {
     return counts.entrySet().stream().map(said -> said.getValue() + " x " + said.getKey()).toList();
   }

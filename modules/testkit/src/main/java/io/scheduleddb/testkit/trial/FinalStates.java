@@ -19,11 +19,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
-/// Reads what a node itself has of jobs: their state and their ledger.
+/// Reads the state and history of jobs from one node's replica.
 final class FinalStates {
   private static final int AT_ONCE = 8;
 
-  /// What this node itself has.
   private static final String LOCAL = "?consistency=local";
 
   private final ApiClient api;
@@ -32,7 +31,7 @@ final class FinalStates {
     this.api = api;
   }
 
-  /// The jobs among `ids` that are there.
+  /// Returns the jobs among `ids` that exist.
   Map<String, FinalJob> of(Collection<String> ids) throws InterruptedException, ExecutionException {
     Map<String, FinalJob> jobs = new ConcurrentHashMap<>();
     try (ExecutorService readers = Executors.newFixedThreadPool(AT_ONCE)) {

@@ -14,23 +14,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 
-/// Kills a node again and again while it is at work, starts it again over the same data, and holds
-/// what came of all jobs against the promises in the end. The node is all of its cluster.
+/// Repeatedly kills a single node under load and restarts it with the same data. At the end, it
+/// checks all jobs against the guarantees.
 public final class KillLoop {
   private static final int CLIENTS = 4;
   private static final Duration START = Duration.ofSeconds(60);
 
   private KillLoop() {}
 
-  /// How long, how much, where.
+  /// The configuration of a run.
   ///
-  /// @param round of one round, before the node is killed in its second half
-  /// @param perSecond operations of all clients
-  /// @param seed of all that is random
+  /// @param round the maximum length of a round; the node is killed during its second half
+  /// @param perSecond the total request rate of all clients
+  /// @param seed the seed of all random choices
   public record Options(
       Path image, Path directory, int rounds, Duration round, int perSecond, long seed) {}
 
-  /// Plays it through; takes a little longer than the rounds together.
+  /// Runs all rounds and the final checks.
   public static TrialReport run(Options options) throws Exception {
     ServerCluster.Options alone =
         new ServerCluster.Options(
@@ -67,7 +67,7 @@ public final class KillLoop {
     }
   }
 
-  /// `[--rounds N] [--seconds N] [--rate N] [--seed N]`; exit code 1 when a promise was broken.
+  /// Accepts `[--rounds N] [--seconds N] [--rate N] [--seed N]`. Exits with 1 on a violation.
   public static void main(String[] args) throws Exception {
     Path directory = Files.createTempDirectory("kill-loop");
     long seed = number(args, "--seed", System.nanoTime() & 0xffff);

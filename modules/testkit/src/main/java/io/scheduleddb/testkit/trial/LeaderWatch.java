@@ -15,12 +15,11 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Looks who leads, again and again, and notes each change as a fault of the kind `ELECTION`. One
-/// thread.
+/// Polls for the leader and records each change as an `ELECTION` fault. Not thread-safe.
 final class LeaderWatch {
   private static final Duration BETWEEN = Duration.ofMillis(250);
 
-  /// How soon after a fault a change is taken for its consequence.
+  /// A leader change within this time after a fault is attributed to that fault.
   private static final Duration CONSEQUENCE = Duration.ofSeconds(15);
 
   private final ServerCluster cluster;
@@ -60,12 +59,12 @@ final class LeaderWatch {
     lastSeen = asked;
   }
 
-  /// One that doesn't wait long: a node may be paused.
+  /// Creates a client with a short timeout, because a node may be suspended.
   private static ApiClient client(String url) {
     return new ApiClient(url, BETWEEN.multipliedBy(2));
   }
 
-  /// The changes that no fault of the deposed leader explains.
+  /// Returns the leader changes that no fault of the deposed leader explains.
   List<Fault> unprovoked(List<Fault> faults) {
     return changes.stream()
         .filter(change -> faults.stream().noneMatch(f -> led(f, change)))

@@ -13,14 +13,14 @@ import java.util.Map;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/// Waits until nothing moves in a cluster any more: nothing is due, no job is open, and every node
-/// that runs has applied all that any of them knows to be committed.
+/// Waits until a cluster is idle: nothing is due, no job is open, and every running node has
+/// applied the highest commit index that any node knows.
 ///
 /// @param lastDue when the last job is due
 record QuiescenceWait(ServerCluster cluster, Instant lastDue) {
 
-  /// Returns when it is so, or when patience is over: what is still open then is the checkers'
-  /// business. Throws [TimeoutException] when some node has fallen behind.
+  /// Returns when the cluster is idle or `patience` has elapsed. The checkers report any jobs that
+  /// are still open. Throws [TimeoutException] if a node doesn't catch up.
   void await(Duration patience) throws InterruptedException, TimeoutException {
     Instant end = Instant.now().plus(patience);
     Await.until(

@@ -14,8 +14,8 @@ import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/// A client that reads what other clients have created, linearizable, on any node; mostly what was
-/// created last. One thread runs it, any thread tells it of jobs.
+/// A client that makes linearizable reads of other clients' jobs on random nodes, mostly of the
+/// newest job. It runs on one thread, and any thread can add jobs.
 final class ReadWorkload {
   private final ClusterClient gateway;
   private final Random random;
@@ -28,12 +28,12 @@ final class ReadWorkload {
     this.random = new Random(seed);
   }
 
-  /// Will read this one, too.
+  /// Adds a job to read.
   void add(String job) {
     jobs.add(job);
   }
 
-  /// Reads something every `pause` until `over` opens.
+  /// Reads a job every `pause` until `over` is released.
   void run(Duration pause, CountDownLatch over) throws InterruptedException {
     while (!over.await(pause.toNanos(), TimeUnit.NANOSECONDS)) {
       int size = jobs.size();

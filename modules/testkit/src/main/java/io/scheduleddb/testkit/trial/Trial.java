@@ -31,10 +31,10 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Clients at work on a cluster while the test does it harm; in the end, what came of all jobs is
-/// held against the promises. The clients run on threads of their own, the rest on the test's.
+/// Runs clients against a cluster while a test injects faults, and then checks all jobs against the
+/// guarantees. The clients have their own threads; everything else runs on the test's thread.
 public final class Trial implements AutoCloseable {
-  /// Of one client, when it starts.
+  /// The main loop of one client.
   @FunctionalInterface
   private interface Client {
     void run() throws InterruptedException;
@@ -54,14 +54,14 @@ public final class Trial implements AutoCloseable {
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final List<Future<?>> running = new ArrayList<>();
 
-  /// How much.
+  /// The configuration of a trial.
   ///
-  /// @param perSecond operations of all clients
-  /// @param retries whether clients try once more on another node
-  /// @param avoid for how long clients go around a node that failed
-  /// @param patience how long clients wait for one answer
-  /// @param quiet how long all that is due at the end may take to be settled
-  /// @param seed of all that is random
+  /// @param perSecond the total request rate of all clients
+  /// @param retries whether clients retry once on another node
+  /// @param avoid how long clients avoid a node that failed
+  /// @param patience the request timeout
+  /// @param quiet how long to wait at the end for due occurrences to finish
+  /// @param seed the seed of all random choices
   public record Options(
       int clients,
       int perSecond,
@@ -72,7 +72,7 @@ public final class Trial implements AutoCloseable {
       Tolerance tolerance,
       long seed) {
 
-    /// Some clients that try again and go around what failed.
+    /// Returns options for clients that retry and avoid failed nodes.
     public static Options standard(int perSecond, long seed) {
       return new Options(
           8,
@@ -85,8 +85,8 @@ public final class Trial implements AutoCloseable {
           seed);
     }
 
-    /// The same with clients that ask any node at any time, and wait for its answer for longer than
-    /// a node itself does for the log: so that whoever asks a second time was turned away.
+    /// Returns these options for clients that never avoid a node. Their timeout exceeds the node's
+    /// own timeout for the log, so a retry means that the first request was rejected.
     public Options withoutAvoiding() {
       return new Options(
           clients,
@@ -100,13 +100,13 @@ public final class Trial implements AutoCloseable {
     }
   }
 
-  /// Harm to be done.
+  /// An action that injects a fault.
   @FunctionalInterface
   public interface Harm {
     void run() throws Exception;
   }
 
-  /// For a cluster that serves; its nodes that run are those that clients use.
+  /// Creates a trial for a ready cluster. The clients use the nodes that are running now.
   public Trial(ServerCluster cluster, Options options) {
     this.cluster = cluster;
     this.options = options;
@@ -123,7 +123,7 @@ public final class Trial implements AutoCloseable {
     }
   }
 
-  /// The clients begin.
+  /// Starts the clients.
   public Trial start() {
     Duration pause = Duration.ofSeconds(options.clients()).dividedBy(options.perSecond());
     for (Workload client : clients) {
@@ -142,23 +142,23 @@ public final class Trial implements AutoCloseable {
         }));
   }
 
-  /// Clients use this node, too.
+  /// Adds a node to the clients' targets.
   public void open(ServerProcess node) {
     gateway.open(node);
   }
 
-  /// Clients don't use this node any more.
+  /// Removes a node from the clients' targets.
   public void shut(ServerProcess node) {
     gateway.shut(node);
   }
 
-  /// Does harm to a node, and notes it.
+  /// Injects a fault into a node and records it.
   public void harm(Fault.Kind kind, ServerProcess node, Harm harm) throws Exception {
     harm(kind, node, NodeStatus.of(node.api()), harm);
   }
 
-  /// Does harm to the node that all agree to lead and that, asked right before, says so itself, and
-  /// notes it; that node.
+  /// Injects a fault into the leader, records it, and returns that node. All nodes must agree on
+  /// the leader, and the leader confirms its role immediately beforehand.
   public ServerProcess harmLeader(Fault.Kind kind, Function<ServerProcess, Harm> harm)
       throws Exception {
     while (true) {
@@ -175,14 +175,14 @@ public final class Trial implements AutoCloseable {
       throws Exception {
     Instant asked = Instant.now();
     harm.run();
-    // What doesn't answer might have led.
+    // A node that doesn't respond may have been the leader.
     boolean leads = status == null || status.leads();
     long index = status == null ? -1 : status.commitIndex();
     faults.add(new Fault(kind, node.node(), asked, Instant.now(), leads, index));
   }
 
-  /// The clients end; waits until all that was due is settled, or patience is over; then checks, on
-  /// every node that runs.
+  /// Stops the clients, waits until all due occurrences have finished or the wait times out, and
+  /// checks every running node.
   public TrialReport finish() throws InterruptedException, ExecutionException, TimeoutException {
     over.countDown();
     for (Future<?> client : running) {

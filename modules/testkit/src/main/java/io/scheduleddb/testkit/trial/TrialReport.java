@@ -12,21 +12,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// What came of a [Trial].
+/// The result of a [Trial].
 ///
-/// @param failures what clients were told instead of what they had asked for
+/// @param failures the errors that clients received
 public record TrialReport(History history, List<Violation> violations, ClientFailures failures) {
 
   public TrialReport {
     violations = List.copyOf(violations);
   }
 
-  /// For how long nothing was acknowledged around faults of the leader.
+  /// Returns the intervals without acknowledgements after faults of the leader.
   public AvailabilityGaps gaps() {
     return AvailabilityGaps.of(history);
   }
 
-  /// How late the latest delivery was, after it was due and known.
+  /// Returns the maximum lateness of a call, measured from its due time or from the create
+  /// response, whichever is later.
   public Duration latest() {
     Map<String, Create> creates = new HashMap<>();
     history.creates().forEach(create -> creates.put(create.job(), create));
@@ -45,8 +46,7 @@ public record TrialReport(History history, List<Violation> violations, ClientFai
     return Duration.between(known ? one.due() : create.answered(), one.at());
   }
 
-  /// Lines of counts, then a line for each fault, each failure that was answered, and each
-  /// violation.
+  /// Formats the counts, followed by one line per fault, client error and violation.
   public String text() {
     long occurrences = history.deliveries().stream().map(Received::webhookId).distinct().count();
     StringBuilder text = new StringBuilder();

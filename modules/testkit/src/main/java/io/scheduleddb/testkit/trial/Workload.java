@@ -17,18 +17,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// One client of a cluster: creates jobs that are due soon, some of them recurring, cancels some,
-/// and notes what was answered. What it does follows from its random source. One thread.
+/// One client of a cluster. It creates one-time and recurring jobs that are due soon, cancels some,
+/// and records the responses. Its choices come from its seed. Not thread-safe.
 final class Workload {
-  /// How far ahead jobs are due, in ms.
+  /// How far ahead jobs can be due, in milliseconds.
   private static final int HORIZON = 5_000;
 
   private static final Duration INTERVAL = Duration.ofSeconds(2);
 
-  /// Recurring jobs that stay: more calls than these make would be due with each minute of a trial.
+  /// The maximum number of active recurring jobs. Without a limit, the load would keep growing.
   private static final int MAX_RECURRING = 8;
 
-  /// For how long after it is due a job may well be under way, so that its cancelling tells most.
+  /// How long after its due time a job may still be in flight, which makes it worth cancelling.
   private static final Duration LIVELY = Duration.ofSeconds(1);
 
   private final String name;
@@ -42,7 +42,7 @@ final class Workload {
   private int count;
   final ClientFailures failures = new ClientFailures();
 
-  /// @param created is told of each job that may have been created
+  /// Creates a client that reports to `created` each job that may have been created.
   Workload(
       String name, ClusterClient gateway, String webhookUrl, long seed, Consumer<String> created) {
     this.name = name;
@@ -52,7 +52,7 @@ final class Workload {
     this.created = created;
   }
 
-  /// Does something every `pause` until `over` opens.
+  /// Sends a request every `pause` until `over` is released.
   void run(Duration pause, CountDownLatch over) throws InterruptedException {
     while (!over.await(pause.toNanos(), TimeUnit.NANOSECONDS)) {
       int choice = random.nextInt(100);
@@ -70,7 +70,7 @@ final class Workload {
     }
   }
 
-  /// Cancels what is recurring and hasn't been cancelled; asks again until it knows.
+  /// Cancels all remaining recurring jobs, retrying until the result is known.
   void cancelRecurring(Instant deadline) throws InterruptedException {
     for (Create create : creates) {
       while (create.interval() != null && create.kind() != Kind.FAIL && !isCancelled(create)) {

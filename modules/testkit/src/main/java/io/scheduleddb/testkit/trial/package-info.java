@@ -1,6 +1,6 @@
-/// Clients at work on a real cluster while a test does it harm.
+/// Runs clients against a real cluster while a test injects faults.
 ///
-/// What they saw makes a [io.scheduleddb.testkit.checker.History], which is held against the
-/// promises. [io.scheduleddb.testkit.trial.KillLoop] plays it all through on a single node, with
-/// `kill -9` in the middle.
+/// Their observations form a [io.scheduleddb.testkit.checker.History], which is checked against the
+/// guarantees. [io.scheduleddb.testkit.trial.KillLoop] runs such a trial on a single node, with
+/// repeated `kill -9`.
 package io.scheduleddb.testkit.trial;

@@ -12,7 +12,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/// The checker finds a history in which nothing happened that could have gone wrong.
+/// The checker detects a history with too little activity to test anything.
 class ActivityCheckerTest {
   private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
 

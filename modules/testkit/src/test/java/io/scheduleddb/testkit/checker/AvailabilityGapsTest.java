@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/// The longest time without an acknowledgement is found around each fault of a leader.
+/// Tests the longest interval without an acknowledgement after each fault of a leader.
 class AvailabilityGapsTest {
   private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 

@@ -17,7 +17,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/// The checker finds each kind of broken promise in a history that is otherwise good.
+/// The checker detects each kind of violation in an otherwise correct history.
 class DeliveryCheckerTest {
   private static final Instant DUE = Instant.parse("2026-01-01T00:00:10Z");
   private static final Duration INTERVAL = Duration.ofSeconds(2);

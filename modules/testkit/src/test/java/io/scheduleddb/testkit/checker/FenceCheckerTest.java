@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/// The checker finds deliveries by nodes that have nothing to deliver any more.
+/// The checker detects calls from deposed leaders.
 class FenceCheckerTest {
   /// The beginning of a slot.
   private static final Instant DUE = Instant.parse("2026-01-01T00:00:10Z");
@@ -75,7 +75,7 @@ class FenceCheckerTest {
     assertEquals(0, found());
   }
 
-  /// Such an entry lies in the slot of the moment, which may be granted later than its own.
+  /// Such an entry belongs to the current slot, which may be granted later than its own.
   @Test
   void leavesOutWhatWasStoredWhenItWasDueAlready() {
     receive("behind", DUE.minusSeconds(2), 1_000, 90);

@@ -13,7 +13,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/// The checker finds a read that can't be put in an order with what was known before it began.
+/// The checker detects reads that aren't linearizable.
 class ReadCheckerTest {
   private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 

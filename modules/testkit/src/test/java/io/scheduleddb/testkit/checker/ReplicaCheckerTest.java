@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/// The checker finds a job that a node lacks, and one of which nodes don't say the same.
+/// The checker detects jobs that a node lacks or on which nodes disagree.
 class ReplicaCheckerTest {
   private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
 

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/// A request that fails goes to another node once, and what is known of its effect is told.
+/// A failed request is retried once on another node, and reports whether it may have taken effect.
 class ClusterClientTest {
   private static final Duration LONG = Duration.ofMinutes(1);
 
@@ -21,7 +21,7 @@ class ClusterClientTest {
     return new ClusterClient(new ClusterClient.Options(retries, avoid, Duration.ofSeconds(5)));
   }
 
-  /// Stands for a node: what asks for it is sent to the receiver.
+  /// Returns a stub node whose requests go to the receiver.
   private static ServerProcess node(Receiver receiver, String name) {
     String[] url = receiver.url("").split(":");
     NodePlace place = new NodePlace(name, "127.0.0.1", Integer.parseInt(url[2]), 0, List.of());

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// Nodes in namespaces reach each other, are cut off from each other, and leave nothing behind.
+/// Nodes in namespaces can reach each other and be partitioned, and closing cleans up everything.
 class NamespaceNetworkTest {
   private static final String COUNTER =
       """
@@ -37,10 +37,10 @@ class NamespaceNetworkTest {
     return CommandLine.run(command, input);
   }
 
-  /// Whether a packet that one place sends arrives at another.
+  /// Returns whether a packet from one node reaches another.
   private static boolean arrives(NodePlace from, NodePlace to) {
     inside(to, COUNTER, "nft", "-f", "-");
-    // Where it is dropped on its way out, the sender is told.
+    // The send fails if an output filter drops the packet.
     inside(from, "", "bash", "-c", "echo hello > /dev/udp/" + to.host() + "/9 || true");
     boolean arrived = !inside(to, "", "nft", "list", "table", "inet", "seen").contains("packets 0");
     inside(to, "", "nft", "delete", "table", "inet", "seen");
@@ -94,7 +94,7 @@ class NamespaceNetworkTest {
     assertEquals(List.of(), links(link));
   }
 
-  /// The bridge of a network and the ends of the links to its nodes, as far as they are there.
+  /// Returns the network's bridge and node links that currently exist.
   private static List<String> links(String bridge) throws IOException {
     try (Stream<Path> all = Files.list(Path.of("/sys/class/net"))) {
       return all.map(link -> link.getFileName().toString())

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/// What a node says of the cluster is read, whatever of it there is.
+/// Tests the parsing of complete and partial status responses.
 class NodeStatusTest {
   @Test
   void readsAMember() {

@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// That the deliberate faults still fit the sources. That the simulation finds them takes minutes,
-/// and is shown by `scripts/mutate`.
+/// Checks that the mutations still apply to the sources. Checking that the simulation detects them
+/// takes minutes, and is left to `scripts/mutate`.
 class MutationTest {
   private static final Path PROJECT = Path.of("../..");
 

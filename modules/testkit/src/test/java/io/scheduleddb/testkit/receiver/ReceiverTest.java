@@ -14,7 +14,7 @@ import java.time.Instant;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// The receiver records and answers as it is told.
+/// The receiver records calls and responds as configured.
 class ReceiverTest {
   private final Receiver receiver = new Receiver();
   private final HttpClient http = HttpClient.newHttpClient();
