@@ -1,4 +1,4 @@
-/// Jobs, slot entries and ledger in SQLite.
+/// Stores jobs, slot entries and history in SQLite.
 @org.jspecify.annotations.NullMarked
 module io.scheduleddb.storage {
   requires transitive io.scheduleddb.api;

@@ -7,7 +7,7 @@ import io.scheduleddb.storage.table.ApiKeyTable;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What [SqliteReader] is for API keys.
+/// Reads API keys through the reader pool.
 record ApiKeyReader(SqliteJobStore store) implements ApiKeyStore.Reader {
   @Override
   public @Nullable ApiKey key(String id) {

@@ -4,7 +4,7 @@ import io.scheduleddb.api.audit.AuditFilter;
 import io.scheduleddb.api.store.AuditStore;
 import io.scheduleddb.storage.table.AuditTable;
 
-/// What [SqliteReader] is for the audit log.
+/// Reads the audit log through the reader pool.
 record AuditReader(SqliteJobStore store) implements AuditStore.Reader {
   @Override
   public AuditStore.Found records(AuditFilter filter, long before, int limit) {

@@ -45,11 +45,11 @@ public final class BackupFormat {
 
   private BackupFormat() {}
 
-  /// What a sound backup holds.
+  /// The contents of a verified backup.
   ///
-  /// @param position of the log; what was logged later isn't in it
-  /// @param schema the version of its schema, which this code knows
-  /// @param jobs how many it has of each status
+  /// @param position the last log entry that the backup includes
+  /// @param schema the schema version, which this release supports
+  /// @param jobs the number of jobs with each status
   public record Contents(
       BackupLabel label, LogPosition position, int schema, Map<JobStatus, Long> jobs) {
     public Contents {
@@ -122,9 +122,9 @@ public final class BackupFormat {
         .run();
   }
 
-  /// Reads all of a file and returns what it holds; changes nothing. Throws a
-  /// [SqliteStorageException] that says why when it isn't a whole and sound backup, or one of a
-  /// newer version.
+  /// Verifies a whole file without changing it, and returns its contents. Throws a
+  /// [SqliteStorageException] if the file is not a backup, is incomplete or damaged, or comes from
+  /// a newer version.
   public static Contents verify(Path file) {
     FileHeader.require(file);
     return DatabaseFiles.inside(file, session -> contents(file, session));
@@ -134,7 +134,7 @@ public final class BackupFormat {
     new Schema(file, session).check();
     if (session.ask(HAS_LABEL).equals("0") || session.ask(LABEL).isEmpty()) {
       throw SqliteStorageException.unsuitable(
-          file, "has no label: it is a node's own database, or a copy for another node, no backup");
+          file, "has no label: it is a node's own database or a snapshot, not a backup");
     }
     DatabaseFiles.requireSound(file, session);
     Found found = Objects.requireNonNull(session.sql(LOAD).first(Found::read), "no label");
@@ -143,7 +143,7 @@ public final class BackupFormat {
     boolean comparable = schema == Schema.CURRENT || schema == ContentHash.BASE_SCHEMA;
     if (comparable && !found.digest.equals(ContentHash.of(session, LABEL))) {
       throw SqliteStorageException.unsuitable(
-          file, "is damaged: its content doesn't have the digest that it was made with");
+          file, "is damaged: its content doesn't match its digest");
     }
     return new Contents(
         found.label,
@@ -152,7 +152,7 @@ public final class BackupFormat {
         StatusCountTable.totals(session));
   }
 
-  /// Makes a verified backup a node's own database, in place; durable on return.
+  /// Durably converts a verified backup into a node's own database, in place.
   public static void unlabel(Path file) {
     try (Session session = privateWriter(file)) {
       session.use(_ -> {
@@ -164,7 +164,7 @@ public final class BackupFormat {
     DatabaseFiles.sync(Objects.requireNonNull(file.toAbsolutePath().getParent()));
   }
 
-  /// Of a file that nobody else has, and that is thrown away when this fails: it needs no journal.
+  /// Opens a private file without a journal, because the file is discarded after a failure.
   private static Session privateWriter(Path file) {
     Session session = Session.writer(file);
     session.use(_ -> session.ask("PRAGMA journal_mode = OFF"));

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// What [SqliteReader] is for calendars.
+/// Reads calendars through the reader pool.
 record CalendarReader(SqliteJobStore store) implements CalendarStore.Reader {
 
   private <T extends @Nullable Object> T read(Function<CalendarTable, T> query) {

@@ -14,27 +14,26 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/// What is done with whole files of a database that nobody writes to: checks, and taking the place
-/// of others.
+/// Checks, syncs and moves database files that no session is writing to.
 final class DatabaseFiles {
   private DatabaseFiles() {}
 
-  /// Does what makes `file` usable; the file is removed when that fails.
-  static <T> T wholeOrGone(Path file, Supplier<T> work) {
-    boolean whole = false;
+  /// Runs `work`, and deletes `file` if it fails.
+  static <T> T deleteOnFailure(Path file, Supplier<T> work) {
+    boolean succeeded = false;
     try {
       T result = work.get();
-      whole = true;
+      succeeded = true;
       return result;
     } finally {
-      if (!whole) {
+      if (!succeeded) {
         file.toFile().delete();
       }
     }
   }
 
-  /// Refuses what isn't a sound store of this version or an earlier one; changes nothing. Returns
-  /// the version of its schema.
+  /// Verifies that the file is an intact store of this or an earlier version, without changing it.
+  /// Returns its schema version.
   static int check(Path file) {
     return inside(
         file,
@@ -46,7 +45,8 @@ final class DatabaseFiles {
   }
 
   /// Verifies every page and every row checksum of a copy. A finding is reported as an unsuitable
-  /// file, not as corruption: it says nothing about the store of the node that received the copy.
+  /// file, not as corruption, because it doesn't concern the store of the node that received the
+  /// copy.
   static void requireSound(Path file, Session session) {
     try {
       IntegrityCheck.verify(session);
@@ -59,28 +59,27 @@ final class DatabaseFiles {
     return String.valueOf(e.getMessage()).replace(file.toString(), "the file");
   }
 
-  /// What `look` finds in a file that nothing is to be changed in.
-  static <T> T inside(Path file, Function<Session, T> look) {
+  /// Runs `query` on the file in a read-only session.
+  static <T> T inside(Path file, Function<Session, T> query) {
     if (!Files.isRegularFile(file)) {
-      throw SqliteStorageException.unsuitable(file, "is no file");
+      throw SqliteStorageException.unsuitable(file, "is not a file");
     }
     try (Session opened = Session.reader(file)) {
       return opened.use(session -> {
         session.run("PRAGMA query_only = ON");
-        return look.apply(session);
+        return query.apply(session);
       });
     }
   }
 
-  /// Puts `copy`, which is on the disk, in the place of `file`: after a crash it is the one or the
-  /// other.
+  /// Atomically replaces `file` with `copy`, which must already be synced.
   static void moveInto(Path copy, Path file) {
     try {
       sync(directory(file));
       Files.move(copy, file, StandardCopyOption.ATOMIC_MOVE);
       sync(directory(file));
     } catch (IOException e) {
-      throw SqliteStorageException.of("take the place of", file, e);
+      throw SqliteStorageException.of("replace", file, e);
     }
   }
 
@@ -88,7 +87,7 @@ final class DatabaseFiles {
     return Objects.requireNonNull(file.toAbsolutePath().getParent());
   }
 
-  /// Makes a file, or what is in a directory, durable.
+  /// Syncs a file, or the entries of a directory.
   static void sync(Path written) {
     boolean directory = Files.isDirectory(written);
     try (FileChannel channel =

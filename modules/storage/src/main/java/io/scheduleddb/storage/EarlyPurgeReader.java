@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// The reading side of early purging.
+/// Reads the state of early purging through the reader pool.
 record EarlyPurgeReader(SqliteJobStore store) implements EarlyPurgeStore.Reader {
   private <T extends @Nullable Object> T read(Function<EarlyPurgeTable, T> query) {
     return store.read(

@@ -9,8 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/// The first 100 bytes of a SQLite database (sqlite.org/fileformat.html, 1.3): looked at before
-/// SQLite opens a file from elsewhere, to say what is wrong with it in words.
+/// Checks the first 100 bytes of a SQLite database (sqlite.org/fileformat.html, 1.3). This runs
+/// before SQLite opens an external file, to produce a clear error message.
 final class FileHeader {
   private static final byte[] MAGIC = "SQLite format 3\0".getBytes(StandardCharsets.US_ASCII);
   private static final int BYTES = 100;
@@ -19,7 +19,7 @@ final class FileHeader {
 
   private FileHeader() {}
 
-  /// Refuses what isn't a database, or isn't as long as its header says.
+  /// Rejects a file that isn't a database, or whose length differs from the one in its header.
   static void require(Path file) {
     try (InputStream in = Files.newInputStream(file)) {
       ByteBuffer header = ByteBuffer.wrap(in.readNBytes(BYTES));
@@ -27,12 +27,12 @@ final class FileHeader {
         throw SqliteStorageException.unsuitable(file, "isn't a SQLite database");
       }
       int size = Short.toUnsignedInt(header.getShort(PAGE_SIZE));
-      // 65536 doesn't fit and is written as 1.
-      long said = Integer.toUnsignedLong(header.getInt(PAGES)) * (size == 1 ? 65_536 : size);
-      long has = Files.size(file);
-      if (said != has) {
+      // A page size of 65536 doesn't fit in the field and is stored as 1.
+      long expected = Integer.toUnsignedLong(header.getInt(PAGES)) * (size == 1 ? 65_536 : size);
+      long actual = Files.size(file);
+      if (expected != actual) {
         throw SqliteStorageException.unsuitable(
-            file, "isn't whole: it has %d bytes, and should have %d".formatted(has, said));
+            file, "has the wrong size: %d bytes, expected %d".formatted(actual, expected));
       }
     } catch (NoSuchFileException e) {
       throw SqliteStorageException.unsuitable(file, "doesn't exist");

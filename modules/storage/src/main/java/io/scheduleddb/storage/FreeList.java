@@ -16,7 +16,7 @@ final class FreeList {
 
   private FreeList() {}
 
-  /// Reads the list of a file that doesn't change meanwhile.
+  /// Reads the free list. The file must not change during the call.
   static FreeList read(PageFile file, int pageSize, int pageCount) throws IOException {
     FreeList list = new FreeList();
     byte[] page = new byte[pageSize];

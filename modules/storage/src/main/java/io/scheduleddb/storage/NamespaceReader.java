@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// What [SqliteReader] is for namespaces.
+/// Reads namespaces through the reader pool.
 record NamespaceReader(SqliteJobStore store) implements NamespaceStore.Reader {
   @Override
   public @Nullable Namespace namespace(NamespaceName name) {

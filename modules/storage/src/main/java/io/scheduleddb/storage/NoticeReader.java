@@ -7,7 +7,7 @@ import io.scheduleddb.storage.table.NoticeTable;
 import java.util.List;
 import java.util.function.Function;
 
-/// What [SqliteReader] is for notices.
+/// Reads pending notices through the reader pool.
 record NoticeReader(SqliteJobStore store) implements NoticeStore.Reader {
   @Override
   public List<NoticeStore.Recipient> recipients(NoticeStore.Recipient after, int limit) {
@@ -29,8 +29,8 @@ record NoticeReader(SqliteJobStore store) implements NoticeStore.Reader {
     return ask(NoticeTable::defaults);
   }
 
-  private <T> T ask(Function<NoticeTable, T> question) {
+  private <T> T ask(Function<NoticeTable, T> query) {
     return store.read(
-        open -> open.readers().read(session -> question.apply(new NoticeTable(session))));
+        open -> open.readers().read(session -> query.apply(new NoticeTable(session))));
   }
 }

@@ -8,21 +8,23 @@ import java.nio.file.Path;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Copies the database while the node goes on writing to it: for backups and for other nodes.
+/// Copies the database for backups and for other nodes, while the node keeps writing to it.
 final class OnlineCopier {
   private OnlineCopier() {}
 
-  /// Writes what `database` holds now to the new file `copy`, and syncs it; returns its position.
+  /// Writes the current content of `database` to the new file `copy`, syncs it, and returns its log
+  /// position.
   ///
-  /// SQLite does it in one read transaction (`VACUUM INTO`), beside the writer. The copy is dense,
-  /// and has no log of its own.
+  /// `VACUUM INTO` runs in one read transaction, concurrently with the writer. The copy has no free
+  /// pages and no write-ahead log.
   static LogPosition copy(OpenDatabase database, Path copy) {
-    return DatabaseFiles.wholeOrGone(
+    return DatabaseFiles.deleteOnFailure(
         copy,
         () -> {
           try (LongReads.LongRead read = database.ownCopier()) {
-            // A disk that the copy has filled has room again for what the end of the read writes.
-            DatabaseFiles.wholeOrGone(copy, () -> read.use(session -> session.vacuumInto(copy)));
+            // If the copy fills the disk, delete it before the read ends, because ending the read
+            // writes a checkpoint.
+            DatabaseFiles.deleteOnFailure(copy, () -> read.use(session -> session.vacuumInto(copy)));
           }
           DatabaseFiles.sync(copy);
           DatabaseFiles.sync(DatabaseFiles.directory(copy));

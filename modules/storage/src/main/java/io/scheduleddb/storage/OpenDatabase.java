@@ -19,42 +19,42 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// The database as it is open: one session that writes, a few that read beside it. It ends when the
-/// store is closed, or another content takes its place.
+/// An open database: one writer session and a pool of reader sessions. It lasts until the store is
+/// closed or its content is replaced.
 final class OpenDatabase {
   private final Path file;
-  private final SessionFactory opening;
+  private final SessionFactory sessions;
   private final Stopwatch checkpoints;
   private final Session session;
   private final SqliteWriter writer;
   private final ReaderPool readers;
   private final LongReads longReads;
-  private final WalCheckpointer mover;
+  private final WalCheckpointer checkpointer;
   private final long maxLogBytes;
   private volatile LogPosition applied;
   private @Nullable PageFile pages;
 
-  private OpenDatabase(StorageOptions options, SessionFactory opening, Session session, Told told) {
+  private OpenDatabase(StorageOptions options, SessionFactory sessions, Session session, Listeners listeners) {
     this.file = real(options.file());
-    this.opening = opening;
+    this.sessions = sessions;
     this.session = session;
     maxLogBytes = options.walPages() * 4096L;
-    checkpoints = new Stopwatch(told.telemetry::checkpointed);
-    readers = new ReaderPool(options.readers(), opening::reader, told.failStop);
-    longReads = new LongReads(options.walPages(), told.failStop, checkpoints);
-    mover = new WalCheckpointer(options.walPages(), opening.reader(), told.failStop, checkpoints);
-    writer = session.use(it -> new SqliteWriter(it, new Stopwatch(told.telemetry::committed)));
+    checkpoints = new Stopwatch(listeners.telemetry::checkpointed);
+    readers = new ReaderPool(options.readers(), sessions::reader, listeners.failStop);
+    longReads = new LongReads(options.walPages(), listeners.failStop, checkpoints);
+    checkpointer = new WalCheckpointer(options.walPages(), sessions.reader(), listeners.failStop, checkpoints);
+    writer = session.use(it -> new SqliteWriter(it, new Stopwatch(listeners.telemetry::committed)));
     applied = session.use(_ -> writer.commit());
   }
 
-  /// Who is told how it goes.
-  record Told(FailStop failStop, Telemetry.Store telemetry) {}
+  /// The listeners for failures and timings.
+  record Listeners(FailStop failStop, Telemetry.Store telemetry) {}
 
-  static OpenDatabase open(StorageOptions options, Told told) {
-    SessionFactory opening = new SessionFactory(options);
-    Session session = opening.writer();
+  static OpenDatabase open(StorageOptions options, Listeners listeners) {
+    SessionFactory sessions = new SessionFactory(options);
+    Session session = sessions.writer();
     try {
-      OpenDatabase database = new OpenDatabase(options, opening, session, told);
+      OpenDatabase database = new OpenDatabase(options, sessions, session, listeners);
       database.checkpoint();
       return database;
     } catch (RuntimeException e) {
@@ -63,7 +63,7 @@ final class OpenDatabase {
     }
   }
 
-  /// SQLite keeps its log beside the file that a symbolic link leads to.
+  /// Resolves symbolic links, because SQLite keeps its write-ahead log next to the real file.
   private static Path real(Path file) {
     try {
       return file.toRealPath();
@@ -82,7 +82,7 @@ final class OpenDatabase {
       R result = work.apply(writer);
       applied = writer.commit();
       if (!longReads.running()) {
-        mover.committed(session);
+        checkpointer.committed(session);
       }
       return result;
     } catch (RuntimeException | Error e) {
@@ -110,15 +110,15 @@ final class OpenDatabase {
     return writer.counts();
   }
 
-  /// The same of the namespace that has this number.
+  /// Returns the job counts of the namespace with this number.
   Map<JobStatus, Long> counts(long namespace) {
     readers.requireOpen();
     return writer.counts(namespace);
   }
 
-  /// Commits go to the write-ahead log before `applied` says so. So syncing that file makes them
-  /// durable, whether or not readers let the log be moved into the database: SQLite syncs the
-  /// database itself before it reuses a log that it moved.
+  /// Makes all applied commits durable and returns their position. A commit reaches the write-ahead
+  /// log before `applied` advances, so syncing that file is enough, even if readers prevent a
+  /// checkpoint. SQLite syncs the database itself before it reuses a checkpointed log.
   LogPosition checkpoint() {
     LogPosition reached = applied;
     checkpoints.time(this::makeDurable);
@@ -147,15 +147,15 @@ final class OpenDatabase {
     }
   }
 
-  /// A session of its own, for work that takes as long as the store is large: the pool's few are
-  /// for those who wait.
+  /// Opens a dedicated session for work that reads the whole store, which keeps the pool free for
+  /// short reads.
   LongReads.LongRead ownReader() {
-    return longReads.begin(opening::reader);
+    return longReads.begin(sessions::reader);
   }
 
-  /// The same, for writing a copy.
+  /// Like [#ownReader], for writing a copy.
   LongReads.LongRead ownCopier() {
-    return longReads.begin(opening::copier);
+    return longReads.begin(sessions::copier);
   }
 
   /// Returns how many copies and digests are being made.
@@ -163,8 +163,8 @@ final class OpenDatabase {
     return longReads.count();
   }
 
-  /// Returns up to `count` free pages to the file system at the next checkpoint. The caller keeps
-  /// the writer out meanwhile.
+  /// Returns up to `count` free pages to the file system at the next checkpoint. The caller must
+  /// block the writer.
   void shrink(int count) {
     write(_ -> {
       session.run("PRAGMA incremental_vacuum(" + count + ")");
@@ -181,7 +181,7 @@ final class OpenDatabase {
     return Math.max(0, size().log() - maxLogBytes);
   }
 
-  /// Truncates the write-ahead log unless a read is using it. The caller keeps the writer out.
+  /// Truncates the write-ahead log unless a read is using it. The caller must block the writer.
   void tryEmptyLog() {
     session.enter();
     try {
@@ -204,24 +204,24 @@ final class OpenDatabase {
     }
   }
 
-  /// The file itself.
+  /// Returns the real path of the database file.
   Path file() {
     return file;
   }
 
-  /// Waits for the reads that run. The caller has seen to it that nobody writes.
+  /// Waits for running reads and closes the database. The caller must have stopped all writes.
   void close() {
-    mover.close();
+    checkpointer.close();
     readers.close();
     session.close();
     closePages();
   }
 
-  /// As [#close], and leaves the whole content in the one file: a log that stayed behind would be
-  /// taken for that of whatever takes the file's place. The caller sees to it that no session of
-  /// [#ownReader] is left.
+  /// Like [#close], but also empties and deletes the write-ahead log, which SQLite would otherwise
+  /// apply to the file that replaces this one. The caller must have closed all sessions from
+  /// [#ownReader].
   void closeWhole() {
-    mover.close();
+    checkpointer.close();
     readers.close();
     session.enter();
     try (session) {

@@ -9,12 +9,12 @@ import io.scheduleddb.storage.table.IdempotencyKeyTable;
 import java.time.Instant;
 import java.util.List;
 
-/// Forgets what is old: the same rows on every replica, because every choice is ordered by stored
-/// values, and each found by an index.
+/// Deletes expired rows. Every replica deletes the same rows, because each query is ordered by
+/// stored values. Every query uses an index.
 ///
-/// A row is a job (with its spec, labels and entries), an outcome, an attempt, a deleted job's mark
-/// or a key. Attempts go before their outcome and history before its job, so that what a spent
-/// budget leaves is never an orphan, and never looks like an open occurrence.
+/// The budget counts each job (with its spec, labels and entries), outcome, attempt, deletion
+/// marker and idempotency key as one row. Attempts are deleted before their outcome, and history
+/// before its job, so an exhausted budget never leaves an orphan or an occurrence that looks open.
 final class Purge {
   private static final String FINISHED =
       """

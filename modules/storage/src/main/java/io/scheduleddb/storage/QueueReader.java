@@ -16,7 +16,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Queues and who stands in line; each call is one read transaction.
+/// Reads queues and their tickets. Each call is one read transaction.
 final class QueueReader implements QueueStore.Reader {
   private final SqliteJobStore store;
 
@@ -44,23 +44,23 @@ final class QueueReader implements QueueStore.Reader {
     return read(session -> {
       QueueTable queues = new QueueTable(session);
       Queue queue = Objects.requireNonNullElse(queues.queue(name), Queue.unlimited(name));
-      QueueTicketTable turns = new QueueTicketTable(session);
-      int most = queue.concurrency();
-      boolean crowded = most > 0 && turns.count(name, Stage.UP, most + 1) > most;
-      return new QueueStore.Standing(queue, turns.turn(job, due), crowded, queues.heldUntil(name));
+      QueueTicketTable tickets = new QueueTicketTable(session);
+      int max = queue.concurrency();
+      boolean crowded = max > 0 && tickets.count(name, Stage.UP, max + 1) > max;
+      return new QueueStore.Standing(queue, tickets.turn(job, due), crowded, queues.heldUntil(name));
     });
   }
 
   @Override
   public QueueStore.Load load(String queue) {
     return read(session -> {
-      QueueTicketTable turns = new QueueTicketTable(session);
-      int most = QueueStore.Load.MOST;
-      int waiting = turns.count(queue, Stage.KEY, most) + turns.count(queue, Stage.QUEUE, most);
-      Instant oldest = waiting == 0 ? null : turns.oldest(queue, QueueStore.Load.NEXT);
+      QueueTicketTable tickets = new QueueTicketTable(session);
+      int max = QueueStore.Load.MOST;
+      int waiting = tickets.count(queue, Stage.KEY, max) + tickets.count(queue, Stage.QUEUE, max);
+      Instant oldest = waiting == 0 ? null : tickets.oldest(queue, QueueStore.Load.NEXT);
       return new QueueStore.Load(
-          Math.min(most, waiting),
-          turns.count(queue, Stage.UP, most),
+          Math.min(max, waiting),
+          tickets.count(queue, Stage.UP, max),
           oldest,
           new QueueTable(session).heldUntil(queue));
     });
@@ -80,9 +80,9 @@ final class QueueReader implements QueueStore.Reader {
   public List<Queue> watched(int limit) {
     return read(session -> {
       QueueTable queues = new QueueTable(session);
-      QueueTicketTable turns = new QueueTicketTable(session);
-      SortedSet<String> waiting = new TreeSet<>(turns.in(Stage.KEY, limit));
-      waiting.addAll(turns.in(Stage.QUEUE, limit));
+      QueueTicketTable tickets = new QueueTicketTable(session);
+      SortedSet<String> waiting = new TreeSet<>(tickets.in(Stage.KEY, limit));
+      waiting.addAll(tickets.in(Stage.QUEUE, limit));
       return Stream.concat(waiting.stream(), queues.names(limit + waiting.size()).stream())
           .distinct()
           .limit(limit)

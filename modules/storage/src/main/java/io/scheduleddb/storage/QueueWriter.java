@@ -11,20 +11,20 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Queues and who stands in line, in the writer's session.
+/// Writes queues and their tickets in the writer's session.
 final class QueueWriter implements QueueStore.Writer {
   private final QueueTable queues;
-  private final QueueTicketTable turns;
+  private final QueueTicketTable tickets;
 
-  /// False: there is surely none. Each removed entry is looked up here, and most stores have no
-  /// queues at all.
-  private boolean anyTurns;
+  /// False only if there are no tickets. This saves a lookup for every removed entry, since most
+  /// stores have no queues.
+  private boolean mayHaveTickets;
 
   /// The session must be entered.
   QueueWriter(Session session) {
     queues = new QueueTable(session);
-    turns = new QueueTicketTable(session);
-    anyTurns = !turns.isEmpty();
+    tickets = new QueueTicketTable(session);
+    mayHaveTickets = !tickets.isEmpty();
   }
 
   @Override
@@ -74,49 +74,49 @@ final class QueueWriter implements QueueStore.Writer {
 
   @Override
   public @Nullable QueueTicket turn(long job, Instant due) {
-    return anyTurns ? turns.turn(job, due) : null;
+    return mayHaveTickets ? tickets.turn(job, due) : null;
   }
 
   @Override
   public void put(QueueTicket ticket) {
-    anyTurns = true;
-    turns.put(ticket);
+    mayHaveTickets = true;
+    tickets.put(ticket);
   }
 
   @Override
   public void remove(QueueTicket ticket) {
-    turns.remove(ticket);
+    tickets.remove(ticket);
   }
 
   @Override
   public List<QueueTicket> first(String queue, Stage stage, int limit) {
-    return turns.first(queue, stage, limit);
+    return tickets.first(queue, stage, limit);
   }
 
   @Override
   public List<QueueTicket> first(String queue, String key, Stage stage, int limit) {
-    return turns.first(queue, key, stage, limit);
+    return tickets.first(queue, key, stage, limit);
   }
 
-  /// Removes all of a job.
+  /// Removes all tickets of a job.
   void removeAll(long job) {
-    if (anyTurns) {
-      turns.removeAll(job);
+    if (mayHaveTickets) {
+      tickets.removeAll(job);
     }
   }
 
   @Override
   public @Nullable String keyAfter(String queue, String key) {
-    return turns.keyAfter(queue, key);
+    return tickets.keyAfter(queue, key);
   }
 
   @Override
   public int count(String queue, Stage stage, int limit) {
-    return turns.count(queue, stage, limit);
+    return tickets.count(queue, stage, limit);
   }
 
   @Override
   public int count(String queue, String key, Stage stage, int limit) {
-    return turns.count(queue, key, stage, limit);
+    return tickets.count(queue, key, stage, limit);
   }
 }

@@ -6,7 +6,7 @@ import io.scheduleddb.storage.table.SecretTable;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What [SqliteReader] is for secrets.
+/// Reads secrets through the reader pool.
 record SecretReader(SqliteJobStore store) implements SecretStore.Reader {
   @Override
   public @Nullable Secret secret(String name) {

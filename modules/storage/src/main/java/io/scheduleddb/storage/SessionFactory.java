@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// Opens sessions on one database, with the settings that `DESIGN.md` gives reasons for.
+/// Opens sessions on one database. `DESIGN.md` explains the settings.
 final class SessionFactory {
   private final StorageOptions options;
 
@@ -18,7 +18,7 @@ final class SessionFactory {
     this.options = options;
   }
 
-  /// The session that writes. Makes or migrates the database first.
+  /// Opens the writer session, after creating or migrating the database.
   Session writer() {
     Path file = options.file().toAbsolutePath();
     try {
@@ -47,7 +47,7 @@ final class SessionFactory {
     // Zeroes deleted rows within pages that are written anyway: a streamed copy includes those.
     session.ask("PRAGMA secure_delete = FAST");
     settings(session, options.writerCacheKib());
-    // The session does it: on its own, SQLite says nothing of a write or a sync that failed.
+    // Checkpoints are explicit, because SQLite's automatic ones hide failed writes and syncs.
     session.ask("PRAGMA wal_autocheckpoint = 0");
     session.ask("PRAGMA journal_size_limit = " + options.walPages() * 4096L);
     session.useTransactions();
@@ -55,14 +55,14 @@ final class SessionFactory {
     session.use(IntegrityCheck::backfill);
   }
 
-  /// A session that can't change anything.
+  /// Opens a read-only session.
   Session reader() {
     Session session = copier();
     session.forbidChanges();
     return session;
   }
 
-  /// A session that changes nothing, but may write to another file.
+  /// Opens a session that doesn't change the database but may write to another file.
   Session copier() {
     Session session = Session.reader(options.file().toAbsolutePath());
     settings(session, options.readerCacheKib());

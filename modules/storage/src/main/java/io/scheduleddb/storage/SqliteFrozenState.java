@@ -9,8 +9,8 @@ import io.scheduleddb.storage.table.IntegrityCheck;
 import io.scheduleddb.storage.table.MetaTable;
 import java.util.Objects;
 
-/// The content as it was when this was made: a read transaction of a session of its own, which one
-/// thread at a time uses.
+/// A point-in-time view of the store: a read transaction in a dedicated session. One thread at a
+/// time.
 final class SqliteFrozenState implements FrozenState {
   private final LongReads.LongRead read;
   private final Runnable released;
@@ -23,7 +23,7 @@ final class SqliteFrozenState implements FrozenState {
     this.read = read;
     this.released = released;
     try {
-      // The first read is what begins the transaction.
+      // The first read begins the transaction.
       position = read.use(session -> Objects.requireNonNull(MetaTable.position(session)));
       schema = read.use(Schema::version);
     } catch (RuntimeException | Error e) {

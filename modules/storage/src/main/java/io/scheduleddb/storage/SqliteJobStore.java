@@ -13,43 +13,45 @@ import java.nio.file.Path;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps jobs in one SQLite database: one session writes, a few read beside it.
+/// Stores jobs in one SQLite database, with one writer session and a pool of reader sessions.
 ///
-/// Commits go to the write-ahead log (`-wal`) without a sync; the replicated log is the durable
-/// copy and replays what a power cut takes back. [#checkpoint] is the moment from which the
-/// replicated log isn't needed any more.
+/// Commits go to the write-ahead log (`-wal`) without a sync. The replicated log is the durable
+/// copy, and replays any commits lost in a power failure. After a [#checkpoint], the replicated log
+/// is no longer needed up to the returned position.
 public final class SqliteJobStore implements JobStore {
   private final StorageOptions options;
-  private final OpenDatabase.Told told;
+  private final OpenDatabase.Listeners listeners;
   private final Reader reader = new SqliteReader(this);
   private final SearchGate searches;
   private final SharedLock reads = new SharedLock();
 
-  /// Apart, so that ordinary reads go on while a replacement waits for one that takes long.
+  /// Separate from `reads`, so that ordinary reads continue while a replacement waits for a long
+  /// read.
   private final SharedLock longReads = new SharedLock();
 
-  /// The writer passes it; maintenance takes it alone, always after `longReads` and before `reads`.
+  /// The writer holds it shared. Maintenance holds it exclusively, always after `longReads` and
+  /// before `reads`.
   private final SharedLock writes = new SharedLock();
 
   private volatile OpenDatabase database;
 
-  private SqliteJobStore(StorageOptions options, OpenDatabase.Told told) {
+  private SqliteJobStore(StorageOptions options, OpenDatabase.Listeners listeners) {
     this.options = options;
-    this.told = told;
+    this.listeners = listeners;
     this.searches = new SearchGate(options.readers());
-    this.database = OpenDatabase.open(options, told);
+    this.database = OpenDatabase.open(options, listeners);
   }
 
-  /// Opens the store, making it when it isn't there. Throws a `SqliteStorageException` when the
-  /// file is damaged, isn't a database, isn't ours, or was written by a newer version; the file is
-  /// then as it was.
+  /// Opens the store, creating it if necessary. Throws a `SqliteStorageException` and leaves the
+  /// file unchanged if it is damaged, isn't a database, belongs to another application, or was
+  /// written by a newer version.
   ///
-  /// @param failStop told when a read finds the medium failing or the file damaged; what a write
-  ///   finds, its caller gets
-  /// @param telemetry told how long commits and checkpoints take
+  /// @param failStop notified when a read finds a disk failure or corruption; a write throws to its
+  ///   caller instead
+  /// @param telemetry receives the durations of commits and checkpoints
   public static SqliteJobStore open(
       StorageOptions options, FailStop failStop, Telemetry.Store telemetry) {
-    return new SqliteJobStore(options, new OpenDatabase.Told(failStop, telemetry));
+    return new SqliteJobStore(options, new OpenDatabase.Listeners(failStop, telemetry));
   }
 
   @Override
@@ -69,17 +71,17 @@ public final class SqliteJobStore implements JobStore {
 
   /// Runs one bounded step of a search in a read transaction.
   ///
-  /// @param namespace null: the search covers all namespaces
+  /// @param namespace the namespace to search, or null for all
   <T> T search(@Nullable NamespaceName namespace, Function<Session, T> step) {
     return searches.step(namespace, () -> read(open -> open.readers().read(step)));
   }
 
-  /// Asks the database that is open, which isn't replaced meanwhile.
-  <T extends @Nullable Object> T read(Function<OpenDatabase, T> question) {
-    return reads.pass(() -> question.apply(database));
+  /// Runs `query` on the open database, which can't be replaced during the call.
+  <T extends @Nullable Object> T read(Function<OpenDatabase, T> query) {
+    return reads.pass(() -> query.apply(database));
   }
 
-  /// Any thread, beside a writer and readers; delays neither.
+  /// Thread-safe. Blocks neither the writer nor readers.
   @Override
   public LogPosition checkpoint() {
     return read(OpenDatabase::checkpoint);
@@ -98,8 +100,8 @@ public final class SqliteJobStore implements JobStore {
   @Override
   public void replaceWith(Path file) {
     if (DatabaseFiles.check(file) < Schema.CURRENT) {
-      // That may take minutes, and fail: the store stays as it is meanwhile.
-      OpenDatabase.open(options.with(file), told).closeWhole();
+      // Migrate the copy first. That may take minutes or fail, and the store stays usable.
+      OpenDatabase.open(options.with(file), listeners).closeWhole();
     }
     longReads.alone(() -> reads.alone(() -> exchange(file)));
   }
@@ -107,7 +109,7 @@ public final class SqliteJobStore implements JobStore {
   private void exchange(Path copy) {
     database.closeWhole();
     DatabaseFiles.moveInto(copy, database.file());
-    database = OpenDatabase.open(options, told);
+    database = OpenDatabase.open(options, listeners);
   }
 
   /// Returns the live database file as a consistent copy, or null while another read keeps the
@@ -174,7 +176,7 @@ public final class SqliteJobStore implements JobStore {
     }
   }
 
-  /// Waits for the reads that run. The caller has seen to it that nobody writes.
+  /// Waits for running reads and closes the store. The caller must have stopped all writes.
   @Override
   public void close() {
     database.close();

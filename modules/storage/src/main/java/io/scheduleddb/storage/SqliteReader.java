@@ -36,8 +36,8 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// The reading side: each call borrows a session and sees one state. Any thread; blocks while all
-/// sessions are borrowed.
+/// The read side of the store. Each call borrows a session and sees a consistent state.
+/// Thread-safe; blocks while all sessions are in use.
 final class SqliteReader implements JobStore.Reader {
   private final SqliteJobStore store;
 
@@ -45,12 +45,12 @@ final class SqliteReader implements JobStore.Reader {
     this.store = store;
   }
 
-  /// One statement.
+  /// Runs a single statement.
   private <T extends @Nullable Object> T ask(Function<Session, T> query) {
     return store.read(open -> open.readers().ask(query));
   }
 
-  /// Several statements that must see the same.
+  /// Runs several statements in one read transaction.
   private <T extends @Nullable Object> T read(Function<Session, T> query) {
     return store.read(open -> open.readers().read(query));
   }
@@ -198,7 +198,7 @@ final class SqliteReader implements JobStore.Reader {
     return count.count();
   }
 
-  /// Gives the session back after each step.
+  /// Runs a search to completion, returning the session to the pool after each step.
   private void search(JobFilter filter, JobSearch.Progress progress) {
     boolean done = false;
     while (!done) {

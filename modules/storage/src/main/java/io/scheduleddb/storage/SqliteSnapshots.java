@@ -26,22 +26,22 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Lends copies of the store. One copy serves all nodes that ask while it is in use and fresh, as
-/// nodes that start together do; a backup has a label and is not shared. Any thread.
+/// Provides copies of the store. Nodes that request a copy while a recent one is in use share it,
+/// which is common when they start together. A backup has a label and is never shared. Thread-safe.
 ///
 /// With ample free space a copy is a temporary file, which is compact and lets the write-ahead log
 /// be checkpointed during a slow download. Otherwise it is a [PinnedImage], which takes no space.
 public final class SqliteSnapshots implements Snapshots {
-  /// How old a copy may be that is given to another node: the log holds what has come since.
-  private static final Duration FRESH = Duration.ofSeconds(10);
+  /// The maximum age of a shared copy. The replicated log supplies later changes.
+  private static final Duration MAX_SHARED_AGE = Duration.ofSeconds(10);
 
-  /// Downloads at once: two that join, and one more.
-  private static final int AT_ONCE = 3;
+  /// Enough for two joining nodes and one more download.
+  private static final int MAX_DOWNLOADS = 3;
 
-  /// Backups at once, besides: an operator's slow line must not keep nodes from joining.
-  private static final int BACKUPS_AT_ONCE = 1;
+  /// Limited separately, so that an operator's slow connection can't keep nodes from joining.
+  private static final int MAX_BACKUPS = 1;
 
-  /// What must stay free beside a copy, whatever the store's size.
+  /// The free space that must remain after a copy, regardless of the store's size.
   private static final long SPARE_BYTES = 64 << 20;
 
   /// A temporary file takes at most half of the free space. The rest is for the write-ahead log,
@@ -57,16 +57,16 @@ public final class SqliteSnapshots implements Snapshots {
   private final LongSupplier freeBytes;
   private final Path directory;
   private final InstantSource clock;
-  private final Semaphore room = new Semaphore(AT_ONCE);
-  private final Semaphore backups = new Semaphore(BACKUPS_AT_ONCE);
+  private final Semaphore downloads = new Semaphore(MAX_DOWNLOADS);
+  private final Semaphore backups = new Semaphore(MAX_BACKUPS);
   private final AtomicLong count = new AtomicLong();
 
-  /// Held while a copy is made, by who makes it: those who want one wait, and nobody else does.
+  /// Held while a copy is being made. It blocks only other requests for a copy.
   private final ReentrantLock making = new ReentrantLock();
 
-  private @Nullable Made latest;
+  private @Nullable SharedImage latest;
 
-  /// Removes what a process before this one has left in `directory`, and makes that if need be.
+  /// Creates `directory` if necessary, and deletes files that an earlier process left in it.
   public SqliteSnapshots(SqliteJobStore store, Path directory, InstantSource clock) {
     this(store, directory, clock, directory.toFile()::getUsableSpace);
   }
@@ -90,7 +90,7 @@ public final class SqliteSnapshots implements Snapshots {
 
   @Override
   public Copy open() {
-    return lend(room, "other nodes are downloading the store", this::fresh);
+    return lend(downloads, "other nodes are downloading the store", this::fresh);
   }
 
   @Override
@@ -98,27 +98,27 @@ public final class SqliteSnapshots implements Snapshots {
     return lend(backups, "another backup is being made or downloaded", () -> own(label));
   }
 
-  private Copy lend(Semaphore among, String otherwise, Supplier<Made> making) {
-    if (!among.tryAcquire()) {
-      throw new ProblemException(Problem.Kind.UNAVAILABLE, otherwise);
+  private Copy lend(Semaphore permits, String busyMessage, Supplier<SharedImage> making) {
+    if (!permits.tryAcquire()) {
+      throw new ProblemException(Problem.Kind.UNAVAILABLE, busyMessage);
     }
     boolean lent = false;
     try {
-      Copy copy = new Lent(making.get(), among);
+      Copy copy = new Lent(making.get(), permits);
       lent = true;
       return copy;
     } finally {
       if (!lent) {
-        among.release();
+        permits.release();
       }
     }
   }
 
   /// Makes a backup. One copy is made at a time, because each relies on the free space it sees.
-  private Made own(BackupLabel label) {
+  private SharedImage own(BackupLabel label) {
     making.lock();
     try {
-      Made made = make(label);
+      SharedImage made = make(label);
       made.users++;
       return made;
     } finally {
@@ -126,37 +126,38 @@ public final class SqliteSnapshots implements Snapshots {
     }
   }
 
-  /// One at a time: who comes while a copy is made waits for it, and shares it.
-  private Made fresh() {
+  /// Returns a recent copy, making one if necessary. A caller that arrives while a copy is being
+  /// made waits and shares it.
+  private SharedImage fresh() {
     making.lock();
     try {
-      Made known = sharedIfFresh();
+      SharedImage known = sharedIfFresh();
       return known != null ? known : shared(make(null));
     } finally {
       making.unlock();
     }
   }
 
-  private synchronized @Nullable Made sharedIfFresh() {
+  private synchronized @Nullable SharedImage sharedIfFresh() {
     return latest != null && latest.isFresh() ? shared(latest) : null;
   }
 
-  private synchronized Made shared(Made made) {
+  private synchronized SharedImage shared(SharedImage made) {
     latest = made;
     made.users++;
     return made;
   }
 
-  /// @param label makes the copy a backup; null for a node
-  private Made make(@Nullable BackupLabel label) {
+  /// @param label the label of a backup, or null for a copy for another node
+  private SharedImage make(@Nullable BackupLabel label) {
     StagedImage staged = stage();
     StoreImage image = staged != null ? staged : pin();
-    Made made = null;
+    SharedImage made = null;
     try {
       if (label != null) {
         BackupFormat.label(image, label);
       }
-      made = new Made(image, hash(image), clock.instant());
+      made = new SharedImage(image, hash(image), clock.instant());
       return made;
     } finally {
       if (made == null) {
@@ -201,16 +202,16 @@ public final class SqliteSnapshots implements Snapshots {
     }
   }
 
-  private void giveBack(Made made) {
+  private void giveBack(SharedImage made) {
     if (isLastUser(made)) {
       made.image.close();
     }
   }
 
-  private synchronized boolean isLastUser(Made made) {
+  private synchronized boolean isLastUser(SharedImage made) {
     made.users--;
     if (made.users == 0) {
-      // The next one to ask gets another: that costs less than a file that stays.
+      // The next request gets a new copy, which is cheaper than keeping the file.
       if (latest == made) {
         latest = null;
       }
@@ -218,31 +219,31 @@ public final class SqliteSnapshots implements Snapshots {
     return made.users == 0;
   }
 
-  private final class Made {
+  private final class SharedImage {
     private final StoreImage image;
     private final String sha256;
     private final Instant at;
     private int users;
 
-    Made(StoreImage image, String sha256, Instant at) {
+    SharedImage(StoreImage image, String sha256, Instant at) {
       this.image = image;
       this.sha256 = sha256;
       this.at = at;
     }
 
     boolean isFresh() {
-      return Duration.between(at, clock.instant()).compareTo(FRESH) < 0;
+      return Duration.between(at, clock.instant()).compareTo(MAX_SHARED_AGE) < 0;
     }
   }
 
   private final class Lent implements Copy {
-    private final Made made;
-    private final Semaphore among;
+    private final SharedImage made;
+    private final Semaphore permits;
     private boolean closed;
 
-    Lent(Made made, Semaphore among) {
+    Lent(SharedImage made, Semaphore permits) {
       this.made = made;
-      this.among = among;
+      this.permits = permits;
     }
 
     @Override
@@ -272,7 +273,7 @@ public final class SqliteSnapshots implements Snapshots {
         try {
           giveBack(made);
         } finally {
-          among.release();
+          permits.release();
         }
       }
     }

@@ -49,8 +49,8 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// The writing side: one session's tables behind one port. Usable only while its session is
-/// entered.
+/// The write side of the store: all tables of the writer's session. Usable only while that session
+/// is entered.
 final class SqliteWriter implements JobStore.Writer {
   private static final String MARK_DELETED = "INSERT INTO deleted_job (number) VALUES (?)";
 
@@ -78,9 +78,9 @@ final class SqliteWriter implements JobStore.Writer {
   private final Purge purge;
   private final EarlyPurgeWriter earlyPurge;
 
-  /// Reads what the store is at. The session must be entered.
+  /// Loads the store's current state. The session must be entered.
   ///
-  /// @param commits times the ends of transactions
+  /// @param commits times each commit
   SqliteWriter(Session session, Stopwatch commits) {
     this.session = session;
     this.commits = commits;
@@ -106,7 +106,7 @@ final class SqliteWriter implements JobStore.Writer {
     purge = new Purge(session, this, keys, history);
   }
 
-  /// Ends the transaction; returns the position that is now applied.
+  /// Commits the transaction and returns the applied position.
   LogPosition commit() {
     counts.store();
     usage.store();
@@ -118,12 +118,12 @@ final class SqliteWriter implements JobStore.Writer {
     return meta.committed();
   }
 
-  /// How many jobs have each status, as committed. Any thread.
+  /// Returns the committed number of jobs with each status. Thread-safe.
   Map<JobStatus, Long> counts() {
     return counts.all();
   }
 
-  /// The same of the namespace that has this number.
+  /// Returns the job counts of the namespace with this number.
   Map<JobStatus, Long> counts(long namespace) {
     return counts.of(namespace);
   }
@@ -259,7 +259,7 @@ final class SqliteWriter implements JobStore.Writer {
     session.sql(MARK_DELETED).number(job.number()).run();
   }
 
-  /// Removes all of a job but its history.
+  /// Removes a job but keeps its history.
   void forget(Job job) {
     recent.forget(job.number());
     slots.removeAll(job.number());

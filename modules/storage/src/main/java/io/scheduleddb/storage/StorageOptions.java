@@ -3,17 +3,18 @@ package io.scheduleddb.storage;
 import io.scheduleddb.api.Invariant;
 import java.nio.file.Path;
 
-/// How the store is opened. Page caches are native memory beside the heap; all of them together are
+/// The options for opening a store. Page caches are native memory outside the heap, and total
 /// `writerCacheKib + readers * readerCacheKib`.
 ///
-/// @param file the database; made, with its directory, when it isn't there
-/// @param readers how many reads run at once, 1 to 64; further ones wait. Reads are native code
-///   that holds on to its carrier thread, so a few per core are enough
-/// @param writerCacheKib page cache of the writer, in KiB: what one transaction touches should fit
-/// @param readerCacheKib page cache of each reader, in KiB; what misses it comes from the page
-///   cache of the operating system
-/// @param walPages after how many pages of 4 KiB the write-ahead log is moved into the database;
-///   the log stays about this long, and a crash leaves at most this much to be read back
+/// @param file the database file, which is created with its directory if necessary
+/// @param readers the maximum number of concurrent reads, 1 to 64; further reads wait. A read is
+///   native code that pins its carrier thread, so a few per core are enough
+/// @param writerCacheKib the writer's page cache in KiB, which should hold the pages of one
+///   transaction
+/// @param readerCacheKib each reader's page cache in KiB; misses go to the operating system's page
+///   cache
+/// @param walPages the size of the write-ahead log, in 4 KiB pages, that triggers a checkpoint. The
+///   log stays at about this size, which bounds the recovery after a crash
 public record StorageOptions(
     Path file, int readers, int writerCacheKib, int readerCacheKib, int walPages) {
 
@@ -24,13 +25,13 @@ public record StorageOptions(
     Invariant.check(walPages >= 100, "walPages below 100", walPages);
   }
 
-  /// Fit for a process with a heap of 128 MB: 4 readers of 2 MiB, a writer of 16 MiB, a log of 16
-  /// MiB.
+  /// Returns the defaults for a 128 MB heap: 4 readers with 2 MiB each, a writer with 16 MiB, and a
+  /// 16 MiB write-ahead log.
   public static StorageOptions of(Path file) {
     return new StorageOptions(file, 4, 16 * 1024, 2 * 1024, 4096);
   }
 
-  /// The same for another file.
+  /// Returns these options for another file.
   StorageOptions with(Path file) {
     return new StorageOptions(file, readers, writerCacheKib, readerCacheKib, walPages);
   }

@@ -14,14 +14,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/// Removes damaged rows from the store of a stopped node that has no other copy. An operator asks
-/// for it, and gets a list of the changes. Everything happens in one transaction, which commits
+/// Removes damaged rows from the store of a stopped node that has no other copy. It runs at an
+/// operator's request and lists its changes. Everything happens in one transaction, which commits
 /// only if the store then passes a full check.
 public final class StoreRepair {
   /// A table with more damaged rows fails the final check.
   private static final int MAX_ROWS_PER_TABLE = 10_000;
 
-  /// Tables without whose row a job can't run, and where their key has the job's number.
+  /// The tables in which a job needs its rows to run, each with the position of the job number in
+  /// its key.
   private static final Map<CheckedTable, Integer> JOB_NUMBER_IN_KEY =
       Map.of(
           CheckedTables.JOB, 0,
@@ -89,7 +90,8 @@ public final class StoreRepair {
     return changes;
   }
 
-  /// Sorts a table again: a row with a damaged key is out of order, and can't be found by its key.
+  /// Rebuilds a table in key order, because a row with a damaged key is out of order and can't be
+  /// looked up.
   private void rewrite(CheckedTable table) {
     session.run(
         """

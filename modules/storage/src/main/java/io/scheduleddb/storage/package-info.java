@@ -1,2 +1,2 @@
-/// Jobs, slot entries and ledger in SQLite.
+/// Stores jobs, slot entries and history in SQLite.
 package io.scheduleddb.storage;

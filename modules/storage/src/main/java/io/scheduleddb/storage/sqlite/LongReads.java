@@ -5,36 +5,36 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/// Reads that go through the whole database, copies and digests, each in a session of its own.
+/// Tracks reads of the whole database, such as copies and digests. Each has its own session.
 ///
-/// As long as one runs, what is committed after its beginning can't be moved from the write-ahead
-/// log into the database, and the log grows. Left to the writer, the first commit after the end
-/// would wait until all of that is moved. So the writer leaves the log alone meanwhile
-/// ([#running]), and the thread that ends the read moves it.
+/// While a long read runs, later commits can't be checkpointed, so the write-ahead log grows. If
+/// the writer checkpointed that backlog, its first commit after the read would stall. The writer
+/// therefore skips checkpoints while [#running] is true, and the thread that ends the read runs the
+/// checkpoint.
 public final class LongReads {
   private final AtomicInteger running = new AtomicInteger();
   private final int logPages;
   private final FailStop failStop;
   private final Stopwatch checkpoints;
 
-  /// @param checkpoints times the moving of the log
+  /// @param checkpoints times each checkpoint
   public LongReads(int logPages, FailStop failStop, Stopwatch checkpoints) {
     this.logPages = logPages;
     this.failStop = failStop;
     this.checkpoints = checkpoints;
   }
 
-  /// Whether the log is left to those who read.
+  /// Returns whether a long read is running.
   public boolean running() {
     return running.get() > 0;
   }
 
-  /// Returns how many are running.
+  /// Returns the number of running long reads.
   public int count() {
     return running.get();
   }
 
-  /// Begins one with the session that `opening` makes.
+  /// Begins a long read with a session from `opening`.
   public LongRead begin(Supplier<Session> opening) {
     running.incrementAndGet();
     try {
@@ -45,7 +45,7 @@ public final class LongReads {
     }
   }
 
-  /// One of them. It may begin, go on and end on different threads, one at a time.
+  /// A long read. It may be used by different threads, one at a time.
   public final class LongRead implements AutoCloseable {
     private final Session session;
 
@@ -53,12 +53,12 @@ public final class LongReads {
       this.session = session;
     }
 
-    /// Uses the session, in the transaction that an earlier use left open.
+    /// Runs `work` in the session, continuing any transaction that an earlier call left open.
     public <T> T use(Function<Session, T> work) {
       return session.use(work);
     }
 
-    /// Ends the read, and moves the log that has grown.
+    /// Ends the read and checkpoints the write-ahead log that accumulated during it.
     @Override
     public void close() {
       try (session) {
@@ -66,8 +66,8 @@ public final class LongReads {
         session.rollback();
         checkpoints.time(() -> session.moveGrownLog(logPages));
       } catch (SqliteStorageException e) {
-        // Nobody may try again: after a sync that failed, the next one proves nothing.
-        if (e.isOfMedium()) {
+        // Never retry: after a failed sync, a successful one proves nothing.
+        if (e.isMediaFailure()) {
           failStop.fail("the database can't be written", e);
         }
         throw e;

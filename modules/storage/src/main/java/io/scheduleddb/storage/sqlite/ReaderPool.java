@@ -8,8 +8,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// A bounded number of sessions that read. The one given back last is lent first: its cache is
-/// warm.
+/// A fixed pool of reader sessions. The most recently returned session is used first, because its
+/// cache is warm.
 public final class ReaderPool implements AutoCloseable {
   private final int size;
   private final FailStop failStop;
@@ -17,8 +17,8 @@ public final class ReaderPool implements AutoCloseable {
   private final Deque<Session> idle = new ArrayDeque<>();
   private volatile boolean closed;
 
-  /// @param failStop told when the medium fails, because a reader's caller couldn't do better than
-  ///   to answer one request with an error, and the next one, too
+  /// @param failStop notified of a disk failure or corruption, since a reader's caller could only
+  ///   fail one request after another
   public ReaderPool(int size, Supplier<Session> opening, FailStop failStop) {
     this.size = size;
     this.failStop = failStop;
@@ -39,7 +39,8 @@ public final class ReaderPool implements AutoCloseable {
     });
   }
 
-  /// Runs `query`, which is one statement. Cheaper than [#read], which holds several together.
+  /// Runs `query`, which must be a single statement. This is cheaper than [#read], which uses an
+  /// explicit transaction.
   public <T extends @Nullable Object> T ask(Function<Session, T> query) {
     return lend(session -> session.<T>alone(query));
   }
@@ -53,7 +54,7 @@ public final class ReaderPool implements AutoCloseable {
       try {
         return use.apply(session);
       } catch (SqliteStorageException e) {
-        if (e.isOfMedium()) {
+        if (e.isMediaFailure()) {
           failStop.fail("the database can't be read", e);
         }
         throw e;
@@ -71,7 +72,7 @@ public final class ReaderPool implements AutoCloseable {
     return idle.pop();
   }
 
-  /// Fails like a read when the store is closed.
+  /// Throws if the store is closed, as a read would.
   public void requireOpen() {
     if (closed) {
       throw new IllegalStateException("the store is closed");
@@ -82,7 +83,7 @@ public final class ReaderPool implements AutoCloseable {
     idle.push(session);
   }
 
-  /// Waits for the reads that run; later ones fail.
+  /// Waits for running reads. Later reads fail.
   @Override
   public void close() {
     free.acquireUninterruptibly(size);

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// A row of a result, read column after column in the order of the query.
+/// A result row whose columns are read sequentially, in the order of the query.
 public final class Row {
   private static final @Nullable Object[] NONE = {};
 
@@ -21,7 +21,7 @@ public final class Row {
     this.statement = statement;
   }
 
-  /// Another row is read from its first column on.
+  /// Resets to the first column, for the next row.
   void begin() {
     read = 0;
     verified = NONE;

@@ -8,19 +8,20 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// The schema of the database: number N is made from number N-1 by the script `schema-N.sql`.
-/// Scripts that were released never change.
+/// Checks and migrates the database schema. The script `schema-N.sql` migrates version N-1 to N.
+/// Released scripts never change.
 public final class Schema {
   /// The schema that this code reads and writes.
   public static final int CURRENT = 24;
 
-  /// "SDB1", in the file's header: whose file it is.
+  /// "SDB1", which identifies the application in the file header.
   private static final int APPLICATION_ID = 0x53444231;
 
-  /// Older ones can lose what a checkpoint moved (a reset of the log that races with it).
+  /// Older versions can lose checkpointed data when a reset of the write-ahead log races with the
+  /// checkpoint.
   private static final int[] OLDEST_SQLITE = {3, 51, 3};
 
-  /// The last one that may have specs in `old_spec`.
+  /// The last schema that may have specs in `old_spec`.
   private static final int MOVES_SPECS = 16;
 
   /// The schema that added the usage counters.
@@ -37,7 +38,7 @@ public final class Schema {
     this.session = session;
   }
 
-  /// Refuses what isn't ours, before anything is written.
+  /// Rejects a foreign or newer database before anything is written.
   public void check() {
     String sqlite = session.ask("SELECT sqlite_version()");
     int[] numbers = Arrays.stream(sqlite.split("\\.")).mapToInt(Integer::parseInt).toArray();
@@ -48,22 +49,23 @@ public final class Schema {
     int version = version(session);
     require(
         version <= CURRENT,
-        "has schema " + version + ", made by a newer version; this one knows up to " + CURRENT);
+        "has schema " + version + ", written by a newer version; this version supports up to " + CURRENT);
     if (version > 0) {
       TABLES.forEach(table -> session.ask("SELECT 1 FROM " + table + " LIMIT 1"));
     }
   }
 
-  /// Refuses what isn't a store that this code can open: one of its own schema, or of an earlier
-  /// one, which is brought up to date when it is opened.
+  /// Rejects a file that isn't a store of the current or an earlier schema. An earlier schema is
+  /// migrated when the store is opened.
   public void requireStore() {
     check();
     require(version(session) > 0, "is empty");
   }
 
-  /// Brings the schema up to date. Nothing is changed by halves: after a crash it goes on.
+  /// Migrates the schema to the current version. After a crash, the migration resumes from its last
+  /// commit.
   ///
-  /// @param specs moves them out of `old_spec`; commits as often as it wants to
+  /// @param specs moves the specs out of `old_spec`; may commit at any time
   /// @param usage fills the usage counters; doesn't commit
   public void migrate(Consumer<Session> specs, Consumer<Session> usage) {
     for (int version = version(session); version < CURRENT; version++) {
@@ -90,7 +92,7 @@ public final class Schema {
     }
   }
 
-  /// The schema of a database; 0 when it has none yet.
+  /// Returns the schema version of a database, or 0 if it has none yet.
   public static int version(Session session) {
     return number(session, "PRAGMA user_version");
   }
@@ -99,9 +101,9 @@ public final class Schema {
     return Integer.parseInt(session.ask(query));
   }
 
-  private void require(boolean holds, String otherwise) {
-    if (!holds) {
-      throw SqliteStorageException.unsuitable(file, otherwise);
+  private void require(boolean condition, String message) {
+    if (!condition) {
+      throw SqliteStorageException.unsuitable(file, message);
     }
   }
 }

@@ -18,18 +18,18 @@ import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteConnection;
 import org.sqlite.SQLiteOpenMode;
 
-/// One connection with its prepared statements, for one thread at a time: the one that entered. A
+/// A connection and its prepared statements, owned by the one thread that has entered it. A
 /// transaction begins with the first statement after [#enter] and ends with [#commit] or
 /// [#rollback].
 public final class Session implements AutoCloseable {
   private static final int BUSY_TIMEOUT_MS = 10_000;
 
-  /// How long the write-ahead log is and how much of it was moved, in pages; moves nothing.
+  /// Reports the total and the checkpointed pages of the write-ahead log, without checkpointing.
   private static final String LOG = "PRAGMA wal_checkpoint(NOOP)";
 
   private static final String MOVE_LOG = "PRAGMA wal_checkpoint(PASSIVE)";
 
-  /// Each round moves what was committed during the one before: a few make the rest short.
+  /// Each round checkpoints the commits made during the previous one, so a few rounds leave little.
   private static final int ROUNDS = 8;
 
   private final Path file;
@@ -46,16 +46,16 @@ public final class Session implements AutoCloseable {
     this.begin = begin;
   }
 
-  /// Opens `file` to write, and makes it when it isn't there. Reads and writes nothing yet.
+  /// Opens `file` for writing, creating it if necessary. Doesn't read or write anything yet.
   ///
-  /// Its transactions take the write lock when they begin. A reader that meets the log's index in
-  /// the middle of a commit takes that lock for a moment, to look again: at its beginning a
-  /// transaction waits for it, but one that has begun to read would fail.
+  /// Transactions take the write lock when they begin. A reader that sees the WAL index in the
+  /// middle of a commit briefly takes that lock to reread it. A transaction waits for the lock at
+  /// its start, but would fail if it had already begun reading.
   public static Session writer(Path file) {
     return open(file, "BEGIN IMMEDIATE");
   }
 
-  /// Opens `file` to read.
+  /// Opens `file` for reading.
   public static Session reader(Path file) {
     return open(file, "BEGIN");
   }
@@ -63,10 +63,10 @@ public final class Session implements AutoCloseable {
   private static Session open(Path file, String begin) {
     SQLiteConfig config = new SQLiteConfig();
     config.setBusyTimeout(BUSY_TIMEOUT_MS);
-    // One thread at a time uses a session: SQLite needn't lock for each call.
+    // A session is used by one thread at a time, so SQLite needs no mutex.
     config.setOpenMode(SQLiteOpenMode.NOMUTEX);
     config.resetOpenMode(SQLiteOpenMode.FULLMUTEX);
-    // Asked for after every insert otherwise.
+    // Otherwise the driver queries the keys after every insert.
     config.setGetGeneratedKeys(false);
     try {
       Connection connection = config.createConnection("jdbc:sqlite:" + file);
@@ -77,19 +77,20 @@ public final class Session implements AutoCloseable {
     }
   }
 
-  /// Has the driver take each statement for part of a transaction that somebody else ends. Else it
-  /// tries, after each that gives no row, to begin and commit an empty one, to be sure that none is
-  /// left open: that costs about as much as the statement.
+  /// Makes the driver assume that each statement is part of a transaction that the caller ends.
+  /// Otherwise it begins and commits an empty transaction after each statement that returns no row,
+  /// which costs about as much as the statement.
   private static void leaveTransactionsAlone(Connection connection) throws SQLException {
     connection.unwrap(SQLiteConnection.class).getConnectionConfig().setAutoCommit(false);
   }
 
-  /// From here on statements run in transactions; pragmas that can't must come before.
+  /// Runs all later statements in transactions. Pragmas that can't run in a transaction must come
+  /// first.
   public void useTransactions() {
     transactional = true;
   }
 
-  /// From here on a statement that changes something fails.
+  /// Makes the session read-only.
   public void forbidChanges() {
     outsideTransactions(() -> run("PRAGMA query_only = ON"));
   }
@@ -103,7 +104,7 @@ public final class Session implements AutoCloseable {
     owner.set(null);
   }
 
-  /// What `work` gives, entered for it. A transaction that it begins stays open.
+  /// Enters the session, runs `work` and leaves. A transaction that `work` begins stays open.
   public <T extends @Nullable Object> T use(Function<Session, T> work) {
     enter();
     try {
@@ -113,8 +114,8 @@ public final class Session implements AutoCloseable {
     }
   }
 
-  /// The statement, with nothing bound yet. It stays prepared as long as the session lives, so
-  /// `text` must be one of a few constants.
+  /// Returns the prepared statement with no parameters bound. It is cached for the life of the
+  /// session, so `text` must come from a small set of constants.
   public SqlStatement sql(String text) {
     Invariant.check(owner.get() == Thread.currentThread(), "session not entered", text);
     begin();
@@ -138,7 +139,7 @@ public final class Session implements AutoCloseable {
     }
   }
 
-  /// Runs a script: statements without results.
+  /// Runs one or more statements that return no rows.
   public void run(String script) {
     begin();
     attempt(
@@ -150,7 +151,8 @@ public final class Session implements AutoCloseable {
         });
   }
 
-  /// The first column of the first row that `query` gives; not for hot paths.
+  /// Returns the first column of the first row, or an empty string if there is no row. Not for hot
+  /// paths.
   public String ask(String query) {
     begin();
     try (Statement statement = connection.createStatement();
@@ -161,8 +163,8 @@ public final class Session implements AutoCloseable {
     }
   }
 
-  /// The driver's own transactions aren't used: it begins the next one in the moment that one ends,
-  /// and so would hold the write lock for ever.
+  /// Begins a transaction if necessary. The driver's own transactions aren't used, because it
+  /// begins the next one as soon as one ends and would never release the write lock.
   private void begin() {
     if (transactional && !inTransaction) {
       prepared(begin).run();
@@ -185,13 +187,13 @@ public final class Session implements AutoCloseable {
     }
   }
 
-  /// Moves what other sessions committed from the write-ahead log into the database, as far as
-  /// readers allow. Stops neither readers nor the writer.
+  /// Checkpoints the write-ahead log as far as readers allow. Blocks neither readers nor the
+  /// writer.
   public void moveLog() {
     outsideTransactions(() -> ask(MOVE_LOG));
   }
 
-  /// How long the write-ahead log is, and how much of it isn't moved yet, in pages.
+  /// The size of the write-ahead log, and the part that is not yet checkpointed, in pages.
   record Log(long written, long left) {
     private static final Log NONE = new Log(0, 0);
 
@@ -202,7 +204,7 @@ public final class Session implements AutoCloseable {
     }
   }
 
-  /// How long the log is now. Between transactions.
+  /// Returns the current size of the write-ahead log. Must be called between transactions.
   Log log() {
     Invariant.check(!inTransaction, "the log's length in a transaction", file);
     return alone(_ -> readLog());
@@ -213,8 +215,8 @@ public final class Session implements AutoCloseable {
     return log == null ? Log.NONE : log;
   }
 
-  /// Moves the log, and what is committed meanwhile, until less than `pages` are left; not for
-  /// ever, if others commit faster.
+  /// Checkpoints repeatedly until fewer than `pages` remain. Gives up after a few rounds if commits
+  /// outpace it.
   public void moveGrownLog(int pages) {
     outsideTransactions(() -> {
       for (int round = 0; round < ROUNDS && readLog().left() >= pages; round++) {
@@ -223,12 +225,12 @@ public final class Session implements AutoCloseable {
     });
   }
 
-  /// Moves the whole write-ahead log into the database, synced, and empties it.
+  /// Checkpoints the whole write-ahead log, syncs the database and truncates the log.
   public void emptyLog() {
     outsideTransactions(() -> {
       boolean busy = !ask("PRAGMA wal_checkpoint(TRUNCATE)").equals("0");
       if (busy) {
-        throw SqliteStorageException.refused("empty the log of", file, "somebody reads");
+        throw SqliteStorageException.refused("empty the log of", file, "another session is reading");
       }
     });
   }
@@ -243,10 +245,10 @@ public final class Session implements AutoCloseable {
   }
 
   /// Checkpoints the write-ahead log as far as readers allow, and returns whether that was all of
-  /// it. The caller keeps other sessions from committing meanwhile.
+  /// it. The caller must block commits by other sessions.
   public boolean moveWholeLog() {
     Invariant.check(!inTransaction, "checkpoint in a transaction", file);
-    // A checkpoint that another one kept from starting reports a length of -1.
+    // A checkpoint that is blocked by another checkpoint reports a length of -1.
     Log log = alone(_ -> sql(MOVE_LOG).first(Log::read));
     return log != null && log.written() >= 0 && log.left() == 0;
   }
@@ -277,8 +279,8 @@ public final class Session implements AutoCloseable {
     return SqliteStorageException.damaged(file, finding);
   }
 
-  /// Passes on the values of each row, as SQLite has them, except for the row's checksum. The query
-  /// is prepared for this call only.
+  /// Passes the raw values of each row, except its checksum, to `row`. The query is prepared for
+  /// this call only.
   public void forEachRow(String query, Consumer<@Nullable Object[]> row) {
     begin();
     try (Statement statement = connection.createStatement();
@@ -301,7 +303,7 @@ public final class Session implements AutoCloseable {
     }
   }
 
-  /// For what SQLite doesn't do inside of one.
+  /// Runs an action that SQLite doesn't allow inside a transaction.
   private void outsideTransactions(Runnable action) {
     Invariant.check(!inTransaction, "checkpoint in a transaction", file);
     var _ =
@@ -311,8 +313,8 @@ public final class Session implements AutoCloseable {
         });
   }
 
-  /// What `query` gives, which runs one statement: SQLite makes that a transaction of its own, and
-  /// the two statements that would begin and end another cost more than most queries do.
+  /// Runs `query`, a single statement, in SQLite's implicit transaction. An explicit BEGIN and
+  /// COMMIT would cost more than most queries.
   <T extends @Nullable Object> T alone(Function<Session, T> query) {
     transactional = false;
     try {

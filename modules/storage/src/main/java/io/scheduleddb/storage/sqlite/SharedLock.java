@@ -4,9 +4,8 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Lets many through at a time, or one alone, in the order in which they came: however many come,
-/// who wants to be alone waits for those before only. Who is in may leave on another thread, and
-/// doesn't enter once more.
+/// A fair, non-reentrant lock with shared and exclusive modes. An exclusive request waits only for
+/// earlier requests, however many arrive later. A shared hold may be released by another thread.
 public final class SharedLock {
   private static final int ALL = 1 << 20;
 

@@ -15,11 +15,11 @@ import org.sqlite.core.CoreStatement;
 import org.sqlite.core.DB;
 import org.sqlite.core.SafeStmtPtr;
 
-/// A prepared statement whose parameters are bound one after the other, in the order of their
-/// question marks. Belongs to the thread that entered its [Session].
+/// A prepared statement whose parameters are bound sequentially. It belongs to the thread that
+/// entered its [Session].
 ///
-/// It uses the driver's own layer below JDBC: for each query a JDBC result asks SQLite for the name
-/// of every column, which takes longer than to read their values.
+/// It uses the driver's layer below JDBC, because a JDBC result set fetches the name of every
+/// column for each query, which takes longer than reading the values.
 public final class SqlStatement {
   private final String text;
   private final Path file;
@@ -71,12 +71,12 @@ public final class SqlStatement {
     return bind(null);
   }
 
-  /// Whole milliseconds; what is finer is cut off.
+  /// Binds an instant, truncated to milliseconds.
   public SqlStatement instant(@Nullable Instant value) {
     return value == null ? nothing() : number(value.toEpochMilli());
   }
 
-  /// As [#instant].
+  /// Binds a duration, truncated to milliseconds.
   public SqlStatement millis(@Nullable Duration value) {
     return value == null ? nothing() : number(value.toMillis());
   }
@@ -91,7 +91,7 @@ public final class SqlStatement {
     return number(table.checksum(values));
   }
 
-  /// Runs a statement that changes rows; returns how many.
+  /// Runs an update and returns the number of changed rows.
   public int run() {
     try {
       return (int) database.executeUpdate(statement, values);
@@ -100,7 +100,7 @@ public final class SqlStatement {
     }
   }
 
-  /// What `reading` makes of the first row; null when there is none.
+  /// Returns the first row mapped by `reading`, or null if there are no rows.
   public <T> @Nullable T first(Function<Row, ? extends @Nullable T> reading) {
     if (!begin()) {
       return null;
@@ -112,14 +112,14 @@ public final class SqlStatement {
     }
   }
 
-  /// All rows.
+  /// Returns all rows, mapped by `reading`.
   public <T> List<T> all(Function<Row, T> reading) {
     List<T> found = new ArrayList<>();
     each(row -> found.add(reading.apply(row)));
     return found;
   }
 
-  /// Shows `reading` one row after the other until it answers false or no row is left.
+  /// Passes each row to `reading` until it returns false or no rows remain.
   public void each(Function<Row, Boolean> reading) {
     if (begin()) {
       try {
@@ -133,7 +133,8 @@ public final class SqlStatement {
     }
   }
 
-  /// Runs a query up to its first row; false when it has none, and is over.
+  /// Runs a query up to its first row. Returns false if there are no rows, which also ends the
+  /// query.
   private boolean begin() {
     try {
       return database.execute(statement, values);
@@ -150,14 +151,14 @@ public final class SqlStatement {
     return result == Codes.SQLITE_ROW;
   }
 
-  /// Ends a query that has given a row: it would keep its transaction open.
+  /// Resets a query that has returned a row, since it would otherwise keep its transaction open.
   private void end() {
     ask(DB::reset);
   }
 
-  private int ask(SafeStmtPtr.SafePtrIntFunction<SQLException> question) {
+  private int ask(SafeStmtPtr.SafePtrIntFunction<SQLException> call) {
     try {
-      return statement.pointer.safeRunInt(question);
+      return statement.pointer.safeRunInt(call);
     } catch (SQLException e) {
       throw failure(e);
     }
@@ -197,7 +198,7 @@ public final class SqlStatement {
 
   @Nullable Long readNumberOrNull(int column) {
     long value = readNumber(column);
-    // Only a zero can stand for NULL: asking costs a call into SQLite.
+    // NULL reads as zero, so only a zero needs the extra call into SQLite.
     return value == 0 && isNull(column) ? null : (Long) value;
   }
 

@@ -7,12 +7,12 @@ import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteException;
 
-/// The medium failed, or the file isn't what it should be. Nothing of the transaction was stored,
-/// but going on makes no sense: the process ends, and the log repairs the store after a restart.
+/// A disk failure or an invalid database file. The transaction stored nothing, but the node can't
+/// continue: the process exits, and replaying the log repairs the store after a restart.
 public final class SqliteStorageException extends StorageException {
   private static final long serialVersionUID = 1L;
 
-  /// SQLite's extended result code; 0 when the failure wasn't SQLite's.
+  /// SQLite's extended result code, or 0 if the failure didn't come from SQLite.
   private final int code;
 
   private SqliteStorageException(int code, String message, @Nullable Throwable cause) {
@@ -20,7 +20,7 @@ public final class SqliteStorageException extends StorageException {
     this.code = code;
   }
 
-  /// @param operation what was being done: the beginning of the SQL statement, or a verb
+  /// @param operation the failed operation: the start of the SQL statement, or a verb
   private SqliteStorageException(
       int code, String operation, Path file, String why, @Nullable Throwable cause) {
     this(code, file + ": " + operation + ": " + why, cause);
@@ -40,7 +40,7 @@ public final class SqliteStorageException extends StorageException {
     return new SqliteStorageException(0, operation, file, why, null);
   }
 
-  /// @param verdict goes on a sentence that begins with the file: "isn't a backup"
+  /// @param verdict completes a sentence whose subject is the file, such as "isn't a backup"
   public static SqliteStorageException unsuitable(Path file, String verdict) {
     return new SqliteStorageException(0, file + " " + verdict, null);
   }
@@ -51,20 +51,20 @@ public final class SqliteStorageException extends StorageException {
         SQLiteErrorCode.SQLITE_CORRUPT.code, file + " is damaged: " + finding, null);
   }
 
-  /// Whether the disk is full.
+  /// Returns whether the disk is full.
   public boolean isFull() {
     return primary() == SQLiteErrorCode.SQLITE_FULL.code;
   }
 
-  /// Whether the file is damaged, or no database at all.
+  /// Returns whether the file is damaged or is not a database.
   @Override
   public boolean isCorrupt() {
     return primary() == SQLiteErrorCode.SQLITE_CORRUPT.code
         || primary() == SQLiteErrorCode.SQLITE_NOTADB.code;
   }
 
-  /// Whether the disk or the file is at fault, rather than what was asked of it.
-  boolean isOfMedium() {
+  /// Returns whether the disk or the file is at fault, rather than the statement.
+  boolean isMediaFailure() {
     return isFull()
         || isCorrupt()
         || primary() == SQLiteErrorCode.SQLITE_IOERR.code

@@ -3,14 +3,14 @@ package io.scheduleddb.storage.sqlite;
 import java.time.Duration;
 import java.util.function.Consumer;
 
-/// Tells how long something took. What fails isn't told.
+/// Reports the duration of work that succeeds.
 ///
-/// @param told on the thread that did it
-public record Stopwatch(Consumer<Duration> told) {
+/// @param listener called on the thread that did the work
+public record Stopwatch(Consumer<Duration> listener) {
 
   public void time(Runnable work) {
     long start = System.nanoTime();
     work.run();
-    told.accept(Duration.ofNanos(System.nanoTime() - start));
+    listener.accept(Duration.ofNanos(System.nanoTime() - start));
   }
 }

@@ -5,17 +5,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/// Moves the write-ahead log into the database whenever it has become long.
+/// Checkpoints the write-ahead log whenever it grows past a threshold.
 ///
-/// That writes each page that has changed to a place of its own and syncs twice: some 100 ms, in
-/// which no commit waits, because a thread beside the writer does it. But SQLite begins the log
-/// anew only when all of it was moved at some moment, and somebody who always commits never leaves
-/// that moment to others. So the writer moves the rest itself, when that is short.
+/// A checkpoint writes each changed page to its position in the database and syncs twice, which
+/// takes about 100 ms. A background thread does this so that commits don't wait. However, SQLite
+/// restarts the log only when all of it has been checkpointed, which never happens in the
+/// background while the writer commits continuously. The writer therefore checkpoints the remainder
+/// itself once it is small.
 public final class WalCheckpointer implements AutoCloseable {
-  /// A rest of so many pages is short: a few milliseconds, most of them for the syncs.
+  /// The largest remainder, in pages, that the writer checkpoints. That takes a few milliseconds,
+  /// mostly for the syncs.
   public static final int SHORT = 256;
 
-  /// The log never gets longer than so many times what is long: then the writer waits.
+  /// At this multiple of the threshold, the writer waits for the checkpoint.
   public static final int MOST = 4;
 
   private final int pages;
@@ -25,13 +27,13 @@ public final class WalCheckpointer implements AutoCloseable {
   private final ExecutorService thread =
       Executors.newSingleThreadExecutor(Thread.ofPlatform().name("log-mover").daemon().factory());
 
-  /// Belongs to the writer's thread.
-  private CompletableFuture<Void> moving = CompletableFuture.completedFuture(null);
+  /// The background checkpoint. Accessed only by the writer's thread.
+  private CompletableFuture<Void> background = CompletableFuture.completedFuture(null);
 
-  /// @param pages from how many on the log is long
-  /// @param session used by nobody else, and closed with this
-  /// @param failStop told when the medium fails beside the writer
-  /// @param checkpoints times the moving, whoever does it
+  /// @param pages the size of the log that triggers a checkpoint
+  /// @param session a dedicated session, which is closed with this object
+  /// @param failStop notified if a background checkpoint fails
+  /// @param checkpoints times each checkpoint, on either thread
   public WalCheckpointer(int pages, Session session, FailStop failStop, Stopwatch checkpoints) {
     this.pages = pages;
     this.session = session;
@@ -39,19 +41,19 @@ public final class WalCheckpointer implements AutoCloseable {
     this.checkpoints = checkpoints;
   }
 
-  /// Sees to the log after a commit of `writer`, on its thread.
+  /// Starts a checkpoint if one is needed. Called on the writer's thread after each commit.
   public void committed(Session writer) {
     Session.Log log = writer.log();
     boolean tooLong = log.written() >= (long) MOST * pages;
-    if (log.written() < pages || log.left() == 0 || !(tooLong || moving.isDone())) {
+    if (log.written() < pages || log.left() == 0 || !(tooLong || background.isDone())) {
       return;
     }
-    // After a sync that failed nobody may try again: this throws what was thrown there.
-    moving.join();
+    // A failed sync must never be retried, so this rethrows a background failure.
+    background.join();
     if (tooLong || log.left() <= SHORT) {
       checkpoints.time(writer::moveLog);
     } else {
-      moving = CompletableFuture.runAsync(this::move, thread);
+      background = CompletableFuture.runAsync(this::move, thread);
     }
   }
 
@@ -67,7 +69,7 @@ public final class WalCheckpointer implements AutoCloseable {
     }
   }
 
-  /// Waits for what is under way.
+  /// Waits for a running checkpoint.
   @Override
   public void close() {
     thread.close();

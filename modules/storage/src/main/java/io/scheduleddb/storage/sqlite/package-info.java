@@ -1,2 +1,2 @@
-/// Sessions, statements and files of SQLite, whatever is stored in them.
+/// SQLite sessions, statements, checkpoints and schema migration, independent of the stored data.
 package io.scheduleddb.storage.sqlite;

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The audit log.
 public final class AuditTable implements AuditStore.Reader, AuditStore.Writer {
-  /// How many lines a search looks at.
+  /// The maximum number of records that one search examines.
   static final int MOST = 50_000;
 
   private static final String COLUMNS =
@@ -50,7 +50,7 @@ public final class AuditTable implements AuditStore.Reader, AuditStore.Writer {
             .sql(subject == null ? PAGE : BY_SUBJECT)
             .number(before)
             .instant(filter.to() == null ? Instant.ofEpochMilli(Long.MAX_VALUE) : filter.to());
-    (subject == null ? query : query.text(subject)).number(MOST).each(search::look);
+    (subject == null ? query : query.text(subject)).number(MOST).each(search::examine);
     return new AuditStore.Found(search.found, search.next());
   }
 
@@ -67,8 +67,8 @@ public final class AuditTable implements AuditStore.Reader, AuditStore.Writer {
       this.limit = limit;
     }
 
-    /// Whether there may be more. The time of the log never goes back.
-    boolean look(Row row) {
+    /// Examines a row and returns whether to continue. Timestamps in the audit log never decrease.
+    boolean examine(Row row) {
       AuditRecord line = read(row);
       over = filter.from() != null && line.at().isBefore(filter.from());
       if (over || found.size() == limit) {

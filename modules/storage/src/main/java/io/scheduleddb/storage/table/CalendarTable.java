@@ -18,7 +18,8 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/// Calendars, which jobs use them, and which of these may not stand yet where they have them.
+/// Calendars, the jobs that use them, and the jobs that may still need rescheduling after a
+/// calendar change.
 public final class CalendarTable implements CalendarStore.Reader, CalendarStore.Writer {
   private static final String BY_NAME = CheckedTables.CALENDAR.select() + "WHERE name = ?";
   private static final String PAGE =
@@ -139,14 +140,14 @@ public final class CalendarTable implements CalendarStore.Reader, CalendarStore.
     followed(name);
   }
 
-  /// A job that uses calendars was stored.
+  /// Records the calendars that a newly stored job uses.
   void add(Job job) {
     for (String name : job.spec().exclude().calendars()) {
       session.sql(USE).text(name).number(job.number()).checksum(CheckedTables.JOB_CALENDAR).run();
     }
   }
 
-  /// A job is gone, or gets another spec.
+  /// Removes a job's calendar references when it is deleted or replaced.
   void remove(Job job) {
     List<String> names = job.spec().exclude().calendars();
     for (String name : names) {

@@ -5,7 +5,7 @@ import java.util.List;
 
 /// The tables with row checksums. The order of the columns is part of the storage format: append
 /// new ones, and never reorder them. Every statement that changes a covered column must also store
-/// the new checksum; otherwise every replica takes the row for damaged.
+/// the new checksum; otherwise every replica treats the row as damaged.
 public final class CheckedTables {
   public static final CheckedTable META =
       CheckedTable.of("meta", "one", "one, term, idx, next_number, next_namespace");
@@ -66,7 +66,7 @@ public final class CheckedTables {
   public static final CheckedTable DELIVERY_STATE =
       CheckedTable.of("delivery_state", "one", "one, paused, since, reason, term, started_until");
 
-  /// History is most of a large store and expires by itself, so an upgrade doesn't rewrite it.
+  /// History is most of a large store and eventually expires, so an upgrade doesn't rewrite it.
   public static final CheckedTable LEDGER =
       CheckedTable.of("ledger", "job, due", "job, due, outcome, recorded_at, reason, origin")
           .withoutBackfill();

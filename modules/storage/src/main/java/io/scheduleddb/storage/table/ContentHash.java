@@ -13,27 +13,27 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// A digest of everything that equal replicas share: every column of every table, in the order of
-/// the keys, each value with its type and its length, so that no two contents look alike. The files
-/// themselves differ between replicas, by how the log was batched.
+/// A digest of the content that replicas must share: every column of every table, in key order.
+/// Each value is hashed with its type and length, so that the encoding is unambiguous. The files
+/// themselves differ between replicas, depending on how the log was batched.
 ///
-/// `spec.trace` is left out. It says which request a job is from, for whoever looks at traces, and
-/// nothing that a replica does depends on it. A node of the first version passes over it in the
-/// log, so after an upgrade some replicas have it of a job and others don't.
+/// `spec.trace` is excluded. It only links a job to the trace of the request that created it, and
+/// no replica's behavior depends on it. Nodes with schema 1 ignore it in the log, so after an
+/// upgrade only some replicas have it.
 ///
-/// Row checksums are left out too: they follow from the content.
+/// Row checksums are excluded too, because they are derived from the content.
 ///
 /// The digest has two parts, `base-additions`. The base covers the tables and columns of release
 /// 1.0 and equals the digest that 1.0 computes, so the nodes of a rolling upgrade show the same
 /// value and the backups of 1.0 stay verifiable. The additions cover everything newer.
 ///
-/// Replicas compare digests of one schema: what is changed here needs a new one, or the nodes that
-/// run the other version look as if their content differed.
+/// Replicas compare digests only within one schema version. Any change here therefore needs a new
+/// schema version; otherwise nodes on the other release would appear to have different content.
 public final class ContentHash {
   /// The schema of release 1.0, whose digest has no additions.
   public static final int BASE_SCHEMA = 20;
 
-  /// Each table with its key. A test holds this against the schema.
+  /// Each table with its key. A test checks this list against the schema.
   public static final List<Table> TABLES =
       List.of(
           new Table("meta", "one"),
@@ -106,18 +106,19 @@ public final class ContentHash {
     }
 
     String query() {
-      // A count that has come to nothing is kept by one replica and was never made by another.
+      // One replica may keep a count of zero that another replica never created.
       String which = name.equals("status_count") ? " WHERE jobs <> 0" : "";
       return "SELECT " + columns + " FROM " + name + which + " ORDER BY " + key;
     }
   }
 
-  /// SHA-256 in hexadecimal. The session must be entered; it stays in its transaction.
+  /// Returns the digest in hexadecimal SHA-256. The session must be entered, and its transaction
+  /// stays open.
   public static String of(Session session) {
     return new ContentHash().content(session);
   }
 
-  /// The same, with what a query more gives before it.
+  /// Returns the digest of the rows of `query`, followed by the content.
   public static String of(Session session, String query) {
     ContentHash hash = new ContentHash();
     session.forEachRow(query, values -> hash.row(values, 0, values.length));

@@ -98,7 +98,7 @@ public final class EarlyPurgeTable {
 
   private record Examined(Recorded execution, boolean wanted) {}
 
-  /// As [EarlyPurgeStore.Reader#scan].
+  /// Implements [EarlyPurgeStore.Reader#scan].
   public EarlyPurgeStore.Scan scan(
       NamespaceName namespace, @Nullable Recorded after, Instant before, int limit) {
     JobNumbers numbers = JobNumbers.of(namespace, session);

@@ -19,10 +19,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.ToIntFunction;
 
-/// The numbers that stand for words on disk. They are written out, and never change: the order of
-/// an enum may. The commonest get 0 and 1, which take no space in a row.
+/// The numeric codes of enum constants on disk. They are explicit and never change, because
+/// ordinals might. The most common constants get 0 and 1, which take no space in a SQLite row.
 final class EnumCodes<E extends Enum<E>> {
-  /// From here on a status is final; the schema's `job_finished` relies on it.
+  /// Codes from this value up are final statuses. The index `job_finished` relies on this.
   static final int FIRST_FINAL_STATUS = 10;
 
   static final EnumCodes<JobStatus> STATUS =
@@ -196,14 +196,14 @@ final class EnumCodes<E extends Enum<E>> {
               });
 
   private final EnumMap<E, Integer> codes;
-  private final Map<Integer, E> words = new HashMap<>();
+  private final Map<Integer, E> constants = new HashMap<>();
 
   private EnumCodes(Class<E> type, ToIntFunction<E> coding) {
     codes = new EnumMap<>(type);
     for (E word : type.getEnumConstants()) {
       int code = coding.applyAsInt(word);
       codes.put(word, code);
-      Invariant.check(words.put(code, word) == null, "code given twice", word);
+      Invariant.check(constants.put(code, word) == null, "duplicate code", word);
     }
   }
 
@@ -212,9 +212,9 @@ final class EnumCodes<E extends Enum<E>> {
   }
 
   E word(int code) {
-    E word = words.get(code);
+    E word = constants.get(code);
     if (word == null) {
-      throw new IllegalStateException("no word for code " + code + ", only for " + words);
+      throw new IllegalStateException("unknown code " + code + "; expected one of " + constants);
     }
     return word;
   }

@@ -6,7 +6,8 @@ import io.scheduleddb.storage.sqlite.Session;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Grants. A handful at a time: slots near now, and what an outage left behind.
+/// Slot grants. Only a few exist at a time: those for current slots and for the backlog from an
+/// outage.
 public final class GrantTable {
   private static final String BY_SLOT = CheckedTables.SLOT_GRANT.select() + "WHERE slot = ?";
   private static final String ALL = CheckedTables.SLOT_GRANT.select() + "ORDER BY slot";
@@ -18,8 +19,8 @@ public final class GrantTable {
 
   private final Session session;
 
-  /// What was asked for last: each attempt that is recorded asks for the grant of its slot. Kept by
-  /// the writer alone, who makes all changes.
+  /// The most recently read grant, cached because every recorded attempt looks up the grant of its
+  /// slot. Only the writer, which makes all changes, uses the cache.
   private @Nullable Grant last;
 
   public GrantTable(Session session) {
@@ -35,7 +36,7 @@ public final class GrantTable {
     return known;
   }
 
-  /// Something has changed, or was rolled back.
+  /// Invalidates the cached grant after a change or a rollback.
   public void forget() {
     last = null;
   }

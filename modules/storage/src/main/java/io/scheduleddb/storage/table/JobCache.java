@@ -7,28 +7,28 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// The jobs that the writer has lately read, as the store holds them now.
+/// A cache of the jobs that the writer has recently read, always equal to the stored jobs.
 ///
-/// An occurrence is in the log at least twice, when it starts and when it ends, and each time asks
-/// for its job several times. Reading one costs as much as a change of a row: the driver crosses
-/// into native code for each column, and the spec is decoded.
+/// An occurrence appears in the log at least twice, at its start and its end, and each entry looks
+/// up its job several times. Reading a job costs as much as updating a row, because the driver
+/// calls native code for each column and the spec must be decoded.
 ///
-/// Whatever changes a job must say so here. Belongs to the writer's session, as it is: with what is
-/// rolled back all is forgotten.
+/// Every change to a job must update or invalidate the cache, and a rollback clears it. Confined to
+/// the writer's session.
 public final class JobCache {
-  /// What starts and ends within some 100 ms at the highest rate.
-  private static final int MOST = 1_024;
+  /// Enough for the jobs that start and end within about 100 ms at the highest rate.
+  private static final int MAX_JOBS = 1_024;
 
-  /// Larger jobs are read each time, so that all together take a few megabytes at most.
+  /// Larger jobs aren't cached, which limits the cache to a few megabytes.
   private static final int MAX_CHARACTERS = 4_096;
 
   private final Map<Long, Job> jobs =
-      new LinkedHashMap<>(MOST * 2, 0.75f, true) {
+      new LinkedHashMap<>(MAX_JOBS * 2, 0.75f, true) {
         private static final long serialVersionUID = 1L;
 
         @Override
         protected boolean removeEldestEntry(Map.Entry<Long, Job> eldest) {
-          return size() > MOST;
+          return size() > MAX_JOBS;
         }
       };
 
@@ -36,15 +36,15 @@ public final class JobCache {
     return jobs.get(number);
   }
 
-  /// Keeps a job that was just read.
+  /// Caches a job that was just read.
   public void read(Job job) {
     if (job.spec().length() <= MAX_CHARACTERS) {
       jobs.put(job.number(), job);
     }
   }
 
-  /// Another state was stored. It is kept if reading it would give the same: a spec isn't stored
-  /// with a state, and times are cut to milliseconds.
+  /// Caches a job's new state if reading it back would give an equal job, and otherwise evicts it.
+  /// An update doesn't store the spec, and truncates times to milliseconds.
   public void updated(Job after) {
     Job known = jobs.get(after.number());
     if (known == null) {

@@ -5,24 +5,25 @@ import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Session;
 import org.jspecify.annotations.Nullable;
 
-/// The numbers that the jobs of one namespace can have. Each namespace has a range of its own: so
-/// the jobs of one are a part of every index, without a column more.
+/// The range of job numbers of one namespace. Because each namespace has its own range, its jobs
+/// are contiguous in every index without an extra column.
 ///
-/// @param first the lowest
-/// @param last the highest
+/// @param first the lowest number
+/// @param last the highest number
 record JobNumbers(long first, long last) {
-  /// Those of all jobs.
+  /// The range of all jobs.
   static final JobNumbers ALL = new JobNumbers(1, Long.MAX_VALUE);
 
   private static final int BITS = 40;
   private static final String NUMBER = "SELECT number FROM namespace WHERE name = ?";
 
-  /// Those of the namespace that has this number.
+  /// Returns the range of the namespace with this number.
   static JobNumbers of(long namespace) {
     return new JobNumbers((namespace << BITS) + 1, ((namespace + 1) << BITS) - 1);
   }
 
-  /// Those of a namespace; null: of all. None when there is no such namespace.
+  /// Returns the range of a namespace, or of all jobs if `name` is null. The range is empty if the
+  /// namespace doesn't exist.
   static JobNumbers of(@Nullable NamespaceName name, Session session) {
     if (name == null) {
       return ALL;
@@ -31,22 +32,22 @@ record JobNumbers(long first, long last) {
     return number == null ? new JobNumbers(1, 0) : of(number);
   }
 
-  /// The number of a namespace; null when there is none of this name.
+  /// Returns the number of a namespace, or null if it doesn't exist.
   static @Nullable Long number(NamespaceName name, Session session) {
     return name.isDefault()
         ? Long.valueOf(0)
         : session.sql(NUMBER).text(name.value()).first(Row::number);
   }
 
-  /// The number of the namespace in which a job is.
+  /// Returns the number of a job's namespace.
   static long namespace(long job) {
     return job >> BITS;
   }
 
-  /// The number behind which a page of these jobs begins.
+  /// Returns the number after which a page of these jobs starts.
   ///
-  /// @param after the last number of the page before; 0: there is none
-  /// @param down whether the highest number comes first
+  /// @param after the last number of the previous page, or 0 for the first page
+  /// @param down whether the order is descending
   long start(long after, boolean down) {
     if (down) {
       return after == 0 ? last : Math.min(after, last);

@@ -15,14 +15,14 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// Finds the jobs that meet a filter.
+/// Finds the jobs that match a filter, using a leapfrog join.
 ///
-/// Each condition is an index whose numbers come in order, and each is asked in turn for its first
-/// number from the best candidate on: what one condition lacks, the others skip over. So a rare
-/// condition makes a search fast whatever else is asked for; the worst case is conditions that hold
-/// for many jobs each and hardly for one together.
+/// Each condition is an index that yields job numbers in order. Each is queried in turn for its
+/// first number at or after the current candidate, so the other conditions skip the jobs that one
+/// rules out. A single selective condition therefore makes the whole search fast. The worst case is
+/// conditions that each match many jobs but rarely match together.
 ///
-/// A search runs in bounded steps, each in its own transaction, so that it never holds a reader
+/// A search runs in bounded steps, each in its own transaction, so that it never holds a reader for
 /// long.
 public final class JobSearch {
   /// The index lookups, and the jobs searched for text, per step: about 10 ms.
@@ -77,7 +77,7 @@ public final class JobSearch {
             WHERE e.job = number AND attempt > tried + 1) ORDER BY number LIMIT 1\
           """);
 
-  /// No index helps: the jobs are looked at one after the other. Ids begin with their namespace.
+  /// No index applies, so the jobs are scanned. The namespace prefix of an ID is not searched.
   private static final Query BY_TEXT =
       Query.of(
           """
@@ -87,7 +87,7 @@ public final class JobSearch {
             AND ?2 >= number AND number >= ?3 ORDER BY number LIMIT 1\
           """);
 
-  /// The same question in both directions.
+  /// A query in ascending and descending order.
   private record Query(String up, String down) {
     static Query of(String up) {
       return new Query(up, up.replace(">=", "<=").replace(" LIMIT 1", " DESC LIMIT 1"));
@@ -97,7 +97,7 @@ public final class JobSearch {
   private final Session session;
   private final JobTable jobs;
 
-  /// Whether the newest job comes first. Then everything below reckons with numbers below 0.
+  /// Whether the newest job comes first. If so, the search works with negated job numbers.
   private boolean down;
 
   private JobNumbers numbers = JobNumbers.ALL;
@@ -262,7 +262,7 @@ public final class JobSearch {
     return any(ranges);
   }
 
-  /// Of a one-time job its status tells it, see [Job#lastOutcome].
+  /// A one-time job's last outcome follows from its status; see [Job#lastOutcome].
   private Condition lastOutcomes(Set<Outcome> outcomes) {
     List<Condition> ranges = new ArrayList<>();
     for (Outcome outcome : outcomes) {
@@ -295,20 +295,20 @@ public final class JobSearch {
     return first(BY_LABEL, from, query -> query.text(key).text(value));
   }
 
-  private long first(Query question, long from, UnaryOperator<SqlStatement> conditions) {
+  private long first(Query template, long from, UnaryOperator<SqlStatement> conditions) {
     lookups++;
-    SqlStatement query = session.sql(down ? question.down : question.up);
+    SqlStatement query = session.sql(down ? template.down : template.up);
     Long number = conditions.apply(query).number(down ? -from : from).first(Row::number);
     return number == null || !numbers.has(number) ? NONE : down ? -number : number;
   }
 
-  /// The numbers of the jobs for which something holds.
+  /// The numbers of the jobs that match a condition.
   private interface Condition {
-    /// The first of them that isn't below `from`; [#NONE] when there is none.
+    /// Returns the first number that is at least `from`, or [#NONE].
     long firstFrom(long from);
   }
 
-  /// Asks again only when the last answer has been passed.
+  /// Caches the last result, and queries again only after the search has passed it.
   private static final class Remembered implements Condition {
     private final Condition condition;
     private long last = Long.MIN_VALUE;

@@ -23,9 +23,9 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/// Jobs: their state, their specs, their labels, and which calendars they use.
+/// Stores jobs: their state, specs, labels and calendar references.
 public final class JobTable {
-  /// What [#read] reads, from `job JOIN spec`.
+  /// The columns of `job JOIN spec` that [#read] expects.
   static final String COLUMNS =
       CheckedTables.JOB.selectList() + ", " + CheckedTables.SPEC.selectList();
 
@@ -49,7 +49,7 @@ public final class JobTable {
       """;
   private static final String INSERT_LABEL = "INSERT " + CheckedTables.JOB_LABEL.into();
 
-  /// Apart from [#MOVE], because an update that names a column of an index rewrites the index.
+  /// Separate from [#MOVE], because an update that names an indexed column rewrites the index.
   private static final String TOUCH =
       """
       UPDATE job SET next_due = ?, occurrences = ?, updated_at = ?, revision = ?, reason = ?,
@@ -64,15 +64,15 @@ public final class JobTable {
       WHERE number = ?\
       """;
 
-  /// Apart from [#TOUCH] and [#MOVE], because it is rare.
+  /// Separate from [#TOUCH] and [#MOVE], because pauses rarely change.
   private static final String PAUSE =
       "UPDATE job SET pause_until = ?, pause_misfire = ? WHERE number = ?";
 
-  /// Apart from these, because most jobs do as well as the last time.
+  /// Separate from the other updates, because most occurrences leave the streak unchanged.
   private static final String STREAK =
       "UPDATE job SET last_outcome = ?, failures = ?, told = ? WHERE number = ?";
 
-  /// The condition is that of the index, word for word.
+  /// The condition must match that of the partial index exactly.
   private static final String PAUSE_ENDS =
       """
       SELECT id, pause_until FROM job
@@ -106,9 +106,10 @@ public final class JobTable {
     return session.sql(BY_NUMBER).number(number).first(JobTable::read);
   }
 
-  /// Jobs in the order of their numbers, those behind `after`: read as long as they have room.
+  /// Returns the jobs that follow `after` in number order, reading up to `maxBytes` of them.
   ///
-  /// @param down whether the highest number comes first; `after` 0 stands before it
+  /// @param after the last number of the previous page, or 0 for the first page
+  /// @param down whether the order is descending
   PartialPage<Job, Long> page(
       JobNumbers numbers, long after, int limit, long maxBytes, boolean down) {
     long to = down ? numbers.first() : numbers.last();
@@ -130,7 +131,7 @@ public final class JobTable {
             found, numbers(found.getLast().number(), to, limit - found.size(), down));
   }
 
-  /// Those of these numbers that there are, read as long as they have room.
+  /// Returns the existing jobs with these numbers, reading up to `maxBytes` of them.
   public PartialPage<Job, Long> jobs(List<Long> numbers, long maxBytes) {
     List<Job> found = new ArrayList<>();
     long room = maxBytes;
@@ -158,7 +159,8 @@ public final class JobTable {
     return specs.fingerprint(number);
   }
 
-  /// @param zoneData by which the next due instant was reckoned; null: not known
+  /// @param zoneData the time zone data version used to compute the next due time, or null if
+  ///   unknown
   public void insert(Job job, @Nullable String fingerprint, @Nullable String zoneData) {
     session
         .sql(INSERT)
@@ -209,7 +211,7 @@ public final class JobTable {
         .run();
   }
 
-  /// Paused jobs that go on by themselves, the first to go on first.
+  /// Returns the paused jobs that resume automatically, earliest first.
   public List<PauseEnd> pauseEnds(int limit) {
     return session
         .sql(PAUSE_ENDS)
@@ -218,7 +220,8 @@ public final class JobTable {
         .all(row -> new PauseEnd(new JobId(row.text()), row.instant()));
   }
 
-  /// @param zoneData by which another next due instant was reckoned; null: not known
+  /// @param zoneData the time zone data version used to compute a changed due time, or null if
+  ///   unknown
   public void update(Job before, Job after, @Nullable String zoneData) {
     boolean moves = before.status() != after.status();
     SqlStatement update =

@@ -22,14 +22,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Finds occurrences that are over among those of all jobs, the newest record first.
+/// Finds finished occurrences across all jobs, most recently recorded first.
 ///
-/// Each outcome but `completed` has its range in an index, in that order, and so has each outcome
-/// of a job; the ranges asked for are merged. What is completed is found by its age alone, because
-/// an index for it would cost every delivery a write. Labels, and the job of what is completed, are
-/// looked at one by one: a search ends when it has seen [#MOST], wherever it is.
+/// Every outcome except `completed` has an index range in that order, both overall and per job, and
+/// the requested ranges are merged. Completed occurrences are found by age only, because an index
+/// for them would add a write to every delivery. Labels, and the job of a completed occurrence, are
+/// checked row by row, so a search stops after examining [#MOST] rows even if its page isn't full.
 public final class LedgerSearch {
-  /// How many occurrences a search looks at: some 20 ms.
+  /// The maximum number of occurrences that one search examines, which takes about 20 ms.
   static final int MOST = 10_000;
 
   private static final int BATCH = 256;
@@ -78,7 +78,7 @@ public final class LedgerSearch {
     this.numbers = JobNumbers.of(filter.namespace(), session);
   }
 
-  /// As [io.scheduleddb.api.store.JobStore.Reader#settled].
+  /// Implements [io.scheduleddb.api.store.JobStore.Reader#settled].
   public LedgerEntry.Page page(@Nullable Place after, int limit, long maxBytes) {
     Found found = new Found(maxBytes);
     if (!filter.jobs().isEmpty() && jobs.isEmpty()) {
@@ -104,8 +104,7 @@ public final class LedgerSearch {
     return found.page(place);
   }
 
-  /// What a page has so far: the first whole, and from where there is no room any more without
-  /// attempts.
+  /// The results so far. Entries include their attempts until the byte budget is exhausted.
   private final class Found {
     private final List<LedgerEntry> whole = new ArrayList<>();
     private final List<LedgerEntry> left = new ArrayList<>();
@@ -135,7 +134,7 @@ public final class LedgerSearch {
     }
   }
 
-  /// Behind everything that was recorded at `to` or later.
+  /// Returns the start position, which excludes everything recorded at or after `to`.
   private Place start(@Nullable Place after) {
     Instant to = filter.to();
     Place first =
@@ -145,19 +144,19 @@ public final class LedgerSearch {
     return after == null || first.recordedAt().isBefore(after.recordedAt()) ? first : after;
   }
 
-  /// The next lines behind a place, as many as a batch has.
+  /// Returns the next batch of rows after a position.
   private List<Line> lines(Place place) {
     List<Line> lines = new ArrayList<>();
     if (filter.outcomes().contains(Outcome.COMPLETED)) {
-      lines.addAll(behind(session.sql(BY_AGE), place));
+      lines.addAll(linesAfter(session.sql(BY_AGE), place));
     } else {
       for (Outcome outcome : filter.outcomes()) {
         int code = EnumCodes.OUTCOME.of(outcome);
         if (jobs.isEmpty()) {
-          lines.addAll(behind(session.sql(BY_OUTCOME).number(code), place));
+          lines.addAll(linesAfter(session.sql(BY_OUTCOME).number(code), place));
         }
         for (long job : jobs) {
-          lines.addAll(behind(session.sql(BY_JOB).number(code).number(job), place));
+          lines.addAll(linesAfter(session.sql(BY_JOB).number(code).number(job), place));
         }
       }
       lines.sort(NEWEST);
@@ -165,7 +164,7 @@ public final class LedgerSearch {
     return lines.size() > BATCH ? lines.subList(0, BATCH) : lines;
   }
 
-  private List<Line> behind(SqlStatement query, Place place) {
+  private List<Line> linesAfter(SqlStatement query, Place place) {
     return query
         .instant(place.recordedAt())
         .number(place.job())
@@ -181,7 +180,8 @@ public final class LedgerSearch {
     return new Line(place, outcome, row.textOrNull(), EnumCodes.ORIGIN.word(row.code()));
   }
 
-  /// What a line says, if the filter lets it through and its job wasn't deleted; attempts aside.
+  /// Returns the entry without its attempts, or null if the filter excludes it or its job was
+  /// deleted.
   private @Nullable LedgerEntry shown(Line line) {
     Place place = line.place;
     boolean wanted =
@@ -201,7 +201,7 @@ public final class LedgerSearch {
     return new LedgerEntry(place.job(), new JobId(id), execution);
   }
 
-  /// Empty for a job in no queue.
+  /// Returns the job's queue, or an empty string if it has none.
   private String queue(long number) {
     String queue = session.sql(QUEUE).number(number).first(Row::textOrNull);
     return queue == null ? "" : queue;

@@ -25,9 +25,8 @@ public final class LedgerTable {
   private static final String OUTCOME = CheckedTables.LEDGER.select() + "WHERE job = ? AND due = ?";
   private static final String RECORD_ATTEMPT = "INSERT OR IGNORE " + CheckedTables.ATTEMPT.into();
 
-  /// The parts come in the order of their keys and are merged: a page costs what it shows. What is
-  /// to make up for the past is shown before it has been tried. The history of a deleted job is
-  /// invisible.
+  /// Merges key-ordered ranges, so the cost of a page is proportional to its size. Backfills and
+  /// redeliveries appear before their first attempt. The history of a deleted job is hidden.
   private static final String EXECUTIONS =
       """
       SELECT o.due, outcome, recorded_at, ledger.reason, coalesce(ledger.origin, e.origin, 0)
@@ -107,7 +106,7 @@ public final class LedgerTable {
         > 0;
   }
 
-  /// As [io.scheduleddb.api.store.JobStore.Reader#executions].
+  /// Implements [io.scheduleddb.api.store.JobStore.Reader#executions].
   public PartialPage<Execution, Instant> executions(
       long job, @Nullable Instant before, int limit, long maxBytes) {
     long below = before == null ? Long.MAX_VALUE : before.toEpochMilli();
@@ -121,7 +120,7 @@ public final class LedgerTable {
     if (found.isEmpty()) {
       return PartialPage.whole(found);
     }
-    Tries tries = tries(job, found.getLast().due(), found.getFirst().due(), maxBytes);
+    AttemptCollector tries = tries(job, found.getLast().due(), found.getFirst().due(), maxBytes);
     List<Execution> whole = new ArrayList<>();
     for (Execution execution : found) {
       if (tries.has(execution.due())) {
@@ -131,28 +130,28 @@ public final class LedgerTable {
     return new PartialPage<>(whole, found.stream().skip(whole.size()).map(Execution::due).toList());
   }
 
-  /// The attempts of one occurrence.
+  /// Returns the attempts of one occurrence.
   public List<Attempt> attempts(long job, Instant due) {
     return tries(job, due, due, Long.MAX_VALUE).of(due);
   }
 
-  private Tries tries(long job, Instant from, Instant to, long maxBytes) {
-    Tries tries = new Tries(maxBytes);
+  private AttemptCollector tries(long job, Instant from, Instant to, long maxBytes) {
+    AttemptCollector tries = new AttemptCollector(maxBytes);
     session.sql(ATTEMPTS).number(job).instant(from).instant(to).each(tries::take);
     return tries;
   }
 
-  /// Attempts by occurrence, from the newest occurrence on as long as they have room.
-  private static final class Tries {
+  /// Collects attempts by occurrence, newest first, until the byte budget is exhausted.
+  private static final class AttemptCollector {
     private final Map<Instant, Deque<Attempt>> byDue = new HashMap<>();
     private long room;
     private @Nullable Instant left;
 
-    Tries(long room) {
+    AttemptCollector(long room) {
       this.room = room;
     }
 
-    /// They come from the last to the first.
+    /// Adds an attempt. Attempts arrive in descending order.
     boolean take(Row row) {
       Instant due = row.instant();
       if (room <= 0 && !byDue.containsKey(due)) {
@@ -165,7 +164,7 @@ public final class LedgerTable {
       return true;
     }
 
-    /// Whether all attempts of an occurrence are here.
+    /// Returns whether all attempts of an occurrence were collected.
     boolean has(Instant due) {
       return left == null || due.isAfter(left);
     }

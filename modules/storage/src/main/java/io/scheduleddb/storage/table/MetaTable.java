@@ -6,12 +6,12 @@ import io.scheduleddb.storage.sqlite.Session;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// What the database is at: the last applied position, and the numbers of the next job and the next
-/// namespace. Held in memory while a transaction runs and stored once at its end.
+/// The last applied log position and the next job and namespace numbers. They are held in memory
+/// during a transaction and stored once at its end.
 public final class MetaTable {
   private static final String LOAD = CheckedTables.META.select();
 
-  /// Those of earlier schemas have it, too.
+  /// Also works with earlier schemas.
   private static final String POSITION = "SELECT term, idx FROM meta";
 
   private static final String STORE =
@@ -21,14 +21,14 @@ public final class MetaTable {
   private State stored;
   private State current;
 
-  /// Loads what is stored. The session must be entered.
+  /// Loads the stored values. The session must be entered.
   public MetaTable(Session session) {
     this.session = session;
     stored = Objects.requireNonNull(session.sql(LOAD).first(State::read), "meta is empty");
     current = stored;
   }
 
-  /// What a database is at. The session must be entered.
+  /// Returns the last applied log position of a database. The session must be entered.
   public static @Nullable LogPosition position(Session session) {
     return session.sql(POSITION).first(row -> new LogPosition(row.number(), row.number()));
   }
@@ -67,7 +67,7 @@ public final class MetaTable {
     }
   }
 
-  /// What was stored has been committed; returns its position.
+  /// Marks the stored values as committed and returns the position.
   public LogPosition committed() {
     stored = current;
     return stored.position;

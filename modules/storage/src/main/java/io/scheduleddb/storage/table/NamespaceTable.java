@@ -23,8 +23,8 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Namespaces. The writer remembers them, because each new job asks for its own; what creating jobs
-/// changes of them is stored once, at the end of the transaction.
+/// Namespaces. The writer caches them, because every new job looks up its namespace. The counters
+/// that job creation advances are stored once, at the end of the transaction.
 public final class NamespaceTable implements NamespaceStore.Writer {
   private static final String BY_NAME = CheckedTables.NAMESPACE.select() + "WHERE name = ?";
   private static final String PAGE =
@@ -48,12 +48,13 @@ public final class NamespaceTable implements NamespaceStore.Writer {
   private final StatusCountTable counts;
   private final UsageTable usage;
 
-  /// Null: there is none of this name. Each new job asks, and mostly for the default one.
+  /// A null value means that the namespace has no row. That is cached too, since most jobs use the
+  /// default namespace.
   private final Map<NamespaceName, @Nullable Line> known = new HashMap<>();
 
   private final Set<NamespaceName> counted = new HashSet<>();
 
-  /// A row, as the present transaction has it.
+  /// A row as of the current transaction.
   private record Line(Namespace namespace, long number, long nextJob, long nextCreate) {}
 
   public NamespaceTable(
@@ -64,18 +65,18 @@ public final class NamespaceTable implements NamespaceStore.Writer {
     this.usage = usage;
   }
 
-  /// As [NamespaceStore.Reader#namespace].
+  /// Implements [NamespaceStore.Reader#namespace].
   public static @Nullable Namespace namespace(Session session, NamespaceName name) {
     Line line = session.sql(BY_NAME).text(name.value()).first(NamespaceTable::read);
     return line == null ? null : line.namespace;
   }
 
-  /// As [NamespaceStore.Reader#namespaces].
+  /// Implements [NamespaceStore.Reader#namespaces].
   public static List<Namespace> namespaces(Session session, String after, int limit) {
     return session.sql(PAGE).text(after).number(limit).all(row -> read(row).namespace);
   }
 
-  /// The number of a namespace; -1 when there is none of this name.
+  /// Returns the number of a namespace, or -1 if it doesn't exist.
   public static long number(Session session, NamespaceName name) {
     return Objects.requireNonNullElse(JobNumbers.number(name, session), -1L);
   }
@@ -153,7 +154,7 @@ public final class NamespaceTable implements NamespaceStore.Writer {
     session.sql(REMOVE).text(name.value()).run();
   }
 
-  /// A number for a new job of a namespace.
+  /// Allocates the number of a new job in a namespace.
   public long nextNumber(NamespaceName name) {
     if (name.isDefault()) {
       return meta.nextNumber();
@@ -268,7 +269,7 @@ public final class NamespaceTable implements NamespaceStore.Writer {
 
   private void addNamed(
       Kind kind, String table, NamespaceName name, int limit, List<NamespaceStore.Content> found) {
-    // '0' is the character behind '/'.
+    // '0' is the character after '/'.
     session
         .sql("SELECT name FROM " + table + " WHERE name >= ? AND name < ? ORDER BY name LIMIT ?")
         .text(name.qualify(""))
@@ -278,7 +279,7 @@ public final class NamespaceTable implements NamespaceStore.Writer {
         .forEach(each -> found.add(new NamespaceStore.Content(kind, each)));
   }
 
-  /// Stores what the transaction has counted.
+  /// Stores the counters that this transaction changed.
   public void store() {
     for (NamespaceName name : counted) {
       write(Objects.requireNonNull(known.get(name)));

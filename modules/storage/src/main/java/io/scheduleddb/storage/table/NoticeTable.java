@@ -13,13 +13,13 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// What somebody is still to be told, and who is told where no job and no queue says it.
+/// Pending notices, and the default notification rules for jobs and queues that have none.
 public final class NoticeTable implements NoticeStore.Reader, NoticeStore.Writer {
   private static final String ADD = "INSERT OR REPLACE " + CheckedTables.NOTICE.into();
   private static final String REMOVE =
       "DELETE FROM notice WHERE url = ? AND alarm = ? AND (idx, job, due) <= (?, ?, ?)";
 
-  /// Goes from one recipient to the next, past all that waits for them.
+  /// Skips to the next recipient, past all notices of the current one.
   private static final String NEXT_RECIPIENT =
       """
       SELECT url, alarm FROM notice WHERE (url, alarm) > (?, ?)
@@ -43,14 +43,14 @@ public final class NoticeTable implements NoticeStore.Reader, NoticeStore.Writer
 
   private final Session session;
 
-  /// Asked for with each outcome, so it is kept. Null: not known.
+  /// Cached, because every outcome needs it. Null if not loaded.
   private @Nullable JobNotices defaults;
 
   public NoticeTable(Session session) {
     this.session = session;
   }
 
-  /// The two columns of a rule for failures and one for successes.
+  /// Reads two columns: the failure rule and the success rule.
   static JobNotices read(Row row) {
     NoticeRule onFailure = NoticeRule.parseOrNull(row.textOrNull());
     return JobNotices.of(onFailure, NoticeRule.parseOrNull(row.textOrNull()));
@@ -164,7 +164,7 @@ public final class NoticeTable implements NoticeStore.Reader, NoticeStore.Writer
     defaults = notices;
   }
 
-  /// What was set may have been taken back.
+  /// Invalidates the cached defaults after a rollback.
   public void forget() {
     defaults = null;
   }

@@ -4,15 +4,15 @@ import io.scheduleddb.api.Invariant;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/// Pairs of strings in one column of the table `old_spec`, one per line, in the order given. A
-/// backslash stands before what would be mistaken for the end of a name or of a line.
+/// Parses the string pairs in a column of `old_spec`, one pair per line. A backslash escapes a
+/// character that would otherwise end a name or a line.
 final class OldPairsText {
   static final String HEADERS = ": ";
   static final String LABELS = "=";
 
   private OldPairsText() {}
 
-  /// Shows the pairs of a column, in order.
+  /// Passes each pair of a column to `pair`, in order.
   static void read(@Nullable String column, String separator, BiConsumer<String, String> pair) {
     if (column != null) {
       for (String line : column.split("\n")) {

@@ -3,7 +3,7 @@ package io.scheduleddb.storage.table;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.storage.sqlite.Row;
 
-/// A [QueuePlacement] as the last columns of the table `old_spec` but for the payload.
+/// Reads a [QueuePlacement] from the columns of `old_spec` that precede the payload.
 final class OldPlacementColumns {
   private OldPlacementColumns() {}
 

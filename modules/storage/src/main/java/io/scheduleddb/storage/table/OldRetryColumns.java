@@ -4,7 +4,7 @@ import io.scheduleddb.api.job.RetryOn;
 import io.scheduleddb.api.job.RetryPolicy;
 import io.scheduleddb.storage.sqlite.Row;
 
-/// A [RetryPolicy] as columns of the table `old_spec`; all NULL for the default.
+/// Reads a [RetryPolicy] from `old_spec`. All columns are NULL for the default policy.
 final class OldRetryColumns {
   private static final int COUNT = 7;
 

@@ -24,9 +24,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// A [JobSpec] as earlier schemas kept it: each field in a column of the table `old_spec`.
+/// Reads a [JobSpec] from `old_spec`, where earlier schemas stored each field in its own column.
 final class OldSpecColumns {
-  /// In the order in which they are read.
+  /// The columns, in the order in which they are read.
   static final String NAMES =
       """
       kind, due_once, cron, zone, interval, anchor, start, last, max_occurrences,
@@ -82,7 +82,7 @@ final class OldSpecColumns {
             own == null ? null : Exclusions.parse(own));
   }
 
-  private static <T> T some(@Nullable T value) {
+  private static <T> T required(@Nullable T value) {
     return Objects.requireNonNull(value, "NULL in a column that the kind of schedule needs");
   }
 
@@ -95,7 +95,7 @@ final class OldSpecColumns {
         : new Bounds(start, last, maxOccurrences);
   }
 
-  /// The columns of a schedule that came later.
+  /// The schedule columns that later schemas added.
   private record RuleColumns(
       @Nullable String rule, @Nullable LocalDateTime end, Schedule.Dialect dialect, DstRules dst) {
 
@@ -110,7 +110,7 @@ final class OldSpecColumns {
     }
   }
 
-  /// A schedule that lacks its later columns.
+  /// The original schedule columns.
   private record ScheduleColumns(
       int kind,
       @Nullable Instant due,
@@ -131,20 +131,20 @@ final class OldSpecColumns {
 
     Schedule with(RuleColumns later) {
       return switch (kind) {
-        case ONCE -> new Schedule.Once(some(due));
-        case CRON -> new Schedule.Cron(some(cron), some(zone), later.dialect, later.dst);
-        case EVERY -> new Schedule.Every(Duration.parse(some(interval)), some(anchor));
+        case ONCE -> new Schedule.Once(required(due));
+        case CRON -> new Schedule.Cron(required(cron), required(zone), later.dialect, later.dst);
+        case EVERY -> new Schedule.Every(Duration.parse(required(interval)), required(anchor));
         case EVERY_PERIOD ->
             new Schedule.EveryPeriod(
-                Period.parse(some(interval)), some(anchor), some(zone), later.dst);
+                Period.parse(required(interval)), required(anchor), required(zone), later.dst);
         case RECURRENCE ->
-            new Schedule.Recurrence(some(later.rule), some(anchor), some(zone), later.end);
+            new Schedule.Recurrence(required(later.rule), required(anchor), required(zone), later.end);
         default -> throw new IllegalStateException("kind of schedule " + kind);
       };
     }
   }
 
-  /// A target that lacks its payload, which is the last column because it is the largest.
+  /// A target without its payload, which is the last column because it is the largest.
   private record TargetColumns(
       String url, String method, List<Target.Header> headers, Target.Body body, Duration timeout) {
 

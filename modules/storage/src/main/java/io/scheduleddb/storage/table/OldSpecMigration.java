@@ -5,11 +5,11 @@ import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Session;
 
-/// Moves the specs of an older database, which has a column for each field, into the table of now.
+/// Moves specs from the old table, which has a column per field, into the current one.
 ///
-/// A large store takes minutes, so each page is a transaction of its own: a process that ends
-/// halfway leaves the rest to the next one. A page takes away what it has copied. Its room is used
-/// again, so that the file hardly grows: a store may fill more than half of its disk.
+/// A large store takes minutes, so each page is its own transaction and an interrupted migration
+/// resumes at the next start. Each page deletes the rows that it copied. Their space is reused, so
+/// the file barely grows, which matters when the store fills more than half of its disk.
 public final class OldSpecMigration {
   private static final String PAGE =
       "SELECT number, id, fingerprint, trace, "
@@ -26,8 +26,8 @@ public final class OldSpecMigration {
   private long length;
   private long last;
 
-  /// @param pageJobs how many jobs a transaction moves at most
-  /// @param pageLength after how many characters it takes no further one
+  /// @param pageJobs the maximum number of jobs per transaction
+  /// @param pageLength the number of characters after which a transaction ends
   OldSpecMigration(Session session, int pageJobs, long pageLength) {
     this.session = session;
     this.specs = new SpecTable(session);
@@ -35,7 +35,7 @@ public final class OldSpecMigration {
     this.pageLength = pageLength;
   }
 
-  /// Moves all that are left. What the last page changes, the caller commits.
+  /// Moves all remaining specs. The caller commits the last page.
   public static void run(Session session) {
     new OldSpecMigration(session, 10_000, 8 << 20).moveAll();
   }
@@ -48,12 +48,12 @@ public final class OldSpecMigration {
 
   private boolean commit() {
     session.commit();
-    // Nobody else does it before the store is open.
+    // Nothing else checkpoints until the store is open.
     session.moveLog();
     return true;
   }
 
-  /// Whether there may be more.
+  /// Moves one page and returns whether more may remain.
   boolean movePage() {
     jobs = 0;
     length = 0;

@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// What is set for queues.
+/// The settings of queues.
 public final class QueueTable {
   private static final String BY_NAME = CheckedTables.QUEUE.select() + "WHERE name = ?";
 
-  /// The instant of the next start stays.
+  /// Preserves `next_start`.
   private static final String PUT =
       "INSERT "
           + CheckedTables.QUEUE.into()
@@ -39,10 +39,11 @@ public final class QueueTable {
 
   private static final String HELD = CheckedTables.QUEUE_HOLD.select() + "WHERE queue = ?";
   private static final String HOLD = "INSERT OR REPLACE " + CheckedTables.QUEUE_HOLD.into();
-  private static final String LET_GO = "DELETE FROM queue_hold WHERE queue = ?";
+  private static final String RELEASE_HOLD = "DELETE FROM queue_hold WHERE queue = ?";
   private static final String FORGET_HOLDS = "DELETE FROM queue_hold WHERE until < ?";
 
-  /// The next name of either: each is the first of an index behind the last one.
+  /// Finds the next name among configured queues and the queues of jobs, with one index lookup
+  /// each.
   private static final String NEXT_NAME =
       """
       SELECT min(name) FROM (
@@ -74,7 +75,7 @@ public final class QueueTable {
     return found;
   }
 
-  /// For which something is set.
+  /// Returns the names of the queues that have settings.
   public List<String> names(int limit) {
     return session.sql(NAMES).number(limit).all(Row::text);
   }
@@ -127,7 +128,7 @@ public final class QueueTable {
 
   public void hold(String name, @Nullable Instant until) {
     if (until == null) {
-      session.sql(LET_GO).text(name).run();
+      session.sql(RELEASE_HOLD).text(name).run();
     } else {
       session.sql(HOLD).text(name).instant(until).checksum(CheckedTables.QUEUE_HOLD).run();
     }

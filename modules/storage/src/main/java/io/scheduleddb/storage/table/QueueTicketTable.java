@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Who stands in line.
+/// The tickets that record each occurrence's position in its queue.
 public final class QueueTicketTable {
   private static final String SELECT = CheckedTables.TURN.select() + "WHERE ";
   private static final String BY_OCCURRENCE = SELECT + "job = ? AND due = ?";
@@ -121,8 +121,8 @@ public final class QueueTicketTable {
     return count == null ? 0 : count.intValue();
   }
 
-  /// Queues with somebody at this stage, found by leaping from one name to the next. The first may
-  /// be the empty one of jobs that are in none.
+  /// Returns the queues that have a ticket at this stage, skipping from one name to the next. The
+  /// first may be the empty name, which represents jobs without a queue.
   public List<String> in(Stage stage, int limit) {
     List<String> found = new ArrayList<>();
     String name = count("", stage, 1) > 0 ? "" : queueAfter("", stage);
@@ -141,8 +141,8 @@ public final class QueueTicketTable {
         .first(Row::textOrNull);
   }
 
-  /// Since when the first has been waiting, for the queue or for a key, of as many as `next` that
-  /// go next.
+  /// Returns the earliest waiting time among the first `next` tickets that wait for the queue and
+  /// the first `next` that wait for a key.
   public @Nullable Instant oldest(String queue, int next) {
     Instant forKey = oldest(queue, Stage.KEY, next);
     Instant forQueue = oldest(queue, Stage.QUEUE, next);

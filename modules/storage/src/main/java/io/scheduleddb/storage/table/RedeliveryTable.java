@@ -9,9 +9,10 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Slot entries that make up for the past, and the outcomes that they take back.
+/// The slot entries of backfills and redeliveries, and the outcomes that they reopen.
 ///
-/// The condition `origin >= 2` is that of their index, word for word: else SQLite doesn't use it.
+/// The condition `origin >= 2` must match that of the partial index exactly, or SQLite won't use
+/// it.
 public final class RedeliveryTable implements RedeliveryStore {
   private static final String RECORDED_AT =
       "SELECT recorded_at FROM ledger WHERE job = ? AND due = ?";

@@ -15,9 +15,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Slot entries: what is pending, in the order of delivery.
+/// Slot entries: the pending attempts, in delivery order.
 public final class SlotTable {
-  /// What [#read] reads.
+  /// The columns that [#read] expects.
   static final String COLUMNS = CheckedTables.SLOT_ENTRY.selectList();
 
   private static final String PUT = "INSERT " + CheckedTables.SLOT_ENTRY.into();
@@ -57,7 +57,7 @@ public final class SlotTable {
       (SELECT 1 FROM slot_entry WHERE slot BETWEEN ? AND ? LIMIT ?)\
       """;
 
-  /// The size comes first, so that a job that is too much isn't read.
+  /// The size comes first, so that a job that exceeds the byte budget isn't read.
   private static final String DUE =
       "SELECT "
           + COLUMNS
@@ -141,7 +141,7 @@ public final class SlotTable {
         .all(row -> new SlotLoad(row.number(), row.number()));
   }
 
-  /// Counts no further than to `limit`.
+  /// Counts the entries in a range of slots, up to `limit`.
   public long count(long from, long to, int limit) {
     Long counted = session.sql(COUNT).number(from).number(to).number(limit).first(Row::number);
     return counted == null ? 0 : counted;
@@ -159,7 +159,7 @@ public final class SlotTable {
     return page.found;
   }
 
-  /// As [io.scheduleddb.api.store.JobStore.Reader#coming].
+  /// Implements [io.scheduleddb.api.store.JobStore.Reader#coming].
   public List<DueJob> coming(SlotEntry after, int limit, long maxBytes) {
     DuePage page = new DuePage(maxBytes);
     session
@@ -201,7 +201,7 @@ public final class SlotTable {
             reason);
   }
 
-  /// Takes rows as long as their jobs have room.
+  /// Collects rows until their jobs exhaust the byte budget.
   private static final class DuePage {
     private final List<DueJob> found = new ArrayList<>();
     private final long maxBytes;

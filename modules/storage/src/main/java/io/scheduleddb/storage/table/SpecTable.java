@@ -7,8 +7,8 @@ import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.SqlStatement;
 import org.jspecify.annotations.Nullable;
 
-/// What jobs are: their specs as bytes, with the columns that SQL searches. The bytes are always
-/// those of the codec of now, never a copy from the log: equal replicas hold equal ones.
+/// Job specs as bytes, with the columns that SQL searches. The bytes always come from the current
+/// codec and are never copied from the log, so that equal replicas store equal bytes.
 final class SpecTable {
   private static final String INSERT = "INSERT " + CheckedTables.SPEC.into();
 
@@ -28,7 +28,8 @@ final class SpecTable {
     this.session = session;
   }
 
-  /// @param fingerprint of the request that created the job, as its `trace`
+  /// @param fingerprint the fingerprint of the request that created the job
+  /// @param trace the trace context of that request
   void insert(long number, @Nullable String fingerprint, @Nullable String trace, JobSpec spec) {
     bind(INSERT, number, fingerprint, trace, spec).checksum(CheckedTables.SPEC).run();
   }

@@ -8,9 +8,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// How many jobs of each namespace have each status. Changes are summed up in memory and stored
-/// once at the end of the transaction, however many jobs it touched. What is committed stays in
-/// memory, too: it is asked for with each create.
+/// The number of jobs with each status, per namespace. Changes are summed in memory and stored once
+/// at the end of the transaction. The committed counts are cached too, because every job creation
+/// reads them.
 public final class StatusCountTable {
   private static final String ADD =
       """
@@ -24,12 +24,12 @@ public final class StatusCountTable {
   private final Session session;
   private final Map<Long, Counts> changes = new HashMap<>();
 
-  /// As committed. A commit changes those of the namespaces that it is about.
+  /// The committed counts. A commit replaces only those of the namespaces that it changed.
   private final Map<Long, Counts> byNamespace = new ConcurrentHashMap<>();
 
   private volatile Counts all;
 
-  /// How many jobs have each status.
+  /// The number of jobs with each status.
   private static final class Counts {
     private final EnumMap<JobStatus, Long> jobs = new EnumMap<>(JobStatus.class);
 
@@ -54,7 +54,7 @@ public final class StatusCountTable {
     }
   }
 
-  /// Loads what is stored. The session must be entered.
+  /// Loads the stored counts. The session must be entered.
   public StatusCountTable(Session session) {
     this.session = session;
     session
@@ -66,7 +66,7 @@ public final class StatusCountTable {
     all = sum(new Counts(), byNamespace);
   }
 
-  /// How many jobs a store has of each status, one of an earlier schema, too.
+  /// Returns the number of jobs with each status. Also works with earlier schemas.
   public static Map<JobStatus, Long> totals(Session session) {
     Counts counts = new Counts();
     session
@@ -79,7 +79,7 @@ public final class StatusCountTable {
     return others.values().stream().reduce(first, Counts::plus);
   }
 
-  /// @param job the number of one of them
+  /// @param job the number of any job in the namespace
   public void add(long job, JobStatus status, long jobs) {
     changes
         .computeIfAbsent(JobNumbers.namespace(job), _ -> new Counts())
@@ -87,7 +87,7 @@ public final class StatusCountTable {
         .merge(status, jobs, Long::sum);
   }
 
-  /// Stores what was added since the last call of [#committed] or of [#forget].
+  /// Stores the changes since the last call to [#committed] or [#forget].
   public void store() {
     changes.forEach((namespace, counts) ->
         counts.jobs.forEach((status, jobs) -> {
@@ -102,7 +102,7 @@ public final class StatusCountTable {
         }));
   }
 
-  /// What was stored has been committed.
+  /// Marks the stored changes as committed.
   public void committed() {
     if (!changes.isEmpty()) {
       changes.forEach((namespace, counts) -> byNamespace.merge(namespace, counts, Counts::plus));
@@ -115,19 +115,19 @@ public final class StatusCountTable {
     changes.clear();
   }
 
-  /// How many jobs a namespace has in the present transaction.
+  /// Returns the number of jobs in a namespace, including the current transaction's changes.
   long jobs(long namespace) {
     Counts stored = byNamespace.get(namespace);
     Counts added = changes.get(namespace);
     return (stored == null ? 0 : stored.total()) + (added == null ? 0 : added.total());
   }
 
-  /// As committed; every status has a count. Any thread.
+  /// Returns the committed count of every status. Thread-safe.
   public Map<JobStatus, Long> all() {
     return Collections.unmodifiableMap(all.jobs);
   }
 
-  /// The same for the namespace that has this number.
+  /// Returns the committed counts of the namespace with this number.
   public Map<JobStatus, Long> of(long namespace) {
     Counts counts = byNamespace.getOrDefault(namespace, new Counts());
     return Collections.unmodifiableMap(counts.jobs);

@@ -130,7 +130,7 @@ public final class UsageTable {
     return items == null ? 0 : items;
   }
 
-  /// As [io.scheduleddb.api.store.NamespaceStore.Reader#largest].
+  /// Implements [io.scheduleddb.api.store.NamespaceStore.Reader#largest].
   public List<NamespaceName> largest(Usage.@Nullable Kind kind, int limit) {
     store();
     return session

@@ -6,14 +6,14 @@ import io.scheduleddb.storage.sqlite.Session;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// By which version of the time-zone data jobs' next due instants are reckoned. It changes with the
-/// leader at most, so it is held in memory.
+/// The version of the time zone data that is used to compute due times. It changes at most once per
+/// leader, so it is cached.
 public final class ZoneDataTable {
   private static final String LOAD = "SELECT version FROM zone_data";
   private static final String STORE = "UPDATE zone_data SET version = ?";
   private static final String OF_JOB = "SELECT zone_data FROM job WHERE number = ?";
 
-  /// Final states have numbers from 10 on.
+  /// Final statuses have codes of 10 and above.
   private static final String ZONED =
       "SELECT job.zone_data, "
           + JobTable.COLUMNS
@@ -24,7 +24,7 @@ public final class ZoneDataTable {
   private @Nullable String stored;
   private @Nullable String current;
 
-  /// Loads what is stored. The session must be entered.
+  /// Loads the stored version. The session must be entered.
   public ZoneDataTable(Session session) {
     this.session = session;
     stored = session.sql(LOAD).first(Row::textOrNull);

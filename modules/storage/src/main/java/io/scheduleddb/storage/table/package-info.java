@@ -1,2 +1,2 @@
-/// SQL, a class for each table.
+/// The SQL of the store, with one class per table.
 package io.scheduleddb.storage.table;
