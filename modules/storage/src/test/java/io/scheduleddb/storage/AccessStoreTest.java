@@ -20,7 +20,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/// What every store does with API keys, and with the log of what was done by whom.
+/// The store contract for API keys and the audit log.
 class AccessStoreTest extends StoreContract {
   @Test
   void keepsApiKeysInTheOrderOfTheirIds() {

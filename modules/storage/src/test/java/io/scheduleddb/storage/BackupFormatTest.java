@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Backups, and what isn't one.
+/// Tests valid and invalid backup files.
 @Timeout(60)
 class BackupFormatTest {
   private static final LogPosition POSITION = new LogPosition(3, 30);
@@ -85,7 +85,7 @@ class BackupFormatTest {
   }
 
   @Test
-  void theFileAloneTellsWhatItIs() throws Exception {
+  void theFileDescribesItself() throws Exception {
     byte[] before = Files.readAllBytes(backup);
     BackupFormat.Contents contents = BackupFormat.verify(backup);
     assertEquals(LABEL, contents.label());
@@ -99,7 +99,7 @@ class BackupFormatTest {
   @Test
   void withoutItsLabelItIsTheStoreAgain() throws Exception {
     BackupFormat.unlabel(backup);
-    assertRefused("no backup");
+    assertRefused("not a backup");
     try (SqliteJobStore restored =
             SqliteJobStore.open(
                 StorageOptions.of(backup), StoreSamples.NO_FAILURE, Telemetry.Store.NONE);
@@ -111,13 +111,13 @@ class BackupFormatTest {
   }
 
   @Test
-  void whatIsCutOffOrTooLongIsRefused() throws Exception {
+  void aTruncatedOrOversizedFileIsRefused() throws Exception {
     long size = Files.size(backup);
     for (long cut : new long[] {size - 1, size - 4096, size / 2, size + 1}) {
       try (RandomAccessFile file = new RandomAccessFile(backup.toFile(), "rw")) {
         file.setLength(cut);
       }
-      assertRefused("isn't whole: it has " + cut + " bytes");
+      assertRefused("has the wrong size: " + cut + " bytes");
     }
     Files.write(backup, new byte[0]);
     assertRefused("isn't a SQLite database");
@@ -150,10 +150,10 @@ class BackupFormatTest {
   }
 
   @Test
-  void whatOthersMadeIsRefused() throws Exception {
+  void foreignFilesAreRefused() throws Exception {
     int newer = Schema.CURRENT + 1;
     Dump.run(backup, "PRAGMA user_version = " + newer);
-    assertRefused("has schema " + newer + ", made by a newer version");
+    assertRefused("has schema " + newer + ", written by a newer version");
     Dump.run(backup, "PRAGMA application_id = 4711");
     assertRefused("belongs to another application");
   }
@@ -171,7 +171,7 @@ class BackupFormatTest {
   }
 
   @Test
-  void aBackupNeverHoldsLessThanWhatWasThereBefore() {
+  void aBackupIncludesAllEarlierWrites() {
     try (Snapshots.Copy shared = shelf.open()) {
       store.write(writer -> {
         writer.applied(new LogPosition(3, 31));

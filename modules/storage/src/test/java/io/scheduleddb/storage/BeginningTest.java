@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Pages whose items are large: only those at the beginning are read.
+/// Tests partial pages: when items are large, only the first ones are read in full.
 class BeginningTest {
   private static final JobFilter LABELLED = new JobFilter(Set.of(), null, Map.of("a", "b"));
 
@@ -67,7 +67,7 @@ class BeginningTest {
   }
 
   @Test
-  void ofJobsHasTheNumbersOfTheOthers() {
+  void aJobPageListsTheNumbersOfUnreadJobs() {
     int length = store.reader().jobs(JobFilter.ALL, 0, 1).getFirst().spec().length();
     for (JobFilter filter : List.of(JobFilter.ALL, LABELLED)) {
       PartialPage<Job, Long> some = store.reader().jobs(filter, 1, 6, 2L * length);
@@ -80,7 +80,7 @@ class BeginningTest {
   }
 
   @Test
-  void goesOnByTheNumbersThatAreLeft() {
+  void continuesWithTheRemainingNumbers() {
     int length = store.reader().jobs(JobFilter.ALL, 0, 1).getFirst().spec().length();
     store.write(writer -> {
       writer.delete(Objects.requireNonNull(writer.job(4)));
@@ -92,7 +92,7 @@ class BeginningTest {
   }
 
   @Test
-  void ofExecutionsHasWholeOnesOnly() {
+  void anExecutionPageHasOnlyCompleteExecutions() {
     PartialPage<Execution, Instant> some = store.reader().executions(1, at(9), 5, 1_500);
     assertEquals(List.of(at(8), at(7)), some.items().stream().map(Execution::due).toList());
     assertEquals(List.of(at(6), at(5), at(4)), some.left());
@@ -103,7 +103,7 @@ class BeginningTest {
   }
 
   @Test
-  void ofWhatIsOverHasTheOthersWithoutTheirAttempts() {
+  void aHistoryPageListsRemainingEntriesWithoutAttempts() {
     LedgerEntry.Filter failed =
         new LedgerEntry.Filter(Set.of(Outcome.FAILED), null, Map.of(), null, null);
     LedgerEntry.Page page = store.reader().settled(failed, null, 5, 1_500);
@@ -117,7 +117,7 @@ class BeginningTest {
   }
 
   @Test
-  void ofCalendarsHasTheNamesOfTheOthers() {
+  void aCalendarPageListsTheNamesOfUnreadCalendars() {
     PartialPage<Calendar, String> some = store.reader().calendars().calendars("", 9, 1);
     assertEquals(List.of("c1"), some.items().stream().map(Calendar::name).toList());
     assertEquals(IntStream.rangeClosed(2, 9).mapToObj(i -> "c" + i).toList(), some.left());

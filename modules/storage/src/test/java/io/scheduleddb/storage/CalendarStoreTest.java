@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/// What every store does with calendars.
+/// The store contract for calendars.
 class CalendarStoreTest extends StoreContract {
   private void writeCalendars(Consumer<CalendarStore.Writer> work) {
     store.write(writer -> {
@@ -58,7 +58,7 @@ class CalendarStoreTest extends StoreContract {
   }
 
   @Test
-  void knowsWhoUsesOne() {
+  void listsTheJobsThatUseACalendar() {
     Job first = using("a", "b");
     Job second = using("b");
     assertEquals(first, store.reader().job(first.number()));
@@ -77,7 +77,7 @@ class CalendarStoreTest extends StoreContract {
   }
 
   @Test
-  void remembersWhatIsToBeFollowed() {
+  void storesPendingCalendarChanges() {
     CalendarStore.Reader reader = store.reader().calendars();
     assertEquals(List.of(), reader.changes("", 9));
     writeCalendars(calendars -> {

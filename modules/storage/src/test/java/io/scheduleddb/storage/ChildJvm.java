@@ -3,12 +3,12 @@ package io.scheduleddb.storage;
 import java.io.File;
 import java.nio.file.Path;
 
-/// A program of these tests in a process of its own, which can be killed.
+/// Runs a test program in a separate process, which can be killed.
 public final class ChildJvm {
   private ChildJvm() {}
 
-  /// @param program has the `main`
-  /// @param argument its only one
+  /// @param program the class with the `main` method
+  /// @param argument its only argument
   public static ProcessBuilder of(Class<?> program, Path argument) {
     String classes =
         String.join(

@@ -28,15 +28,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A writer among readers.
+/// Tests the writer with concurrent readers.
 class ConcurrencyTest {
   private static final int TRANSACTIONS = 20_000;
 
   @TempDir Path directory;
 
-  /// A reader that meets the log's index in the middle of a commit takes the write lock for a
-  /// moment to look again; a transaction that had begun to read, and then wants to write, would
-  /// fail on it.
+  /// A reader that sees the WAL index in the middle of a commit briefly takes the write lock. A
+  /// transaction that began by reading would then fail when it tried to write.
   @Test
   void readersNeverMakeTheWriterFail() throws InterruptedException {
     AtomicBoolean done = new AtomicBoolean();
@@ -74,8 +73,8 @@ class ConcurrencyTest {
     }
   }
 
-  /// As many as a busy node has, so that there is no moment without one; each sees one content
-  /// whole.
+  /// Uses enough readers that one is always active, as on a busy node. Each must see either the old
+  /// or the new content in full.
   @Test
   @Timeout(60)
   void readersSeeTheOldOrTheNewContentOverAReplacement() throws InterruptedException {
@@ -120,8 +119,8 @@ class ConcurrencyTest {
     }
   }
 
-  /// What readers do to the writer, step by step: whoever holds the lock for a moment is waited for
-  /// at the beginning.
+  /// Reproduces the reader's interference deterministically: the transaction must wait for the lock
+  /// at its start.
   @Test
   void aTransactionReadsNothingBeforeItMayWrite() throws Exception {
     Path file = directory.resolve("scheduled.db");

@@ -12,11 +12,11 @@ import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
-/// Measures what a copy and a digest cost the writer; how to run it stands in DESIGN.md. Not a
-/// test: nothing depends on its numbers.
+/// Measures how much a copy and a digest delay the writer. This is not a test; DESIGN.md explains
+/// how to run it.
 ///
-/// Arguments: a file that `StoreBenchmark` has filled; jobs per transaction; transactions per
-/// second, 0 for as many as go.
+/// Arguments: a file that `StoreBenchmark` has filled, the jobs per transaction, and the
+/// transactions per second (0 for unlimited).
 final class CopyBenchmark implements Runnable {
   private static final long SPAN_NS = 5_000_000_000L;
   private static final int SLOTS = 10_000;
@@ -33,7 +33,8 @@ final class CopyBenchmark implements Runnable {
     paceNs = perSecond == 0 ? 0 : 1_000_000_000L / perSecond;
   }
 
-  /// Prints the slowest transaction of five seconds alone, then of a copy, and of a digest.
+  /// Prints the slowest transaction during five seconds without other work, during a copy, and
+  /// during a digest.
   public static void main(String[] arguments) throws IOException, InterruptedException {
     Path file = Path.of(arguments[0]);
     Path copy = Path.of(file + ".copy");
@@ -62,14 +63,14 @@ final class CopyBenchmark implements Runnable {
     Files.delete(copy);
   }
 
-  /// The log is as long after the end as it ever was: it shrinks when it is begun anew.
+  /// The final size of the write-ahead log is its peak, because it shrinks only when it restarts.
   private void measure(String what, Path file, Runnable work) throws IOException {
     slowest.set(0);
     long began = System.nanoTime();
     work.run();
     double seconds = (System.nanoTime() - began) / 1e9;
     long log = Files.size(Path.of(file + "-wal")) >> 20;
-    // The transaction that the end may have held up counts, too.
+    // Include the transaction that the end of the work may have delayed.
     LockSupport.parkNanos(SPAN_NS / 10);
     System.out.println(
         String.format(

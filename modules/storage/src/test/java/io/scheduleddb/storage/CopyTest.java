@@ -61,7 +61,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Copies of a store, what takes its place, and its digest.
+/// Tests copying, replacing and hashing a store.
 @Timeout(60)
 class CopyTest {
   @TempDir Path directory;
@@ -71,7 +71,7 @@ class CopyTest {
         StorageOptions.of(directory.resolve(name)), StoreSamples.NO_FAILURE, Telemetry.Store.NONE);
   }
 
-  /// Something in every table.
+  /// Puts rows in every table.
   private static void fill(SqliteJobStore store, int jobs, int perTransaction) {
     for (int first = 1; first <= jobs; first += perTransaction) {
       int from = first;
@@ -173,7 +173,7 @@ class CopyTest {
     }
   }
 
-  /// Of a file that no store would open.
+  /// Hashes a file directly, even if the store would refuse to open it.
   private static String hash(Path file) {
     try (Session session = Session.reader(file)) {
       return session.use(ContentHash::of);
@@ -283,7 +283,7 @@ class CopyTest {
   }
 
   @Test
-  void readersGoOnOverAReplacement() {
+  void readsContinueDuringAReplacement() {
     SqliteJobStore store = open("a.db");
     SqliteJobStore source = filled("b.db", 30);
     Path copy = copyOf(source);
@@ -301,7 +301,7 @@ class CopyTest {
   }
 
   @Test
-  void whatIsNoSoundStoreTakesNoPlace() throws Exception {
+  void anInvalidFileDoesNotReplaceTheStore() throws Exception {
     SqliteJobStore store = filled("a.db", 10);
     SqliteJobStore source = filled("b.db", 300);
     Path copy = copyOf(source);
@@ -324,9 +324,9 @@ class CopyTest {
     source.close();
   }
 
-  /// Each step of a replacement, as a crash right behind it leaves the files.
+  /// Recreates the files that a crash after each step of a replacement would leave.
   @Test
-  void aCrashLeavesTheOneOrTheOther() throws Exception {
+  void aCrashLeavesTheOldOrTheNewContent() throws Exception {
     SqliteJobStore source = filled("b.db", 30);
     Path copy = copyOf(source);
     String theirs = hash(source);
@@ -338,7 +338,7 @@ class CopyTest {
     store.close();
     OpenDatabase closing =
         OpenDatabase.open(
-            options, new OpenDatabase.Told(StoreSamples.NO_FAILURE, Telemetry.Store.NONE));
+            options, new OpenDatabase.Listeners(StoreSamples.NO_FAILURE, Telemetry.Store.NONE));
     closing.write(writer -> {
       writer.applied(new LogPosition(3, 10));
       return true;
@@ -361,7 +361,7 @@ class CopyTest {
   }
 
   @Test
-  void whatIsFrozenStaysWhileOthersWrite() {
+  void aFrozenStateIsUnaffectedByWrites() {
     SqliteJobStore store = filled("a.db", 30);
     String then = hash(store);
     try (FrozenState frozen = store.freeze()) {
@@ -374,7 +374,7 @@ class CopyTest {
   }
 
   @Test
-  void aReplacementWaitsForWhatIsFrozen() throws Exception {
+  void aReplacementWaitsForAFrozenState() throws Exception {
     SqliteJobStore store = filled("a.db", 30);
     Path copy = copyOf(store);
     String theirs = hash(store);
@@ -382,7 +382,7 @@ class CopyTest {
     String ours = hash(store);
     FrozenState frozen = store.freeze();
     Thread replacing = SharedLockTest.waiting(() -> store.replaceWith(copy));
-    // Else a thread that holds something frozen, and reads, would wait for itself.
+    // Otherwise a thread that reads while it holds a frozen state would deadlock.
     assertEquals(10, store.reader().jobs(JobFilter.ALL, 0, 10).size());
     assertEquals(ours, frozen.hash());
     assertTrue(Files.exists(copy), "nothing takes the place of what somebody reads");

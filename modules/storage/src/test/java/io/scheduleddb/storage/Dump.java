@@ -10,11 +10,11 @@ import java.util.HexFormat;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Looks into a database from outside.
+/// Accesses a database directly, without the store.
 public final class Dump {
   private Dump() {}
 
-  /// Every row of every table, in the order of its columns.
+  /// Returns every row of every table, ordered by its columns.
   static String content(Path file) throws SQLException {
     StringBuilder content = new StringBuilder();
     String tables = ask(file, "SELECT name FROM sqlite_schema WHERE type = 'table' ORDER BY name");
@@ -30,8 +30,7 @@ public final class Dump {
     return content.toString();
   }
 
-  /// Changes a database behind the store's back, even to what its constraints don't allow; returns
-  /// how many rows.
+  /// Changes a database directly, ignoring its constraints, and returns the number of changed rows.
   public static int run(Path file, String statement) throws SQLException {
     try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file);
         Statement changing = connection.createStatement()) {
@@ -40,7 +39,7 @@ public final class Dump {
     }
   }
 
-  /// The answer, a line for each row; bytes are in hexadecimal.
+  /// Returns the result with one line per row. Bytes are hexadecimal.
   public static String ask(Path file, String query) throws SQLException {
     StringBuilder lines = new StringBuilder();
     try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file);

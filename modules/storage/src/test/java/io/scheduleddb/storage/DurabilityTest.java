@@ -30,7 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What is there after the store was closed, wasn't closed, or was damaged.
+/// Tests what survives a clean close, a crash and corruption.
 class DurabilityTest {
   @TempDir Path directory;
   private Path file;
@@ -119,7 +119,7 @@ class DurabilityTest {
   }
 
   @Test
-  void aCheckpointSucceedsBesideAReader() throws SQLException, IOException {
+  void aCheckpointSucceedsDuringARead() throws SQLException, IOException {
     try (SqliteJobStore store = open(file);
         Connection reading = plain();
         Statement statement = reading.createStatement();
@@ -206,9 +206,9 @@ class DurabilityTest {
     }
   }
 
-  /// A commit that came next would wait until all of it is moved.
+  /// Otherwise the next commit would wait for the whole checkpoint.
   @Test
-  void theLogThatGrewBesideALongReadIsMovedAtItsEnd() throws IOException {
+  void aLongReadCheckpointsTheLogWhenItEnds() throws IOException {
     StorageOptions options = new StorageOptions(file, 1, 1024, 1024, 100);
     try (SqliteJobStore store =
         SqliteJobStore.open(options, StoreSamples.NO_FAILURE, Telemetry.Store.NONE)) {
@@ -238,7 +238,7 @@ class DurabilityTest {
     }
   }
 
-  /// What SQLite says when the database may not grow.
+  /// Returns the exception that SQLite throws when the database can't grow.
   private SQLException fullDisk() {
     return assertThrows(
         SQLException.class,

@@ -31,7 +31,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/// What every [JobStore] does with jobs and transactions.
+/// The [JobStore] contract for jobs and transactions.
 class JobStoreTest extends StoreContract {
   @Test
   void beginsBeforeTheFirstLogEntry() {
@@ -138,7 +138,7 @@ class JobStoreTest extends StoreContract {
   }
 
   @Test
-  void notesByWhichTimeZoneDataTheNextOccurrenceWasReckoned() {
+  void recordsTheTimeZoneDataVersionOfTheNextOccurrence() {
     Job job = StoreSamples.job(1, StoreSamples.spec("b", cron("Europe/Berlin"), Map.of()));
     insert(job);
     assertEquals(List.of(new ZonedJob(job.bare(), null)), store.reader().zoned(0, 1, 1));
@@ -247,7 +247,7 @@ class JobStoreTest extends StoreContract {
   }
 
   @Test
-  void anIdempotencyKeyStandsForAJob() {
+  void anIdempotencyKeyMapsToAJob() {
     write(writer -> {
       assertNull(writer.idempotencyKey("key"));
       writer.putIdempotencyKey("key", new KeyUse(1, "print"), T0);
@@ -270,7 +270,7 @@ class JobStoreTest extends StoreContract {
   }
 
   @Test
-  void tellsItsSize() {
+  void reportsItsSize() {
     JobStore.Size size = store.reader().size();
     assertTrue(size.database() > 0 && size.log() > 0, size.toString());
     assertEquals(size.database() + size.log(), size.total());

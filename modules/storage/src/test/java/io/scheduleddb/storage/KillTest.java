@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A process that is killed while it replaces the content, over and over, at any moment.
+/// Repeatedly kills a process at random moments while it replaces the store's content.
 class KillTest {
   private static final int KILLS = 12;
   private static final int JOBS = 300;
@@ -26,7 +26,7 @@ class KillTest {
   @TempDir Path directory;
 
   @Test
-  void whatAKilledProcessLeavesIsOneContentWhole() throws Exception {
+  void aKilledProcessLeavesConsistentContent() throws Exception {
     long seed = System.nanoTime();
     Random random = new Random(seed);
     Path file = directory.resolve("scheduled.db");
@@ -91,8 +91,8 @@ class KillTest {
     }
   }
 
-  /// The process: takes one content and the other in turn, and changes it in between, for about as
-  /// long as the taking lasts.
+  /// The child process. It alternates between two contents, and between replacements updates the
+  /// jobs for about as long as a replacement takes.
   static final class Replacing {
     private Replacing() {}
 
@@ -108,7 +108,7 @@ class KillTest {
           Files.deleteIfExists(copy);
           Files.copy(directory.resolve(i % 2 == 0 ? "pending" : "paused"), copy);
           store.replaceWith(copy);
-          // The first changes take long, because all of their code is new.
+          // The first updates are slow, because their code isn't warmed up.
           if (i == 1) {
             System.out.print('r');
             System.out.flush();

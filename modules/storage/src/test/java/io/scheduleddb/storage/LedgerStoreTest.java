@@ -19,7 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// What every store does with attempts and outcomes.
+/// The store contract for attempts and outcomes.
 class LedgerStoreTest extends StoreContract {
   @Test
   void anOccurrenceGetsOneOutcome() {
@@ -68,7 +68,7 @@ class LedgerStoreTest extends StoreContract {
   }
 
   @Test
-  void anOccurrenceKeepsWhereItComesFrom() {
+  void anOccurrenceKeepsItsOrigin() {
     insert(hourly(1));
     SlotEntry.Cause cause =
         new SlotEntry.Cause(SlotEntry.Origin.TRIGGERED, Policies.Overlap.ALLOW, 0, "now");

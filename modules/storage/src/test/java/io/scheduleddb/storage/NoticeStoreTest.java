@@ -14,7 +14,7 @@ import io.scheduleddb.api.store.NoticeStore.Waiting;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// What every [JobStore] does for those who are to be told something.
+/// The [JobStore] contract for pending notices.
 class NoticeStoreTest extends StoreContract {
   private static Notice notice(String url, boolean alarm, long index, long job) {
     Notice.Place place = new Notice.Place(url, alarm, index, job, at(1));
@@ -29,7 +29,7 @@ class NoticeStoreTest extends StoreContract {
   }
 
   @Test
-  void eachRecipientHasItsOwnInTheOrderOfTheLog() {
+  void noticesAreListedPerRecipientInLogOrder() {
     Notice first = notice("http://a", true, 7, 9);
     Notice second = notice("http://a", true, 8, 2);
     Notice third = notice("http://a", true, 8, 5);
@@ -50,7 +50,7 @@ class NoticeStoreTest extends StoreContract {
   }
 
   @Test
-  void whatIsToldIsRemovedUpToItsPlace() {
+  void noticesAreRemovedUpToAPosition() {
     Notice second = notice("http://a", true, 8, 2);
     Notice third = notice("http://a", true, 8, 5);
     add(notice("http://a", true, 7, 9), second, third, notice("http://b", true, 1, 1));
@@ -62,7 +62,7 @@ class NoticeStoreTest extends StoreContract {
   }
 
   @Test
-  void whatHoldsForAllIsTakenBackWithItsTransaction() {
+  void defaultsAreRolledBackWithTheirTransaction() {
     JobNotices all = new JobNotices(new NoticeRule("http://a", 2), null);
     store.write(writer -> {
       writer.notices().defaults(all);

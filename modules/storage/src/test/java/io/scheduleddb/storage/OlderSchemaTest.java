@@ -27,8 +27,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A database that a node of the first version has left: `schema-001.db` holds a job `old` and what
-/// became of its first two occurrences, at position (3, 17).
+/// Tests a database with schema 1. `schema-001.db` holds a job `old` and the outcomes of its first
+/// two occurrences, at position (3, 17).
 class OlderSchemaTest {
   @TempDir Path directory;
   private Path old;
@@ -79,9 +79,9 @@ class OlderSchemaTest {
     return job;
   }
 
-  /// As a leader of the first version gives it to a node of this one.
+  /// A leader with schema 1 sends such a copy to an upgraded node.
   @Test
-  void takesThePlaceOfAStore() {
+  void replacesAStore() {
     try (SqliteJobStore store = open(directory.resolve("new.db"))) {
       store.replaceWith(old);
       assertEquals(new LogPosition(3, 17), store.applied());
@@ -89,7 +89,7 @@ class OlderSchemaTest {
     }
   }
 
-  /// With the label of then. What it was signed with, the code of now can't work out any more.
+  /// The backup has the old label, whose digest the current code can't reproduce.
   @Test
   void isRestoredFromABackupOfIt() throws SQLException {
     UUID cluster = new UUID(1, 2);
@@ -112,9 +112,9 @@ class OlderSchemaTest {
     }
   }
 
-  /// While some nodes aren't upgraded, they pass over what the others keep of a trace.
+  /// During a rolling upgrade, old nodes ignore the trace context that new nodes store.
   @Test
-  void aReplicaThatPassedOverTheTraceIsEqualToOneThatDidNot() throws IOException {
+  void replicasWithAndWithoutTheTraceAreEqual() throws IOException {
     Path other = Files.copy(old, directory.resolve("other.db"));
     try (SqliteJobStore keeps = open(old);
         SqliteJobStore passesOver = open(other)) {

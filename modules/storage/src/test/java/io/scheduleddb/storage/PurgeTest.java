@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What the purge takes, and what it leaves.
+/// Tests which rows a purge deletes and which it keeps.
 class PurgeTest {
   @TempDir Path directory;
   private SqliteJobStore store;
@@ -122,7 +122,7 @@ class PurgeTest {
   }
 
   @Test
-  void aLimitIsKeptAndTheNextPurgeGoesOn() {
+  void aPurgeStopsAtItsLimitAndTheNextOneContinues() {
     write(writer -> {
       finish(writer, hourly(1), 10);
       ended(writer, 1, 11);

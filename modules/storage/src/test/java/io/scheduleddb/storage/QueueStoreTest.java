@@ -29,7 +29,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/// What every [JobStore] does with queues, and with those who stand in line.
+/// The [JobStore] contract for queues and their tickets.
 class QueueStoreTest extends StoreContract {
   private static final Queue LIMITED =
       new Queue("mail", new Queue.Rate(7, Duration.ofMinutes(1)), 3, 2, true, "full");
@@ -80,7 +80,7 @@ class QueueStoreTest extends StoreContract {
   }
 
   @Test
-  void keepsWhatIsSetForAQueueUntilItIsForgotten() {
+  void keepsQueueSettingsUntilTheyAreRemoved() {
     assertNull(reader().queue("mail"));
     writeQueues(queues -> {
       queues.put(Queue.unlimited("mail"));
@@ -113,7 +113,7 @@ class QueueStoreTest extends StoreContract {
   }
 
   @Test
-  void holdsBackAlsoAQueueForWhichNothingIsSet() {
+  void aQueueWithoutSettingsCanBeHeld() {
     writeQueues(queues -> {
       queues.hold("mail", at(5));
       queues.hold("mail", at(9));
@@ -152,7 +152,7 @@ class QueueStoreTest extends StoreContract {
   }
 
   @Test
-  void listsWhatIsOverOfTheJobsInSomeQueues() {
+  void filtersFinishedOccurrencesByQueue() {
     insert(1, line(5, null));
     insert(2, new QueuePlacement("sms", 5, null));
     insert(3, QueuePlacement.NONE);
@@ -173,7 +173,7 @@ class QueueStoreTest extends StoreContract {
   }
 
   @Test
-  void whoWaitsForAQueueComesByRankAndWhoWaitsForAKeyByAge() {
+  void ticketsAreOrderedByRankInAQueueAndByAgeForAKey() {
     QueueTicket patient = turn(1, line(0, "k"), 1, Stage.QUEUE);
     QueueTicket urgent = turn(2, line(9, "k"), 10, Stage.QUEUE);
     QueueTicket late = turn(3, line(9, "k"), 200, Stage.QUEUE);
@@ -191,7 +191,7 @@ class QueueStoreTest extends StoreContract {
   }
 
   @Test
-  void whoWaitsForAKeyMayBeTheOldest() {
+  void theOldestTicketMayBeWaitingForAKey() {
     put(turn(1, line(5, "k"), 7, Stage.QUEUE), turn(2, line(5, "k"), 9, Stage.KEY));
     assertEquals(new Load(2, 0, at(8)), reader().load("mail"));
     put(turn(3, line(5, "k"), 3, Stage.KEY), turn(4, line(5, "k"), 1, Stage.UP));
@@ -200,7 +200,7 @@ class QueueStoreTest extends StoreContract {
   }
 
   @Test
-  void watchedAreFirstTheQueuesInWhichSomebodyWaits() {
+  void queuesWithWaitingTicketsAreWatchedFirst() {
     writeQueues(queues -> {
       queues.put(Queue.unlimited("fax"));
       queues.put(LIMITED);
@@ -225,7 +225,7 @@ class QueueStoreTest extends StoreContract {
   }
 
   @Test
-  void tellsTheKeysOfAQueueOneAfterTheOther() {
+  void iteratesOverTheKeysOfAQueue() {
     put(turn(1, line(5, "b"), 1, Stage.KEY), turn(2, line(5, "a"), 1, Stage.UP));
     put(turn(3, new QueuePlacement(null, 5, "c"), 1, Stage.KEY));
     writeQueues(queues -> {
@@ -254,7 +254,7 @@ class QueueStoreTest extends StoreContract {
   }
 
   @Test
-  void aDeletedJobLeavesItsPlaces() {
+  void deletingAJobRemovesItsTickets() {
     insert(1, line(5, null));
     put(turn(1, line(5, null), 1, Stage.QUEUE), turn(2, line(5, null), 1, Stage.QUEUE));
     store.write(writer -> {

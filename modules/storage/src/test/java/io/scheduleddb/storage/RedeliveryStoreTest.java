@@ -27,10 +27,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/// What every [JobStore] does for those who make up for the past.
+/// The [JobStore] contract for backfills and redeliveries.
 class RedeliveryStoreTest extends StoreContract {
   @Test
-  void whatWaitsToMakeUpForThePastHoldsUpNothing() {
+  void waitingRedeliveriesBlockNothing() {
     insert(hourly(1));
     SlotEntry.Cause cause = new SlotEntry.Cause(SlotEntry.Origin.BACKFILLED, null, 0, null);
     SlotEntry later = new SlotEntry(6, at(60), 1, at(20), 1, cause);
@@ -91,7 +91,7 @@ class RedeliveryStoreTest extends StoreContract {
   }
 
   @Test
-  void listsWhatIsOverOfAllJobsFromTheNewestRecordOn() {
+  void listsFinishedOccurrencesOfAllJobsNewestFirst() {
     Job labelled = labelled(3, Map.of("team", "a"));
     insert(once(1), hourly(2), labelled);
     write(writer -> {

@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// What every store does with pending attempts, and with the grants of their slots.
+/// The store contract for pending attempts and slot grants.
 class SlotStoreTest extends StoreContract {
   @Test
   void entriesAreFoundByOccurrenceAndByJob() {
@@ -78,7 +78,7 @@ class SlotStoreTest extends StoreContract {
   }
 
   @Test
-  void aDuePageEndsBeforeItHoldsTooMuchButHoldsOne() {
+  void aDuePageRespectsItsByteLimitButHasAtLeastOneEntry() {
     int payload = 10_000;
     write(writer -> {
       for (int number = 1; number <= 3; number++) {
@@ -108,7 +108,7 @@ class SlotStoreTest extends StoreContract {
   }
 
   @Test
-  void whatMakesUpForThePastWaitsForOthersAndNobodyForIt() {
+  void redeliveriesYieldToOtherOccurrences() {
     insert(hourly(1));
     SlotEntry.Cause cause = new SlotEntry.Cause(SlotEntry.Origin.BACKFILLED, null, 0, null);
     write(writer -> writer.put(new SlotEntry(6, at(60), 1, at(10), 1, cause)));
@@ -139,7 +139,7 @@ class SlotStoreTest extends StoreContract {
   }
 
   @Test
-  void aReleasedGrantStaysOnlyForWhatIsUncertain() {
+  void aReleasedGrantIsKeptOnlyIfItIsUncertain() {
     write(writer -> {
       writer.put(new Grant(4, 1, List.of("a"), 10, null));
       writer.put(new Grant(5, 2, List.of("a"), 20, at(5)));

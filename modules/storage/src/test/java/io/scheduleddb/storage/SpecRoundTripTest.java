@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A job comes back as it was stored.
+/// Checks that a job is read back exactly as it was stored.
 class SpecRoundTripTest {
   @TempDir Path directory;
   private SqliteJobStore store;
@@ -85,12 +85,12 @@ class SpecRoundTripTest {
   }
 
   @Test
-  void whatIsLeftOutOfTheSchedule() {
+  void exclusions() {
     assertComeBack(SpecSamples.exclusions());
   }
 
   @Test
-  void whatSearchesNeedStandsBesideTheBytes() throws SQLException {
+  void searchColumnsAreStoredWithTheBytes() throws SQLException {
     JobSpec queued = SpecSamples.policies().get(1);
     JobSpec named =
         new JobSpec(

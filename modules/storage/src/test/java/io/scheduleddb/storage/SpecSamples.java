@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// Specs of every kind. `schema-015.db` holds those of [#all]: what is new goes elsewhere.
+/// Specs of every kind. `schema-015.db` holds the specs of [#all], so add new samples elsewhere.
 public final class SpecSamples {
   private static final String ODD = "žluťoučký 馬 🐎 \\ \\n \n \r\n = : \u0000 'quote' \"x\"";
 
@@ -38,7 +38,7 @@ public final class SpecSamples {
 
   private SpecSamples() {}
 
-  /// All of them, each with an id of its own.
+  /// Returns all samples, each with a unique ID.
   public static List<JobSpec> all() {
     return Stream.of(schedules(), policies(), targets(), retries(), texts(), exclusions())
         .flatMap(List::stream)
@@ -102,8 +102,8 @@ public final class SpecSamples {
         LINES.get(n % LINES.size()));
   }
 
-  /// Headers with colons, spaces and backslashes, in order; no payload, an empty one, a large one;
-  /// nobody to call.
+  /// Covers ordered headers with colons, spaces and backslashes; missing, empty and large payloads;
+  /// and a job without a receiver.
   static List<JobSpec> targets() {
     List<Target.Header> headers =
         List.of(
@@ -155,7 +155,7 @@ public final class SpecSamples {
         null);
   }
 
-  /// Any text as payload, labels and description.
+  /// Covers arbitrary text in the payload, labels and description.
   static List<JobSpec> texts() {
     Map<String, String> labels = Map.of("env", "prod", "a=b\\", ODD, ODD, "", "z", "\\");
     return List.of(

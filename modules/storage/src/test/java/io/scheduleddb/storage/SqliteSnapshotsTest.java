@@ -31,8 +31,8 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Copies for other nodes. The clock is asked after a copy was made and digested: it also stands
-/// for whatever fails, or takes long, by then.
+/// Tests copies for other nodes. The clock is read after a copy has been made and hashed, so the
+/// tests use it to inject a failure or delay at that point.
 @Timeout(60)
 class SqliteSnapshotsTest {
   private static final LogPosition POSITION = new LogPosition(3, 30);
@@ -101,7 +101,7 @@ class SqliteSnapshotsTest {
   }
 
   @Test
-  void aCopyTellsItsPositionAndTheDigestOfItsFile() throws Exception {
+  void aCopyReportsItsPositionAndFileDigest() throws Exception {
     try (Snapshots.Copy copy = shelf(() -> at(0)).open()) {
       assertEquals(POSITION, copy.position());
       byte[] digest = MessageDigest.getInstance("SHA-256").digest(Copies.bytes(copy));
@@ -121,7 +121,7 @@ class SqliteSnapshotsTest {
   }
 
   @Test
-  void whatFailsBehindTheCopyLeavesNoFileAndTakesNoRoom() {
+  void aFailureAfterCopyingLeaksNoFileOrPermit() {
     Throwable[] failure = {new IllegalStateException("on purpose")};
     SqliteSnapshots shelf =
         shelf(() -> {

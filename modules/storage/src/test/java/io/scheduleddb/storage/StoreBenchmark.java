@@ -20,11 +20,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.IntConsumer;
 
-/// Measures the store; how to run it stands in DESIGN.md. Not a test: nothing depends on its
-/// numbers.
+/// Benchmarks the store. This is not a test; DESIGN.md explains how to run it.
 ///
-/// Arguments: the file (kept, so that a second run adds to it), jobs to begin with, operations;
-/// then perhaps the writer's cache in KiB and the pages of the log.
+/// Arguments: the file (which is kept, so a second run adds to it), the initial number of jobs, and
+/// the number of operations. Optionally, the writer's cache in KiB and the size of the write-ahead
+/// log in pages.
 final class StoreBenchmark {
   private static final Instant BASE = Instant.parse("2030-01-01T00:00:00Z");
   private static final int DUE_SPAN_S = 100_000;
@@ -36,7 +36,7 @@ final class StoreBenchmark {
     this.store = store;
   }
 
-  /// Runs it all and prints one line for each measurement.
+  /// Runs all measurements and prints one line for each.
   public static void main(String[] arguments) {
     int jobs = Integer.parseInt(arguments[1]);
     int operations = Integer.parseInt(arguments[2]);
@@ -116,7 +116,7 @@ final class StoreBenchmark {
   }
 
   private static Job job(long number) {
-    // As UUIDv7: the time first, then what looks random.
+    // Like a UUIDv7: a timestamp followed by pseudorandom bits.
     String random = Long.toHexString(number * 0x9E3779B97F4A7C15L | Long.MIN_VALUE);
     String id = Long.toHexString(0x190_0000_0000L + number) + "-7" + random;
     return StoreSamples.job(
@@ -133,14 +133,15 @@ final class StoreBenchmark {
     SlotEntry entry = entry(number);
     Job job = asks ? writer.job(number) : job(number);
     writer.remove(entry);
-    // Outcomes come as time goes by, whatever the order of the jobs.
+    // Outcomes are recorded in time order, regardless of the order of the jobs.
     Instant done = BASE.plusMillis(number);
     writer.record(number, entry.due(), attempt(done.minusMillis(20), done));
     writer.record(number, entry.due(), Outcome.COMPLETED, done, null);
     writer.update(job, job.moved(JobStatus.COMPLETED, null, done));
   }
 
-  /// An occurrence of a recurring job starts and ends: what the log's side asks and changes then.
+  /// Performs the state machine's reads and writes for the start and end of a recurring job's
+  /// occurrence.
   private void recur(long number) {
     SlotEntry entry = entry(number);
     Instant next = entry.due().plusSeconds(DUE_SPAN_S);

@@ -14,13 +14,13 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// What every [JobStore] does. Each test begins with an empty store, and runs on both: on SQLite,
-/// and on the store in memory that simulations run on, for what they show counts only if that
-/// behaves as the one that is shipped.
+/// The base class for [JobStore] contract tests. Each test starts with an empty store and runs on
+/// both SQLite and the in-memory store, because simulations are valid only if the in-memory store
+/// behaves like the real one.
 @ParameterizedClass
 @EnumSource(StoreContract.Adapter.class)
 abstract class StoreContract {
-  /// What implements the port.
+  /// The implementations under test.
   enum Adapter {
     SQLITE,
     MEMORY

@@ -22,7 +22,8 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Random operations: the same give the same content, and what is kept agrees with what is counted.
+/// Runs random operations, and checks that they are deterministic and that the counters match the
+/// stored rows.
 class StoreHistoryTest {
   private static final int TRANSACTIONS = 150;
 
@@ -56,7 +57,8 @@ class StoreHistoryTest {
         WHERE job NOT IN (SELECT number FROM job UNION SELECT number FROM deleted_job)\
       """;
 
-  /// With `disturbed`, other things happen too that must not show: reopening, failed transactions.
+  /// With `disturbed`, also reopens the store and fails transactions, which must not affect the
+  /// content.
   private static void run(Path file, long seed, boolean disturbed) {
     Random random = new Random(seed);
     SqliteJobStore store =

@@ -70,7 +70,7 @@ public final class StoreSamples {
     return new Job(number, spec, JobStatus.PENDING, at(60), 1, T0, T0, 1, null, null);
   }
 
-  /// Created by a request that was traced.
+  /// Returns a job that was created by a traced request.
   static Job traced(long number, TraceContext trace) {
     Job job = once(number);
     return new Job(number, job.spec(), JobStatus.PENDING, at(60), 1, T0, T0, 1, null, trace);
@@ -80,7 +80,7 @@ public final class StoreSamples {
     return job(number, spec("job-" + number, new Schedule.Once(at(60)), Map.of()));
   }
 
-  /// With a payload.
+  /// Returns a job with a payload.
   static Job carrying(long number, String payload) {
     JobSpec spec = once(number).spec();
     return job(
@@ -101,7 +101,7 @@ public final class StoreSamples {
     return job(number, spec("job-" + number, schedule, Map.of()));
   }
 
-  /// One of each kind.
+  /// One exclusion of each kind.
   static final Exclusions EXCLUSIONS =
       Exclusions.parse(
           """
@@ -115,7 +115,7 @@ public final class StoreSamples {
           rule FREQ=MONTHLY;COUNT=3 2026-01-01T12:00 PT4H UTC 2026-03-01T12:00 2026-02-01T12:00\
           """);
 
-  /// A job that uses calendars, and has exclusions of its own.
+  /// Returns a job that uses calendars and has its own exclusions.
   static Job excluding(long number, String... calendars) {
     JobSpec spec = hourly(number).spec();
     return job(

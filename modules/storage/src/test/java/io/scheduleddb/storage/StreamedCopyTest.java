@@ -45,7 +45,7 @@ class StreamedCopyTest {
     store.close();
   }
 
-  /// With a short write-ahead log, so that a few commits ask for a checkpoint.
+  /// Uses a short write-ahead log, so that a few commits trigger a checkpoint.
   private SqliteJobStore open(String name) {
     return SqliteJobStore.open(
         new StorageOptions(directory.resolve(name), 2, 256, 256, 100),

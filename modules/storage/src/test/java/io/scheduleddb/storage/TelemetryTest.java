@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What the store tells of its work.
+/// Tests the measurements that the store reports.
 final class TelemetryTest {
   private static final int LOG_PAGES = 100;
 
@@ -60,7 +60,7 @@ final class TelemetryTest {
   }
 
   @Test
-  void eachCommitIsTold() {
+  void eachCommitIsReported() {
     insert(1);
     insert(2);
     assertEquals(2, commits.size());
@@ -68,7 +68,7 @@ final class TelemetryTest {
   }
 
   @Test
-  void whatIsRolledBackIsNot() {
+  void aRollbackIsNotReported() {
     assertThrows(IllegalStateException.class, () -> store.write(TelemetryTest::fail));
     assertEquals(0, commits.size());
   }
@@ -79,7 +79,7 @@ final class TelemetryTest {
   }
 
   @Test
-  void eachCheckpointIsTold() {
+  void eachCheckpointIsReported() {
     insert(1);
     assertEquals(0, checkpoints.size());
     store.checkpoint();
@@ -88,7 +88,7 @@ final class TelemetryTest {
   }
 
   @Test
-  void aLogThatTheWriterMovesIsTold() {
+  void aCheckpointByTheWriterIsReported() {
     for (int number = 1; checkpoints.isEmpty() && number <= 10 * LOG_PAGES; number++) {
       insert(number);
     }
@@ -96,14 +96,14 @@ final class TelemetryTest {
   }
 
   @Test
-  void aLogThatGrewDuringACopyIsTold() {
+  void aCheckpointAfterACopyIsReported() {
     insert(1);
     store.copyTo(directory.resolve("copy.db"));
     assertEquals(1, checkpoints.size());
   }
 
   @Test
-  void aPurgeTellsJobsApart() {
+  void aPurgeCountsJobsSeparately() {
     store.write(writer -> {
       writer.insert(once(1), null);
       writer.delete(once(1));

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Who moves the write-ahead log into the database, and how long it gets.
+/// Tests which thread checkpoints the write-ahead log, and how large the log grows.
 final class WalCheckpointerTest {
   private static final int LOG_PAGES = 4 * WalCheckpointer.SHORT;
   private static final String LARGE =
@@ -74,7 +74,7 @@ final class WalCheckpointerTest {
   }
 
   @Test
-  void aLongLogIsMovedBesideTheWriter() {
+  void aLongLogIsCheckpointedInTheBackground() {
     try (SqliteJobStore store = open()) {
       movers.clear();
       for (int number = 1; number <= 3; number++) {
@@ -85,7 +85,7 @@ final class WalCheckpointerTest {
   }
 
   @Test
-  void theWriterMovesTheShortRestSoThatTheLogBeginsAnew() throws IOException {
+  void theWriterCheckpointsTheRemainderSoThatTheLogRestarts() throws IOException {
     int jobs = 40;
     try (SqliteJobStore store = open()) {
       for (int number = 1; number <= jobs; number++) {
@@ -99,7 +99,7 @@ final class WalCheckpointerTest {
   }
 
   @Test
-  void afterAFailureBesideItTheWriterFailsToo() {
+  void aBackgroundFailureAlsoFailsTheWriter() {
     List<String> reported = new ArrayList<>();
     SessionFactory opening = new SessionFactory(new StorageOptions(file, 1, 1024, 1024, LOG_PAGES));
     try (Session writer = opening.writer()) {

@@ -24,12 +24,12 @@ import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 
-/// The directory that a node keeps everything in, held by one process at a time.
+/// The directory that holds all of a node's data. One process at a time locks it.
 ///
-/// `node.properties` in it says what the first start fixed: a node with another id, cluster or slot
-/// length would read its data wrongly, so such a start is refused. It also has the peer id, which
-/// belongs to the disk: whoever loses the one gets another. Format 1 is that of nodes from before
-/// there were clusters of several; they are what they always were, a cluster of one.
+/// `node.properties` records the settings that the first start fixed. A node with a different ID,
+/// cluster name or slot length would misread the data, so it refuses to start. The file also holds
+/// the peer ID, which belongs to the disk: a node that loses its disk gets a new peer ID. Format 1
+/// predates multi-node clusters, and such a directory is opened as a single-node cluster.
 public final class DataDirectory implements AutoCloseable {
   static final String FILE = "node.properties";
   static final String STANDING = "standing.properties";
@@ -50,27 +50,29 @@ public final class DataDirectory implements AutoCloseable {
     this.standing = standing;
   }
 
-  /// Makes the directory if need be, takes its lock, and compares what the first start fixed.
+  /// Creates the directory if necessary, locks it, and checks the settings that the first start
+  /// fixed.
   ///
-  /// @throws InvalidSettingException when another process holds it, or something fixed has changed
-  /// @throws UncheckedIOException when it can't be written
+  /// @throws InvalidSettingException if another process has locked it, or a fixed setting has
+  ///   changed
+  /// @throws UncheckedIOException if it isn't writable
   public static DataDirectory open(Configuration configuration) {
     return open(configuration, RestoreMark::requireNone);
   }
 
-  /// Whether a node has been started in it.
+  /// Returns whether a node has ever been started in the directory.
   public static boolean isUsed(Configuration configuration) {
     return Files.exists(configuration.dataDirectory().resolve(FILE));
   }
 
-  /// Takes an empty directory for a backup, and marks it until [RestoreMark#end].
+  /// Opens an empty directory for a restore, and marks it until [RestoreMark#end].
   ///
-  /// @throws InvalidSettingException when it isn't empty, or another process holds it
+  /// @throws InvalidSettingException if it isn't empty, or another process has locked it
   public static DataDirectory forRestore(Configuration configuration) {
     return open(configuration, RestoreMark::begin);
   }
 
-  /// What comes first once the directory is locked.
+  /// The first step after the directory is locked.
   private interface Beginning {
     void begin(RestoreMark mark) throws IOException;
   }
@@ -113,8 +115,8 @@ public final class DataDirectory implements AutoCloseable {
     new DiskReserve(path).releaseIfFull(Path.of(database(path) + "-wal").toFile().length());
   }
 
-  /// A new one is its owner's alone, since jobs can have passwords in them; one that is there stays
-  /// as open as it is.
+  /// Creates the directory with access for its owner only, since jobs can contain passwords. An
+  /// existing directory keeps its permissions.
   private static void create(Path path) throws IOException {
     if (!Files.isDirectory(path)) {
       Files.createDirectories(path.toAbsolutePath().getParent());
@@ -128,7 +130,7 @@ public final class DataDirectory implements AutoCloseable {
     try {
       lock = lockFile.tryLock();
     } catch (OverlappingFileLockException e) {
-      // Another node in this process has it.
+      // Another node in this process holds the lock.
     }
     if (lock == null) {
       throw new InvalidSettingException("DATA_DIR " + path + " is in use by another process");
@@ -180,7 +182,7 @@ public final class DataDirectory implements AutoCloseable {
     fixed.forEach((name, value) -> {
       if (!value.equals(file.require(stored, name))) {
         throw new InvalidSettingException(
-            "%s: \"%s\", but the data in %s was made with \"%s\", and that can't be changed"
+            "%s: \"%s\", but the data in %s was created with \"%s\", which can't be changed"
                 .formatted(name, value, path, stored.getProperty(name)));
       }
     });
@@ -190,25 +192,25 @@ public final class DataDirectory implements AutoCloseable {
     boolean alone = format.equals(ALONE);
     if (!alone && !format.equals(FORMAT)) {
       throw new InvalidSettingException(
-          "DATA_DIR %s has format %s, made by another version; this one knows formats %s and %s"
+          "DATA_DIR %s has format %s, written by another version; this version supports formats %s and %s"
               .formatted(path, format, ALONE, FORMAT));
     }
     return alone;
   }
 
-  /// Data whose slot length isn't known would be read wrongly.
+  /// Rejects data whose slot length is unknown, because it would be misread.
   private static void requireNew(Path path, Path file) {
     if (Files.exists(raft(path)) || Files.exists(database(path))) {
       throw new InvalidSettingException(
-          "DATA_DIR %s holds data, but %s is missing: put it back, or use an empty directory"
+          "DATA_DIR %s holds data, but %s is missing: restore it, or use an empty directory"
               .formatted(path, file));
     }
   }
 
-  /// Deletes all that a node that was removed has kept, so that the next one on this disk can join.
-  /// What says that it was removed goes last: no half of it is ever taken for a member's.
+  /// Deletes the data of a removed node, so that a new node can join from this disk. The record of
+  /// the removal is deleted last, so that partial data is never mistaken for a member's.
   ///
-  /// @throws UncheckedIOException when something can't be deleted
+  /// @throws UncheckedIOException if a file can't be deleted
   public void empty() {
     try {
       for (Path each : List.of(raft(), PartialFile.folder(database()), copies(), scratch())) {
@@ -223,7 +225,7 @@ public final class DataDirectory implements AutoCloseable {
     }
   }
 
-  /// Deletes a folder with all that is in it, if it is there.
+  /// Deletes a directory recursively, if it exists.
   public static void delete(Path folder) throws IOException {
     if (!Files.exists(folder)) {
       return;
@@ -235,25 +237,25 @@ public final class DataDirectory implements AutoCloseable {
     }
   }
 
-  /// Refuses the start of a node whose log is gone: it would begin a second history under the same
-  /// name.
+  /// Refuses to start a member whose log is missing, because it would begin a second log under the
+  /// same identity.
   public void requireLog() {
     UUID cluster = standing.standing().cluster();
     Path log = cluster == null ? null : raft().resolve(cluster.toString());
     if (standing.hasStartedLog() && log != null && !Files.isDirectory(log)) {
       throw new InvalidSettingException(
-          "DATA_DIR %s belongs to a member of cluster %s, but its log %s is missing: put it back, or"
+          "DATA_DIR %s belongs to a member of cluster %s, but its log %s is missing: restore it, or"
                   .formatted(path, cluster, log)
-              + " use an empty directory, and the node joins anew");
+              + " use an empty directory to rejoin the cluster");
     }
   }
 
-  /// The peer id of the node that this disk belongs to.
+  /// Returns the peer ID of the node that owns this disk.
   public String peer() {
     return peer;
   }
 
-  /// What that node has promised and become.
+  /// Returns the node's stored membership state.
   public MembershipStateFile standing() {
     return standing;
   }
@@ -269,17 +271,16 @@ public final class DataDirectory implements AutoCloseable {
     return locked(path, lockFile, configuration);
   }
 
-  /// Tells whether a restore is under way.
+  /// Returns the marker that indicates a restore in progress.
   public RestoreMark mark() {
     return new RestoreMark(path);
   }
 
-  /// The directory itself.
   public Path path() {
     return path;
   }
 
-  /// Where the log lives.
+  /// Returns the directory of the Raft log.
   public Path raft() {
     return raft(path);
   }
@@ -288,7 +289,7 @@ public final class DataDirectory implements AutoCloseable {
     return path.resolve("raft");
   }
 
-  /// The database.
+  /// Returns the database file.
   public Path database() {
     return database(path);
   }
@@ -297,12 +298,12 @@ public final class DataDirectory implements AutoCloseable {
     return path.resolve("state").resolve("scheduled.db");
   }
 
-  /// Where copies of the database are made for other nodes.
+  /// Returns the directory for the database copies that are sent to other nodes.
   public Path copies() {
     return path.resolve("copies");
   }
 
-  /// Where stores are made that live for a moment.
+  /// Returns the directory for temporary stores.
   public Path scratch() {
     return path.resolve("scratch");
   }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The schema outlives the code: a released script never changes, and its queries stay indexed.
+/// Checks that released schema scripts never change and that queries keep using their indexes.
 class SchemaTest {
   @TempDir Path directory;
   private Path file;
@@ -42,14 +42,14 @@ class SchemaTest {
   }
 
   @Test
-  void theHeaderSaysWhoseFileItIs() throws SQLException {
+  void theHeaderHasTheApplicationId() throws SQLException {
     assertEquals("1396982321\n", Dump.ask(file, "PRAGMA application_id"));
     assertEquals(Schema.CURRENT + "\n", Dump.ask(file, "PRAGMA user_version"));
     assertEquals("wal\n", Dump.ask(file, "PRAGMA journal_mode"));
   }
 
   @Test
-  void whatIsFrozenTellsTheSchemaThatItHas() throws SQLException {
+  void aFrozenStateReportsItsSchema() throws SQLException {
     try (SqliteJobStore store =
             SqliteJobStore.open(
                 StorageOptions.of(file), StoreSamples.NO_FAILURE, Telemetry.Store.NONE);
@@ -68,9 +68,10 @@ class SchemaTest {
     assertFalse(plan.contains("TEMP B-TREE") || plan.contains("SCAN"), plan);
   }
 
-  /// What went well must cost nothing, and what is asked for no more than is shown.
+  /// Successful occurrences must add no index cost, and a query must read only the rows that it
+  /// returns.
   @Test
-  void whatIsOverIsFoundInTheOrderOfItsIndex() throws SQLException {
+  void finishedOccurrencesAreReadInIndexOrder() throws SQLException {
     String behind =
         "(recorded_at, job, due) < (9, 9, 9) ORDER BY recorded_at DESC, job DESC, due DESC LIMIT 9";
     for (String which :

@@ -13,7 +13,7 @@ public class SharedLockTest {
   private final SharedLock gate = new SharedLock();
   private final Queue<String> passed = new ConcurrentLinkedQueue<>();
 
-  /// Returns once it waits, or is through.
+  /// Starts `work` on a new thread, and returns once that thread is blocked or finished.
   public static Thread waiting(Runnable work) {
     Thread thread = Thread.ofPlatform().start(work);
     while (thread.isAlive() && thread.getState() != Thread.State.WAITING) {
@@ -23,7 +23,7 @@ public class SharedLockTest {
   }
 
   @Test
-  void nobodyPassesWhoWaitsToBeAlone() throws InterruptedException {
+  void sharedRequestsDoNotOvertakeAnExclusiveOne() throws InterruptedException {
     gate.enter();
     gate.enter();
     Thread alone = waiting(() -> gate.alone(() -> passed.add("alone")));
@@ -37,7 +37,7 @@ public class SharedLockTest {
   }
 
   @Test
-  void whoFailsHasLeft() {
+  void aFailureReleasesTheLock() {
     RuntimeException failure = new IllegalStateException("on purpose");
     for (int i = 0; i < 2; i++) {
       try {

@@ -23,8 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The writer, which keeps jobs and a grant in memory, always sees what a reader finds in the
-/// store.
+/// Checks that the writer's cached jobs and grant always match what a reader finds in the store.
 final class JobCacheTest {
   @TempDir private Path directory;
   private SqliteJobStore store;
@@ -84,7 +83,7 @@ final class JobCacheTest {
   }
 
   @Test
-  void afterAnUpdateByWhoTookTheJobFromElsewhere() {
+  void afterAnUpdateWithAJobFromAnotherSource() {
     write(writer -> writer.update(once(1), paused()));
     assertSeesWhatIsStored();
   }

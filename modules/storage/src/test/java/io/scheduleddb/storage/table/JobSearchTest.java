@@ -30,11 +30,11 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Searches find what a look at every job finds.
+/// Checks that searches return the same jobs as a full scan.
 class JobSearchTest {
   private static final int JOBS = 300;
 
-  /// Null: whichever.
+  /// Null means all namespaces.
   private static final List<@Nullable NamespaceName> NAMESPACES =
       Arrays.asList(
           null, NamespaceName.DEFAULT, new NamespaceName("billing"), new NamespaceName("none"));

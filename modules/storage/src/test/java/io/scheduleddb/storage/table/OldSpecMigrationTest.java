@@ -36,8 +36,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Databases of earlier schemas keep every spec. `schema-015.db` has those of [SpecSamples], at
-/// position (4, 99).
+/// Checks that migrating an earlier schema preserves every spec. `schema-015.db` has the specs of
+/// [SpecSamples], at position (4, 99).
 @Timeout(120)
 class OldSpecMigrationTest {
   private static final Path RELEASED = Path.of("../../jlink/image/src/test/resources/released");
@@ -83,7 +83,7 @@ class OldSpecMigrationTest {
     }
   }
 
-  /// Opens and migrates as the store does, but for how the specs are moved.
+  /// Opens and migrates the file as the store does, but with a custom spec migration.
   private static void migrate(Path file, Consumer<Session> specs) {
     try (Session session = Session.writer(file)) {
       session.useTransactions();
@@ -103,7 +103,7 @@ class OldSpecMigrationTest {
     assertEquals(Schema.CURRENT + "\n", Dump.ask(file, "PRAGMA user_version"));
   }
 
-  /// Else replicas that were upgraded would differ from those that read the log.
+  /// Otherwise upgraded replicas would differ from those that replayed the log.
   @Test
   void theBytesAreThoseOfANewJob() throws Exception {
     Path file = old("a.db");
@@ -117,7 +117,7 @@ class OldSpecMigrationTest {
     }
   }
 
-  /// Also of schema 14, which the first release has.
+  /// Includes schema 14, which the first release uses.
   @Test
   void specsOfReleasedBackupsStayTheSame() throws Exception {
     List<Path> releases;
@@ -154,7 +154,7 @@ class OldSpecMigrationTest {
   }
 
   @Test
-  void goesOnBehindEachPageThatWasTheLast() throws Exception {
+  void resumesAfterAnyPage() throws Exception {
     Path file = old("a.db");
     AtomicInteger pages = new AtomicInteger();
     while (!Dump.ask(file, "PRAGMA user_version").equals(Schema.CURRENT + "\n")) {
@@ -193,7 +193,7 @@ class OldSpecMigrationTest {
   }
 
   @Test
-  void goesOnWhereAProcessWasKilled() throws Exception {
+  void resumesAfterTheProcessIsKilled() throws Exception {
     Path file = old("killed.db");
     enlarge(file);
     Path whole = Files.copy(file, directory.resolve("whole.db"));
@@ -218,7 +218,7 @@ class OldSpecMigrationTest {
   }
 
   @Test
-  void aCopyThatCannotBeMigratedTakesNoPlace() throws Exception {
+  void aCopyThatCannotBeMigratedDoesNotReplaceTheStore() throws Exception {
     Path copy = old("copy.db");
     Dump.run(copy, "UPDATE spec SET kind = 99 WHERE number = 30");
     try (SqliteJobStore store = open(old("a.db"))) {
@@ -245,7 +245,7 @@ class OldSpecMigrationTest {
     }
   }
 
-  /// How many specs are still to be moved.
+  /// Returns the number of specs that remain to be moved.
   private static long left(Path file) throws SQLException {
     String version = Dump.ask(file, "PRAGMA user_version").strip();
     return switch (version) {
@@ -262,7 +262,7 @@ class OldSpecMigrationTest {
         .start();
   }
 
-  /// The process.
+  /// The child process.
   static final class Opening {
     private Opening() {}
 
