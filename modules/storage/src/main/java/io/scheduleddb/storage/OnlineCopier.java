@@ -24,7 +24,8 @@ final class OnlineCopier {
           try (LongReads.LongRead read = database.ownCopier()) {
             // If the copy fills the disk, delete it before the read ends, because ending the read
             // writes a checkpoint.
-            DatabaseFiles.deleteOnFailure(copy, () -> read.use(session -> session.vacuumInto(copy)));
+            DatabaseFiles.deleteOnFailure(
+                copy, () -> read.use(session -> session.vacuumInto(copy)));
           }
           DatabaseFiles.sync(copy);
           DatabaseFiles.sync(DatabaseFiles.directory(copy));

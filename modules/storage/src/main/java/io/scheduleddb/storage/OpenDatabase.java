@@ -34,7 +34,8 @@ final class OpenDatabase {
   private volatile LogPosition applied;
   private @Nullable PageFile pages;
 
-  private OpenDatabase(StorageOptions options, SessionFactory sessions, Session session, Listeners listeners) {
+  private OpenDatabase(
+      StorageOptions options, SessionFactory sessions, Session session, Listeners listeners) {
     this.file = real(options.file());
     this.sessions = sessions;
     this.session = session;
@@ -42,7 +43,8 @@ final class OpenDatabase {
     checkpoints = new Stopwatch(listeners.telemetry::checkpointed);
     readers = new ReaderPool(options.readers(), sessions::reader, listeners.failStop);
     longReads = new LongReads(options.walPages(), listeners.failStop, checkpoints);
-    checkpointer = new WalCheckpointer(options.walPages(), sessions.reader(), listeners.failStop, checkpoints);
+    checkpointer =
+        new WalCheckpointer(options.walPages(), sessions.reader(), listeners.failStop, checkpoints);
     writer = session.use(it -> new SqliteWriter(it, new Stopwatch(listeners.telemetry::committed)));
     applied = session.use(_ -> writer.commit());
   }

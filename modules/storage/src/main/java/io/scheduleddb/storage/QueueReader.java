@@ -47,7 +47,8 @@ final class QueueReader implements QueueStore.Reader {
       QueueTicketTable tickets = new QueueTicketTable(session);
       int max = queue.concurrency();
       boolean crowded = max > 0 && tickets.count(name, Stage.UP, max + 1) > max;
-      return new QueueStore.Standing(queue, tickets.turn(job, due), crowded, queues.heldUntil(name));
+      return new QueueStore.Standing(
+          queue, tickets.turn(job, due), crowded, queues.heldUntil(name));
     });
   }
 

@@ -147,7 +147,7 @@ class DurabilityTest {
   void aNewerSchemaIsRefused() throws SQLException {
     open(file).close();
     change("PRAGMA user_version = 99");
-    assertTrue(refused().getMessage().contains("has schema 99, made by a newer version"));
+    assertTrue(refused().getMessage().contains("has schema 99, written by a newer version"));
   }
 
   @Test

@@ -14,7 +14,7 @@ record ClusterCipher(SecretKeys own, UnaryOperator<String> keyFor, @Nullable Str
   @Override
   public SecretCipher forStorage(String name) {
     own.reload();
-    // Without a key, the node's own cipher explains what is missing.
+    // Without a key, the node's own cipher reports the missing setting.
     return own.keyIds().isEmpty() ? own : new ClusterCipher(own, keyFor, keyFor.apply(name));
   }
 

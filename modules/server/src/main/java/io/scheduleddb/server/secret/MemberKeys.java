@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
-/// What is known about the keys of another member.
+/// The result of asking another member for its keys.
 sealed interface MemberKeys {
   Member member();
 

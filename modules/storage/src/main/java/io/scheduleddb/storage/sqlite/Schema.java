@@ -49,7 +49,10 @@ public final class Schema {
     int version = version(session);
     require(
         version <= CURRENT,
-        "has schema " + version + ", written by a newer version; this version supports up to " + CURRENT);
+        "has schema "
+            + version
+            + ", written by a newer version; this version supports up to "
+            + CURRENT);
     if (version > 0) {
       TABLES.forEach(table -> session.ask("SELECT 1 FROM " + table + " LIMIT 1"));
     }

@@ -230,7 +230,8 @@ public final class Session implements AutoCloseable {
     outsideTransactions(() -> {
       boolean busy = !ask("PRAGMA wal_checkpoint(TRUNCATE)").equals("0");
       if (busy) {
-        throw SqliteStorageException.refused("empty the log of", file, "another session is reading");
+        throw SqliteStorageException.refused(
+            "empty the log of", file, "another session is reading");
       }
     });
   }

@@ -138,7 +138,8 @@ final class OldSpecColumns {
             new Schedule.EveryPeriod(
                 Period.parse(required(interval)), required(anchor), required(zone), later.dst);
         case RECURRENCE ->
-            new Schedule.Recurrence(required(later.rule), required(anchor), required(zone), later.end);
+            new Schedule.Recurrence(
+                required(later.rule), required(anchor), required(zone), later.end);
         default -> throw new IllegalStateException("kind of schedule " + kind);
       };
     }
