@@ -202,7 +202,7 @@ public final class DataDirectory implements AutoCloseable {
   private static void requireNew(Path path, Path file) {
     if (Files.exists(raft(path)) || Files.exists(database(path))) {
       throw new InvalidSettingException(
-          "DATA_DIR %s holds data, but %s is missing: restore it, or use an empty directory"
+          "DATA_DIR %s holds data, but %s is missing: put it back, or use an empty directory"
               .formatted(path, file));
     }
   }
@@ -244,7 +244,7 @@ public final class DataDirectory implements AutoCloseable {
     Path log = cluster == null ? null : raft().resolve(cluster.toString());
     if (standing.hasStartedLog() && log != null && !Files.isDirectory(log)) {
       throw new InvalidSettingException(
-          "DATA_DIR %s belongs to a member of cluster %s, but its log %s is missing: restore it, or"
+          "DATA_DIR %s belongs to a member of cluster %s, but its log %s is missing: put it back, or"
                   .formatted(path, cluster, log)
               + " use an empty directory to rejoin the cluster");
     }
