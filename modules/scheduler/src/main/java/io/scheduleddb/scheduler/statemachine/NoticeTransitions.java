@@ -39,7 +39,9 @@ final class NoticeTransitions {
       return;
     }
     boolean recurring = job.spec().schedule().recurring();
-    Streak before = recurring ? job.streak() : Streak.NONE;
+    // Release 1.0 reads a streak without an outcome as empty, even if it was notified.
+    boolean hasStreak = recurring && (job.streak().last() != null || context.isSince(18));
+    Streak before = hasStreak ? job.streak() : Streak.NONE;
     Streak after = before.then(outcome, entry.cause().origin().isRepair());
     if (outcome == Outcome.COMPLETED) {
       completed(job, entry.due(), before, context);
