@@ -1,4 +1,4 @@
-/// Measures; never shipped.
+/// Benchmarks. Not shipped.
 @org.jspecify.annotations.NullMarked
 module io.scheduleddb.bench {
   requires io.scheduleddb.api;

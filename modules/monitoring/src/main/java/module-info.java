@@ -1,4 +1,4 @@
-/// Reads and runs what `k8s/base/monitoring` holds, for tests; never shipped.
+/// Reads and runs the files in `k8s/base/monitoring`, for tests. Not shipped.
 @org.jspecify.annotations.NullMarked
 module io.scheduleddb.monitoring {
   requires transitive io.scheduleddb.testkit;

@@ -3,7 +3,7 @@ package io.scheduleddb.bench;
 import java.time.Instant;
 import java.util.function.IntFunction;
 
-/// What a [SinkServer] saw, held against what was due.
+/// Compares the calls that a [SinkServer] received with their due times.
 final class Arrivals {
   private final long[] lateMicros;
   private int count;

@@ -2,9 +2,9 @@ package io.scheduleddb.bench;
 
 import java.util.Locale;
 
-/// How fast jobs were stored in batches.
+/// The result of the batch benchmark.
 ///
-/// @param serverCpu what all nodes used, in seconds
+/// @param serverCpu the CPU time of all nodes, in seconds
 record BatchesResult(int jobs, double seconds, double serverCpu) {
   double perSecond() {
     return jobs / seconds;

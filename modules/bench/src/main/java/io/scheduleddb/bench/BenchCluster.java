@@ -20,8 +20,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Nodes of the linked image with empty data, to be measured: one, or a cluster. Their data is left
-/// in a folder for temporary files.
+/// The node or cluster under test, started from the linked image with empty data. Its data remains
+/// in a temporary directory afterward.
 final class BenchCluster implements AutoCloseable {
   private static final int BATCH = 2_000;
 
@@ -37,7 +37,7 @@ final class BenchCluster implements AutoCloseable {
   private final ApiClient client;
   private final int percent;
 
-  /// An API key; empty when nobody needs one.
+  /// The API key, or empty if none is required.
   private final String key;
 
   private @Nullable CpuQuota quota;
@@ -50,8 +50,8 @@ final class BenchCluster implements AutoCloseable {
     this.key = key;
   }
 
-  /// `--image`, `--nodes`, `--quota` (percent of a processor for each), `--secured` (with API keys,
-  /// an audit log and signed calls).
+  /// Starts the nodes. The options are `--image`, `--nodes`, `--quota` (percent of a CPU per node)
+  /// and `--secured` (API keys, an audit log and signed calls).
   static BenchCluster start(BenchOptions options)
       throws IOException, InterruptedException, TimeoutException {
     boolean secured = options.has("secured");
@@ -70,7 +70,7 @@ final class BenchCluster implements AutoCloseable {
       settings.put("SIGNING_SECRET", "signing");
     }
     settings.put("SLOT_GAP", "10s");
-    // Those of whoever measures, such as a recording.
+    // Pass on the user's JVM options, for example for a flight recording.
     settings.put(
         "SCHEDULED_DB_JVM_OPTIONS", System.getenv().getOrDefault("SCHEDULED_DB_JVM_OPTIONS", ""));
     if (nodes == 1) {
@@ -86,7 +86,7 @@ final class BenchCluster implements AutoCloseable {
     return new BenchCluster(cluster, leader, options.number("quota", 0), key);
   }
 
-  /// Makes a secret for signatures, and a key for clients.
+  /// Creates a signing secret and an API key, and returns the key.
   private static String key(ApiClient api) throws IOException, InterruptedException {
     Map<String, String> admin = Map.of("Authorization", "Bearer " + ADMIN);
     api.send("PUT", "/secrets/signing", "{\"value\":\"whsec_MfKQ9r8GKYqrTwjU\"}", admin);
@@ -94,33 +94,33 @@ final class BenchCluster implements AutoCloseable {
     return String.valueOf(api.send("POST", "/keys", wanted, admin).json().get("key"));
   }
 
-  /// What clients send as `Authorization`; empty: nothing.
+  /// Returns the value of the `Authorization` header, or an empty string if none is needed.
   String authorization() {
     return key.isEmpty() ? "" : "Bearer " + key;
   }
 
-  /// From now on each node gets no more of a processor than `--quota` allows.
+  /// Starts enforcing `--quota` on each node.
   void limited() throws IOException {
     List<List<Long>> machines = cluster.nodes().stream().map(node -> List.of(node.pid())).toList();
     quota = percent == 0 ? null : CpuQuota.of(machines, percent);
   }
 
-  /// Where each node takes requests.
+  /// Returns the HTTP port of each node.
   List<Integer> ports() {
     return cluster.nodes().stream().map(node -> URI.create(node.url()).getPort()).toList();
   }
 
-  /// What all nodes use together.
+  /// Starts measuring the CPU time of all nodes.
   CpuTime cpu() {
     return CpuTime.of(cluster.nodes().stream().map(ServerProcess::pid).toList());
   }
 
-  /// What the leader uses.
+  /// Starts measuring the leader's CPU time.
   CpuTime leaderCpu() {
     return CpuTime.of(List.of(leader.pid()));
   }
 
-  /// What the leader holds in RAM, in bytes.
+  /// Returns the leader's resident memory in bytes.
   long leaderMemory() throws IOException {
     try (Stream<String> lines = Files.lines(Path.of("/proc", leader.pid() + "", "status"))) {
       return lines
@@ -130,7 +130,7 @@ final class BenchCluster implements AutoCloseable {
     }
   }
 
-  /// Creates jobs 0 to `count` - 1, each as `json` gives it.
+  /// Creates `count` jobs, whose bodies `json` generates from their index.
   void create(int count, IntFunction<String> json) throws IOException, InterruptedException {
     create("", count, json);
   }
@@ -166,13 +166,13 @@ final class BenchCluster implements AutoCloseable {
     }
   }
 
-  /// A job that calls `url` at `due`; with a name when it isn't empty.
+  /// Returns a job that calls `url` at `due`. Its id is `name`, unless that is empty.
   static String job(String name, Instant due, String url) {
     String id = name.isEmpty() ? "" : "\"id\":\"" + name + "\",";
     return "{" + id + "\"timestamp\":\"" + due + "\",\"webhook_url\":\"" + url + "\"}";
   }
 
-  /// A job that calls `url` at `anchor`, and again after each `interval`.
+  /// Returns a job that calls `url` at `anchor` and then every `interval`.
   static String recurring(String name, Instant anchor, Duration interval, String url) {
     return "{\"id\":\"%s\",\"interval\":\"%s\",\"anchor\":\"%s\",\"webhook_url\":\"%s\"}"
         .formatted(name, interval, anchor, url);

@@ -5,8 +5,9 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeoutException;
 
-/// `creates|batches|deliveries|lateness|recurring|fairness|compare|courier|chart|all`, then
-/// `[--name number ...]`: measures and prints. `sink` is for [CourierBenchmark].
+/// Runs a benchmark and prints the result. The arguments are
+/// `creates|batches|deliveries|lateness|recurring|fairness|compare|courier|chart|all` and `[--name
+/// number ...]`. [CourierBenchmark] uses the additional command `sink`.
 public final class BenchMain {
   private static final List<String> NODE =
       List.of("creates", "batches", "deliveries", "lateness", "recurring");

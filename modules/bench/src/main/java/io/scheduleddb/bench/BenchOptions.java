@@ -3,7 +3,7 @@ package io.scheduleddb.bench;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What the command line says: `--name value`, or `--name` alone.
+/// Command-line options of the form `--name value` or `--name`.
 record BenchOptions(List<String> words) {
   BenchOptions {
     words = List.copyOf(words);
@@ -13,14 +13,14 @@ record BenchOptions(List<String> words) {
     return words.contains("--" + name);
   }
 
-  /// The same with another value for `name`.
+  /// Returns a copy in which `name` is set to `value`.
   BenchOptions with(String name, Object value) {
     List<String> changed = new ArrayList<>(List.of("--" + name, String.valueOf(value)));
     changed.addAll(words);
     return new BenchOptions(changed);
   }
 
-  /// The same with `value` for `name` unless it has one.
+  /// Returns a copy in which `name` defaults to `value`.
   BenchOptions or(String name, Object value) {
     return has(name) ? this : with(name, value);
   }

@@ -13,10 +13,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.IntFunction;
 
-/// What is measured on nodes.
+/// The basic benchmarks of a node or cluster.
 final class BenchScenarios {
-  /// A prime: its multiples come to each job once. About the golden part of a billion, so that
-  /// those which follow each other are far apart.
+  /// A prime, so that its multiples visit each job once. It is close to a billion divided by the
+  /// golden ratio, so consecutive multiples are far apart.
   private static final long STRIDE = 618_034_003;
 
   private final BenchOptions options;
@@ -25,12 +25,12 @@ final class BenchScenarios {
     this.options = options;
   }
 
-  /// Single creates, one after the other on each connection: `--connections --seconds --warmup`.
+  /// Measures single creates, sequential on each connection: `--connections --seconds --warmup`.
   CreatesResult creates() throws IOException, InterruptedException, TimeoutException {
     int connections = options.number("connections", 64);
     String json = jobDueTomorrow();
     try (BenchCluster nodes = BenchCluster.start(options)) {
-      // On few connections it would take minutes until all code is compiled.
+      // With few connections, JIT compilation would take minutes.
       RequestLoop.postFor(nodes, json, Math.max(64, connections), options.number("warmup", 5));
       nodes.limited();
       CpuTime server = nodes.cpu();
@@ -43,7 +43,7 @@ final class BenchScenarios {
     }
   }
 
-  /// One batch after the other: `--jobs --warmup` (jobs before).
+  /// Measures sequential batches: `--jobs --warmup` (a number of jobs).
   BatchesResult batches() throws IOException, InterruptedException, TimeoutException {
     int jobs = options.number("jobs", 200_000);
     String json = jobDueTomorrow();
@@ -61,7 +61,7 @@ final class BenchScenarios {
     return BenchCluster.job("", Instant.now().plus(1, ChronoUnit.DAYS), "http://127.0.0.1:9/");
   }
 
-  /// Many jobs due at one instant: `--jobs --ahead` (seconds) `--warmup` (deliveries before).
+  /// Measures a burst due at one instant: `--jobs --ahead` (seconds) `--warmup` (deliveries).
   BurstResult deliveries() throws IOException, InterruptedException, TimeoutException {
     int jobs = options.number("jobs", 20_000);
     try (BenchCluster nodes = BenchCluster.start(options);
@@ -81,7 +81,7 @@ final class BenchScenarios {
     }
   }
 
-  /// Delivers so many jobs, while the nodes have all processors.
+  /// Delivers `jobs` jobs, before any CPU quota applies.
   void warmUp(BenchCluster nodes, int jobs)
       throws IOException, InterruptedException, TimeoutException {
     if (jobs > 0) {
@@ -93,7 +93,7 @@ final class BenchScenarios {
     }
   }
 
-  /// Jobs spread over time among many that wait: `--rate --spread --pending --ahead --warmup`.
+  /// Measures lateness among many pending jobs: `--rate --spread --pending --ahead --warmup`.
   LatenessResult lateness() throws IOException, InterruptedException, TimeoutException {
     int rate = options.number("rate", 200);
     int jobs = rate * options.number("spread", 60);
@@ -116,7 +116,8 @@ final class BenchScenarios {
     }
   }
 
-  /// What the leader holds in RAM, in bytes, read once a second: single readings differ by a tenth.
+  /// Returns the leader's median resident memory in bytes. It samples once a second, because single
+  /// samples vary by 10%.
   private static long medianMemory(BenchCluster nodes, Instant from, Instant until)
       throws IOException, InterruptedException {
     List<Double> readings = new ArrayList<>();
@@ -127,11 +128,10 @@ final class BenchScenarios {
     return Math.round(Median.of(readings));
   }
 
-  /// Recurring jobs that come due one after the other, again and again, from the moment that they
-  /// are stored: `--rate --seconds --jobs --warmup`. Each is due again when all the others have
-  /// been, so that none is due twice while this measures, but the next occurrence of each that
-  /// starts is worked out and stored meanwhile. They are created in another order than they come
-  /// due in, so that each is in another place of the store.
+  /// Measures recurring jobs that become due in rotation: `--rate --seconds --jobs --warmup`. No
+  /// job is due twice during the measurement, but each execution computes and stores the next one.
+  /// The jobs are created out of due order, so consecutive executions are scattered across the
+  /// store.
   String recurring() throws IOException, InterruptedException, TimeoutException {
     int rate = options.number("rate", 2_000);
     int jobs = options.number("jobs", 1_000_000);

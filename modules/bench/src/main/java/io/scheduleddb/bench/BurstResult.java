@@ -2,13 +2,13 @@ package io.scheduleddb.bench;
 
 import java.util.Locale;
 
-/// What came of many jobs that were due at one instant.
+/// The result of a burst of jobs that were due at one instant.
 ///
-/// @param serverCpu the processor time of all nodes, in seconds
-/// @param leaderCpu that of the leader
+/// @param serverCpu the CPU time of all nodes, in seconds
+/// @param leaderCpu the CPU time of the leader, in seconds
 record BurstResult(Arrivals arrivals, int jobs, double serverCpu, double leaderCpu) {
 
-  /// From the first delivery to the last.
+  /// Returns the rate between the first and the last delivery.
   double perSecond() {
     return (arrivals.count() - 1) / Math.max(arrivals.spanSeconds(), 1e-6);
   }

@@ -2,13 +2,12 @@ package io.scheduleddb.bench;
 
 import java.nio.ByteBuffer;
 
-/// Looks for things in the bytes of an HTTP message that is held by a buffer from 0 to its
-/// position.
+/// Searches the HTTP messages in a buffer, between index 0 and the buffer's position.
 final class ByteSearch {
   private ByteSearch() {}
 
-  /// Where the head of the message that begins at `start` ends: after its blank line; -1 when that
-  /// hasn't come yet.
+  /// Returns the index after the blank line that ends the headers of the message at `start`, or -1
+  /// if the headers are incomplete.
   static int headEnd(ByteBuffer buffer, int start) {
     for (int i = start + 3; i < buffer.position(); i++) {
       if (buffer.get(i) == '\n' && buffer.get(i - 1) == '\r' && buffer.get(i - 2) == '\n') {
@@ -18,8 +17,8 @@ final class ByteSearch {
     return -1;
   }
 
-  /// Where the value of header `name` (lower case, with colon) begins between `start` and `end`; -1
-  /// when it isn't there.
+  /// Returns the index of a header's value between `start` and `end`, or -1 if the header is
+  /// absent. `name` must be lowercase and include the colon.
   static int value(ByteBuffer buffer, int start, int end, byte[] name) {
     for (int i = start; i < end - name.length; i++) {
       if (buffer.get(i) == '\n' && matches(buffer, i + 1, name)) {
@@ -43,7 +42,7 @@ final class ByteSearch {
     return true;
   }
 
-  /// The digits at `at` as a number; 0 when there are none.
+  /// Parses the digits at `at`, or returns 0 if there are none.
   static int number(ByteBuffer buffer, int at) {
     int number = 0;
     for (int i = at; i < buffer.position() && Character.isDigit(buffer.get(i)); i++) {

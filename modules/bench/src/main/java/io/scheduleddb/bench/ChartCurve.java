@@ -10,10 +10,10 @@ import java.util.stream.IntStream;
 
 /// A curve that can be measured.
 ///
-/// @param name for the command line
-/// @param label in the picture, without a comma
-/// @param places the points that it goes over
-/// @param processors what a point needs, for each unit of its place; 0 when it takes what there is
+/// @param name its name on the command line
+/// @param label its legend in the chart, without commas
+/// @param places its x values
+/// @param processors the CPUs that a point needs per unit of x, or 0 if it uses all available
 record ChartCurve(
     String name, String label, List<Integer> places, double processors, Measurement measurement) {
   private static final Picture DELIVERIES =
@@ -44,7 +44,7 @@ record ChartCurve(
   /// Measures one point.
   @FunctionalInterface
   interface Measurement {
-    /// Returns what is drawn in each picture.
+    /// Returns the point's value for each chart.
     Map<Picture, Double> at(int place, BenchOptions options)
         throws IOException, InterruptedException, TimeoutException;
   }
@@ -136,7 +136,7 @@ record ChartCurve(
         LATENESS, result.arrivals().lateness().at(99) / 1e3, MEMORY, result.memory() / 1e6);
   }
 
-  /// Why a point isn't measured now; empty when it is.
+  /// Returns why a point must be skipped, or an empty string if it can be measured.
   String rejectionReason(int place, BenchOptions options) throws IOException {
     int machine = Runtime.getRuntime().availableProcessors();
     if (place * processors >= machine) {

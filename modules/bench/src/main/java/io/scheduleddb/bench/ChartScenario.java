@@ -10,18 +10,18 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeoutException;
 
-/// Measures curves and draws them, as `docs/scaling.md` shows them. Each point is a run of its own,
-/// and the curves take turns, so that a machine which is slow for a while doesn't bend one of them.
+/// Measures and draws the charts of `docs/scaling.md`. Each point is a separate run. The curves are
+/// interleaved, so that a temporary slowdown of the machine doesn't distort just one.
 final class ChartScenario {
   private final BenchOptions options;
   private final Path folder;
   private final List<ChartCurve> curves;
 
-  /// What was measured, by curve and picture: the values of all rounds at each place.
+  /// The values of all rounds, by curve, chart and x value.
   private final Map<ChartCurve, Map<Picture, Map<Double, List<Double>>>> runs = new HashMap<>();
 
-  /// `--curves` (names with commas between), `--places` (numbers with commas between), `--rounds
-  /// --folder --ten-million`, and those of the scenarios, for all points.
+  /// Accepts `--curves` and `--places` (both comma-separated), `--rounds`, `--folder` and
+  /// `--ten-million`. Options of the scenarios apply to all points.
   ChartScenario(BenchOptions options) {
     this.options =
         options
@@ -39,7 +39,7 @@ final class ChartScenario {
     return !options.has(option) || List.of(options.text(option, "").split(",")).contains(value);
   }
 
-  /// Returns which files were written.
+  /// Measures and draws the curves, and returns a message with the output directory.
   String draw() throws IOException, InterruptedException {
     int longest = curves.stream().mapToInt(curve -> curve.places().size()).max().orElse(0);
     for (int round = 0; round < options.number("rounds", 1); round++) {
@@ -71,7 +71,7 @@ final class ChartScenario {
               .computeIfAbsent((double) place, _ -> new ArrayList<>())
               .add(value));
     } catch (IllegalStateException | TimeoutException e) {
-      // The other points are worth having all the same.
+      // The other points are still useful.
       System.out.println("failed      " + e.getMessage());
     }
   }

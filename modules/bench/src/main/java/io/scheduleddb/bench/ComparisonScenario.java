@@ -15,18 +15,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
-/// Two images in turns, so that both get the same of whatever else the machine does. The result is
-/// a table of Markdown with the median of all rounds.
+/// Compares two images, alternating between them so that background load affects both equally. The
+/// result is a Markdown table of the medians of all rounds.
 final class ComparisonScenario {
   private static final double MICROS = 1e6;
   private static final double MEBIBYTE = 1 << 20;
   private static final Duration SETTLING = Duration.ofSeconds(60);
   private static final Duration IDLE = Duration.ofSeconds(60);
 
-  /// In each round. Single starts differ by a fifth.
+  /// The number of starts per round. Single starts vary by 20%.
   private static final int STARTS = 5;
 
-  /// What can be measured of one image; each gives some figures, by their names.
+  /// The available measurements, each of which returns named figures.
   private static final Map<String, Measurement> ALL = new LinkedHashMap<>();
 
   static {
@@ -47,7 +47,7 @@ final class ComparisonScenario {
         throws IOException, InterruptedException, TimeoutException;
   }
 
-  /// `--with` another image `--rounds --figures` (names of [#ALL]).
+  /// Accepts `--with` (the other image), `--rounds` and `--figures` (keys of [#ALL]).
   ComparisonScenario(BenchOptions options) {
     this.options = options;
   }

@@ -16,7 +16,7 @@ import java.util.Locale;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// Calls of the courier alone, in this process, to a sink in another: `--calls --at-once`.
+/// Measures only the courier, which calls a sink in another process: `--calls --at-once`.
 final class CourierBenchmark {
   private final Courier courier =
       new HttpCourier(CourierOptions.defaults("bench", InstantSource.system()));
@@ -78,7 +78,7 @@ final class CourierBenchmark {
     free.release(atOnce);
   }
 
-  /// This program again, as a sink: its first line is its address.
+  /// Starts this program as a sink, which prints its URL as its first line.
   private static Process startSink() throws IOException {
     ProcessHandle.Info self = ProcessHandle.current().info();
     return new ProcessBuilder(

@@ -6,8 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Holds processes to a part of a processor, by control groups of either version, as a limit in
-/// Kubernetes does. Needs root.
+/// Limits the CPU of processes with cgroups v1 or v2, like a Kubernetes limit. Requires root.
 final class CpuQuota implements AutoCloseable {
   private static final Path ROOT = Path.of("/sys/fs/cgroup");
   private static final int PERIOD_MICROS = 100_000;
@@ -16,8 +15,10 @@ final class CpuQuota implements AutoCloseable {
 
   private CpuQuota() {}
 
-  /// @param machines the processes that share a quota, those of each
-  /// @param percent of one processor, for each machine
+  /// Applies a quota to each machine.
+  ///
+  /// @param machines groups of processes that each share one quota
+  /// @param percent the percentage of one CPU per machine
   static CpuQuota of(List<List<Long>> machines, int percent) throws IOException {
     CpuQuota quota = new CpuQuota();
     boolean unified = Files.exists(ROOT.resolve("cgroup.controllers"));
@@ -40,7 +41,7 @@ final class CpuQuota implements AutoCloseable {
     return quota;
   }
 
-  /// To be called when the processes have ended.
+  /// Removes the cgroups. Call it after the processes have exited.
   @Override
   public void close() {
     groups.forEach(group -> group.toFile().delete());

@@ -6,9 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/// The processor time of processes, from `/proc/<pid>/stat` (Linux): user and system, all threads.
+/// Measures the user and system CPU time of processes, from Linux's `/proc/<pid>/stat`.
 final class CpuTime {
-  /// Linux counts in hundredths of a second for programs, whatever the kernel does.
+  /// Linux reports 100 ticks per second to programs, regardless of the kernel's tick rate.
   private static final double TICKS_PER_SECOND = 100;
 
   private final List<Long> processes;
@@ -27,7 +27,7 @@ final class CpuTime {
     return new CpuTime(List.of(ProcessHandle.current().pid()));
   }
 
-  /// Seconds since this was made.
+  /// Returns the CPU seconds used since this object was created.
   double seconds() {
     return total() - start;
   }

@@ -2,11 +2,11 @@ package io.scheduleddb.bench;
 
 import java.util.Locale;
 
-/// What came of single creates.
+/// The result of the benchmark of single creates. CPU times are in seconds.
 ///
-/// @param serverCpu the processor time of all nodes, in seconds
-/// @param leaderCpu that of the leader
-/// @param generatorCpu that of this process
+/// @param serverCpu the CPU time of all nodes
+/// @param leaderCpu the CPU time of the leader
+/// @param generatorCpu the CPU time of this process
 record CreatesResult(
     RequestLoop.Result requests,
     int connections,

@@ -25,8 +25,7 @@ final class ExpensiveTenant {
   private final Instant start;
   private final String url;
 
-  /// @param start when its first job is due
-  /// @param url the receiver of its calls
+  /// Creates a tenant whose jobs call `url`, beginning at `start`.
   ExpensiveTenant(BenchCluster nodes, Instant start, String url) {
     this.nodes = nodes;
     this.start = start;

@@ -11,15 +11,16 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
-/// One team has a hundred thousand calls due at one instant, to receivers that take a second for
-/// each. How late are those of another? With `--expensive`, the first team is an [ExpensiveTenant]
-/// instead.
+/// Measures the lateness of one team's calls while another team has 100,000 calls due at one
+/// instant, to receivers that take a second per call. With `--expensive`, the other team is an
+/// [ExpensiveTenant] instead.
 final class FairnessScenario {
   private static final Duration SLOW = Duration.ofSeconds(1);
 
   private final BenchOptions options;
 
-  /// `--jobs --hosts` of the first team, `--rate --spread` of the second, `--ahead --warmup`.
+  /// Accepts `--jobs --hosts` (the burst), `--rate --spread` (the measured jobs) and `--ahead
+  /// --warmup`.
   FairnessScenario(BenchOptions options) {
     this.options = options.or("warmup", 40_000).or("ahead", 20).or("per-host", 128);
   }

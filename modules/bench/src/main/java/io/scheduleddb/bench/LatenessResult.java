@@ -2,12 +2,12 @@ package io.scheduleddb.bench;
 
 import java.util.Locale;
 
-/// How late jobs were that came due one after the other, among many that wait.
+/// The lateness of evenly spaced jobs among many pending ones.
 ///
-/// @param rate jobs in a second
-/// @param pending how many others were stored
-/// @param serverCpu the processor time of all nodes, in seconds
-/// @param memory what the leader holds in RAM while it makes the calls, in bytes
+/// @param rate jobs per second
+/// @param pending the number of other stored jobs
+/// @param serverCpu the CPU time of all nodes, in seconds
+/// @param memory the leader's resident memory during the calls, in bytes
 record LatenessResult(
     Arrivals arrivals, int jobs, int rate, int pending, double serverCpu, long memory) {
 

@@ -10,11 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The burst of [BenchScenarios#deliveries], made by db-scheduler on PostgreSQL: to the same sink,
-/// by the same HTTP client, with the same options.
+/// Runs the burst of [BenchScenarios#deliveries] with db-scheduler on PostgreSQL, using the same
+/// sink, HTTP client and options.
 ///
-/// There are as many machines as our cluster has nodes. Each runs an instance of db-scheduler
-/// within its quota, and the first one the database besides.
+/// It simulates one machine per node of our cluster. Each runs an instance of db-scheduler within
+/// its CPU quota, and the first also runs the database.
 final class PeerBenchmark implements AutoCloseable {
   private static final String INSTANCE = "io.scheduleddb.bench.peer.PeerInstance";
 
@@ -23,7 +23,7 @@ final class PeerBenchmark implements AutoCloseable {
   private @Nullable CpuQuota quota;
 
   private record Instance(Process process, Writer input, BufferedReader output) {
-    /// Has it do something, and waits until it has.
+    /// Sends a command and waits for it to finish.
     void order(String order) throws IOException {
       input.write(order + "\n");
       input.flush();
@@ -42,7 +42,7 @@ final class PeerBenchmark implements AutoCloseable {
     database = PostgresServer.start(programs);
   }
 
-  /// What is missing on this machine; null when nothing is.
+  /// Returns the missing prerequisite, or null if there is none.
   static @Nullable String missing() throws IOException {
     if (PostgresServer.programs() == null) {
       return "PostgreSQL isn't installed";
@@ -50,7 +50,7 @@ final class PeerBenchmark implements AutoCloseable {
     return classPath().isEmpty() ? "db-scheduler isn't there" : null;
   }
 
-  /// Where db-scheduler is: `scripts/bench` asks Maven.
+  /// Returns db-scheduler's class path, which `scripts/bench` gets from Maven.
   private static String classPath() {
     return System.getProperty("bench.peer", "");
   }

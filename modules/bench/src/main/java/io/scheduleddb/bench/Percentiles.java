@@ -3,23 +3,23 @@ package io.scheduleddb.bench;
 import java.util.Arrays;
 import java.util.Locale;
 
-/// Some numbers in their order; at least one.
+/// Computes percentiles of a non-empty sample.
 final class Percentiles {
   private final long[] sorted;
 
-  /// Takes the first `count` of `values`.
+  /// Uses the first `count` elements of `values`.
   Percentiles(long[] values, int count) {
     this.sorted = Arrays.copyOf(values, count);
     Arrays.sort(sorted);
   }
 
-  /// The value that `percent` of all don't exceed.
+  /// Returns the given percentile.
   long at(double percent) {
     int index = (int) Math.ceil(percent / 100 * sorted.length) - 1;
     return sorted[Math.max(0, index)];
   }
 
-  /// p50, p99 and the maximum of values in microseconds, as milliseconds.
+  /// Formats p50, p99 and the maximum in milliseconds. The values must be in microseconds.
   String millis() {
     return String.format(
         Locale.ROOT,

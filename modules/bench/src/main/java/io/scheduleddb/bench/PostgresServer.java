@@ -11,12 +11,13 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// PostgreSQL with its defaults and an empty folder, on a free port of the loopback address.
+/// A PostgreSQL server with an empty database, on a free loopback port. Apart from
+/// `max_connections`, it uses the default settings.
 final class PostgresServer implements AutoCloseable {
-  /// Where Debian has it, by version.
+  /// Debian's installation directory, with one subdirectory per version.
   private static final Path DEBIAN = Path.of("/usr/lib/postgresql");
 
-  /// It refuses to run as root.
+  /// PostgreSQL refuses to run as root.
   private static final List<String> AS_NOBODY =
       List.of("setpriv", "--reuid=nobody", "--regid=nogroup", "--clear-groups");
 
@@ -30,7 +31,7 @@ final class PostgresServer implements AutoCloseable {
     this.port = port;
   }
 
-  /// The folder with its programs; null when it isn't installed.
+  /// Returns the directory of PostgreSQL's programs, or null if it isn't installed.
   static @Nullable Path programs() throws IOException {
     List<Path> folders = new ArrayList<>();
     for (String folder : System.getenv("PATH").split(File.pathSeparator)) {
@@ -90,7 +91,7 @@ final class PostgresServer implements AutoCloseable {
     return "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=bench";
   }
 
-  /// All that it consists of now; what it starts later belongs to the same control group.
+  /// Returns the server's current processes. Those that it starts later inherit their cgroup.
   List<Long> processes() throws IOException {
     long first = Long.parseLong(Files.readAllLines(data.resolve("postmaster.pid")).getFirst());
     List<Long> all = new ArrayList<>(List.of(first));

@@ -15,8 +15,8 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.function.IntFunction;
 
-/// Sends one request over and over on some connections: on each the next when the last was
-/// answered. All on the thread of the caller.
+/// Repeats one request on several connections, with one request in flight per connection. It runs
+/// on the caller's thread.
 final class RequestLoop implements AutoCloseable {
   private static final byte[] LENGTH = "content-length:".getBytes(StandardCharsets.US_ASCII);
   private static final int RESPONSE_LIMIT = 16_384;
@@ -33,10 +33,10 @@ final class RequestLoop implements AutoCloseable {
   private int underWay;
   private String firstRefusal = "";
 
-  /// What came of it.
+  /// The result of a run.
   ///
-  /// @param seconds from the first request to the last response
-  /// @param firstRefusal empty when there was none
+  /// @param seconds the time from the first request to the last response
+  /// @param firstRefusal the first error response, or empty if there was none
   record Result(
       int accepted, int refused, double seconds, Percentiles latency, String firstRefusal) {}
 
@@ -53,7 +53,7 @@ final class RequestLoop implements AutoCloseable {
     this.stopNanos = startNanos + seconds * 1_000_000_000;
   }
 
-  /// Posts `json` to `/jobs` over and over for `seconds`, on as many connections to each node.
+  /// Posts `json` to `/jobs` repeatedly for `seconds`, spreading the connections across the nodes.
   static Result postFor(BenchCluster nodes, String json, int connections, long seconds)
       throws IOException {
     ByteBuffer request = request(json, nodes.authorization());
@@ -131,7 +131,7 @@ final class RequestLoop implements AutoCloseable {
         connection.unsent.hasRemaining() ? SelectionKey.OP_WRITE : SelectionKey.OP_READ);
   }
 
-  /// A response without a length is taken to be chunked.
+  /// Assumes that a response without `Content-Length` is chunked.
   private static boolean isComplete(ByteBuffer response) {
     int body = ByteSearch.headEnd(response, 0);
     if (body < 0) {

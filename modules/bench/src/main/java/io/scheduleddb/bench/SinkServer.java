@@ -15,8 +15,9 @@ import java.util.Iterator;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/// A receiver that answers 200 and notes when which job came. Jobs are called `b0`, `b1` ...; one
-/// thread does it all. What it noted may be read when [#arrivals] has reached what is waited for.
+/// A single-threaded receiver that responds with 200 and records when each job arrived. Jobs are
+/// named `b0`, `b1` and so on. Read the records only after [#arrivals] has reached the expected
+/// count.
 final class SinkServer implements AutoCloseable {
   private static final byte[] LENGTH = ascii("content-length:");
   private static final byte[] JOB = ascii("{\"job_id\":\"b");
@@ -33,18 +34,18 @@ final class SinkServer implements AutoCloseable {
   private final Thread thread;
   private int count;
 
-  /// The job that is noted first; below 0 while none is.
+  /// The first job to record, or a negative value while recording is off.
   private volatile int first;
 
-  /// After so many jobs the first one comes again.
+  /// The number of jobs, after which the job numbers wrap around.
   private volatile int jobs = Integer.MAX_VALUE;
 
-  /// [#count], for other threads, which then see all that was noted before.
+  /// A copy of [#count] that publishes all earlier records to other threads.
   private volatile int arrivals;
 
   private volatile boolean closing;
 
-  /// @param jobs how many are watched: the first ones
+  /// Creates a sink that records the first `jobs` jobs.
   SinkServer(int jobs) throws IOException {
     firstMicros = new long[jobs];
     times = new int[jobs];
@@ -54,15 +55,15 @@ final class SinkServer implements AutoCloseable {
     thread = Thread.ofPlatform().name("sink").daemon().start(this::run);
   }
 
-  /// Notes nothing until it is told from where on.
+  /// Turns recording off until [#watch] is called.
   SinkServer idle() {
     first = -1;
     return this;
   }
 
-  /// Notes the calls of the jobs that come due from job `first` on, as if that were job 0.
+  /// Starts recording at job `first`, which is recorded as job 0.
   ///
-  /// @param jobs how many there are; behind the last comes job 0
+  /// @param jobs the number of jobs, after which the job numbers wrap around
   void watch(int first, int jobs) {
     this.jobs = jobs;
     this.first = first;
@@ -76,23 +77,22 @@ final class SinkServer implements AutoCloseable {
     return "http://127.0.0.1:" + port() + "/";
   }
 
-  /// How many calls came of the jobs that are watched.
+  /// Returns the number of recorded calls.
   int arrivals() {
     return arrivals;
   }
 
-  /// When `job` came first, in epoch microseconds; 0 when it hasn't.
+  /// Returns when `job` first arrived, in epoch microseconds, or 0 if it hasn't.
   long micros(int job) {
     return firstMicros[job];
   }
 
-  /// How often `job` came.
+  /// Returns how often `job` arrived.
   int times(int job) {
     return times[job];
   }
 
-  /// Waits for so many, or until none came for a while after the last was due; then a moment for
-  /// doubles.
+  /// Waits for `jobs` calls, but at most a minute past `lastDue`, and then briefly for duplicates.
   void await(int jobs, Instant lastDue) throws InterruptedException {
     Instant deadline = lastDue.plus(STRAGGLERS);
     CountDownLatch tick = new CountDownLatch(1);
@@ -102,7 +102,7 @@ final class SinkServer implements AutoCloseable {
     tick.await(500, TimeUnit.MILLISECONDS);
   }
 
-  /// The time as it is noted.
+  /// Returns the current time in epoch microseconds.
   static long nowMicros() {
     Instant now = Instant.now();
     return now.getEpochSecond() * 1_000_000 + now.getNano() / 1000;

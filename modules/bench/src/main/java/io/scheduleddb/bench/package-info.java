@@ -1,5 +1,5 @@
-/// Measures; never shipped.
+/// Benchmarks. Not shipped.
 ///
-/// [BenchMain] runs a scenario against the linked image and prints what it saw. Clients and sink
-/// are bare selectors on one thread each, because they share the cores with what they measure.
+/// [BenchMain] runs a scenario against the linked image and prints the result. The clients and the
+/// sink each use one selector thread, because they share CPUs with the nodes under test.
 package io.scheduleddb.bench;

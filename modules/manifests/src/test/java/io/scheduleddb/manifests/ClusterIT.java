@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What the manifests say, done with nodes of the image.
+/// Runs nodes of the image as the manifests configure them.
 @Timeout(180)
 class ClusterIT {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -40,7 +40,7 @@ class ClusterIT {
     Assumptions.assumeTrue(missing == null, "pods are not tested here: " + missing);
   }
 
-  /// Also with the variables that only tell what the pod knows itself.
+  /// Includes the variables that come from the pod's own fields.
   @Test
   void aNodeAnswersWhereItIsAsked() throws Exception {
     Rendering rendering = Renderings.of("dev+operators+network-policy+secrets+tls");
@@ -64,7 +64,7 @@ class ClusterIT {
               .findFirst()
               .orElseThrow()
               .texts("spec.rules.*.http.paths.*.path")) {
-        // That leads browsers on, and nobody else.
+        // The root path only redirects browsers.
         if (!path.equals("/")) {
           String answer = node.api().get(path).body();
           assertFalse(answer.contains("no resource exists at this path"), path);
@@ -73,7 +73,8 @@ class ClusterIT {
     }
   }
 
-  /// From three to one a majority is too many: without care the last one could decide nothing.
+  /// Scaling from three to one removes a majority, which could leave the last node without a
+  /// quorum.
   @Test
   void theNodesOfProductionFormOneClusterWhichShrinksAndGrows() throws Exception {
     Rendering rendering = Renderings.of("production");
@@ -137,7 +138,7 @@ class ClusterIT {
         asked::lastOutput);
   }
 
-  /// All at once; their exit codes.
+  /// Terminates the nodes concurrently and returns their exit codes.
   private static List<Integer> terminate(List<ServerProcess> nodes) throws Exception {
     try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
       List<Callable<Integer>> stops =

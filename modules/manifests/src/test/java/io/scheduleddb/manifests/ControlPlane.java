@@ -22,9 +22,9 @@ import java.util.stream.IntStream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
-/// An API server for the pods of one rendering. It knows its StatefulSet and the endpoints of its
-/// headless Service, and lets the pods' account do what the Role says. (That discovery follows what
-/// changes is tested where discovery is.)
+/// A stub API server for the pods of one rendering. It serves the StatefulSet and the endpoints of
+/// the headless Service, and enforces the Role of the pods' service account. The discovery module
+/// tests how discovery follows changes.
 final class ControlPlane implements AutoCloseable {
   static final String TOKEN = "token-of-the-account";
   private static final String PASSWORD = "changeit";
@@ -36,10 +36,10 @@ final class ControlPlane implements AutoCloseable {
   private final CountDownLatch closed = new CountDownLatch(1);
   private final Path authority;
 
-  /// What was asked for and allowed, as `verb resource`.
+  /// The requests that were allowed, as `verb resource`.
   final Set<String> allowed = new ConcurrentSkipListSet<>();
 
-  /// What wasn't.
+  /// The requests that were denied.
   final Set<String> denied = new ConcurrentSkipListSet<>();
 
   volatile int replicas;
@@ -108,7 +108,7 @@ final class ControlPlane implements AutoCloseable {
     return server.getAddress().getPort();
   }
 
-  /// What it must be known by, in PEM.
+  /// Returns the server's CA certificate in PEM format.
   String authority() throws IOException {
     return Files.readString(authority);
   }
@@ -159,7 +159,7 @@ final class ControlPlane implements AutoCloseable {
         .formatted(set.name(), replicas);
   }
 
-  /// The pods that there are from the beginning: those of the one Service that has them all.
+  /// Returns the endpoint slices of the headless Service, which lists all initial pods.
   private String slices(String query) {
     String service = query.replaceAll(".*service-name=([\\w-]+).*", "$1");
     boolean ours = service.equals(set.text("spec.serviceName"));

@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Objects of operators, for which there are no models: only fields that `custom-resources.yaml`
-/// names are allowed, with the type that stands there.
+/// Validates custom resources, which have no official models. Only the fields and types in
+/// `custom-resources.yaml` are allowed.
 final class CustomResources {
   private static final List<Manifest> SHAPES = read();
 

@@ -15,16 +15,16 @@ import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 
-/// What the component `tls` lets through from outside, against the contract of the API.
+/// Compares the paths that the `tls` component exposes with the OpenAPI file.
 class IngressTest {
   private static final Path CONTRACT =
       Path.of("../web/src/main/resources/META-INF/openapi.yaml").toAbsolutePath().normalize();
 
-  /// What is asked by operators, by probes and by the nodes themselves.
+  /// The paths for operators, probes and other nodes.
   private static final Set<String> INSIDE =
       Set.of("/health", "/metrics", "/debug", "/cluster", "/join", "/backup", "/admin");
 
-  /// What the dashboard is, and needs beside the API of jobs.
+  /// The paths that the dashboard needs in addition to the job API.
   private static final Set<String> DASHBOARD = Set.of("/", "/ui", "/health", "/debug/cluster");
 
   @Test
@@ -46,7 +46,7 @@ class IngressTest {
         new Yaml(new SafeConstructor(new LoaderOptions())).load(Files.readString(CONTRACT));
     return ((Map<?, ?>) contract.get("paths"))
         .keySet().stream()
-            // Others than we may have something under /.well-known.
+            // Other services may also use /.well-known.
             .map(path -> path.toString().replaceAll("^(/[^/.][^/]*).*", "$1"))
             .collect(Collectors.toSet());
   }

@@ -16,7 +16,7 @@ final class Kustomize {
 
   private Kustomize() {}
 
-  /// The documents that the kustomization in `folder` makes.
+  /// Renders the kustomization in `folder`.
   static Rendering render(Path folder) {
     require();
     return Rendering.of(Shell.run(folder, "kubectl", "kustomize", "."));
@@ -28,7 +28,7 @@ final class Kustomize {
     Assumptions.assumeTrue(missing == null, missing);
   }
 
-  /// An overlay with components besides its own, put in as a user would, in a copy of all.
+  /// Adds components to an overlay in a copy of the manifests, as a user would, and renders it.
   static Rendering render(Path copy, String overlay, List<String> components) {
     Path file = copy.resolve("overlays").resolve(overlay).resolve("kustomization.yaml");
     try {

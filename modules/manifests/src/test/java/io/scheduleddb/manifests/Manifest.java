@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// An object of Kubernetes, or a part of one.
+/// A Kubernetes object or a part of one.
 record Manifest(JsonObject json) {
 
   String apiVersion() {
@@ -24,7 +24,7 @@ record Manifest(JsonObject json) {
     return text("metadata.name");
   }
 
-  /// Everything at a path of names with dots between them; `*` stands for all elements of a list.
+  /// Returns the elements at a dot-separated path, in which `*` matches all elements of a list.
   Stream<JsonElement> all(String path) {
     Stream<JsonElement> found = Stream.of(json);
     for (String step : path.split("\\.")) {
@@ -41,12 +41,12 @@ record Manifest(JsonObject json) {
     return child == null || child.isJsonNull() ? Stream.empty() : Stream.of(child);
   }
 
-  /// The objects at a path.
+  /// Returns the objects at a path.
   List<Manifest> parts(String path) {
     return all(path).map(each -> new Manifest(each.getAsJsonObject())).toList();
   }
 
-  /// The texts, numbers and truth values at a path.
+  /// Returns the scalars at a path, as strings.
   List<String> texts(String path) {
     return all(path).map(JsonElement::getAsString).toList();
   }
@@ -63,7 +63,7 @@ record Manifest(JsonObject json) {
     return Integer.parseInt(text(path));
   }
 
-  /// The texts of the object at a path; none when it isn't there.
+  /// Returns the string values of the object at a path, or an empty map if it is absent.
   Map<String, String> map(String path) {
     Map<String, String> map = new TreeMap<>();
     all(path)

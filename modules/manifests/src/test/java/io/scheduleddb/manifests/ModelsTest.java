@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Each object is what its kind allows, and nothing more.
+/// Every object matches the schema of its kind and has no unknown fields.
 class ModelsTest {
   private static final String EVERYTHING = "production+operators+network-policy+secrets+tls";
 
@@ -25,7 +25,7 @@ class ModelsTest {
     assertEquals(Renderings.of("production"), Kustomize.render(Kustomize.K8S));
   }
 
-  /// What must not pass, each as a change of what passes.
+  /// Each case introduces one mistake into a valid rendering.
   @ParameterizedTest
   @CsvSource({
     "podManagementPolicy, podManagmentPolicy, podManagmentPolicy",

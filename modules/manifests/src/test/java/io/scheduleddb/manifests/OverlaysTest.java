@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What was asked of each environment.
+/// Each environment meets its requirements.
 class OverlaysTest {
   private static final int MAX_VOTERS = 5;
 
@@ -119,7 +119,7 @@ class OverlaysTest {
     return Kustomize.render(Kustomize.K8S.resolve("base/app"));
   }
 
-  /// Nodes come at once, and no number of replicas, zero among them, deletes data.
+  /// Pods start in parallel, and no replica count, including zero, deletes data.
   @ParameterizedTest
   @ValueSource(strings = {"dev", "staging", "production"})
   void aClusterCanFormAndShrink(String overlay) {
@@ -129,7 +129,7 @@ class OverlaysTest {
     assertEquals("Retain", set.text("spec.persistentVolumeClaimRetentionPolicy.whenDeleted"));
   }
 
-  /// With every number of replicas that the overlay can have.
+  /// Checks every replica count that the overlay allows.
   @ParameterizedTest
   @ValueSource(strings = {"dev", "staging", "production"})
   void anyMachineCanBeDrainedAndThreeNodesOrMoreKeepTheirMajority(String overlay) {
@@ -153,7 +153,7 @@ class OverlaysTest {
         : nodes - budget.number("spec.minAvailable");
   }
 
-  /// The times in which a stop may take its steps stand in the server's sources.
+  /// The timeouts of the shutdown steps are read from the server's sources.
   @ParameterizedTest
   @ValueSource(strings = {"dev", "staging", "production"})
   void aStopHasTheTimeItMayTake(String overlay) throws IOException {

@@ -5,15 +5,15 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// The environment of a pod's container, as the kubelet makes it.
+/// Computes a container's environment as the kubelet does.
 final class PodEnvironment {
   private static final Pattern VARIABLE = Pattern.compile("\\$\\(([^)]+)\\)");
 
   private PodEnvironment() {}
 
-  /// The variables of the pod with this ordinal.
+  /// Returns the variables of the pod with this ordinal.
   ///
-  /// @param secrets values of Secrets' keys, for those that are made by hand
+  /// @param secrets the values of manually created Secrets, by key
   static Map<String, String> of(Rendering rendering, int ordinal, Map<String, String> secrets) {
     Manifest set = rendering.database().manifest();
     Manifest container = rendering.database().containers().getFirst();
@@ -40,7 +40,7 @@ final class PodEnvironment {
     return all;
   }
 
-  /// What isn't known stays as it stands.
+  /// Leaves references to unknown variables unchanged.
   private static String expand(String value, Map<String, String> before) {
     return VARIABLE
         .matcher(value)

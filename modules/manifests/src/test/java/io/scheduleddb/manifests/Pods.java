@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/// The pods of a rendering's StatefulSet as nodes of the image: each in a network of its own under
-/// the ports of the manifest, with the environment, the hosts file and the account that a kubelet
-/// would give it. What isn't as in a pod: the data directory, and the user.
+/// Runs the pods of a rendering's StatefulSet as nodes of the image. Each has its own network
+/// namespace, the manifest's ports, and the environment, hosts file and service account that a
+/// kubelet would provide. Only the data directory and the user differ from a real pod.
 final class Pods implements AutoCloseable {
   private static final Path IMAGE =
       Path.of(System.getProperty(ServerProcess.IMAGE)).toAbsolutePath();
@@ -31,7 +31,7 @@ final class Pods implements AutoCloseable {
   final List<ServerProcess> nodes = new ArrayList<>();
   private final NamespaceNetwork network = NamespaceNetwork.open();
 
-  /// None of them runs yet.
+  /// Creates the pods without starting them.
   Pods(Rendering rendering, Path folder) throws Exception {
     plane = new ControlPlane(rendering, network.here(), folder);
     Manifest set = rendering.database().manifest();
@@ -57,7 +57,8 @@ final class Pods implements AutoCloseable {
     return new NodePlace(set.name() + "-" + ordinal, place.host(), 8080, 7000, prefix);
   }
 
-  /// The pod's own name as the kubelet writes it, and those of all as the cluster's DNS has them.
+  /// Returns a hosts file with the pod's own name, as the kubelet writes it, and all pods' DNS
+  /// names.
   private static String hosts(Manifest set, List<NodePlace> places, int own) {
     StringBuilder hosts = new StringBuilder("127.0.0.1\tlocalhost\n");
     String domain =

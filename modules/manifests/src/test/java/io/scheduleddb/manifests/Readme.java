@@ -9,14 +9,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// `k8s/README.md`, as far as it can be held against something.
+/// The testable parts of `k8s/README.md`.
 record Readme(String text) {
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w*)(?: (\\w+))?\\n(.*?)^```$");
 
-  /// A block of code.
+  /// A code block.
   ///
-  /// @param language what highlights it; empty for none
-  /// @param where `here` or `cluster`; null when it isn't said
+  /// @param language its language, or empty if it has none
+  /// @param where `here` or `cluster`, or null if unspecified
   record Block(String language, @Nullable String where, String text) {
     @Override
     public String toString() {
@@ -41,7 +41,7 @@ record Readme(String text) {
     return blocks().stream().filter(each -> where.equals(each.where()));
   }
 
-  /// The cells of all rows of tables whose first one holds a single word in back quotes.
+  /// Returns the cells of all table rows that start with a word in backticks.
   List<List<String>> rows() {
     return text.lines()
         .filter(line -> line.startsWith("| `"))
@@ -49,7 +49,7 @@ record Readme(String text) {
         .toList();
   }
 
-  /// The cells of the row that begins with `title`.
+  /// Returns the cells of the row that starts with `title`.
   List<String> row(String title) {
     return text.lines()
         .filter(line -> line.startsWith("| " + title + " |"))

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Every statement of `k8s/README.md` that can be held against the manifests.
+/// Checks the statements of `k8s/README.md` against the manifests.
 class ReadmeTest {
   private static final Readme README = Readme.read();
   private static final Pattern TREE = Pattern.compile("^([│ ]*)[├└]── ([\\w.-]+/?)(?:\\s+# .*)?$");
@@ -59,7 +59,7 @@ class ReadmeTest {
     assertTrue(here().count() >= 4 && cluster().count() >= 15, "blocks are missed");
   }
 
-  /// In a copy, as a user would. What it renders is sound.
+  /// Runs the commands in a copy of the manifests and validates what they render.
   @ParameterizedTest
   @MethodSource("here")
   void whatNeedsNoClusterRuns(Readme.Block block) throws IOException {
@@ -99,7 +99,7 @@ class ReadmeTest {
     assertEquals("qa", qa.database().labels().get("environment"));
   }
 
-  /// Each name in it is that of an object, each folder is there, each target of make is known.
+  /// Every object, directory and make target that the commands name exists.
   @ParameterizedTest
   @MethodSource("cluster")
   void whatNeedsAClusterNamesWhatIsThere(Readme.Block block) {
@@ -146,7 +146,7 @@ class ReadmeTest {
     assertEquals(new TreeSet<>(References.BY_HAND), made);
   }
 
-  /// The first and the last word on what is in the folder.
+  /// The directory tree in the README matches the files.
   @Test
   void theTreeShowsWhatIsThere() throws IOException {
     Set<String> shown = new TreeSet<>();

@@ -10,9 +10,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Follows everything in a rendering that names something else, and collects what leads nowhere.
+/// Finds dangling references in a rendering.
 final class References {
-  /// Secrets that users make; README.md tells how.
+  /// The Secrets that users create, as README.md describes.
   static final Set<String> BY_HAND =
       Set.of("scheduled-db-secrets", "scheduled-db-tls", "grafana-admin");
 
@@ -25,7 +25,7 @@ final class References {
     this.rendering = rendering;
   }
 
-  /// What leads nowhere, in sentences.
+  /// Returns a description of each dangling reference.
   static List<String> broken(Rendering rendering) {
     References references = new References(rendering);
     rendering.workloads().forEach(references::follow);
@@ -102,7 +102,7 @@ final class References {
     variables(workload, container);
   }
 
-  /// The kubelet puts in what stands before, and leaves the rest as it is, without a word.
+  /// The kubelet expands only variables that are defined earlier, and silently ignores the rest.
   private void variables(WorkloadManifest workload, Manifest container) {
     Set<String> defined = new HashSet<>();
     for (Manifest each : container.parts("env.*")) {
@@ -178,7 +178,7 @@ final class References {
 
   private void policy(Manifest policy) {
     requireSelected(policy, "spec.podSelector");
-    // An operator's Prometheus comes from elsewhere, as a client.
+    // An operator's Prometheus runs elsewhere and connects as a client.
     if (rendering.all("ServiceMonitor").findAny().isEmpty()) {
       requireSelected(policy, "spec.ingress.*.from.*.podSelector");
     }

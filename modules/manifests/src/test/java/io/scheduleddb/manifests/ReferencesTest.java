@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Whatever names something else names something that is there.
+/// Every reference points to an object that exists.
 class ReferencesTest {
   private static final String SAFE = "production+autoscaling+network-policy+secrets+tls";
 
@@ -19,7 +19,7 @@ class ReferencesTest {
     assertEquals(List.of(), References.broken(Renderings.of(name)));
   }
 
-  /// What must not pass, each as a change of what passes.
+  /// Each case introduces one mistake into a valid rendering.
   @ParameterizedTest
   @CsvSource({
     "'\"configMapRef\":{\"name\":\"prod-', '\"configMapRef\":{\"name\":\"', ConfigMap",
@@ -46,8 +46,7 @@ class ReferencesTest {
     assertTrue(broken.contains(told), "found only: " + broken);
   }
 
-  /// All in the namespace, under the prefix: nothing stays behind, nothing of another environment
-  /// is met.
+  /// Every object has its environment's namespace and prefix, so environments can't collide.
   @ParameterizedTest
   @CsvSource({"dev, dev", "staging, staging", "production, prod"})
   void everythingHasThePrefixTheNamespaceAndTheLabelOfItsEnvironment(
@@ -67,7 +66,7 @@ class ReferencesTest {
         .forEach(each -> assertEquals(overlay, each.map("spec.selector").get("environment")));
   }
 
-  /// Every pod is called what the others call it.
+  /// Every pod advertises the name by which the others resolve it.
   @ParameterizedTest
   @CsvSource({"dev, dev", "staging, staging", "production, prod"})
   void nodesTellTheNamesThatDnsGivesThem(String overlay, String prefix) {

@@ -11,7 +11,7 @@ import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 
-/// All objects that one kustomization makes.
+/// The objects that one kustomization produces.
 record Rendering(List<Manifest> manifests) {
   private static final Gson GSON = new GsonBuilder().serializeNulls().create();
 
@@ -37,7 +37,7 @@ record Rendering(List<Manifest> manifests) {
         .orElseThrow(() -> new AssertionError("no " + kind + " " + name + " in " + manifests));
   }
 
-  /// What makes pods.
+  /// Returns the Deployments and StatefulSets.
   List<WorkloadManifest> workloads() {
     return Stream.of("Deployment", "StatefulSet")
         .flatMap(this::all)
@@ -45,7 +45,7 @@ record Rendering(List<Manifest> manifests) {
         .toList();
   }
 
-  /// The database's own.
+  /// Returns the StatefulSet of Scheduled-DB.
   WorkloadManifest database() {
     return new WorkloadManifest(all("StatefulSet").findFirst().orElseThrow());
   }

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/// What is rendered for all tests, each once: every overlay as it is and with everything that can
-/// be added to it, and what else makes a difference.
+/// Caches the renderings that tests share: each overlay alone, with all components, and in other
+/// relevant combinations.
 final class Renderings {
   static final List<String> OVERLAYS = List.of("dev", "staging", "production");
   private static final List<String> SAFE =
@@ -22,7 +22,7 @@ final class Renderings {
 
   private Renderings() {}
 
-  /// Names of renderings: an overlay, with `+` and components behind it.
+  /// Returns the names of all renderings. A name is an overlay and its components, joined by `+`.
   static Stream<String> all() {
     return Stream.concat(
         OVERLAYS.stream().flatMap(each -> Stream.of(each, with(each, ALL))),

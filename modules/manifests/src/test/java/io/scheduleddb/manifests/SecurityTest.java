@@ -13,8 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The Pod Security Standard `restricted`
-/// (https://kubernetes.io/docs/concepts/security/pod-security-standards/), and what goes beyond it.
+/// Checks the `restricted` Pod Security Standard
+/// (https://kubernetes.io/docs/concepts/security/pod-security-standards/) and additional hardening.
 class SecurityTest {
   private static final Set<String> VOLUMES =
       Set.of(
@@ -73,7 +73,7 @@ class SecurityTest {
     }
   }
 
-  /// The check itself finds what it is for.
+  /// The check itself detects violations.
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -100,8 +100,8 @@ class SecurityTest {
     assertEquals(List.of("/data"), pod.texts("containers.*.volumeMounts.*.mountPath"));
   }
 
-  /// What discovery asks for (`ClusterIT` sees to it that it is all), and nothing else: no Secrets,
-  /// no ConfigMaps, no cluster-wide role.
+  /// The Role allows only what discovery needs: no Secrets, no ConfigMaps and nothing cluster-wide.
+  /// `ClusterIT` checks that this is sufficient.
   @Test
   void thePodsMayAskForWhatDiscoveryNeeds() {
     Rendering rendering = Renderings.of("production");

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The server itself says what it makes of the pods' environment.
+/// Has the real server validate the pods' environment.
 class SettingsIT {
   private static final String COMMAND =
       Path.of(System.getProperty(ServerProcess.IMAGE)).resolve("bin/scheduled-db").toAbsolutePath()
@@ -40,7 +40,7 @@ class SettingsIT {
         .collect(Collectors.toSet());
   }
 
-  /// A name that the server doesn't know would be ignored without a word.
+  /// The server would silently ignore a misspelled variable.
   @ParameterizedTest
   @ValueSource(strings = {"dev", "staging", "production", "production+network-policy+secrets+tls"})
   void everyVariableIsASetting(String rendering) {

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
 
-/// Runs commands. What they say is part of the failure when they fail.
+/// Runs commands. The failure of a command includes its output.
 final class Shell {
   private Shell() {}
 
@@ -15,7 +15,7 @@ final class Shell {
     return run(folder, Map.of(), words);
   }
 
-  /// The same with variables besides those of this process.
+  /// Runs a command with additional environment variables.
   static String run(Path folder, Map<String, String> environment, String... words) {
     try {
       ProcessBuilder builder = new ProcessBuilder(words).directory(folder.toFile());

@@ -6,14 +6,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/// Holds objects against the official models: an unknown field, or a required one that is missing,
-/// is an error, where kubectl would only warn, or not even that.
+/// Validates objects against the official models. Unknown fields and missing required fields are
+/// errors, even where kubectl would warn or say nothing.
 final class StrictModels {
   private static final String MODELS = "io.kubernetes.client.openapi.models.";
 
   private StrictModels() {}
 
-  /// What is wrong with an object, in sentences.
+  /// Returns a description of each problem with an object.
   static List<String> problems(Manifest manifest) {
     List<String> problems = new ArrayList<>();
     if (CustomResources.knows(manifest)) {
@@ -45,7 +45,7 @@ final class StrictModels {
     return Class.forName(MODELS + prefix + manifest.kind());
   }
 
-  /// The models take any scalar for a text; the API server doesn't.
+  /// The models accept any scalar as a string, but the API server doesn't.
   private static List<String> notTexts(Manifest manifest, String path) {
     return manifest
         .all(path)

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// What makes pods, seen from its pods.
+/// A Deployment or StatefulSet, with accessors for its pod template.
 record WorkloadManifest(Manifest manifest) {
 
   Manifest pod() {
@@ -23,7 +23,7 @@ record WorkloadManifest(Manifest manifest) {
     return pod().parts("containers.*");
   }
 
-  /// Whether a container has a port with this name or number.
+  /// Returns whether a container has a port with this name or number.
   boolean hasPort(String port) {
     return containers().stream()
         .flatMap(each ->
@@ -32,7 +32,7 @@ record WorkloadManifest(Manifest manifest) {
         .anyMatch(port::equals);
   }
 
-  /// Names of what may be mounted.
+  /// Returns the names of the volumes that can be mounted.
   List<String> volumes() {
     return Stream.concat(
             pod().texts("volumes.*.name").stream(),

@@ -3,17 +3,17 @@ package io.scheduleddb.monitoring;
 import java.util.List;
 import java.util.Map;
 
-/// A rule by which the Prometheus adapter makes a metric that an autoscaler can ask for.
+/// A Prometheus adapter rule, which defines a metric for an autoscaler.
 ///
-/// @param name of the metric
-/// @param discovery finds the objects that have it
-/// @param template of the query for one object
-/// @param namespaceLabel the label with the namespace of the object
-/// @param objectLabel the label with its name
+/// @param name the metric's name
+/// @param discovery the query that finds the objects with this metric
+/// @param template the query template for one object
+/// @param namespaceLabel the label with the object's namespace
+/// @param objectLabel the label with the object's name
 public record AdapterRule(
     String name, String discovery, String template, String namespaceLabel, String objectLabel) {
 
-  /// All rules in the values of the adapter's Helm chart.
+  /// Parses the rules in the values of the adapter's Helm chart.
   static List<AdapterRule> of(String values) {
     return YamlTree.maps(YamlTree.map(YamlTree.read(values), "rules"), "custom").stream()
         .map(AdapterRule::of)
@@ -37,7 +37,7 @@ public record AdapterRule(
         .orElseThrow();
   }
 
-  /// What the adapter asks Prometheus when the autoscaler wants the metric of one object.
+  /// Returns the query that the adapter sends to Prometheus for one object.
   public String query(String namespace, String object) {
     return template
         .replace(

@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// A dashboard of Grafana.
+/// A Grafana dashboard.
 ///
-/// @param panels rows left out
+/// @param panels all panels except rows
 public record Dashboard(Map<String, @Nullable Object> json, List<Panel> panels) {
 
   /// A panel, with the queries that it shows.
   public record Panel(String title, Map<String, @Nullable Object> json, List<Query> queries) {}
 
-  /// A query with the name that its series are shown by.
+  /// A query and the legend of its series.
   public record Query(String expression, String legend) {}
 
   public static Dashboard of(String text) {

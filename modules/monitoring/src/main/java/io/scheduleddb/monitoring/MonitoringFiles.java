@@ -7,10 +7,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The files of `k8s/base/monitoring`, as they lie in the project.
+/// The project's files in `k8s/base/monitoring`.
 public record MonitoringFiles(Path project) {
 
-  /// Seen from the folder of a Maven module, in which its tests run.
+  /// Locates the files from a Maven module's directory, where its tests run.
   public static MonitoringFiles fromModule() {
     return new MonitoringFiles(Path.of("../..").toAbsolutePath().normalize());
   }
@@ -23,7 +23,7 @@ public record MonitoringFiles(Path project) {
     return folder().resolve("prometheus/prometheus-config.yaml");
   }
 
-  /// The files with rules, in the order of their names.
+  /// Returns the rule files, sorted by name.
   public List<Path> ruleFiles() {
     try (Stream<Path> files = Files.list(folder().resolve("prometheus/rules"))) {
       return files.sorted().toList();
@@ -40,7 +40,7 @@ public record MonitoringFiles(Path project) {
     return rules().stream().filter(PrometheusRule::alerts).toList();
   }
 
-  /// What the Prometheus adapter tells the autoscaler.
+  /// Returns the rules of the Prometheus adapter.
   public List<AdapterRule> adapterRules() {
     return AdapterRule.of(
         text(project.resolve("k8s/components/autoscaling/prometheus-adapter.yaml")));

@@ -32,7 +32,7 @@ public final class PrometheusProcess implements AutoCloseable {
     this.log = log;
   }
 
-  /// Starts one that keeps its data in `folder`, and waits until it answers.
+  /// Starts Prometheus with its data in `folder`, and waits until it responds.
   public static PrometheusProcess start(Path folder, PrometheusTestConfig config)
       throws IOException, InterruptedException, TimeoutException {
     NodePlace place = NodePlace.onLoopback("prometheus");
@@ -64,7 +64,7 @@ public final class PrometheusProcess implements AutoCloseable {
     }
   }
 
-  /// The labels and the last values of all series that an expression has now.
+  /// Evaluates an instant query and returns the labels and value of each series.
   public List<Map<String, @Nullable Object>> query(String expression)
       throws IOException, InterruptedException {
     String text = URLEncoder.encode(expression, StandardCharsets.UTF_8);
@@ -75,12 +75,12 @@ public final class PrometheusProcess implements AutoCloseable {
     return Json.objects(Json.child(answer.json(), "data"), "result");
   }
 
-  /// The alerts that fire now, as Prometheus tells them.
+  /// Returns the active alerts from Prometheus's API.
   public List<Map<String, @Nullable Object>> alerts() throws IOException, InterruptedException {
     return Json.objects(Json.child(api.get("/api/v1/alerts").json(), "data"), "alerts");
   }
 
-  /// The names of the alerts that fire now.
+  /// Returns the names of the firing alerts.
   public Set<String> firing() throws IOException, InterruptedException {
     Set<String> names = new TreeSet<>();
     for (Map<String, @Nullable Object> alert : alerts()) {
@@ -89,7 +89,7 @@ public final class PrometheusProcess implements AutoCloseable {
     return names;
   }
 
-  /// What it has said; warnings and errors only.
+  /// Returns the process's output, which contains only warnings and errors.
   public String output() {
     return MonitoringFiles.text(log);
   }

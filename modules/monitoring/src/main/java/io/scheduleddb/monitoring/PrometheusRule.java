@@ -4,11 +4,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// A rule of Prometheus.
+/// A Prometheus alerting or recording rule.
 ///
-/// @param name of the alert, or of the series that is recorded
-/// @param severity of an alert; empty when it says none
-/// @param annotations of an alert: its summary, description and so on
+/// @param name the name of the alert or recorded series
+/// @param severity the alert's severity, or empty if it has none
+/// @param annotations the alert's annotations, such as its summary and description
 public record PrometheusRule(
     String name,
     boolean alerts,
@@ -19,7 +19,7 @@ public record PrometheusRule(
     annotations = Map.copyOf(annotations);
   }
 
-  /// All rules of a file.
+  /// Parses all rules of a file.
   public static List<PrometheusRule> of(String yaml) {
     return YamlTree.maps(YamlTree.read(yaml), "groups").stream()
         .flatMap(group -> YamlTree.maps(group, "rules").stream())

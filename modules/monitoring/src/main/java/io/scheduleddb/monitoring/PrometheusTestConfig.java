@@ -8,24 +8,23 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The shipped configuration of Prometheus and its rules, made to run without Kubernetes and in
-/// seconds.
+/// The shipped Prometheus configuration and rules, adapted to run in seconds and without
+/// Kubernetes.
 ///
-/// In place of each discovery by Kubernetes' API stand the targets of its job, with the labels that
-/// discovery would give them: what the configuration makes of those runs as it is shipped. Debian's
-/// Prometheus is built without that discovery.
+/// Debian's Prometheus lacks Kubernetes service discovery. Each job therefore gets static targets
+/// with the labels that discovery would add, and the shipped relabeling runs unchanged.
 ///
-/// @param interval between scrapes, and between evaluations of the rules
-/// @param pods by job; each is a target
+/// @param interval the scrape and evaluation interval
+/// @param pods the targets, by job
 public record PrometheusTestConfig(
     MonitoringFiles shipped, Duration interval, Map<String, List<Pod>> pods) {
   public PrometheusTestConfig {
     pods = Map.copyOf(pods);
   }
 
-  /// A pod as discovery sees it.
+  /// A pod as service discovery reports it.
   ///
-  /// @param address host and port of one of its ports
+  /// @param address the host and port of one of its endpoints
   /// @param port the name of that port
   public record Pod(String name, String controller, String address, String port) {
     private Map<String, Object> target() {
@@ -47,7 +46,7 @@ public record PrometheusTestConfig(
     }
   }
 
-  /// Writes the configuration and the rules into `folder`; the configuration's file.
+  /// Writes the configuration and rules to `folder`, and returns the configuration file.
   ///
   /// @param own the address of the Prometheus that will read it
   public Path write(Path folder, String own) throws IOException {
@@ -87,7 +86,7 @@ public record PrometheusTestConfig(
     job.put("static_configs", pods.stream().map(Pod::target).toList());
   }
 
-  /// The rules of a file whose alerts fire as soon as what they ask for is so.
+  /// Returns a file's rules, changed so that alerts fire as soon as their condition holds.
   private static String hasty(Path file) {
     Map<String, Object> rules = new HashMap<>(YamlTree.read(MonitoringFiles.text(file)));
     YamlTree.maps(rules, "groups").stream()

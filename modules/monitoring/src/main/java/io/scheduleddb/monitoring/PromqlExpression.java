@@ -5,21 +5,21 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/// An expression in PromQL, as far as tests need to understand it: which series it asks for.
+/// A PromQL expression, parsed just enough to find the series that it selects.
 public record PromqlExpression(String text) {
-  /// What labels it groups or matches by, and over which time.
+  /// Matches grouping labels, matching labels and time ranges.
   private static final Pattern ASIDE =
       Pattern.compile(
           "\\b(by|without|on|ignoring|group_left|group_right)\\s*\\([^)]*\\)|\\[[^\\]]*\\]");
 
-  /// A name that isn't a function's, with what its labels must be.
+  /// Matches a metric name, but not a function name, and its label matchers.
   private static final Pattern SELECTOR =
       Pattern.compile("(?<![\\w:.\"])([a-zA-Z_:][\\w:]*+)(?!\\s*\\()\\s*(\\{[^}]*\\})?");
 
   private static final Set<String> OPERATORS = Set.of("and", "or", "unless", "bool", "offset");
 
-  /// The selectors in it, such as `up{job="prometheus"}`: each names series that must exist for it
-  /// to work.
+  /// Returns the selectors, such as `up{job="prometheus"}`. The expression works only if each
+  /// matches some series.
   public Set<String> selectors() {
     Set<String> selectors = new LinkedHashSet<>();
     SELECTOR
@@ -32,7 +32,7 @@ public record PromqlExpression(String text) {
     return selectors;
   }
 
-  /// The names of the series that it asks for.
+  /// Returns the names of the selected metrics.
   public Set<String> names() {
     Set<String> names = new LinkedHashSet<>();
     selectors().forEach(selector -> names.add(selector.replaceAll("\\{.*", "")));

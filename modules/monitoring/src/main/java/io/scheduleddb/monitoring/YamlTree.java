@@ -12,18 +12,18 @@ import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 import org.yaml.snakeyaml.representer.Representer;
 
-/// YAML documents as maps and lists that can be changed and written again. What isn't of the shape
-/// that is asked for throws [ClassCastException] or [NullPointerException]: tests say so.
+/// Reads YAML into mutable maps and lists, and writes it back. An unexpected structure throws
+/// [ClassCastException] or [NullPointerException], which fails the test.
 public final class YamlTree {
   private YamlTree() {}
 
-  /// The one document that `text` is.
+  /// Parses a single document.
   @SuppressWarnings("unchecked")
   public static Map<String, Object> read(String text) {
     return (Map<String, Object>) yaml().load(text);
   }
 
-  /// All documents in `text`; empty ones are left out.
+  /// Parses all non-empty documents.
   @SuppressWarnings("unchecked")
   public static List<Map<String, Object>> readAll(String text) {
     return StreamSupport.stream(yaml().loadAll(text).spliterator(), false)
@@ -36,21 +36,21 @@ public final class YamlTree {
     return yaml().dump(document);
   }
 
-  /// The list of maps `name` in `map`; none when there is no such list.
+  /// Returns the list of maps under `name`, or an empty list if it is absent.
   @SuppressWarnings("unchecked")
   public static List<Map<String, Object>> maps(Map<String, Object> map, String name) {
     Object list = map.get(name);
     return list == null ? List.of() : new ArrayList<>((List<Map<String, Object>>) list);
   }
 
-  /// The map `name` in `map`; an empty one when it isn't there.
+  /// Returns the map under `name`, or an empty map if it is absent.
   @SuppressWarnings("unchecked")
   public static Map<String, Object> map(Map<String, Object> map, String name) {
     Object child = map.get(name);
     return child == null ? Map.of() : (Map<String, Object>) child;
   }
 
-  /// The map at the end of a path of names.
+  /// Returns the map at a path of keys.
   public static Map<String, Object> at(Map<String, Object> map, String... path) {
     Map<String, Object> at = map;
     for (String name : path) {
@@ -59,7 +59,7 @@ public final class YamlTree {
     return at;
   }
 
-  /// The text `name` in `map`; empty when it isn't there.
+  /// Returns the string under `name`, or an empty string if it is absent.
   public static String text(Map<String, Object> map, String name) {
     @Nullable Object text = map.get(name);
     return text == null ? "" : text.toString();

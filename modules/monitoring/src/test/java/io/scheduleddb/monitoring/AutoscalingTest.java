@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The autoscaler is told of deliveries that are late when another node would help, and only then:
-/// `src/test/autoscaling` has the cases.
+/// The autoscaler's metrics report late deliveries only when another node would help. The cases are
+/// in `src/test/autoscaling`.
 class AutoscalingTest {
   private static final Map<String, String> PLACEHOLDERS =
       Map.of(
@@ -29,7 +29,7 @@ class AutoscalingTest {
     List<AdapterRule> rules = MonitoringFiles.fromModule().adapterRules();
     assertEquals(PLACEHOLDERS.size(), rules.size());
     for (AdapterRule rule : rules) {
-      // Between quotes, as single quotes don't occur in queries and lines don't matter.
+      // Quoting is safe: queries contain no single quotes, and line breaks don't matter.
       String query = "'" + rule.query("p", "db").replaceAll("\\s+", " ") + "'";
       cases = cases.replace("expr: " + PLACEHOLDERS.get(rule.name()) + ",", "expr: " + query + ",");
     }

@@ -14,8 +14,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/// The dashboard says what it shows, for whichever data source and nodes are chosen. That every
-/// panel shows something, a test of the image holds.
+/// The dashboard labels its panels and respects the selected data source and nodes. `MonitoringIT`
+/// checks that every panel has data.
 class DashboardTest {
   private static final Dashboard DASHBOARD = MonitoringFiles.fromModule().dashboard();
   private static final int COLUMNS = 24;

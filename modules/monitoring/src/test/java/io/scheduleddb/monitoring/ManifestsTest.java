@@ -13,8 +13,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Monitoring works under any prefix and in any namespace, without operators, with the least
-/// rights.
+/// Monitoring works with any prefix and namespace, without operators, and with least privilege.
 class ManifestsTest {
   @TempDir private static Path folder;
   private static Overlay plain;

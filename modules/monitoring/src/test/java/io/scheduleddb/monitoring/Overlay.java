@@ -9,14 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// What kustomize makes of `base/monitoring` in an overlay with a prefix and a namespace.
+/// The kustomize output for `base/monitoring` in an overlay with a prefix and a namespace.
 record Overlay(List<Map<String, Object>> objects) {
   static final String PREFIX = "qa-";
   static final String NAMESPACE = "elsewhere";
 
-  /// Renders it in `folder`.
+  /// Renders the overlay in `folder`.
   ///
-  /// @param more further lines of the overlay
+  /// @param more additional lines for the overlay
   static Overlay render(Path folder, String more) throws Exception {
     Path k8s =
         folder.toRealPath().relativize(MonitoringFiles.fromModule().project().resolve("k8s"));
@@ -42,7 +42,8 @@ record Overlay(List<Map<String, Object>> objects) {
     return objects.stream().filter(object -> object.get("kind").equals(kind));
   }
 
-  /// The one of a kind whose name begins with the prefix and `name`: hashes may follow.
+  /// Returns the object of this kind whose name starts with the prefix and `name`. A hash may
+  /// follow.
   Map<String, Object> one(String kind, String name) {
     List<Map<String, Object>> found =
         all(kind).filter(object -> name(object).startsWith(PREFIX + name)).toList();
@@ -62,7 +63,7 @@ record Overlay(List<Map<String, Object>> objects) {
     return YamlTree.text(YamlTree.map(object, "metadata"), "name");
   }
 
-  /// The pods that a Deployment makes.
+  /// Returns the pod spec of a Deployment.
   static Map<String, Object> pod(Map<String, Object> deployment) {
     return YamlTree.at(deployment, "spec", "template", "spec");
   }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/// What an expression asks for is found in it.
+/// Tests the extraction of selectors and metric names.
 class PromqlExpressionTest {
   private static Set<String> selectors(String expression) {
     return new PromqlExpression(expression).selectors();

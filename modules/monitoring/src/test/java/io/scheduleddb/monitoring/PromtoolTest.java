@@ -17,8 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Prometheus' own tool accepts configuration and rules, and each alert fires when it should and
-/// not otherwise: `src/test/rules` has the cases.
+/// `promtool` accepts the configuration and rules, and each alert fires exactly when it should. The
+/// cases are in `src/test/rules`.
 class PromtoolTest {
   private static final MonitoringFiles SHIPPED = MonitoringFiles.fromModule();
   private static final Path CASES = Path.of("src/test/rules").toAbsolutePath();

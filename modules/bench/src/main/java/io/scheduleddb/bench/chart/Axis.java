@@ -3,15 +3,15 @@ package io.scheduleddb.bench.chart;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The numbers along one side of a picture.
+/// One axis of a chart.
 ///
-/// @param title what they are, with the unit
-/// @param from the lowest; above 0 when `logarithmic`
-/// @param to the highest
+/// @param title the quantity and its unit
+/// @param from the lowest value, which must be positive on a logarithmic scale
+/// @param to the highest value
 record Axis(String title, double from, double to, Scale scale) {
   private static final int MOST_TICKS = 6;
 
-  /// Reaches over all values.
+  /// Returns an axis that covers all values.
   static Axis over(String title, double lowest, double highest, Scale scale) {
     double step = step(highest);
     return switch (scale) {
@@ -26,14 +26,14 @@ record Axis(String title, double from, double to, Scale scale) {
     };
   }
 
-  /// Where a value lies: 0 is the beginning, 1 the end.
+  /// Returns a value's position, from 0 at the start of the axis to 1 at its end.
   double place(double value) {
     return scale == Scale.LOGARITHMIC
         ? Math.log(value / from) / Math.log(to / from)
         : (value - from) / (to - from);
   }
 
-  /// The numbers that are written.
+  /// Returns the values to label.
   List<Double> ticks() {
     List<Double> ticks = new ArrayList<>();
     double step = scale == Scale.COUNTED ? Math.max(1, step(to - from)) : step(to - from);
@@ -45,7 +45,7 @@ record Axis(String title, double from, double to, Scale scale) {
     return ticks;
   }
 
-  /// 1, 2 or 5 times a power of ten, so that there aren't too many.
+  /// Returns a tick spacing of 1, 2 or 5 times a power of ten that limits the number of ticks.
   private static double step(double span) {
     double power = Math.pow(10, Math.floor(Math.log10(span / MOST_TICKS)));
     for (int factor : new int[] {1, 2, 5}) {
@@ -56,7 +56,7 @@ record Axis(String title, double from, double to, Scale scale) {
     return 10 * power;
   }
 
-  /// A number with a space between thousands, and `M` for millions.
+  /// Formats a number with spaces between thousands and `M` for millions.
   static String label(double value) {
     long whole = Math.round(value);
     if (Math.abs(value - whole) > 1e-9) {

@@ -11,21 +11,21 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/// Measured points of some curves, as a file of comma-separated values: a line for each run. Any
-/// point can be measured again, and the others stay.
+/// The measured points of several curves, stored as CSV with one line per run. A point can be
+/// measured again without affecting the others.
 final class CurveTable {
   private final String header;
   private final Map<String, NavigableMap<Double, List<Double>>> curves = new LinkedHashMap<>();
 
-  /// An empty table.
+  /// Creates an empty table.
   ///
-  /// @param x what the curves go over
-  /// @param y what was measured
+  /// @param x the name of the independent variable
+  /// @param y the name of the measured quantity
   CurveTable(String x, String y) {
     header = "curve," + x + "," + y;
   }
 
-  /// Adds what a file holds, if it is there.
+  /// Adds the rows of a file, if it exists.
   CurveTable read(Path file) throws IOException {
     if (Files.exists(file)) {
       for (String line : Files.readAllLines(file).stream().skip(1).toList()) {
@@ -43,7 +43,7 @@ final class CurveTable {
         .add(y);
   }
 
-  /// Puts new runs in the place of the old ones of a point.
+  /// Replaces the runs of one point.
   void replace(String curve, double x, Collection<Double> runs) {
     if (curve.indexOf(',') >= 0) {
       throw new IllegalArgumentException("a comma in the name of a curve: " + curve);
@@ -51,7 +51,7 @@ final class CurveTable {
     curves.computeIfAbsent(curve, _ -> new TreeMap<>()).put(x, new ArrayList<>(runs));
   }
 
-  /// The curves, each with the median of all runs at each place.
+  /// Returns the curves, with the median of all runs at each point.
   Map<String, NavigableMap<Double, Double>> medians() {
     Map<String, NavigableMap<Double, Double>> medians = new LinkedHashMap<>();
     curves.forEach((name, runs) -> {
@@ -70,7 +70,7 @@ final class CurveTable {
     Files.writeString(file, text);
   }
 
-  /// Whole numbers without a point, others with one digit behind it.
+  /// Formats a number with one decimal place, which is omitted if it is zero.
   static String plain(double value) {
     double rounded = Math.round(value * 10) / 10.0;
     return rounded == Math.rint(rounded) ? "" + (long) rounded : "" + rounded;

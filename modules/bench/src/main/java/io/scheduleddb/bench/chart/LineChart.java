@@ -5,10 +5,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 
-/// A picture of curves, as SVG. Its colours can be read on white as well as on black, since a
-/// picture in a page can't know which of them is behind it.
+/// A line chart in SVG. Its colors are legible on both white and black, because an embedded image
+/// can't detect the page's background.
 ///
-/// @param curves by their names
+/// @param curves the curves, by name
 record LineChart(String title, Axis x, Axis y, Map<String, NavigableMap<Double, Double>> curves) {
   private static final int WIDTH = 720;
   private static final int LEFT = 72;
@@ -17,7 +17,7 @@ record LineChart(String title, Axis x, Axis y, Map<String, NavigableMap<Double, 
   private static final int ROW = 20;
   private static final int HEIGHT = 280;
 
-  /// Each differs in its brightness, too.
+  /// The colors also differ in brightness.
   private static final List<String> COLORS =
       List.of("#3b82f6", "#e8710a", "#16a34a", "#b45be0", "#8b949e");
 

@@ -2,7 +2,7 @@ package io.scheduleddb.bench.chart;
 
 import java.util.List;
 
-/// The figure that stands for repeated measurements in charts and tables.
+/// Summarizes repeated measurements for charts and tables.
 public final class Median {
   private Median() {}
 

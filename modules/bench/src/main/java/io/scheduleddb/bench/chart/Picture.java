@@ -7,14 +7,14 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.NavigableMap;
 
-/// A picture of the documentation, with the table that it is drawn from beside it.
+/// A chart for the documentation, stored next to the table from which it is drawn.
 ///
-/// @param name of both files
-/// @param x what the curves go over
-/// @param y what is measured
+/// @param name the base name of both files
+/// @param x the title of the x-axis
+/// @param y the title of the y-axis
 public record Picture(String name, String title, String x, Scale over, String y) {
 
-  /// Puts new runs in the place of the old ones at the same points of a curve, and draws all.
+  /// Replaces the runs at the given points of a curve and redraws the chart.
   public void update(Path folder, String curve, Map<Double, ? extends Collection<Double>> runs)
       throws IOException {
     Files.createDirectories(folder);

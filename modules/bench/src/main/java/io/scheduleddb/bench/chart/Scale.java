@@ -1,6 +1,6 @@
 package io.scheduleddb.bench.chart;
 
-/// Where an axis begins, and how its numbers follow each other.
+/// The range and spacing of an axis.
 public enum Scale {
   /// From 0 to a round number.
   LINEAR,

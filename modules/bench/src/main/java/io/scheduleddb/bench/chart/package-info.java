@@ -1,2 +1,2 @@
-/// Curves, as tables and as pictures.
+/// Stores measured curves as CSV tables and SVG charts.
 package io.scheduleddb.bench.chart;

@@ -11,7 +11,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Pictures show what their tables hold, and any point can be measured again.
+/// Charts match their tables, and any point can be measured again.
 class PictureTest {
   private static final Picture RATES =
       new Picture("rates", "Calls & more", "nodes", Scale.COUNTED, "per second");

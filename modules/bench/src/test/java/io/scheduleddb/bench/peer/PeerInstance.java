@@ -25,17 +25,17 @@ import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// An application with db-scheduler in it, which makes HTTP calls when they are due. Its argument
-/// is the URL of the database; each line of its input orders a number of calls. Not a test:
-/// `scripts/bench` runs it, and tests are where its libraries don't reach what is shipped.
+/// A db-scheduler application that makes HTTP calls when they are due. Its argument is the database
+/// URL, and each input line schedules a number of calls. `scripts/bench` runs it. It is in the test
+/// sources only to keep its libraries out of the product.
 public final class PeerInstance {
-  /// So many calls at once, and four times as many are locked ahead: the fastest of those settings
-  /// that were tried.
+  /// The number of concurrent calls; four times as many are locked in advance. This was the fastest
+  /// configuration that was tested.
   private static final int THREADS = 100;
 
   private static final int CONNECTIONS = 20;
 
-  /// The columns that db-scheduler asks for.
+  /// The schema that db-scheduler requires.
   private static final String TABLE =
       """
       CREATE TABLE IF NOT EXISTS scheduled_tasks (
@@ -83,7 +83,7 @@ public final class PeerInstance {
     System.exit(0);
   }
 
-  /// @param order the beginning of all ids, how many there are, when they are due, and the URL
+  /// Schedules calls. `order` holds the id prefix, the count, the due time and the URL.
   private void schedule(String[] order) {
     Instant due = Instant.ofEpochMilli(Long.parseLong(order[2]));
     Stream<TaskInstance<?>> calls =
