@@ -12,19 +12,20 @@ import java.util.List;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
-/// Nodes over one log, in one thread, with a time that the test moves: every run follows from its
-/// seed.
+/// Nodes that share one log and run on one thread, with a clock that the test advances. The seed
+/// determines the whole run.
 ///
-/// What the leader appends is committed a moment later, unless another is elected before: then some
-/// of it survives, in front of the first entry of the new term, and the rest is lost. A leader that
-/// was deposed doesn't know it at once. Until it learns, it goes on as before, appends what will
-/// never be committed, applies nothing new, and may deliver until a fence window after a majority
-/// last confirmed it, which is at the latest at the election of its successor.
+/// An appended entry is committed shortly afterward. If an election comes first, a prefix of the
+/// uncommitted entries survives and the rest is lost.
+///
+/// A deposed leader doesn't learn of the election immediately. Until it does, it appends entries
+/// that are never committed and applies nothing new. It may deliver for one fence window after a
+/// majority last confirmed it, which is no later than its successor's election.
 public final class SimulatedCluster implements AutoCloseable {
-  /// When a simulation begins that says nothing else.
+  /// The default start time of a simulation.
   public static final Instant START = Instant.parse("2026-06-01T12:00:00Z");
 
-  /// More than anything can take at one instant.
+  /// The maximum number of rounds at one instant, which detects livelocks.
   private static final int MOST_ROUNDS = 100_000;
 
   private final Random random;
@@ -36,16 +37,16 @@ public final class SimulatedCluster implements AutoCloseable {
   private final List<SimulatedNode> nodes = new ArrayList<>();
   private @Nullable SimulatedNode leader;
 
-  /// Decides how a delivery that arrives now is answered.
+  /// Determines the response to each call.
   public Receiver receiver = (_, _) -> new SimulatedCourier.Answer(200, Duration.ofMillis(3));
 
-  /// Is told of everything.
+  /// Receives all events.
   public SimulationObserver observer = SimulationObserver.NONE;
 
   /// Whether a voter's disk is under pressure.
   public boolean diskPressure;
 
-  /// As [SimulatedCourier.Receiver], told who calls.
+  /// Like [SimulatedCourier.Receiver], with the calling node.
   @FunctionalInterface
   public interface Receiver {
     SimulatedCourier.@Nullable Answer receive(SimulatedNode node, Courier.Delivery delivery);
@@ -69,7 +70,7 @@ public final class SimulatedCluster implements AutoCloseable {
     return agenda.now();
   }
 
-  /// Where a node finds those that it makes calls for, and those that do for it.
+  /// Returns the channel through which a node shares calls with other nodes.
   CallExchange exchange(SimulatedNode node) {
     return sharing ? new SimulatedExchange(this, node) : CallExchange.NONE;
   }
@@ -98,12 +99,12 @@ public final class SimulatedCluster implements AutoCloseable {
     return leader;
   }
 
-  /// Whether a node is the leader, and knows it.
+  /// Returns whether a node is the leader and knows it.
   public boolean leads(SimulatedNode node) {
     return leader == node && node.believesToLead();
   }
 
-  /// What stands in the log for good.
+  /// Returns the committed entries.
   public List<LogEntry> committed() {
     return log.committed();
   }
@@ -125,12 +126,13 @@ public final class SimulatedCluster implements AutoCloseable {
     return 2 * count > nodes.size();
   }
 
-  /// Does something after a while.
+  /// Schedules an action after a delay.
   public void after(Duration span, Runnable action) {
     agenda.after(span, action);
   }
 
-  /// Appends an entry by a node that believes to lead. That of a deposed one leads nowhere.
+  /// Appends an entry of a node that believes it leads. A deposed leader's entry is never
+  /// committed.
   SharedLog.Appended append(
       SimulatedNode node, List<Command> commands, List<WaitingCommand> batch) {
     Instant at = now().plus(trouble.committing());
@@ -147,8 +149,7 @@ public final class SimulatedCluster implements AutoCloseable {
     return leader != null && hasMajority(leader);
   }
 
-  /// A new term begins. Whoever led before was confirmed up to now, at worst, and hears of it
-  /// later.
+  /// Starts a new term. The previous leader may have been confirmed until now, and learns later.
   public void elect(SimulatedNode elected) {
     observer.happened(elected, "elected");
     SimulatedNode deposed = leader;
@@ -182,7 +183,7 @@ public final class SimulatedCluster implements AutoCloseable {
     }
   }
 
-  /// Elects a leader when there is none that a majority hears.
+  /// Elects a leader if no leader can reach a majority.
   private void watch() {
     List<SimulatedNode> voters = nodes.stream().filter(SimulatedNode::isReachable).toList();
     boolean led = leader != null && leads(leader) && hasMajority(leader);
@@ -193,12 +194,12 @@ public final class SimulatedCluster implements AutoCloseable {
     }
   }
 
-  /// Looks after a while whether a leader is needed.
+  /// Schedules a check for whether an election is needed.
   public void expectElection() {
     after(Duration.ofMillis(300 + random.nextInt(1_200)), this::watch);
   }
 
-  /// Does all that can be done at this instant.
+  /// Runs all work that is due at the current instant.
   public void settle() {
     boolean any = true;
     for (int round = 0; any; round++) {
@@ -211,7 +212,7 @@ public final class SimulatedCluster implements AutoCloseable {
     }
   }
 
-  /// Lets time pass, stopping wherever something is to be done.
+  /// Advances the time, running all work that becomes due.
   public void advance(Duration span) {
     Instant end = now().plus(span);
     settle();

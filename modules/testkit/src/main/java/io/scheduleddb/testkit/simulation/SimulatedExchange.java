@@ -9,8 +9,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// How the scheduler of a simulated node reaches that of its leader: messages take their time, get
-/// lost, and go to a leader that was deposed, as long as nobody has told the node of the next one.
+/// Connects a simulated node's scheduler to the leader's. Messages are delayed or lost, and go to a
+/// deposed leader until the node learns of its successor.
 final class SimulatedExchange implements CallExchange {
   private final SimulatedCluster cluster;
   private final SimulatedNode node;
