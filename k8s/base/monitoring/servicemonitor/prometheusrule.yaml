@@ -1,4 +1,4 @@
-# Made of ../prometheus/rules, and held equal to them by a test, which also makes it: scripts/test -Dgolden.update
+# Generated from ../prometheus/rules and verified by a test. To regenerate: scripts/test -Dgolden.update
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
@@ -15,9 +15,8 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: No node of {{ $labels.job }} answers
-            description: >-
-              No node could be scraped for two minutes. Nothing is accepted or delivered, as far as can be seen.
+            summary: No node of {{ $labels.job }} is reachable
+            description: No node could be scraped for two minutes. The cluster may not be accepting or delivering jobs.
             runbook: docs/alerts.md#scheduleddbdown
 
         - alert: ScheduledDbTargetDown
@@ -27,7 +26,7 @@ spec:
             severity: warning
           annotations:
             summary: Node {{ $labels.node }} can't be scraped
-            description: Its /metrics hasn't answered for five minutes.
+            description: Its /metrics endpoint hasn't responded for five minutes.
             runbook: docs/alerts.md#scheduleddbtargetdown
 
         - alert: ScheduledDbMemberMissing
@@ -38,11 +37,11 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "{{ $labels.job }} has members that have no pod"
-            description: It has {{ $value }} members; Prometheus knows fewer pods than that.
+            summary: "{{ $labels.job }} has members without a pod"
+            description: The cluster has {{ $value }} members, but Prometheus has discovered fewer pods.
             runbook: docs/alerts.md#scheduleddbmembermissing
 
-        # A node more that isn't ready, and there is no majority: of 3 voters 1 may be away, of 5 voters 2.
+        # Fires when one more unready node would cost the majority: 3 voters tolerate 1 failure, and 5 tolerate 2.
         - alert: ScheduledDbQuorumAtRisk
           expr: |
             max by (namespace, job) (scheduled_db_members) - sum by (namespace, job) (scheduled_db_ready)
@@ -52,8 +51,8 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: One more node lost, and {{ $labels.job }} stops
-            description: "{{ $value }} of its members aren't ready: as many as it can do without."
+            summary: "{{ $labels.job }} can't tolerate another node failure"
+            description: "{{ $value }} of its members aren't ready. One more failure would cost the majority."
             runbook: docs/alerts.md#scheduleddbquorumatrisk
 
         - alert: ScheduledDbNodeUnhealthy
@@ -64,8 +63,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: Node {{ $labels.node }} can't do its work
-            description: Its /health has answered 503 for five minutes although there is a leader.
+            summary: Node {{ $labels.node }} is unhealthy
+            description: Its /health endpoint has returned 503 for five minutes, although the cluster has a leader.
             runbook: docs/alerts.md#scheduleddbnodeunhealthy
 
         - alert: ScheduledDbNodeNotReady
@@ -75,18 +74,19 @@ spec:
             severity: warning
           annotations:
             summary: Node {{ $labels.node }} isn't ready
-            description: Its /health/ready has answered 503 for five minutes, although it works. It gets no requests.
+            description: >-
+              The node is healthy, but /health/ready has returned 503 for five minutes, so it receives no requests.
             runbook: docs/alerts.md#scheduleddbnodenotready
 
-        # By node: a pod that is made anew has another address, and so other series.
+        # Aggregated by node, because a recreated pod has a new address and therefore new series.
         - alert: ScheduledDbRestarts
           expr: |
             changes(max by (namespace, job, node) (process_start_time_seconds{job=~".*scheduled-db"})[1h:30s]) >= 3
           labels:
             severity: warning
           annotations:
-            summary: Node {{ $labels.node }} restarts again and again
-            description: It started {{ $value }} times within an hour.
+            summary: Node {{ $labels.node }} is restarting repeatedly
+            description: It started {{ $value }} times in the last hour.
             runbook: docs/alerts.md#scheduleddbrestarts
 
         - alert: ScheduledDbGarbageCollection
@@ -106,8 +106,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: Node {{ $labels.node }} runs out of file descriptors
-            description: "{{ $value | humanizePercentage }} of them are in use."
+            summary: Node {{ $labels.node }} is running out of file descriptors
+            description: "{{ $value | humanizePercentage }} of its file descriptors are in use."
             runbook: docs/alerts.md#scheduleddbopenfiles
 
         - alert: ScheduledDbApiErrors
@@ -123,8 +123,9 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "{{ $labels.job }} answers requests with 5xx"
-            description: "{{ $value | humanizePercentage }} of the requests failed on the server's side, for ten minutes."
+            summary: "{{ $labels.job }} is returning 5xx responses"
+            description: >-
+              {{ $value | humanizePercentage }} of requests have failed with a server error for ten minutes.
             runbook: docs/alerts.md#scheduleddbapierrors
 
         - alert: ScheduledDbInternalErrors
@@ -132,13 +133,13 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: Node {{ $labels.node }} failed to answer a request
+            summary: Node {{ $labels.node }} had an internal error
             description: >-
-              It answered with /problems/internal, which nothing but a fault of ours leads to; its log has more.
+              It responded with /problems/internal, which indicates a bug in Scheduled-DB. See the node's log.
             runbook: docs/alerts.md#scheduleddbinternalerrors
 
-    # The part of the occurrences that didn't come to a good end. Each node counts all of them, as it applies the log:
-    # what most nodes say is taken, so that one that catches up doesn't matter.
+    # The fraction of executions that failed. Every node counts all executions as it applies the log, so the rules use
+    # the median, which ignores a node that is catching up.
     - name: scheduled-db-failures
       rules:
         - record: namespace_job:scheduled_db_failures:ratio_rate5m
@@ -171,9 +172,9 @@ spec:
 
     - name: scheduled-db-deliveries
       rules:
-        # Burn rates of an objective: 99 of 100 occurrences succeed. At 14.4 times the allowed failures an hour uses up
-        # what half a day may fail, at 6 times six hours a day and a half. The short window ends the alert soon after the
-        # failures end.
+        # Burn rate alerts for an objective of 99% successful executions. At 14.4 times the allowed failure rate, one
+        # hour uses about half a day's error budget; at 6 times, six hours use a day and a half's. The short window
+        # resolves the alert soon after the failures stop.
         - alert: ScheduledDbFailuresFast
           expr: |
             namespace_job:scheduled_db_failures:ratio_rate1h > 14.4 * 0.01
@@ -185,8 +186,10 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: Many occurrences of {{ $labels.job }} fail
-            description: "{{ $value | humanizePercentage }} of those of the last hour failed for good, and they still do."
+            summary: Many executions of {{ $labels.job }} are failing
+            description: >-
+              {{ $value | humanizePercentage }} of executions failed permanently in the last hour, and failures
+              continue.
             runbook: docs/alerts.md#scheduleddbfailuresfast
 
         - alert: ScheduledDbFailures
@@ -200,9 +203,10 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: Occurrences of {{ $labels.job }} fail
+            summary: Executions of {{ $labels.job }} are failing
             description: >-
-              {{ $value | humanizePercentage }} of those of the last six hours failed for good, and they still do.
+              {{ $value | humanizePercentage }} of executions failed permanently in the last six hours, and failures
+              continue.
             runbook: docs/alerts.md#scheduleddbfailures
 
         - alert: ScheduledDbAttemptsFailing
@@ -218,8 +222,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: Calls of {{ $labels.job }} fail with {{ $labels.error_type }}
-            description: "{{ $value | humanizePercentage }} of all calls do. Those that are retried may still succeed."
+            summary: Calls of {{ $labels.job }} are failing with {{ $labels.error_type }}
+            description: "{{ $value | humanizePercentage }} of calls fail with this error. Retries may still succeed."
             runbook: docs/alerts.md#scheduleddbattemptsfailing
 
         - alert: ScheduledDbLate
@@ -229,8 +233,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "{{ $labels.job }} calls late"
-            description: One call in a hundred starts {{ $value | humanizeDuration }} or more after its instant.
+            summary: Calls of {{ $labels.job }} are late
+            description: 1% of calls start at least {{ $value | humanizeDuration }} after they are due.
             runbook: docs/alerts.md#scheduleddblate
 
         - alert: ScheduledDbDeliveriesStuck
@@ -239,8 +243,8 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: Due calls of {{ $labels.job }} aren't started
-            description: The oldest of them has waited {{ $value | humanizeDuration }}.
+            summary: Due calls of {{ $labels.job }} aren't starting
+            description: The oldest due call has been waiting for {{ $value | humanizeDuration }}.
             runbook: docs/alerts.md#scheduleddbdeliveriesstuck
 
         - alert: ScheduledDbDispatcherStalled
@@ -263,7 +267,7 @@ spec:
             description: No call has been made for at least 30 minutes, because an operator paused deliveries.
             runbook: docs/alerts.md#scheduleddbdeliveriespaused
 
-        # A call under way stays in its slot until it ends, however long it takes: those don't count.
+        # Calls in flight are subtracted, because a call stays in its slot until it finishes.
         - alert: ScheduledDbBacklogGrows
           expr: |
             max by (namespace, job) (scheduled_db_slot_entries{slot="overdue"})
@@ -275,11 +279,11 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: More and more of {{ $labels.job }} is overdue
-            description: "{{ $value }} entries of past slots wait, and they become more."
+            summary: The backlog of {{ $labels.job }} is growing
+            description: "{{ $value }} attempts are overdue, and the number is rising."
             runbook: docs/alerts.md#scheduleddbbackloggrows
 
-        # Who waits for long in a queue that empties itself, or is paused, or was lately, is no trouble.
+        # A long wait is expected if the queue is draining, is paused, or was paused recently.
         - alert: ScheduledDbQueueWaits
           expr: |
             max by (namespace, job, queue) (scheduled_db_queue_oldest_wait_seconds) > 1800
@@ -295,7 +299,9 @@ spec:
             severity: warning
           annotations:
             summary: Queue {{ $labels.queue }} of {{ $labels.job }} can't keep up
-            description: Somebody has been waiting in it for {{ $value | humanizeDuration }}, and they don't become fewer.
+            description: >-
+              An execution has been waiting for {{ $value | humanizeDuration }}, and the backlog has shrunk by less than
+              10% in 30 minutes.
             runbook: docs/alerts.md#scheduleddbqueuewaits
 
         - alert: ScheduledDbMissed
@@ -304,10 +310,9 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: Occurrences of {{ $labels.job }} were missed
+            summary: Executions of {{ $labels.job }} were missed
             description: >-
-              About {{ $value | humanize }} within the last hour were dropped, as their jobs' misfire policies say,
-              after an outage.
+              Misfire policies dropped about {{ $value | humanize }} executions in the last hour, after an outage.
             runbook: docs/alerts.md#scheduleddbmissed
 
         - alert: ScheduledDbInFlightLimit
@@ -316,8 +321,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: Node {{ $labels.node }} makes as many calls at once as it may
-            description: "{{ $value }} calls are under way, near MAX_IN_FLIGHT: others wait."
+            summary: Node {{ $labels.node }} is near its limit of calls in flight
+            description: "{{ $value }} calls are in flight. At MAX_IN_FLIGHT, further calls have to wait."
             runbook: docs/alerts.md#scheduleddbinflightlimit
 
     - name: scheduled-db-raft
@@ -329,11 +334,11 @@ spec:
             severity: critical
           annotations:
             summary: "{{ $labels.job }} has no leader"
-            description: No node has led for a minute. Nothing is accepted, and nothing delivered.
+            description: The cluster has had no leader for a minute. It accepts no writes and delivers no calls.
             runbook: docs/alerts.md#scheduleddbnoleader
 
-        # Of whichever terms: an old leader that can reach nobody steps down within seconds, so two for a minute are two
-        # clusters, or a broken promise of Raft.
+        # Terms aren't compared. An isolated leader steps down within seconds, so two leaders for a minute mean either
+        # two separate clusters or a Raft safety violation.
         - alert: ScheduledDbSeveralLeaders
           expr: sum by (namespace, job) (scheduled_db_raft_is_leader) > 1
           for: 1m
@@ -341,7 +346,7 @@ spec:
             severity: critical
           annotations:
             summary: "{{ $labels.job }} has {{ $value }} leaders"
-            description: More than one node has led for a minute.
+            description: More than one node has been leader for a minute.
             runbook: docs/alerts.md#scheduleddbseveralleaders
 
         - alert: ScheduledDbNodeWithoutLeader
@@ -352,8 +357,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: Node {{ $labels.node }} knows no leader
-            description: There is a leader, but this node hasn't heard of it for three minutes.
+            summary: Node {{ $labels.node }} has lost contact with the leader
+            description: The cluster has a leader, but this node hasn't heard from it for three minutes.
             runbook: docs/alerts.md#scheduleddbnodewithoutleader
 
         # A rolling restart of a cluster changes the leader up to once for each node.
@@ -362,8 +367,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: The leader of {{ $labels.job }} changes often
-            description: It changed {{ $value | humanize }} times within half an hour.
+            summary: The leader of {{ $labels.job }} is changing frequently
+            description: It changed {{ $value | humanize }} times in the last 30 minutes.
             runbook: docs/alerts.md#scheduleddbleaderchanges
 
         - alert: ScheduledDbFollowerLag
@@ -372,10 +377,10 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: A member of {{ $labels.job }} falls behind
+            summary: A member of {{ $labels.job }} is falling behind
             description: >-
-              The slowest member lacks {{ $value }} entries of the log, and more and more. The leader is
-              {{ $labels.node }}.
+              The slowest member is {{ $value }} log entries behind the leader, {{ $labels.node }}, and the lag is
+              growing.
             runbook: docs/alerts.md#scheduleddbfollowerlag
 
         - alert: ScheduledDbApplyLag
@@ -384,8 +389,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: Node {{ $labels.node }} doesn't keep up with its log
-            description: "{{ $value }} committed entries aren't applied on it."
+            summary: Node {{ $labels.node }} is slow to apply its log
+            description: It hasn't applied {{ $value }} committed entries.
             runbook: docs/alerts.md#scheduleddbapplylag
 
         - alert: ScheduledDbMemberSilent
@@ -394,8 +399,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: The leader doesn't hear of {{ $labels.member }}
-            description: Not since {{ $value | humanizeDuration }}.
+            summary: The leader has lost contact with {{ $labels.member }}
+            description: The last contact was {{ $value | humanizeDuration }} ago.
             runbook: docs/alerts.md#scheduleddbmembersilent
 
         - alert: ScheduledDbLinkFailing
@@ -409,8 +414,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: Node {{ $labels.node }} can't reach others
-            description: "{{ $value | humanizePercentage }} of its questions to other nodes got no answer."
+            summary: Node {{ $labels.node }} can't reach other nodes
+            description: "{{ $value | humanizePercentage }} of its requests to other nodes failed."
             runbook: docs/alerts.md#scheduleddblinkfailing
 
         - alert: ScheduledDbSlowLog
@@ -424,8 +429,8 @@ spec:
           annotations:
             summary: The disk of node {{ $labels.node }} is slow
             description: >-
-              A sync of its log takes {{ $value | humanizeDuration }} on average. Every write waits for those of a
-              majority.
+              A log sync takes {{ $value | humanizeDuration }} on average. Every write waits until a majority of the
+              nodes has synced.
             runbook: docs/alerts.md#scheduleddbslowlog
 
     - name: scheduled-db-storage
@@ -436,8 +441,9 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: "{{ $labels.job }} takes no more jobs: a disk is full"
-            description: Node {{ $labels.node }} refuses new jobs for want of room. Deliveries, cancels and deletes go on.
+            summary: "{{ $labels.job }} is rejecting new jobs because a disk is full"
+            description: >-
+              Node {{ $labels.node }} has reached its storage limit. Deliveries, cancellations and deletions still work.
             runbook: docs/alerts.md#scheduleddbstoragefull
 
         - alert: ScheduledDbDiskNearLimit
@@ -449,8 +455,7 @@ spec:
             severity: warning
           annotations:
             summary: The disk of node {{ $labels.node }} is nearly full
-            description: >-
-              {{ $value | humanizePercentage }} of it are in use, nearly as much as QUEUE_STORAGE_LIMIT allows.
+            description: Disk usage is {{ $value | humanizePercentage }}, which is close to QUEUE_STORAGE_LIMIT.
             runbook: docs/alerts.md#scheduleddbdisknearlimit
 
         - alert: ScheduledDbDiskFillsUp
@@ -462,9 +467,9 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: The disk of node {{ $labels.node }} will be full within a day
+            summary: The disk of node {{ $labels.node }} will reach its limit within a day
             description: >-
-              At the pace of the last six hours {{ $value | humanizePercentage }} of it will be in use tomorrow.
+              At the rate of the last six hours, disk usage will be {{ $value | humanizePercentage }} in 24 hours.
             runbook: docs/alerts.md#scheduleddbdiskfillsup
 
         - alert: ScheduledDbDiskFullSoon
@@ -477,7 +482,8 @@ spec:
           annotations:
             summary: The disk of node {{ $labels.node }} will be full within six hours
             description: >-
-              At the rate of the last hour it is full in {{ $value | humanizeDuration }}, and the node then stops.
+              At the rate of the last hour, it will be full in {{ $value | humanizeDuration }}, and the node will then
+              stop.
             runbook: docs/alerts.md#scheduleddbdiskfullsoon
 
         - alert: ScheduledDbCapacityRefusals
@@ -485,8 +491,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "{{ $labels.job }} refused jobs: a limit is reached"
-            description: Requests were answered with 507 within the last quarter of an hour.
+            summary: "{{ $labels.job }} rejected jobs because it reached a limit"
+            description: Requests were rejected with 507 in the last 15 minutes.
             runbook: docs/alerts.md#scheduleddbcapacityrefusals
 
         - alert: ScheduledDbDataQuarantined

@@ -1,4 +1,4 @@
-# Whether the nodes are there and work. Each alert: docs/alerts.md.
+# Alerts on node availability and health. Runbooks: docs/alerts.md.
 groups:
   - name: scheduled-db-availability
     rules:
@@ -10,9 +10,8 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: No node of {{ $labels.job }} answers
-          description: >-
-            No node could be scraped for two minutes. Nothing is accepted or delivered, as far as can be seen.
+          summary: No node of {{ $labels.job }} is reachable
+          description: No node could be scraped for two minutes. The cluster may not be accepting or delivering jobs.
           runbook: docs/alerts.md#scheduleddbdown
 
       - alert: ScheduledDbTargetDown
@@ -22,7 +21,7 @@ groups:
           severity: warning
         annotations:
           summary: Node {{ $labels.node }} can't be scraped
-          description: Its /metrics hasn't answered for five minutes.
+          description: Its /metrics endpoint hasn't responded for five minutes.
           runbook: docs/alerts.md#scheduleddbtargetdown
 
       - alert: ScheduledDbMemberMissing
@@ -33,11 +32,11 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.job }} has members that have no pod"
-          description: It has {{ $value }} members; Prometheus knows fewer pods than that.
+          summary: "{{ $labels.job }} has members without a pod"
+          description: The cluster has {{ $value }} members, but Prometheus has discovered fewer pods.
           runbook: docs/alerts.md#scheduleddbmembermissing
 
-      # A node more that isn't ready, and there is no majority: of 3 voters 1 may be away, of 5 voters 2.
+      # Fires when one more unready node would cost the majority: 3 voters tolerate 1 failure, and 5 tolerate 2.
       - alert: ScheduledDbQuorumAtRisk
         expr: |
           max by (namespace, job) (scheduled_db_members) - sum by (namespace, job) (scheduled_db_ready)
@@ -47,8 +46,8 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: One more node lost, and {{ $labels.job }} stops
-          description: "{{ $value }} of its members aren't ready: as many as it can do without."
+          summary: "{{ $labels.job }} can't tolerate another node failure"
+          description: "{{ $value }} of its members aren't ready. One more failure would cost the majority."
           runbook: docs/alerts.md#scheduleddbquorumatrisk
 
       - alert: ScheduledDbNodeUnhealthy
@@ -59,8 +58,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: Node {{ $labels.node }} can't do its work
-          description: Its /health has answered 503 for five minutes although there is a leader.
+          summary: Node {{ $labels.node }} is unhealthy
+          description: Its /health endpoint has returned 503 for five minutes, although the cluster has a leader.
           runbook: docs/alerts.md#scheduleddbnodeunhealthy
 
       - alert: ScheduledDbNodeNotReady
@@ -70,18 +69,19 @@ groups:
           severity: warning
         annotations:
           summary: Node {{ $labels.node }} isn't ready
-          description: Its /health/ready has answered 503 for five minutes, although it works. It gets no requests.
+          description: >-
+            The node is healthy, but /health/ready has returned 503 for five minutes, so it receives no requests.
           runbook: docs/alerts.md#scheduleddbnodenotready
 
-      # By node: a pod that is made anew has another address, and so other series.
+      # Aggregated by node, because a recreated pod has a new address and therefore new series.
       - alert: ScheduledDbRestarts
         expr: |
           changes(max by (namespace, job, node) (process_start_time_seconds{job=~".*scheduled-db"})[1h:30s]) >= 3
         labels:
           severity: warning
         annotations:
-          summary: Node {{ $labels.node }} restarts again and again
-          description: It started {{ $value }} times within an hour.
+          summary: Node {{ $labels.node }} is restarting repeatedly
+          description: It started {{ $value }} times in the last hour.
           runbook: docs/alerts.md#scheduleddbrestarts
 
       - alert: ScheduledDbGarbageCollection
@@ -101,8 +101,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: Node {{ $labels.node }} runs out of file descriptors
-          description: "{{ $value | humanizePercentage }} of them are in use."
+          summary: Node {{ $labels.node }} is running out of file descriptors
+          description: "{{ $value | humanizePercentage }} of its file descriptors are in use."
           runbook: docs/alerts.md#scheduleddbopenfiles
 
       - alert: ScheduledDbApiErrors
@@ -118,8 +118,9 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.job }} answers requests with 5xx"
-          description: "{{ $value | humanizePercentage }} of the requests failed on the server's side, for ten minutes."
+          summary: "{{ $labels.job }} is returning 5xx responses"
+          description: >-
+            {{ $value | humanizePercentage }} of requests have failed with a server error for ten minutes.
           runbook: docs/alerts.md#scheduleddbapierrors
 
       - alert: ScheduledDbInternalErrors
@@ -127,7 +128,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: Node {{ $labels.node }} failed to answer a request
+          summary: Node {{ $labels.node }} had an internal error
           description: >-
-            It answered with /problems/internal, which nothing but a fault of ours leads to; its log has more.
+            It responded with /problems/internal, which indicates a bug in Scheduled-DB. See the node's log.
           runbook: docs/alerts.md#scheduleddbinternalerrors

@@ -1,7 +1,7 @@
-# Whether calls are made, on time, and succeed. Each alert: docs/alerts.md.
+# Alerts on failed, late and stuck deliveries. Runbooks: docs/alerts.md.
 groups:
-  # The part of the occurrences that didn't come to a good end. Each node counts all of them, as it applies the log:
-  # what most nodes say is taken, so that one that catches up doesn't matter.
+  # The fraction of executions that failed. Every node counts all executions as it applies the log, so the rules use
+  # the median, which ignores a node that is catching up.
   - name: scheduled-db-failures
     rules:
       - record: namespace_job:scheduled_db_failures:ratio_rate5m
@@ -34,9 +34,9 @@ groups:
 
   - name: scheduled-db-deliveries
     rules:
-      # Burn rates of an objective: 99 of 100 occurrences succeed. At 14.4 times the allowed failures an hour uses up
-      # what half a day may fail, at 6 times six hours a day and a half. The short window ends the alert soon after the
-      # failures end.
+      # Burn rate alerts for an objective of 99% successful executions. At 14.4 times the allowed failure rate, one
+      # hour uses about half a day's error budget; at 6 times, six hours use a day and a half's. The short window
+      # resolves the alert soon after the failures stop.
       - alert: ScheduledDbFailuresFast
         expr: |
           namespace_job:scheduled_db_failures:ratio_rate1h > 14.4 * 0.01
@@ -48,8 +48,10 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: Many occurrences of {{ $labels.job }} fail
-          description: "{{ $value | humanizePercentage }} of those of the last hour failed for good, and they still do."
+          summary: Many executions of {{ $labels.job }} are failing
+          description: >-
+            {{ $value | humanizePercentage }} of executions failed permanently in the last hour, and failures
+            continue.
           runbook: docs/alerts.md#scheduleddbfailuresfast
 
       - alert: ScheduledDbFailures
@@ -63,9 +65,10 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: Occurrences of {{ $labels.job }} fail
+          summary: Executions of {{ $labels.job }} are failing
           description: >-
-            {{ $value | humanizePercentage }} of those of the last six hours failed for good, and they still do.
+            {{ $value | humanizePercentage }} of executions failed permanently in the last six hours, and failures
+            continue.
           runbook: docs/alerts.md#scheduleddbfailures
 
       - alert: ScheduledDbAttemptsFailing
@@ -81,8 +84,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: Calls of {{ $labels.job }} fail with {{ $labels.error_type }}
-          description: "{{ $value | humanizePercentage }} of all calls do. Those that are retried may still succeed."
+          summary: Calls of {{ $labels.job }} are failing with {{ $labels.error_type }}
+          description: "{{ $value | humanizePercentage }} of calls fail with this error. Retries may still succeed."
           runbook: docs/alerts.md#scheduleddbattemptsfailing
 
       - alert: ScheduledDbLate
@@ -92,8 +95,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.job }} calls late"
-          description: One call in a hundred starts {{ $value | humanizeDuration }} or more after its instant.
+          summary: Calls of {{ $labels.job }} are late
+          description: 1% of calls start at least {{ $value | humanizeDuration }} after they are due.
           runbook: docs/alerts.md#scheduleddblate
 
       - alert: ScheduledDbDeliveriesStuck
@@ -102,8 +105,8 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: Due calls of {{ $labels.job }} aren't started
-          description: The oldest of them has waited {{ $value | humanizeDuration }}.
+          summary: Due calls of {{ $labels.job }} aren't starting
+          description: The oldest due call has been waiting for {{ $value | humanizeDuration }}.
           runbook: docs/alerts.md#scheduleddbdeliveriesstuck
 
       - alert: ScheduledDbDispatcherStalled
@@ -126,7 +129,7 @@ groups:
           description: No call has been made for at least 30 minutes, because an operator paused deliveries.
           runbook: docs/alerts.md#scheduleddbdeliveriespaused
 
-      # A call under way stays in its slot until it ends, however long it takes: those don't count.
+      # Calls in flight are subtracted, because a call stays in its slot until it finishes.
       - alert: ScheduledDbBacklogGrows
         expr: |
           max by (namespace, job) (scheduled_db_slot_entries{slot="overdue"})
@@ -138,11 +141,11 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: More and more of {{ $labels.job }} is overdue
-          description: "{{ $value }} entries of past slots wait, and they become more."
+          summary: The backlog of {{ $labels.job }} is growing
+          description: "{{ $value }} attempts are overdue, and the number is rising."
           runbook: docs/alerts.md#scheduleddbbackloggrows
 
-      # Who waits for long in a queue that empties itself, or is paused, or was lately, is no trouble.
+      # A long wait is expected if the queue is draining, is paused, or was paused recently.
       - alert: ScheduledDbQueueWaits
         expr: |
           max by (namespace, job, queue) (scheduled_db_queue_oldest_wait_seconds) > 1800
@@ -158,7 +161,9 @@ groups:
           severity: warning
         annotations:
           summary: Queue {{ $labels.queue }} of {{ $labels.job }} can't keep up
-          description: Somebody has been waiting in it for {{ $value | humanizeDuration }}, and they don't become fewer.
+          description: >-
+            An execution has been waiting for {{ $value | humanizeDuration }}, and the backlog has shrunk by less than
+            10% in 30 minutes.
           runbook: docs/alerts.md#scheduleddbqueuewaits
 
       - alert: ScheduledDbMissed
@@ -167,10 +172,9 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: Occurrences of {{ $labels.job }} were missed
+          summary: Executions of {{ $labels.job }} were missed
           description: >-
-            About {{ $value | humanize }} within the last hour were dropped, as their jobs' misfire policies say,
-            after an outage.
+            Misfire policies dropped about {{ $value | humanize }} executions in the last hour, after an outage.
           runbook: docs/alerts.md#scheduleddbmissed
 
       - alert: ScheduledDbInFlightLimit
@@ -179,6 +183,6 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: Node {{ $labels.node }} makes as many calls at once as it may
-          description: "{{ $value }} calls are under way, near MAX_IN_FLIGHT: others wait."
+          summary: Node {{ $labels.node }} is near its limit of calls in flight
+          description: "{{ $value }} calls are in flight. At MAX_IN_FLIGHT, further calls have to wait."
           runbook: docs/alerts.md#scheduleddbinflightlimit

@@ -1,5 +1,5 @@
-# Whether monitoring itself works. Not for the Prometheus operator, which has rules of its own.
-# Each alert: docs/alerts.md.
+# Alerts on the monitoring stack itself. Not used with the Prometheus operator, which has its own rules.
+# Runbooks: docs/alerts.md.
 groups:
   - name: monitoring
     rules:
@@ -10,7 +10,7 @@ groups:
           severity: warning
         annotations:
           summary: Prometheus can't evaluate rules
-          description: Rules of {{ $labels.rule_group }} fail, so alerts may be missing.
+          description: Rules in {{ $labels.rule_group }} are failing, so alerts may be missing.
           runbook: docs/alerts.md#prometheusrulefailures
 
       - alert: PrometheusStorageFailures
@@ -20,8 +20,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: Prometheus can't keep its data
-          description: Compactions or truncations of its log fail; is its disk full?
+          summary: Prometheus has storage errors
+          description: Compactions or write-ahead log truncations are failing. Check whether its disk is full.
           runbook: docs/alerts.md#prometheusstoragefailures
 
       - alert: OtelCollectorDown
@@ -30,6 +30,6 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The collector of traces doesn't answer
-          description: It couldn't be scraped for five minutes. Traces are lost meanwhile; nothing else is.
+          summary: The trace collector is down
+          description: It couldn't be scraped for five minutes. Traces are being lost; nothing else is affected.
           runbook: docs/alerts.md#otelcollectordown

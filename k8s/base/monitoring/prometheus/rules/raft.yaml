@@ -1,4 +1,4 @@
-# Whether the nodes agree, and reach each other. Each alert: docs/alerts.md.
+# Alerts on consensus and connectivity between nodes. Runbooks: docs/alerts.md.
 groups:
   - name: scheduled-db-raft
     rules:
@@ -9,11 +9,11 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $labels.job }} has no leader"
-          description: No node has led for a minute. Nothing is accepted, and nothing delivered.
+          description: The cluster has had no leader for a minute. It accepts no writes and delivers no calls.
           runbook: docs/alerts.md#scheduleddbnoleader
 
-      # Of whichever terms: an old leader that can reach nobody steps down within seconds, so two for a minute are two
-      # clusters, or a broken promise of Raft.
+      # Terms aren't compared. An isolated leader steps down within seconds, so two leaders for a minute mean either
+      # two separate clusters or a Raft safety violation.
       - alert: ScheduledDbSeveralLeaders
         expr: sum by (namespace, job) (scheduled_db_raft_is_leader) > 1
         for: 1m
@@ -21,7 +21,7 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $labels.job }} has {{ $value }} leaders"
-          description: More than one node has led for a minute.
+          description: More than one node has been leader for a minute.
           runbook: docs/alerts.md#scheduleddbseveralleaders
 
       - alert: ScheduledDbNodeWithoutLeader
@@ -32,8 +32,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: Node {{ $labels.node }} knows no leader
-          description: There is a leader, but this node hasn't heard of it for three minutes.
+          summary: Node {{ $labels.node }} has lost contact with the leader
+          description: The cluster has a leader, but this node hasn't heard from it for three minutes.
           runbook: docs/alerts.md#scheduleddbnodewithoutleader
 
       # A rolling restart of a cluster changes the leader up to once for each node.
@@ -42,8 +42,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The leader of {{ $labels.job }} changes often
-          description: It changed {{ $value | humanize }} times within half an hour.
+          summary: The leader of {{ $labels.job }} is changing frequently
+          description: It changed {{ $value | humanize }} times in the last 30 minutes.
           runbook: docs/alerts.md#scheduleddbleaderchanges
 
       - alert: ScheduledDbFollowerLag
@@ -52,10 +52,10 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: A member of {{ $labels.job }} falls behind
+          summary: A member of {{ $labels.job }} is falling behind
           description: >-
-            The slowest member lacks {{ $value }} entries of the log, and more and more. The leader is
-            {{ $labels.node }}.
+            The slowest member is {{ $value }} log entries behind the leader, {{ $labels.node }}, and the lag is
+            growing.
           runbook: docs/alerts.md#scheduleddbfollowerlag
 
       - alert: ScheduledDbApplyLag
@@ -64,8 +64,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: Node {{ $labels.node }} doesn't keep up with its log
-          description: "{{ $value }} committed entries aren't applied on it."
+          summary: Node {{ $labels.node }} is slow to apply its log
+          description: It hasn't applied {{ $value }} committed entries.
           runbook: docs/alerts.md#scheduleddbapplylag
 
       - alert: ScheduledDbMemberSilent
@@ -74,8 +74,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The leader doesn't hear of {{ $labels.member }}
-          description: Not since {{ $value | humanizeDuration }}.
+          summary: The leader has lost contact with {{ $labels.member }}
+          description: The last contact was {{ $value | humanizeDuration }} ago.
           runbook: docs/alerts.md#scheduleddbmembersilent
 
       - alert: ScheduledDbLinkFailing
@@ -89,8 +89,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: Node {{ $labels.node }} can't reach others
-          description: "{{ $value | humanizePercentage }} of its questions to other nodes got no answer."
+          summary: Node {{ $labels.node }} can't reach other nodes
+          description: "{{ $value | humanizePercentage }} of its requests to other nodes failed."
           runbook: docs/alerts.md#scheduleddblinkfailing
 
       - alert: ScheduledDbSlowLog
@@ -104,6 +104,6 @@ groups:
         annotations:
           summary: The disk of node {{ $labels.node }} is slow
           description: >-
-            A sync of its log takes {{ $value | humanizeDuration }} on average. Every write waits for those of a
-            majority.
+            A log sync takes {{ $value | humanizeDuration }} on average. Every write waits until a majority of the
+            nodes has synced.
           runbook: docs/alerts.md#scheduleddbslowlog

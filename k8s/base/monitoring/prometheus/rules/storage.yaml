@@ -1,4 +1,4 @@
-# Whether there is room. Each alert: docs/alerts.md.
+# Alerts on disk space and data integrity. Runbooks: docs/alerts.md.
 groups:
   - name: scheduled-db-storage
     rules:
@@ -8,8 +8,9 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.job }} takes no more jobs: a disk is full"
-          description: Node {{ $labels.node }} refuses new jobs for want of room. Deliveries, cancels and deletes go on.
+          summary: "{{ $labels.job }} is rejecting new jobs because a disk is full"
+          description: >-
+            Node {{ $labels.node }} has reached its storage limit. Deliveries, cancellations and deletions still work.
           runbook: docs/alerts.md#scheduleddbstoragefull
 
       - alert: ScheduledDbDiskNearLimit
@@ -21,8 +22,7 @@ groups:
           severity: warning
         annotations:
           summary: The disk of node {{ $labels.node }} is nearly full
-          description: >-
-            {{ $value | humanizePercentage }} of it are in use, nearly as much as QUEUE_STORAGE_LIMIT allows.
+          description: Disk usage is {{ $value | humanizePercentage }}, which is close to QUEUE_STORAGE_LIMIT.
           runbook: docs/alerts.md#scheduleddbdisknearlimit
 
       - alert: ScheduledDbDiskFillsUp
@@ -34,9 +34,9 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: The disk of node {{ $labels.node }} will be full within a day
+          summary: The disk of node {{ $labels.node }} will reach its limit within a day
           description: >-
-            At the pace of the last six hours {{ $value | humanizePercentage }} of it will be in use tomorrow.
+            At the rate of the last six hours, disk usage will be {{ $value | humanizePercentage }} in 24 hours.
           runbook: docs/alerts.md#scheduleddbdiskfillsup
 
       - alert: ScheduledDbDiskFullSoon
@@ -49,7 +49,8 @@ groups:
         annotations:
           summary: The disk of node {{ $labels.node }} will be full within six hours
           description: >-
-            At the rate of the last hour it is full in {{ $value | humanizeDuration }}, and the node then stops.
+            At the rate of the last hour, it will be full in {{ $value | humanizeDuration }}, and the node will then
+            stop.
           runbook: docs/alerts.md#scheduleddbdiskfullsoon
 
       - alert: ScheduledDbCapacityRefusals
@@ -57,8 +58,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.job }} refused jobs: a limit is reached"
-          description: Requests were answered with 507 within the last quarter of an hour.
+          summary: "{{ $labels.job }} rejected jobs because it reached a limit"
+          description: Requests were rejected with 507 in the last 15 minutes.
           runbook: docs/alerts.md#scheduleddbcapacityrefusals
 
       - alert: ScheduledDbDataQuarantined

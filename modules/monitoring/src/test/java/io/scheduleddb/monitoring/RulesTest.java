@@ -62,7 +62,7 @@ class RulesTest {
     Path golden = SHIPPED.folder().resolve("servicemonitor/prometheusrule.yaml");
     String made =
         """
-        # Made of ../prometheus/rules, and held equal to them by a test, which also makes it: scripts/test -Dgolden.update
+        # Generated from ../prometheus/rules and verified by a test. To regenerate: scripts/test -Dgolden.update
         apiVersion: monitoring.coreos.com/v1
         kind: PrometheusRule
         metadata:
