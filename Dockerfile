@@ -1,17 +1,18 @@
-# The container image: built from the sources on a JDK 25, run on a small Debian.
-#   docker build -t scheduled-db .       scripts/container build does it with whatever tool is there, and names the version
-# The two bases can be others: any JDK 25, and any Debian with the glibc of 12 or later.
+# Builds the image from source on JDK 25, and runs it on a minimal Debian.
+#   docker build -t scheduled-db .       or scripts/container build, which picks a tool and sets the version
+# You can override the base images with any JDK 25, and any Debian 12 or later.
 ARG JDK=eclipse-temurin:25-jdk-noble
 ARG BASE=debian:bookworm-slim
 
 FROM ${JDK} AS build
 WORKDIR /src
 COPY . .
-# What Maven downloads stays in the builder's cache. A node without its AOT cache starts too slowly for a small container.
+# Maven's downloads stay in the build cache. The AOT cache is required: without it, a node starts too slowly in a small
+# container.
 RUN --mount=type=cache,target=/root/.m2 scripts/build && test -s target/scheduled-db/lib/scheduled-db.aot
 
 FROM ${BASE}
-# chattr (e2fsprogs) makes votes safe from power cuts; busybox has what one looks around with: wget, nslookup.
+# chattr (e2fsprogs) makes Raft votes survive a power failure. busybox provides wget and nslookup for debugging.
 RUN apt-get update && \
     apt-get install --yes --no-install-recommends busybox e2fsprogs && \
     rm -rf /var/lib/apt/lists/* /var/cache/apt/* /var/log/apt /var/log/dpkg.log && \
@@ -25,12 +26,12 @@ LABEL org.opencontainers.image.title="Scheduled-DB" \
       org.opencontainers.image.description="A replicated scheduler of HTTP calls" \
       org.opencontainers.image.licenses="Apache-2.0" \
       org.opencontainers.image.version="${VERSION}"
-# Text that isn't ASCII is logged as it is.
+# LANG keeps non-ASCII text intact in the log.
 ENV DATA_DIR=/data LOG_FORMAT=json LANG=C.UTF-8
-# By number, so that Kubernetes can see that it isn't root. It writes nowhere but in /data.
+# A numeric user lets Kubernetes verify that it isn't root. The node writes only to /data.
 USER 65534:65534
 VOLUME /data
-# The API, and the other nodes.
+# The HTTP API and Raft.
 EXPOSE 8080 7000
-# The launcher gives way to the JVM, which so is process 1 and stops in order on SIGTERM. Arguments are settings.
+# The launcher execs the JVM, which becomes PID 1 and shuts down gracefully on SIGTERM. Arguments are settings.
 ENTRYPOINT ["/opt/scheduled-db/bin/scheduled-db"]

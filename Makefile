@@ -1,10 +1,10 @@
-# Short names for what scripts/ and kubectl do. `make` alone lists them.
+# Shortcuts for scripts/ and kubectl. Run `make` to list them.
 
-# The container image that is built, sent and deployed: registry/name, with TAG behind it unless it names a tag itself.
+# The container image to build, push and deploy, as registry/name. TAG is appended unless IMAGE includes a tag.
 IMAGE ?= scheduled-db
 TAG ?= $(shell scripts/container version)
 REFERENCE = $(if $(findstring :,$(notdir $(IMAGE))),$(IMAGE),$(IMAGE):$(TAG))
-# One of k8s/overlays, and where its pods live.
+# The overlay in k8s/overlays, and the Kubernetes namespace to deploy it to.
 OVERLAY ?= production
 NAMESPACE ?= default
 
@@ -13,7 +13,7 @@ PODS = --namespace $(NAMESPACE) --selector app=scheduled-db,environment=$(OVERLA
 .DEFAULT_GOAL := help
 .PHONY: help build test check run cluster docker-build docker-test docker-push k8s-deploy k8s-status logs delete
 
-help: ## This list
+help: ## Lists the targets
 	@sed -n 's/^\([a-z0-9-]*\):.*## \(.*\)/  \1\t\2/p' Makefile | expand -t 18
 	@echo "  Variables: IMAGE=$(REFERENCE) OVERLAY=$(OVERLAY) NAMESPACE=$(NAMESPACE)"
 
@@ -23,32 +23,32 @@ build: ## Builds the linked image: target/scheduled-db
 test: ## Runs all tests
 	scripts/test
 
-check: ## Format, lint, Error Prone, NullAway, dependencies, architecture
+check: ## Runs the static checks: formatting, lint, Error Prone, NullAway, dependencies, architecture
 	scripts/check
 
 run: ## Runs one node on port 8080
 	scripts/run
 
-cluster: ## Starts a local cluster of three; scripts/cluster stop ends it
+cluster: ## Starts a local three-node cluster; stop it with scripts/cluster stop
 	scripts/cluster start
 
 docker-build: ## Builds the container image IMAGE
 	scripts/container build $(REFERENCE)
 
-docker-test: ## Tests containers of the image, without an engine or a registry; as root
+docker-test: ## Runs the container tests; needs root, but no daemon or registry
 	scripts/container test
 
-docker-push: ## Sends IMAGE to the registry that IMAGE begins with
+docker-push: ## Pushes IMAGE to its registry
 	scripts/container push $(REFERENCE)
 
-k8s-deploy: ## Brings k8s/overlays/OVERLAY with IMAGE to the cluster that kubectl talks to
+k8s-deploy: ## Deploys k8s/overlays/OVERLAY with IMAGE to the current kubectl context
 	scripts/deploy apply $(OVERLAY) $(NAMESPACE) $(REFERENCE)
 
-k8s-status: ## What of it is there, and in which state
+k8s-status: ## Shows the status of the deployed resources
 	kubectl get statefulset,pod,service,pvc $(PODS)
 
-logs: ## Follows the logs of all its pods
+logs: ## Follows the logs of all deployed pods
 	kubectl logs --follow --prefix --container scheduled-db --max-log-requests 10 $(PODS)
 
-delete: ## Takes it away again; what the nodes kept (their volumes) stays
+delete: ## Deletes the deployed resources, but keeps the volumes
 	scripts/deploy delete $(OVERLAY) $(NAMESPACE) $(REFERENCE)

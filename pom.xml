@@ -48,7 +48,7 @@
     <maven.compiler.release>25</maven.compiler.release>
     <output.folder>${project.basedir}/target</output.folder>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <!-- Fixed, so that two builds of one commit give the same bytes. -->
+    <!-- A fixed timestamp makes builds reproducible. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <helidon.version>4.5.0</helidon.version>
@@ -77,7 +77,7 @@
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <standardwebhooks.version>1.3.0</standardwebhooks.version>
     <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
-    <!-- As the validator has it. -->
+    <!-- Matches the version that the JSON schema validator uses. -->
     <jackson.version>3.1.8</jackson.version>
     <sqlite.version>3.54.1.0</sqlite.version>
     <slf4j.version>2.0.17</slf4j.version>
@@ -87,14 +87,15 @@
     <nullaway.version>0.14.3</nullaway.version>
     <google-java-format.version>2.0.0</google-java-format.version>
 
-    <!-- Which modules may call native code while a module's tests run; a module with such a dependency names it here. -->
+    <!-- The modules that may call native code during tests. A module with a native dependency overrides this. -->
     <test.native.access>ALL-UNNAMED</test.native.access>
-    <!-- JDK modules that tests may use although the tested module doesn't: clients and little servers to test against. -->
+    <!-- JDK modules that tests may use for HTTP clients and servers, even if the module under test doesn't require
+         them. -->
     <test.modules>--add-modules=java.net.http,jdk.httpserver</test.modules>
     <test.reads>--add-reads=${module.name}=java.net.http,jdk.httpserver</test.reads>
-    <!-- Most tests are over before it pays to compile them twice; modules that reckon for minutes say otherwise. -->
+    <!-- Most tests finish too soon to benefit from the C2 compiler. Modules with CPU-heavy tests override this. -->
     <test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</test.jvm>
-    <!-- -Dtest.logging=<file> shows more of what Ratis and Helidon do. -->
+    <!-- Use -Dtest.logging=<file> for more verbose Ratis and Helidon logs. -->
     <test.logging>${maven.multiModuleProjectDirectory}/.mvn/test-logging.properties</test.logging>
     <jar.plugin.version>3.5.0</jar.plugin.version>
   </properties>
@@ -109,7 +110,7 @@
         <scope>import</scope>
       </dependency>
       <dependency>
-        <!-- Before Helidon's, which names an older one: of two, the first counts. -->
+        <!-- Must precede Helidon's BOM, which has an older version: the first declaration wins. -->
         <groupId>io.opentelemetry</groupId>
         <artifactId>opentelemetry-bom</artifactId>
         <version>${opentelemetry.version}</version>
@@ -117,13 +118,13 @@
         <scope>import</scope>
       </dependency>
       <dependency>
-        <!-- Before Helidon's, too: 1.1.7 has CVE-2026-9563. -->
+        <!-- Overrides Helidon's version: 1.1.7 has CVE-2026-9563. -->
         <groupId>org.eclipse.parsson</groupId>
         <artifactId>parsson</artifactId>
         <version>${parsson.version}</version>
       </dependency>
       <dependency>
-        <!-- Before Helidon's, too: 1.15.2 has CVE-2026-40983 and CVE-2026-40984. -->
+        <!-- Overrides Helidon's version: 1.15.2 has CVE-2026-40983 and CVE-2026-40984. -->
         <groupId>io.micrometer</groupId>
         <artifactId>micrometer-bom</artifactId>
         <version>${micrometer.version}</version>
@@ -131,7 +132,7 @@
         <scope>import</scope>
       </dependency>
       <dependency>
-        <!-- Before Helidon's, too. jlink/ratis says why Netty is named here. -->
+        <!-- Overrides Helidon's version. See jlink/ratis for why we depend on Netty. -->
         <groupId>io.netty</groupId>
         <artifactId>netty-bom</artifactId>
         <version>${netty.version}</version>
@@ -175,7 +176,7 @@
         <artifactId>mock-oauth2-server</artifactId>
         <version>${mock-oauth2-server.version}</version>
       </dependency>
-      <!-- As it wants them: those that Helidon's list names are too old. -->
+      <!-- The Kotlin version that mock-oauth2-server needs; Helidon's BOM has one that is too old. -->
       <dependency>
         <groupId>org.jetbrains.kotlin</groupId>
         <artifactId>kotlin-stdlib</artifactId>
@@ -453,7 +454,7 @@
               <id>default-testCompile</id>
               <configuration>
                 <compilerArgs combine.children="append">
-                  <!-- Nobody sees what tests have public in an exported package. -->
+                  <!-- Public test classes in an exported package aren't part of the API. -->
                   <arg>-Xlint:-exports,-missing-explicit-ctor</arg>
                   <arg>${test.modules}</arg>
                   <arg>${test.reads}</arg>
@@ -490,11 +491,10 @@
             </archive>
           </configuration>
         </plugin>
-        <!--
-          Only libraries name these three. They belong to what is installed, so nothing but "install" waits for them.
-        -->
+        <!-- Only the libraries use these three plugins. They run in the install phase, so they don't slow other
+             builds. -->
         <plugin>
-          <!-- Without our parent and its hundred versions, which users would have to resolve. -->
+          <!-- Removes the parent POM, so that users don't have to resolve it and its managed versions. -->
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>flatten-maven-plugin</artifactId>
           <version>1.8.0</version>
@@ -584,10 +584,8 @@
 
   <profiles>
     <profile>
-      <!--
-        Maven itself runs on an older JDK: let it find a JDK 25 on this machine for javac, tests and jlink. The jar plugin
-        would run its own JVM's jar tool over module-info.class, which an older JDK can't read; 3.0.2 only zips.
-      -->
+      <!-- When Maven runs on an older JDK, find a JDK 25 on this machine for javac, tests and jlink. Newer versions of
+           the jar plugin run the older JDK's jar tool, which can't read our module-info.class; 3.0.2 only zips. -->
       <id>toolchain</id>
       <activation>
         <jdk>(,25)</jdk>
@@ -614,11 +612,12 @@
       </build>
     </profile>
     <profile>
-      <!-- scripts/check: what is too slow, or too strict halfway, for every compilation. -->
+      <!-- Used by scripts/check: checks that are too slow for every build, or too strict for work in progress. -->
       <id>check</id>
       <properties>
         <output.folder>${project.basedir}/target/check</output.folder>
-        <!-- Warnings stop the build too (-Werror); off is what asks for another taste, or warns of what is meant here. -->
+        <!-- Warnings fail the build (-Werror). The disabled checks conflict with our style or flag intentional
+             code. -->
         <error-prone.off>-Xep:AnnotateFormatMethod:OFF -Xep:ArrayRecordComponent:OFF -Xep:AssignmentExpression:OFF -Xep:AvoidCommonTypeNames:OFF -Xep:CanonicalDuration:OFF -Xep:EnumOrdinal:OFF -Xep:ImmutableEnumChecker:OFF -Xep:JavaDurationGetSecondsGetNano:OFF -Xep:JavaInstantGetSecondsGetNano:OFF -Xep:JavaPeriodGetDays:OFF -Xep:JdkObsolete:OFF -Xep:MissingSummary:OFF -Xep:OperatorPrecedence:OFF -Xep:StringSplitter:OFF</error-prone.off>
       </properties>
       <build>
@@ -654,7 +653,7 @@
                 </configuration>
               </execution>
               <execution>
-                <!-- A test may trust a null to fail it. -->
+                <!-- Tests may rely on a NullPointerException to fail. -->
                 <id>default-testCompile</id>
                 <configuration>
                   <compilerArgs combine.children="append">
@@ -675,10 +674,11 @@
                 </goals>
                 <configuration>
                   <failOnWarning>true</failOnWarning>
-                  <!-- What is for run time is a service; no class of it is named anywhere. -->
+                  <!-- Runtime dependencies are service providers, so no code refers to their classes. -->
                   <ignoreNonCompile>true</ignoreNonCompile>
                   <ignoredDependencies>
-                    <!-- The aggregate of JUnit's parts, and marks on module declarations that aren't kept in class files. -->
+                    <!-- JUnit's aggregate artifact, and annotations on module declarations that aren't retained in
+                         class files. -->
                     <ignoredDependency>org.junit.jupiter:*</ignoredDependency>
                     <ignoredDependency>org.jspecify:jspecify</ignoredDependency>
                   </ignoredDependencies>

@@ -10,21 +10,21 @@
   </parent>
   <artifactId>scheduled-db-image</artifactId>
   <name>Scheduled-DB :: image</name>
-  <description>The linked runtime image: what is shipped</description>
+  <description>The linked runtime image that is shipped</description>
   <properties>
-    <!-- It links what it depends on and compiles nothing against it. -->
+    <!-- This module links its dependencies but compiles nothing against them. -->
     <mdep.analyze.skip>true</mdep.analyze.skip>
-    <!-- The tests here are in no module, so there is none to add an arrow to; they drive the image from outside. -->
+    <!-- These tests run the image from outside and belong to no Java module, so they need no added reads. -->
     <test.reads>${test.modules}</test.reads>
     <image.directory>${maven.multiModuleProjectDirectory}/target/scheduled-db</image.directory>
-    <!-- What is tested: another one by -Dscheduled-db.image=... -->
+    <!-- The image under test. Override it with -Dscheduled-db.image=... -->
     <scheduled-db.image>${image.directory}</scheduled-db.image>
     <jlink.executable>${java.home}/bin/jlink</jlink.executable>
-    <!-- The one native library that is shipped: a folder of sqlite-jdbc's jar. -->
+    <!-- The only native library that is shipped, as a directory in the sqlite-jdbc jar. -->
     <sqlite.native>Linux/x86_64</sqlite.native>
-    <!-- Where modules of a JDK for another processor are, with a colon behind it; without, the image is for this one. -->
+    <!-- To link for another CPU architecture: the path to that JDK's modules, followed by a colon. -->
     <jdk.modules/>
-    <!-- Service providers that nobody requires by name; whatever is missing here fails when a node starts, not when it is linked. -->
+    <!-- Service providers that no module requires by name. An omission fails at node startup, not at link time. -->
     <providers>org.slf4j.jul,io.helidon.logging.jul,io.helidon.metrics.providers.micrometer,io.helidon.metrics.systemmeters,org.eclipse.parsson,jdk.naming.dns,io.scheduleddb.discovery</providers>
   </properties>
 
@@ -34,7 +34,7 @@
       <artifactId>scheduled-db-server</artifactId>
     </dependency>
     <dependency>
-      <!-- The tests look at its result: it must be there before. -->
+      <!-- Ensures build order: the tests inspect this module's output. -->
       <groupId>io.scheduleddb</groupId>
       <artifactId>scheduled-db-materials</artifactId>
       <version>${project.version}</version>
@@ -68,7 +68,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- Only for its script, which looks for what some people can't use. -->
+      <!-- Needed only for its accessibility checking script. -->
       <groupId>com.deque.html.axe-core</groupId>
       <artifactId>selenium</artifactId>
       <scope>test</scope>
@@ -136,7 +136,7 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <!-- What is excluded isn't modular; what of it is needed at run time is made modular below. -->
+            <!-- The excluded jars aren't modular. Those needed at run time get module descriptors below. -->
             <id>modules</id>
             <phase>prepare-package</phase>
             <goals>
@@ -254,7 +254,7 @@
         <version>3.6.1</version>
         <executions>
           <execution>
-            <!-- The example that is a test itself, with what it tests. -->
+            <!-- Runs the example that is itself a test, together with the code that it tests. -->
             <id>examples</id>
             <goals>
               <goal>add-test-source</goal>
@@ -272,7 +272,7 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <compilerArgs combine.children="append">
-            <!-- There are tests here, but no classes: their folder, on the class path, doesn't exist. -->
+            <!-- This module has only tests, so the main classes directory on the class path doesn't exist. -->
             <arg>-Xlint:-path</arg>
           </compilerArgs>
         </configuration>
@@ -289,11 +289,9 @@
         <artifactId>moditect-maven-plugin</artifactId>
         <executions>
           <execution>
-            <!--
-              Helidon's Micrometer provider is a module and names these, which aren't. Micrometer's OTLP registry is never used,
-              but must be there by name; it carries the arrow to the Prometheus registry, which the provider needs and only
-              requires as static.
-            -->
+            <!-- Helidon's Micrometer provider is a module that requires these non-modular jars. Micrometer's OTLP
+                 registry is never used, but its module must exist. It also pulls in the Prometheus registry, which the
+                 provider needs but declares only as "requires static". -->
             <id>descriptors</id>
             <phase>prepare-package</phase>
             <goals>
@@ -484,13 +482,10 @@
                 <argument>--no-header-files</argument>
                 <argument>--no-man-pages</argument>
                 <argument>--exclude-files</argument>
-                <!-- Debian's JDK has these among its modules: 600 MB. -->
+                <!-- Debian's JDK modules include 600 MB of these debug files. -->
                 <argument>glob:**.debuginfo</argument>
                 <argument>--exclude-resources</argument>
-                <!--
-                  Also without the JDK's messages in other languages than English, a megabyte, and without Micrometer's
-                  ready-made meters, which nothing here uses.
-                -->
+                <!-- Also excludes the JDK's non-English messages (1 MB) and Micrometer's unused built-in meters. -->
                 <argument>glob:/org.xerial.sqlitejdbc/org/sqlite/native/**,regex:/(java|jdk)[.].*_(de|es|fr|it|ja|ko|pt_BR|sv|zh_CN|zh_HK|zh_TW)[.](class|properties),regex:/micrometer.core/io/micrometer/core/(aop|instrument/dropwizard|instrument/binder/[a-z0-9]+)/.*</argument>
                 <argument>--output</argument>
                 <argument>${image.directory}</argument>
@@ -498,7 +493,7 @@
             </configuration>
           </execution>
           <execution>
-            <!-- What is tested is what is shipped: with its AOT cache a node starts in less than half the time. -->
+            <!-- Test the image as shipped. The AOT cache also more than halves a node's startup time. -->
             <id>train</id>
             <phase>pre-integration-test</phase>
             <goals>
@@ -546,7 +541,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- Not surefire: its tests run before there is an image. -->
+        <!-- Uses Failsafe, because Surefire runs before the image exists. -->
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <systemPropertyVariables>
@@ -560,19 +555,19 @@
               <goal>verify</goal>
             </goals>
             <configuration>
-              <!-- Most of the time these tests wait for elections and slow receivers. -->
+              <!-- These tests spend most of their time waiting for elections and slow receivers. -->
               <forkCount>2</forkCount>
               <environmentVariables>
-                <!-- Most nodes end before the second compiler pays. Tests under load set options of their own. -->
+                <!-- Most nodes exit too soon to benefit from the C2 compiler. Load tests set their own options. -->
                 <SCHEDULED_DB_JVM_OPTIONS>-XX:TieredStopAtLevel=1</SCHEDULED_DB_JVM_OPTIONS>
               </environmentVariables>
               <systemPropertyVariables>
                 <scheduled-db.image>${scheduled-db.image}</scheduled-db.image>
               </systemPropertyVariables>
               <excludes>
-                <!-- They need a container image: scripts/container test. -->
+                <!-- These need a container image; run them with scripts/container test. -->
                 <exclude>**/Container*IT.java</exclude>
-                <!-- It needs the image of the first release: scripts/soak upgrade. -->
+                <!-- This needs the first release's image; run it with scripts/soak upgrade. -->
                 <exclude>**/UpgradeIT.java</exclude>
               </excludes>
             </configuration>
@@ -600,7 +595,7 @@
         <jdk>(,25)</jdk>
       </activation>
       <properties>
-        <!-- exec looks it up in the JDK that was selected. -->
+        <!-- The exec plugin finds it in the selected JDK toolchain. -->
         <jlink.executable>jlink</jlink.executable>
       </properties>
     </profile>

@@ -10,16 +10,16 @@
   </parent>
   <artifactId>scheduled-db-jgroups</artifactId>
   <name>Scheduled-DB :: jgroups</name>
-  <description>JGroups as a module: its jar has no descriptor</description>
+  <description>JGroups repackaged as a module, because its jar has no descriptor</description>
 
   <properties>
     <module.name>org.jgroups</module.name>
-    <!-- Not code of ours: what its jar needs of others is nobody's concern here. -->
+    <!-- Dependency analysis doesn't apply to repackaged third-party code. -->
     <mdep.analyze.skip>true</mdep.analyze.skip>
   </properties>
 
   <dependencies>
-    <!-- provided: unpacked into this module, so that whoever requires it doesn't get the jar a second time. -->
+    <!-- Provided scope, because the classes are unpacked into this module and dependents must not get them twice. -->
     <dependency>
       <groupId>org.jgroups</groupId>
       <artifactId>jgroups</artifactId>
@@ -45,11 +45,9 @@
             <configuration>
               <includeGroupIds>org.jgroups</includeGroupIds>
               <outputDirectory>${project.build.outputDirectory}</outputDirectory>
-              <!--
-                All that nothing that stays refers to (jdeps -verbose:class, from JChannel and the protocols that our
-                stack has): half of it. Its maps of ids name classes that are loaded at the start whether or not
-                anybody needs them, so this module has maps of its own (src/main/resources).
-              -->
+              <!-- Excludes the half of the jar that is unreachable from JChannel and our protocol stack, according to
+                   jdeps -verbose:class. JGroups loads every class in its ID maps at startup, so this module has its own
+                   reduced maps in src/main/resources. -->
               <excludes>
                 META-INF/**,
                 LICENSE,
@@ -95,7 +93,7 @@
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
-          <!-- Nothing of ours is compiled here but the descriptor. -->
+          <!-- Only the module descriptor is compiled here. -->
           <compilerArgs combine.self="override"/>
           <annotationProcessorPaths combine.self="override"/>
           <showWarnings>false</showWarnings>

@@ -11,14 +11,14 @@
   <artifactId>scheduled-db-materials</artifactId>
   <packaging>pom</packaging>
   <name>Scheduled-DB :: materials</name>
-  <description>What the image is made of, for whoever looks for known weaknesses</description>
+  <description>The image's bill of materials, for vulnerability scanning</description>
 
   <dependencies>
     <dependency>
       <groupId>io.scheduleddb</groupId>
       <artifactId>scheduled-db-server</artifactId>
       <exclusions>
-        <!-- Named by what is linked, and not linked. -->
+        <!-- Declared by linked dependencies, but not linked into the image. -->
         <exclusion>
           <groupId>com.google.protobuf</groupId>
           <artifactId>*</artifactId>
@@ -30,12 +30,12 @@
       </exclusions>
     </dependency>
     <dependency>
-      <!-- Annotations for the compiler. -->
+      <!-- Compile-time annotations only. -->
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- What the modules beside this one have unpacked, so that nobody else knows that it is there. -->
+    <!-- Libraries that the sibling modules unpack, which would otherwise be missing from the list. -->
     <dependency>
       <groupId>org.apache.ratis</groupId>
       <artifactId>ratis-server</artifactId>

@@ -10,16 +10,16 @@
   </parent>
   <artifactId>scheduled-db-opentelemetry</artifactId>
   <name>Scheduled-DB :: opentelemetry</name>
-  <description>OpenTelemetry's traces and their exporter as one module: its jars have no descriptors</description>
+  <description>OpenTelemetry tracing and its exporter as one module, because the jars have no descriptors</description>
 
   <properties>
     <module.name>io.opentelemetry</module.name>
-    <!-- Not code of ours: what its jars need of each other is nobody's concern here. -->
+    <!-- Dependency analysis doesn't apply to repackaged third-party code. -->
     <mdep.analyze.skip>true</mdep.analyze.skip>
   </properties>
 
   <dependencies>
-    <!-- provided: unpacked into this module, so that whoever requires it doesn't get the jars a second time. -->
+    <!-- Provided scope, because the classes are unpacked into this module and dependents must not get them twice. -->
     <dependency>
       <groupId>io.opentelemetry</groupId>
       <artifactId>opentelemetry-sdk-trace</artifactId>
@@ -30,7 +30,7 @@
       <artifactId>opentelemetry-exporter-otlp</artifactId>
       <scope>provided</scope>
       <exclusions>
-        <!-- The JDK's HTTP client does it, without OkHttp, Okio and Kotlin. -->
+        <!-- Use the JDK's HTTP client instead, which avoids OkHttp, Okio and Kotlin. -->
         <exclusion>
           <groupId>io.opentelemetry</groupId>
           <artifactId>opentelemetry-exporter-sender-okhttp</artifactId>
@@ -66,11 +66,9 @@
             <configuration>
               <includeGroupIds>io.opentelemetry</includeGroupIds>
               <outputDirectory>${project.build.outputDirectory}</outputDirectory>
-              <!--
-                services/** becomes `provides`; those of exporter-otlp are for a configuration by properties, which is
-                ours here. The rest is what nothing that stays refers to (jdeps): signals other than traces, gRPC, and
-                the batching with its queues, of which the module tracing has its own.
-              -->
+              <!-- services/** is replaced by `provides`. The services of exporter-otlp support autoconfiguration, which
+                   we don't use. The rest is unreachable according to jdeps: signals other than traces, gRPC, and the
+                   batch processor with its queues, which the tracing module replaces. -->
               <excludes>
                 META-INF/**,
                 io/opentelemetry/api/baggage/**,
@@ -101,7 +99,7 @@
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
-          <!-- Nothing of ours is compiled here but the descriptor. -->
+          <!-- Only the module descriptor is compiled here. -->
           <compilerArgs combine.self="override"/>
           <annotationProcessorPaths combine.self="override"/>
           <showWarnings>false</showWarnings>

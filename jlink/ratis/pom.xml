@@ -10,17 +10,17 @@
   </parent>
   <artifactId>scheduled-db-ratis</artifactId>
   <name>Scheduled-DB :: ratis</name>
-  <description>Apache Ratis as one module: its jars share packages, so none of them can be a module alone</description>
+  <description>Apache Ratis as one module, because its jars share packages and can't be separate modules</description>
 
   <properties>
     <module.name>org.apache.ratis</module.name>
-    <!-- Not code of ours: what its jars need of each other is nobody's concern here. -->
+    <!-- Dependency analysis doesn't apply to repackaged third-party code. -->
     <mdep.analyze.skip>true</mdep.analyze.skip>
     <shaded.netty>${project.build.directory}/shaded-netty.jar</shaded.netty>
   </properties>
 
   <dependencies>
-    <!-- provided: unpacked into this module, so that whoever requires it doesn't get the jars a second time. -->
+    <!-- Provided scope, because the classes are unpacked into this module and dependents must not get them twice. -->
     <dependency>
       <groupId>org.apache.ratis</groupId>
       <artifactId>ratis-server</artifactId>
@@ -31,10 +31,9 @@
       <artifactId>ratis-grpc</artifactId>
       <scope>provided</scope>
     </dependency>
-    <!--
-      The Netty that Ratis shades is months behind on security fixes, and it reads what arrives at the Raft port. So
-      the newest one of the same line is shaded in its place. optional: for the same reason as provided above.
-    -->
+    <!-- The Netty that Ratis shades is months behind on security fixes, and it parses traffic on the Raft port, so we
+         shade the latest release of the same line instead. It is optional for the same reason that Ratis is
+         provided. -->
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-codec-http2</artifactId>
@@ -70,11 +69,10 @@
             <configuration>
               <includeGroupIds>org.apache.ratis</includeGroupIds>
               <outputDirectory>${project.build.outputDirectory}</outputDirectory>
-              <!--
-                Natives: NIO only. versions/** carries descriptors of guava and netty by mistake. services/** becomes
-                `provides`. google/**, android/** and **/*.proto are sources of code generators. Netty is replaced
-                below. The rest is code that a node never reaches, as LinkedClassesIT checks.
-              -->
+              <!-- Native libraries are excluded because we use only NIO. versions/** contains stray descriptors of
+                   Guava and Netty. services/** is replaced by `provides`. google/**, android/** and **/*.proto are
+                   inputs for code generators. Netty is replaced below. The rest is code that a node never reaches,
+                   which LinkedClassesIT verifies. -->
               <excludes>
                 META-INF/native/**,
                 META-INF/native-image/**,
@@ -187,7 +185,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- The dependency plugin unpacks only what is in a repository. -->
+        <!-- The dependency plugin can unpack only artifacts from a repository. -->
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
@@ -208,7 +206,7 @@
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
-          <!-- Nothing of ours is compiled here but the descriptor. -->
+          <!-- Only the module descriptor is compiled here. -->
           <compilerArgs combine.self="override"/>
           <annotationProcessorPaths combine.self="override"/>
           <showWarnings>false</showWarnings>

@@ -10,7 +10,7 @@
   </parent>
   <artifactId>scheduled-db-bench</artifactId>
   <name>Scheduled-DB :: bench</name>
-  <description>Measures; never shipped</description>
+  <description>Benchmarks; not shipped</description>
 
   <properties>
     <module.name>io.scheduleddb.bench</module.name>
@@ -34,7 +34,7 @@
       <groupId>io.scheduleddb</groupId>
       <artifactId>scheduled-db-testkit</artifactId>
     </dependency>
-    <!-- What Scheduled-DB is compared with; PeerInstance runs it. -->
+    <!-- The scheduler that the benchmarks compare against; PeerInstance runs it. -->
     <dependency>
       <groupId>com.github.kagkarlsson</groupId>
       <artifactId>db-scheduler</artifactId>

@@ -14,14 +14,14 @@
 
   <properties>
     <module.name>io.scheduleddb.client</module.name>
-    <!-- Its users are on older releases than the server. -->
+    <!-- Applications may run an older Java release than the server. -->
     <maven.compiler.release>17</maven.compiler.release>
     <maven.compiler.testRelease>25</maven.compiler.testRelease>
   </properties>
 
   <dependencies>
     <dependency>
-      <!-- What our verification is compared with. -->
+      <!-- The reference implementation for tests of signature verification. -->
       <groupId>com.standardwebhooks</groupId>
       <artifactId>standardwebhooks</artifactId>
       <scope>test</scope>
@@ -52,7 +52,7 @@
             <id>default-compile</id>
             <configuration>
               <compilerArgs combine.children="append">
-                <!-- What javadoc would warn of stops the build here, where it costs nothing. -->
+                <!-- Fail on Javadoc warnings during compilation, which is cheaper than running javadoc. -->
                 <arg>-Xdoclint:all,-missing</arg>
                 <arg>-Xdoclint/package:io.scheduleddb.client</arg>
               </compilerArgs>
@@ -60,7 +60,7 @@
           </execution>
         </executions>
       </plugin>
-      <!-- What is installed with it; see the parent. -->
+      <!-- Produces the artifacts that are installed with the jar; see the parent POM. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
@@ -75,7 +75,7 @@
         <artifactId>maven-install-plugin</artifactId>
         <executions>
           <execution>
-            <!-- It comes before all others of its phase, which make what is to be installed. -->
+            <!-- Disabled because it would run before the other install-phase plugins, which produce the artifacts. -->
             <id>default-install</id>
             <phase>none</phase>
           </execution>

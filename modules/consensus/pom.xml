@@ -42,7 +42,7 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- Most of the time these tests wait for elections. -->
+          <!-- These tests spend most of their time waiting for elections. -->
           <forkCount>5</forkCount>
         </configuration>
       </plugin>
@@ -50,7 +50,7 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <compilerArgs combine.children="append">
-            <!-- gRPC's builder carries annotations of Error Prone, whose classes nobody needs. -->
+            <!-- gRPC's builder has Error Prone annotations, whose classes are absent and not needed. -->
             <arg>-Xlint:-classfile</arg>
           </compilerArgs>
         </configuration>

@@ -10,7 +10,7 @@
   </parent>
   <artifactId>scheduled-db-delivery</artifactId>
   <name>Scheduled-DB :: delivery</name>
-  <description>Makes the HTTP call</description>
+  <description>Makes the HTTP calls to receivers</description>
 
   <properties>
     <module.name>io.scheduleddb.delivery</module.name>
@@ -22,13 +22,13 @@
       <artifactId>scheduled-db-api</artifactId>
     </dependency>
     <dependency>
-      <!-- With what receivers verify our signatures. -->
+      <!-- The library that receivers use to verify our signatures. -->
       <groupId>com.standardwebhooks</groupId>
       <artifactId>standardwebhooks</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- The same for our tokens. -->
+      <!-- A library that receivers use to verify our tokens. -->
       <groupId>com.nimbusds</groupId>
       <artifactId>nimbus-jose-jwt</artifactId>
       <scope>test</scope>

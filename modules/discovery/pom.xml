@@ -10,7 +10,7 @@
   </parent>
   <artifactId>scheduled-db-discovery</artifactId>
   <name>Scheduled-DB :: discovery</name>
-  <description>Finds the peers</description>
+  <description>Peer discovery</description>
 
   <properties>
     <module.name>io.scheduleddb.discovery</module.name>
@@ -41,7 +41,7 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- Most of the time these tests wait for members that are silent. -->
+          <!-- These tests spend most of their time waiting for unresponsive members. -->
           <forkCount>4</forkCount>
         </configuration>
       </plugin>

@@ -10,7 +10,7 @@
   </parent>
   <artifactId>scheduled-db-identity</artifactId>
   <name>Scheduled-DB :: identity</name>
-  <description>Knows people by the tokens of an identity provider</description>
+  <description>Authenticates users with tokens from an identity provider</description>
 
   <properties>
     <module.name>io.scheduleddb.identity</module.name>

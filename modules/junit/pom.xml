@@ -14,7 +14,7 @@
 
   <properties>
     <module.name>io.scheduleddb.junit</module.name>
-    <!-- As the client. -->
+    <!-- Targets the same Java release as the client. -->
     <maven.compiler.release>17</maven.compiler.release>
     <maven.compiler.testRelease>25</maven.compiler.testRelease>
   </properties>
@@ -45,7 +45,7 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <compilerArgs combine.children="append">
-            <!-- As for the client: nobody should need the annotations. -->
+            <!-- As in the client, users shouldn't need the annotations. -->
             <arg>-Xlint:-exports</arg>
           </compilerArgs>
         </configuration>
@@ -64,12 +64,12 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- JUnit would be there twice: as a module, and on the class path. -->
+          <!-- Otherwise JUnit would be on both the module path and the class path. -->
           <useModulePath>false</useModulePath>
           <argLine>${test.jvm}</argLine>
         </configuration>
       </plugin>
-      <!-- What is installed with it; see the parent. -->
+      <!-- Produces the artifacts that are installed with the jar; see the parent POM. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
@@ -84,7 +84,7 @@
         <artifactId>maven-install-plugin</artifactId>
         <executions>
           <execution>
-            <!-- It comes before all others of its phase, which make what is to be installed. -->
+            <!-- Disabled because it would run before the other install-phase plugins, which produce the artifacts. -->
             <id>default-install</id>
             <phase>none</phase>
           </execution>

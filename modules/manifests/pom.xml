@@ -10,10 +10,10 @@
   </parent>
   <artifactId>scheduled-db-manifests</artifactId>
   <name>Scheduled-DB :: manifests</name>
-  <description>Tests of k8s/; never shipped</description>
+  <description>Tests of the manifests in k8s/; not shipped</description>
 
   <properties>
-    <!-- The tests are in no module, so there is none to add an arrow to. -->
+    <!-- These tests belong to no Java module, so they need no added reads. -->
     <test.reads>${test.modules}</test.reads>
     <image.directory>${maven.multiModuleProjectDirectory}/target/scheduled-db</image.directory>
     <kubernetes-client.version>27.0.0</kubernetes-client.version>
@@ -28,7 +28,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- The tests start nodes of it: it must be there before. -->
+      <!-- Ensures build order: the tests start nodes from the image. -->
       <groupId>io.scheduleddb</groupId>
       <artifactId>scheduled-db-image</artifactId>
       <version>${project.version}</version>
@@ -41,7 +41,7 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- The official models of all objects of Kubernetes. They only check here, so that a client isn't needed with them. -->
+    <!-- The official Kubernetes object models. They are used only for validation, so the client isn't needed. -->
     <dependency>
       <groupId>io.kubernetes</groupId>
       <artifactId>client-java-api</artifactId>
@@ -74,7 +74,7 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <compilerArgs combine.children="append">
-            <!-- There are tests here, but no classes: their folder, on the class path, doesn't exist. -->
+            <!-- This module has only tests, so the main classes directory on the class path doesn't exist. -->
             <arg>-Xlint:-path</arg>
           </compilerArgs>
         </configuration>

@@ -10,7 +10,7 @@
   </parent>
   <artifactId>scheduled-db-monitoring</artifactId>
   <name>Scheduled-DB :: monitoring</name>
-  <description>Reads and runs what k8s/base/monitoring holds, for tests; never shipped</description>
+  <description>Test support for the configuration in k8s/base/monitoring; not shipped</description>
 
   <properties>
     <module.name>io.scheduleddb.monitoring</module.name>

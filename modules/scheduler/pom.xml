@@ -10,7 +10,7 @@
   </parent>
   <artifactId>scheduled-db-scheduler</artifactId>
   <name>Scheduled-DB :: scheduler</name>
-  <description>What is due and what follows</description>
+  <description>The scheduling state machine and dispatcher</description>
 
   <properties>
     <module.name>io.scheduleddb.scheduler</module.name>
@@ -42,7 +42,7 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- Random histories take as long as all other tests. -->
+          <!-- The random history tests take as long as all other tests combined. -->
           <forkCount>2</forkCount>
         </configuration>
       </plugin>

@@ -10,7 +10,7 @@
   </parent>
   <artifactId>scheduled-db-server</artifactId>
   <name>Scheduled-DB :: server</name>
-  <description>Puts a node together</description>
+  <description>Assembles and runs a node</description>
 
   <properties>
     <module.name>io.scheduleddb.server</module.name>

@@ -10,7 +10,7 @@
   </parent>
   <artifactId>scheduled-db-storage</artifactId>
   <name>Scheduled-DB :: storage</name>
-  <description>Jobs, slot entries and ledger in SQLite</description>
+  <description>Stores jobs, slot entries and history in SQLite</description>
 
   <properties>
     <module.name>io.scheduleddb.storage</module.name>

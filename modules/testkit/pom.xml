@@ -10,7 +10,7 @@
   </parent>
   <artifactId>scheduled-db-testkit</artifactId>
   <name>Scheduled-DB :: testkit</name>
-  <description>What tests share; never shipped</description>
+  <description>Shared test utilities; not shipped</description>
 
   <properties>
     <module.name>io.scheduleddb.testkit</module.name>
@@ -23,7 +23,7 @@
       <artifactId>scheduled-db-api</artifactId>
     </dependency>
     <dependency>
-      <!-- For whoever collects traces; other users of this module don't need it. -->
+      <!-- Needed only by tests that collect traces. -->
       <groupId>io.opentelemetry.proto</groupId>
       <artifactId>opentelemetry-proto</artifactId>
       <optional>true</optional>
@@ -34,7 +34,7 @@
       <optional>true</optional>
     </dependency>
     <dependency>
-      <!-- For whoever holds requests and answers against the OpenAPI file. -->
+      <!-- Needed only by tests that validate requests and responses against the OpenAPI file. -->
       <groupId>com.networknt</groupId>
       <artifactId>json-schema-validator</artifactId>
       <optional>true</optional>

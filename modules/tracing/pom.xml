@@ -10,7 +10,7 @@
   </parent>
   <artifactId>scheduled-db-tracing</artifactId>
   <name>Scheduled-DB :: tracing</name>
-  <description>Tells a collector of traces what a node does</description>
+  <description>Exports traces to an OpenTelemetry collector</description>
 
   <properties>
     <module.name>io.scheduleddb.tracing</module.name>

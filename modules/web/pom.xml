@@ -135,7 +135,7 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- Some of these tests wait for clients that are slow. -->
+          <!-- Some of these tests wait for slow clients. -->
           <forkCount>2</forkCount>
         </configuration>
       </plugin>
@@ -143,7 +143,7 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <!-- The dashboard's only library: one file that needs no tools. -->
+            <!-- The dashboard's only library: a single file that needs no build step. -->
             <id>dashboard</id>
             <phase>process-resources</phase>
             <goals>

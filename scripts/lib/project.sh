@@ -1,4 +1,4 @@
-# Sourced by the scripts beside it: goes to the top of the project and finds a JDK 25.
+# Sourced by the scripts: changes to the project root and defines shared functions.
 # shellcheck shell=sh
 
 cd "$(dirname "$0")/.." || exit 1
@@ -9,7 +9,7 @@ project_version() {
   sed -n '/<artifactId>scheduled-db</,/<version>/s|.*<version>\(.*\)</version>.*|\1|p' pom.xml
 }
 
-# Is $1 the home of a JDK 25 (not only of a runtime)?
+# Succeeds if $1 is the home directory of a full JDK 25, not just a runtime.
 is_jdk25() {
   [ -x "$1/bin/javac" ] && grep -q '^JAVA_VERSION="25[."]' "$1/release" 2>/dev/null
 }
@@ -30,14 +30,14 @@ find_jdk25() {
   exit 1
 }
 
-# Where the modules are that a simulation runs with.
+# Prints the module path for the simulation.
 simulation_path() {
   path=
   for module in api schedule scheduler testkit; do path=$path:modules/$module/target/classes; done
   echo "${path#:}"
 }
 
-# Maven on the JDK that was found: the wrapper, or the installed one where the wrapper can't download.
+# Runs the Maven wrapper, or the installed Maven if the wrapper can't download it.
 maven() {
   if ./mvnw --version >/dev/null 2>&1; then mvn=./mvnw; else mvn=mvn; fi
   MAVEN_OPTS="--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED ${MAVEN_OPTS:-}" \

@@ -1,5 +1,5 @@
-# Settings that all nodes share; `scheduled-db --help` lists all there are. Pods read them when they start:
-# after a change, `kubectl rollout restart` the StatefulSet.
+# Settings shared by all nodes; `scheduled-db --help` lists the available ones. Pods read them at startup, so run
+# `kubectl rollout restart` on the StatefulSet after a change.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -9,11 +9,11 @@ data:
   RAFT_PORT: "7000"
   HTTP_PORT: "8080"
   DATA_DIR: /data
-  # Fixed by the first start of a cluster.
+  # Can't be changed after the cluster's first start.
   SLOT_GAP: 10s
-  # Nodes that found a cluster together: the overlay's replicas.
+  # The number of nodes that bootstrap the cluster. Must match the overlay's replicas.
   BOOTSTRAP_EXPECT: "3"
-  # terminationGracePeriodSeconds of the pod counts with it.
+  # The pod's terminationGracePeriodSeconds must allow for this timeout.
   SHUTDOWN_TIMEOUT: 20s
   LOG_LEVEL: info
   LOG_FORMAT: json

@@ -1,5 +1,5 @@
-# By CPU only. A JVM gives back little of the memory that it has once taken: once more than 80 % of the request, always more,
-# and the replicas would be at their maximum from then on.
+# Scales on CPU only. A JVM rarely releases memory, so once usage exceeded 80% of the request, a memory target would
+# keep the replicas at their maximum.
 apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler
 metadata:
@@ -18,7 +18,7 @@ spec:
         target:
           type: Utilization
           averageUtilization: 70
-  # One at a time in both directions: a new node has to catch up, and one that goes is removed from the cluster first.
+  # Scale by one node at a time: a new node has to catch up, and a departing node must first leave the cluster.
   behavior:
     scaleUp:
       stabilizationWindowSeconds: 60

@@ -1,11 +1,11 @@
-# Where names stand that kustomize doesn't know of, so that a namePrefix reaches them, too.
+# Declares additional name references, so that kustomize applies namePrefix to them.
 nameReference:
-  # A variable of a pod whose whole value is the name of a Service: KUBERNETES_SERVICE_NAME, OTLP_COLLECTOR.
+  # Environment variables whose entire value is a Service name: KUBERNETES_SERVICE_NAME, OTLP_COLLECTOR.
   - kind: Service
     fieldSpecs:
       - kind: StatefulSet
         path: spec/template/spec/containers/env/value
-  # The one StatefulSet that the Role lets the pods read, and the one whose metrics the autoscaler asks for.
+  # The StatefulSet's name in the Role and in the autoscaler's metrics.
   - kind: StatefulSet
     fieldSpecs:
       - kind: Role

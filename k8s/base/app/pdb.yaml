@@ -1,5 +1,5 @@
-# Evictions take one node at a time: with three that leaves two, which is a majority. A count to be kept (minAvailable: 2)
-# would never let a cluster of one or two be drained, and let two of five go at once.
+# Evict one node at a time, which leaves a majority in a three-node cluster. minAvailable: 2 would block draining a
+# cluster of one or two nodes, and would allow several of five nodes to be evicted together.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:

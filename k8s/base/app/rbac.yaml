@@ -1,4 +1,4 @@
-# What discovery asks the API server for, and nothing else: modules/discovery/README.md.
+# The minimum permissions that discovery needs. See modules/discovery/README.md.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -9,11 +9,11 @@ kind: Role
 metadata:
   name: scheduled-db
 rules:
-  # Where the other nodes are. (Lists can't be restricted to the slices of one service.)
+  # To find the other nodes. RBAC can't restrict a list to the slices of one Service.
   - apiGroups: [discovery.k8s.io]
     resources: [endpointslices]
     verbs: [list, watch]
-  # How many nodes there are to be.
+  # To read the desired number of nodes.
   - apiGroups: [apps]
     resources: [statefulsets]
     resourceNames: [scheduled-db]

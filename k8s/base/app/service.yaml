@@ -1,11 +1,11 @@
-# Names of the pods, for each other: <pod>.<service>.<namespace>.svc.
+# Gives the pods DNS names for reaching each other: <pod>.<service>.<namespace>.svc.
 apiVersion: v1
 kind: Service
 metadata:
   name: scheduled-db
 spec:
   clusterIP: None
-  # A node that forms or joins a cluster isn't ready, and must be found all the same.
+  # A node that is forming or joining a cluster isn't ready yet, but must be discoverable.
   publishNotReadyAddresses: true
   selector:
     app: scheduled-db
@@ -17,7 +17,7 @@ spec:
       port: 8080
       targetPort: http
 ---
-# The API of any node that is ready, for clients.
+# Routes client requests to any ready node.
 apiVersion: v1
 kind: Service
 metadata:

@@ -5,10 +5,10 @@ metadata:
 spec:
   serviceName: scheduled-db
   replicas: 3
-  # All at once: none is ready before enough of them have found each other. Updates still go one by one.
+  # Start all pods together, because none is ready until enough have found each other. Updates still roll one by one.
   podManagementPolicy: Parallel
-  # Whatever happens to replicas, data stays: zero is a pause. A node that is scaled away has emptied its volume itself, once
-  # it was removed from the cluster.
+  # Always retain the volumes, so that scaling to zero only suspends the cluster. On scale-down, a node empties its own
+  # volume after it has been removed from the cluster.
   persistentVolumeClaimRetentionPolicy:
     whenScaled: Retain
     whenDeleted: Retain
@@ -26,8 +26,9 @@ spec:
     spec:
       serviceAccountName: scheduled-db
       enableServiceLinks: false
-      # 5 s until the endpoints know (preStop); 60 s until the cluster has let go of a node that is scaled away; 15 s and
-      # SHUTDOWN_TIMEOUT to hand over and to end deliveries; 25 s more when the node was just starting: 125 s at most.
+      # Shutdown takes at most 125 s: 5 s for the endpoints to update (preStop), 60 s to leave the cluster on
+      # scale-down, 15 s plus SHUTDOWN_TIMEOUT to transfer leadership and finish deliveries, and 25 s more if the node
+      # was still starting.
       terminationGracePeriodSeconds: 140
       securityContext:
         runAsNonRoot: true
@@ -83,7 +84,7 @@ spec:
               value: scheduled-db
             - name: CLUSTER_NAME
               value: $(KUBERNETES_SERVICE_NAME)
-            # A name, not an address: it stays when the pod moves.
+            # A DNS name, because the IP address changes when the pod moves.
             - name: RAFT_ADVERTISE_HOST
               value: $(POD_NAME).$(KUBERNETES_SERVICE_NAME).$(POD_NAMESPACE).svc
           resources:
@@ -93,7 +94,8 @@ spec:
             limits:
               cpu: 500m
               memory: 512Mi
-          # Half an hour: the first start after an upgrade may rewrite the store, 20 s for a million jobs and more on a small pod. Others take seconds.
+          # Allows 30 minutes. Startup normally takes seconds, but the first start after an upgrade may migrate the
+          # store, which takes 20 s per million jobs, or longer on a small pod.
           startupProbe:
             httpGet:
               path: /health/started
@@ -118,7 +120,7 @@ spec:
           lifecycle:
             preStop:
               exec:
-                # Works on until no load balancer sends it requests any more.
+                # Keep serving until load balancers stop sending requests.
                 command: [sleep, "5"]
           securityContext:
             allowPrivilegeEscalation: false

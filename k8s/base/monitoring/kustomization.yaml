@@ -1,5 +1,5 @@
-# Prometheus with the rules, Grafana with the dashboard, and a collector for traces: plain objects that need no operator.
-# With the operators of Prometheus and Grafana: ../../components/operators.
+# Prometheus with the rules, Grafana with the dashboard, and a trace collector, as plain resources that need no
+# operator. To use the Prometheus and Grafana operators, see ../../components/operators.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 

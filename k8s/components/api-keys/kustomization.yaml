@@ -1,5 +1,5 @@
-# Clients need an API key. The administrator's is ADMIN_KEY in the Secret scheduled-db-secrets, beside the CLUSTER_TOKEN that this
-# needs as well. A changed Secret reaches the nodes within a minute or two, without a restart.
+# Requires clients to use an API key. The Secret scheduled-db-secrets must contain the admin key as ADMIN_KEY, as well
+# as CLUSTER_TOKEN. Nodes pick up a changed Secret within a minute or two, without a restart.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 components:

@@ -1,5 +1,6 @@
-# The HorizontalPodAutoscaler follows late deliveries and their backlog besides CPU. It gets both from the Prometheus adapter, by
-# the rules in prometheus-adapter.yaml. Without the adapter it adds nodes by CPU alone, and removes none.
+# Makes the HorizontalPodAutoscaler scale on delivery lateness and backlog as well as CPU. Both metrics come from the
+# Prometheus adapter, using the rules in prometheus-adapter.yaml. Without the adapter, it scales up on CPU alone and
+# never scales down.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 patches:
@@ -13,14 +14,15 @@ patches:
         name: any
       spec:
         metrics:
-          # 70 % of the limit, which is five times the request in each overlay: nodes that are busy and on time need no help.
+          # 70% of the CPU limit, which is five times the request in every overlay. Busy nodes that are on time don't
+          # need more replicas.
           - type: Resource
             resource:
               name: cpu
               target:
                 type: Utilization
                 averageUtilization: 350
-          # Few that wait for long, in seconds.
+          # The wait of the oldest due call, in seconds. Detects a few calls that are very late.
           - type: Object
             object:
               describedObject:
@@ -32,7 +34,7 @@ patches:
               target:
                 type: Value
                 value: "5"
-          # Many that wait for a moment: so many for each node.
+          # The backlog per node. Detects many calls that are slightly late.
           - type: Object
             object:
               describedObject:
@@ -45,7 +47,7 @@ patches:
                 type: AverageValue
                 averageValue: "1000"
         behavior:
-          # Schedules peak at full hours: what one peak needed stays for the next.
+          # Schedules peak on the hour, so keep the nodes from one peak for the next.
           scaleDown:
             stabilizationWindowSeconds: 3600
             policies:

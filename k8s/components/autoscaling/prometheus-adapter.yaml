@@ -1,8 +1,9 @@
-# Rules for the Prometheus adapter, as values of its Helm chart. A metric is that of a StatefulSet, whose name is the label `job`.
+# Rules for the Prometheus adapter, as values for its Helm chart. Each metric belongs to the StatefulSet named by the
+# label `job`.
 #
-# Both are 0 while another node wouldn't help: when in most nodes no thread has been waiting for a processor within the last two
-# minutes, so that receivers are what is slow. Deliveries that wait for a slow receiver, and the backlog from an outage, don't
-# count as late.
+# Both metrics are 0 when another node wouldn't help: if most nodes had no threads waiting for a CPU in the last two
+# minutes, the receivers are the bottleneck. Deliveries that wait for a slow receiver, and the backlog from an outage,
+# don't count as late.
 rules:
   custom:
     # How long the oldest due delivery has been waiting.
@@ -21,7 +22,7 @@ rules:
           ) > bool 0.5
         )
 
-    # How many deliveries of past slots haven't been started.
+    # The number of overdue deliveries that haven't started.
     - seriesQuery: scheduled_db_slot_entries{namespace!="",job!="",slot="overdue"}
       resources: *cluster
       name:

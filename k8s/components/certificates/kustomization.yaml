@@ -1,5 +1,5 @@
-# Nodes and clients speak TLS, and nodes know each other by certificates. They come from the Secret scheduled-db-certificates, as
-# cert-manager makes it: tls.crt, tls.key and ca.crt. Renewed ones are taken without a restart.
+# Enables TLS for clients and mutual TLS between nodes. The certificates come from the Secret scheduled-db-certificates,
+# in cert-manager's format: tls.crt, tls.key and ca.crt. Nodes load renewed certificates without a restart.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 patches:

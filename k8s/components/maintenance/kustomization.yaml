@@ -1,4 +1,5 @@
-# Pods that have their settings and volumes, and run no node: for `scheduled-db recover` and `scheduled-db restore`.
+# Starts the pods with their settings and volumes but without a node, for `scheduled-db recover` and `scheduled-db
+# restore`.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 patches:

@@ -10,7 +10,7 @@ spec:
       app: scheduled-db
   policyTypes: [Ingress]
   ingress:
-    # The nodes, each other.
+    # Traffic between nodes.
     - from:
         - podSelector:
             matchLabels:
@@ -20,7 +20,8 @@ spec:
           port: raft
         - protocol: TCP
           port: http
-    # Clients: pods and namespaces (such as the ingress controller's) with the label scheduled-db-client, of any value.
+    # Clients: pods and namespaces (such as the ingress controller's) that have the label scheduled-db-client, with any
+    # value.
     - from:
         - namespaceSelector: {}
           podSelector:

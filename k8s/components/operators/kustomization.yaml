@@ -1,9 +1,9 @@
-# For clusters with the operators of Prometheus and Grafana (v5). In an overlay that has base/monitoring:
+# For clusters that run the Prometheus and Grafana (v5) operators. Add it to an overlay that includes base/monitoring:
 #   components:
 #     - ../../components/operators
-# Takes out the plain Prometheus and Grafana, and puts in ServiceMonitors, a PrometheusRule, and Grafana's objects. The
-# collector stays, and so does the ConfigMap with the dashboard. It needs the operators' CRDs, and a Prometheus of the
-# operator's that takes ServiceMonitors from the overlay's namespace.
+# It replaces the plain Prometheus and Grafana with ServiceMonitors, a PrometheusRule and Grafana resources, and keeps
+# the collector and the dashboard's ConfigMap. It requires the operators' CRDs, and an operator-managed Prometheus that
+# selects ServiceMonitors in the overlay's namespace.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 

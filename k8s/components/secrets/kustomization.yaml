@@ -1,5 +1,5 @@
-# CLUSTER_TOKEN from the Secret scheduled-db-secrets, which is made by hand and so has no prefix. Without the Secret, or the
-# key, no pod starts: better than one that anybody can join.
+# Reads CLUSTER_TOKEN from the Secret scheduled-db-secrets, which you create manually, so its name has no prefix. If the
+# Secret or the key is missing, no pod starts, rather than forming a cluster that anyone could join.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 patches:

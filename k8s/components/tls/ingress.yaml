@@ -1,4 +1,4 @@
-# The API of jobs, and the dashboard. What changes the cluster, backups, probes and metrics stay inside.
+# Exposes the jobs API and the dashboard. Cluster administration, backups, probes and metrics stay internal.
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
@@ -6,7 +6,7 @@ metadata:
   labels:
     app: scheduled-db
   annotations:
-    # A batch may be 32 times as long as other requests (MAX_REQUEST_BODY_SIZE); ingress-nginx lets 1 MB through by itself.
+    # A batch can be 32 times as large as other requests (MAX_REQUEST_BODY_SIZE); the ingress-nginx default is 1 MB.
     nginx.ingress.kubernetes.io/proxy-body-size: 32m
 spec:
   tls:
@@ -68,7 +68,7 @@ spec:
           - path: /openapi.yaml
             pathType: Exact
             backend: *api
-          # The dashboard, and how the cluster is, which it shows.
+          # The dashboard, and the cluster status that it displays.
           - path: /
             pathType: Exact
             backend: *api

@@ -1,4 +1,4 @@
-# Traces go to the collector of base/monitoring.
+# Sends traces to the collector in base/monitoring.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 patches:

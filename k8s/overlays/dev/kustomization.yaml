@@ -1,4 +1,4 @@
-# Development: one small node, which founds a cluster alone.
+# Development: a single small node.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
@@ -6,7 +6,7 @@ resources:
   - ../../base/monitoring
 namespace: default
 namePrefix: dev-
-# In the selectors, too, so that environments can share a namespace.
+# Also added to selectors, so that environments can share a namespace.
 labels:
   - pairs:
       environment: dev

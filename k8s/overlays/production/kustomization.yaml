@@ -1,4 +1,4 @@
-# Production: three nodes, three to seven when there is load.
+# Production: three nodes, scaling up to seven under load.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
@@ -6,7 +6,7 @@ resources:
   - ../../base/monitoring
 namespace: default
 namePrefix: prod-
-# In the selectors, too, so that environments can share a namespace.
+# Also added to selectors, so that environments can share a namespace.
 labels:
   - pairs:
       environment: production
@@ -37,7 +37,7 @@ patches:
             containers:
               - name: scheduled-db
                 env:
-                  # One in ten of the traces that begin here, and all that a client has begun.
+                  # Sample 10% of the traces that start here, and follow the client's decision for the others.
                   - name: OTEL_TRACES_SAMPLER
                     value: parentbased_traceidratio
                   - name: OTEL_TRACES_SAMPLER_ARG

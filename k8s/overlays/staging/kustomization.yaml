@@ -1,4 +1,4 @@
-# Staging: two nodes, two to four when there is load.
+# Staging: two nodes, scaling up to four under load.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
@@ -6,7 +6,7 @@ resources:
   - ../../base/monitoring
 namespace: default
 namePrefix: staging-
-# In the selectors, too, so that environments can share a namespace.
+# Also added to selectors, so that environments can share a namespace.
 labels:
   - pairs:
       environment: staging

@@ -4,8 +4,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 
-/// Takes the calls of jobs. To those who ask for a job it answers as a later release might: with a
-/// status and a field that there aren't yet.
+/// Receives the calls of jobs. It also responds to requests for a job as a future release might,
+/// with an unknown status and an unknown field.
 public class Receiver {
   private static final String JOB =
       """
@@ -19,18 +19,20 @@ public class Receiver {
   public static void main(String[] arguments) throws IOException {
     HttpServer server =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.createContext("/", exchange -> {
-      exchange.getRequestBody().readAllBytes();
-      if (exchange.getRequestMethod().equals("GET")) {
-        byte[] job = JOB.getBytes(StandardCharsets.UTF_8);
-        exchange.getResponseHeaders().set("Content-Type", "application/json");
-        exchange.sendResponseHeaders(200, job.length);
-        exchange.getResponseBody().write(job);
-      } else {
-        exchange.sendResponseHeaders(204, -1);
-      }
-      exchange.close();
-    });
+    server.createContext(
+        "/",
+        exchange -> {
+          exchange.getRequestBody().readAllBytes();
+          if (exchange.getRequestMethod().equals("GET")) {
+            byte[] job = JOB.getBytes(StandardCharsets.UTF_8);
+            exchange.getResponseHeaders().set("Content-Type", "application/json");
+            exchange.sendResponseHeaders(200, job.length);
+            exchange.getResponseBody().write(job);
+          } else {
+            exchange.sendResponseHeaders(204, -1);
+          }
+          exchange.close();
+        });
     server.start();
     System.out.println(server.getAddress().getPort());
   }

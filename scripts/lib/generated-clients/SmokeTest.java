@@ -11,7 +11,8 @@ import org.openapitools.client.model.PauseRequest;
 import org.openapitools.client.model.Problem;
 import org.openapitools.client.model.ResumeRequest;
 
-/// What most users do, with a client in Java: the `GeneratedClient` beside this file says which.
+/// Tests common operations with a generated Java client, which the `GeneratedClient` in the same
+/// directory selects.
 public class SmokeTest {
   public static void main(String[] arguments) throws Exception {
     String server = arguments[0], receiver = arguments[1], key = arguments[2];
@@ -28,7 +29,9 @@ public class SmokeTest {
                 .webhookUrl(receiver)
                 .payload(Map.of("order", 1))
                 .labels(labels),
-            null, null, null);
+            null,
+            null,
+            null);
     check(once.getStatus().equals("pending"), once);
     jobs.createJob(
         new JobRequest()
@@ -37,13 +40,26 @@ public class SmokeTest {
             .timeZone("Europe/Berlin")
             .webhookUrl(receiver)
             .labels(labels),
-        null, null, null);
+        null,
+        null,
+        null);
     Job nightly = jobs.getJob(name + "-nightly", null, null);
     check(nightly.getTimeZone().equals("Europe/Berlin"), nightly);
     List<Job> found =
         jobs.listJobs(
-                null, "recurring", List.of("client:" + name), null, null, null, null, null, null, null,
-                null, 10, null)
+                null,
+                "recurring",
+                List.of("client:" + name),
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                10,
+                null)
             .getJobs();
     check(found.size() == 1 && found.get(0).getId().equals(name + "-nightly"), found);
 
@@ -67,7 +83,8 @@ public class SmokeTest {
     jobs.deleteJob(name + "-nightly", null);
 
     try {
-      jobs.createJob(new JobRequest().cronExpression("99 * * * *").webhookUrl(receiver), null, null, null);
+      jobs.createJob(
+          new JobRequest().cronExpression("99 * * * *").webhookUrl(receiver), null, null, null);
       throw new IllegalStateException("a wrong expression was taken");
     } catch (IllegalStateException e) {
       throw e;

@@ -10,12 +10,12 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.Map;
 
-/// Runs one node of the image for some seconds, as a user would, while its JVM records what it
-/// loads and links; when the node ends, the JVM writes the AOT cache. A source file program, with
-/// testkit on the class path: `java Train.java <image>`.
+/// Creates the AOT cache by running one node of the image under a typical workload. The JVM records
+/// the classes that it loads and links, and writes the cache on exit. Run it in source-file mode
+/// with testkit on the class path: `java Train.java <image>`.
 final class Train {
-  /// All of it takes 22 s on a quiet machine with two processors, and minutes on a busy one.
-  private static final Duration PATIENCE = Duration.ofMinutes(5);
+  /// Training takes 22 s on an idle machine with two CPUs, and minutes on a busy one.
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   private static final int ROUNDS = 200;
 
@@ -27,19 +27,19 @@ final class Train {
     Path folder = Files.createTempDirectory("scheduled-db-train");
     Path written = folder.resolve("cache.aot");
     Files.deleteIfExists(cache);
-    // Without the profiles of methods: the compiler went by them from the start, and made creating
-    // jobs up to a third dearer than what it finds out by itself.
-    // Options stand before the launcher's own -m, and the first one counts.
+    // Method profiles aren't recorded: compiling from them made job creation up to a third more
+    // expensive than profiling at run time. These options precede the launcher's -m, and the first
+    // -m takes effect.
     String options =
         "-XX:-AOTRecordTraining -XX:AOTCacheOutput="
             + written
             + " -m io.scheduleddb.server/io.scheduleddb.server.AotTraining";
     Map<String, String> settings = Map.of("SCHEDULED_DB_JVM_OPTIONS", options, "SLOT_GAP", "1s");
     try (ServerProcess node = ServerProcess.started(image, folder, settings)) {
-      node.awaitHealthy(PATIENCE);
+      node.awaitHealthy(TIMEOUT);
       drive(node.url());
-      Await.until(PATIENCE, () -> node.output().contains("Commands were run."), node::output);
-      node.terminate(PATIENCE);
+      Await.until(TIMEOUT, () -> node.output().contains("Commands were run."), node::output);
+      node.terminate(TIMEOUT);
       Files.copy(written, cache);
     } finally {
       deleteAll(folder);
@@ -62,7 +62,7 @@ final class Train {
           require(api.get("/metrics"));
         }
       }
-      Instant end = Instant.now().plus(PATIENCE);
+      Instant end = Instant.now().plus(TIMEOUT);
       while (receiver.received().isEmpty()) {
         if (Instant.now().isAfter(end)) {
           throw new IllegalStateException("nothing was delivered");

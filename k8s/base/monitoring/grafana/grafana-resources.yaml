@@ -1,9 +1,9 @@
-# Grafana, with Prometheus as its data source and the dashboard in it.
+# Grafana, with the Prometheus data source and the dashboard.
 #
-# The password of its user `admin` is in a Secret that you make before, in the namespace of the overlay:
+# First create a Secret with the password for the user `admin`, in the overlay's namespace:
 #   kubectl -n NAMESPACE create secret generic grafana-admin --from-literal=password="$(openssl rand -base64 24)"
-# The Secret's name has no prefix. Without it Grafana's pod waits (CreateContainerConfigError) until it is there; all else runs.
-# Grafana keeps the password in its own database from its first start on: later changes of the Secret don't change it.
+# The Secret's name has no prefix. Until it exists, Grafana's pod waits (CreateContainerConfigError); other pods are
+# unaffected. Grafana stores the password in its database on first start and ignores later changes to the Secret.
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
@@ -32,7 +32,7 @@ metadata:
   name: grafana
 spec:
   replicas: 1
-  # Two at once would want the same volume.
+  # Two pods can't share the volume.
   strategy:
     type: Recreate
   selector:
@@ -44,7 +44,7 @@ spec:
         app: grafana
     spec:
       automountServiceAccountToken: false
-      # The addresses of all Services, as variables, aren't wanted: provisioning expands variables.
+      # Don't inject Service addresses as environment variables, because provisioning expands variables.
       enableServiceLinks: false
       securityContext:
         runAsNonRoot: true

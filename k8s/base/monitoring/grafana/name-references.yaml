@@ -1,4 +1,4 @@
-# Where names of objects stand outside the fields that kustomize knows: prefixes of overlays reach them too.
+# Declares additional name references, so that kustomize applies an overlay's prefix to them.
 nameReference:
   - kind: Service
     fieldSpecs:

@@ -1,4 +1,4 @@
-# Takes traces by OTLP and passes them on. Metrics don't come this way: Prometheus scrapes the nodes.
+# Receives traces over OTLP and exports them. It handles no metrics: Prometheus scrapes the nodes directly.
 receivers:
   otlp:
     protocols:
@@ -8,7 +8,7 @@ receivers:
         endpoint: 0.0.0.0:4318
 
 processors:
-  # First in the pipeline: refuses what would not fit, before the kernel ends the process.
+  # First in the pipeline, to reject data before the process runs out of memory and is killed.
   memory_limiter:
     check_interval: 1s
     limit_percentage: 80
@@ -16,7 +16,7 @@ processors:
   batch: {}
 
 exporters:
-  # Counts spans in the log, and keeps none. To see them, put a backend here and name it in the pipeline instead:
+  # Logs span counts and discards the spans. To keep them, add a backend here and use it in the pipeline instead:
   #   otlp:
   #     endpoint: tempo:4317
   #     tls:

@@ -8,7 +8,7 @@ labels:
   - pairs:
       app: prometheus
 
-# Their names end in a hash of what is in them: a change of the rules is a new name, and so a new pod that reads them.
+# Generated names end in a content hash, so changing the rules rolls out a new pod that loads them.
 configMapGenerator:
   - name: prometheus-config
     files:

@@ -1,5 +1,5 @@
-# What Prometheus scrapes: pods of its own namespace, found by their labels. No name of an object stands here, so that
-# prefixes of overlays don't matter.
+# Prometheus scrapes pods in its own namespace, selected by label. This file contains no resource names, so overlay
+# prefixes don't affect it.
 global:
   scrape_interval: 15s
   scrape_timeout: 10s
@@ -8,7 +8,8 @@ global:
 rule_files:
   - rules/*.yaml
 
-# An Alertmanager isn't part of this. One in the same namespace is found by the label app=alertmanager and its port, named http.
+# Alertmanager isn't included. Prometheus discovers one in the same namespace by the label app=alertmanager and a port
+# named http.
 alerting:
   alertmanagers:
     - kubernetes_sd_configs:
@@ -45,10 +46,10 @@ scrape_configs:
         action: drop
       - source_labels: [__meta_kubernetes_namespace]
         target_label: namespace
-      # The StatefulSet's name, with the overlay's prefix: namespace and job together are one cluster.
+      # The StatefulSet's name, including the overlay's prefix. Together, namespace and job identify a cluster.
       - source_labels: [__meta_kubernetes_pod_controller_name]
         target_label: job
-      # Stays the same over restarts; the address, in the label instance, doesn't.
+      # The pod name is stable across restarts, unlike the address in the instance label.
       - source_labels: [__meta_kubernetes_pod_name]
         target_label: node
 

@@ -1,4 +1,4 @@
-# It asks for the pods of its own namespace, and for nothing else.
+# Prometheus needs access only to the pods in its own namespace.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -54,7 +54,7 @@ metadata:
   name: prometheus
 spec:
   replicas: 1
-  # Two at once would want the same volume.
+  # Two pods can't share the volume.
   strategy:
     type: Recreate
   selector:
@@ -81,7 +81,7 @@ spec:
             - --config.file=/etc/prometheus/prometheus.yml
             - --storage.tsdb.path=/prometheus
             - --storage.tsdb.retention.time=15d
-            # Below the claim's size: the write-ahead log and a compaction under way come on top.
+            # Less than the claim's size, to leave room for the write-ahead log and a running compaction.
             - --storage.tsdb.retention.size=8GB
           ports:
             - name: http
@@ -115,7 +115,7 @@ spec:
             capabilities:
               drop: [ALL]
           volumeMounts:
-            # One file of it, so that the rules can lie beside it.
+            # Mount a single file, so that the rules can be mounted in the same directory.
             - name: config
               mountPath: /etc/prometheus/prometheus.yml
               subPath: prometheus.yml

@@ -1,4 +1,4 @@
-# What the Prometheus operator makes a configuration of: see ../../../components/operators.
+# Resources that configure the Prometheus operator. See ../../../components/operators.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 

@@ -1,5 +1,5 @@
-# The operator's Prometheus takes these when its serviceMonitorSelector and ruleSelector choose them: the chart
-# kube-prometheus-stack, for one, by the label `release`. The series get the labels that ../prometheus gives them.
+# The operator's Prometheus uses these resources if its serviceMonitorSelector and ruleSelector match them. For example,
+# the kube-prometheus-stack chart selects by the label `release`. Series get the same labels as with ../prometheus.
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
 metadata:
@@ -14,7 +14,7 @@ spec:
       interval: 15s
       scrapeTimeout: 10s
       relabelings:
-        # Of the Services with that label only the headless one, which has all pods, ready or not.
+        # Keep only the headless Service, which includes all pods, ready or not.
         - sourceLabels: [__meta_kubernetes_service_name]
           regex: (.+-)?scheduled-db
           action: keep

@@ -2,7 +2,7 @@ import org.openapitools.client.ApiClient;
 import org.openapitools.client.ApiException;
 import org.openapitools.client.model.Problem;
 
-/// The client that the generator makes for the JDK's HTTP client.
+/// The generated client for the JDK's HTTP client.
 final class GeneratedClient {
   static final String NAME = "java";
 

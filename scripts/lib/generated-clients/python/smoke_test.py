@@ -1,4 +1,4 @@
-"""What most users do, with the client that the generator makes for Python."""
+"""Tests common operations with the generated Python client."""
 
 import datetime
 import sys

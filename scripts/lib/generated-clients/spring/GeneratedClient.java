@@ -2,7 +2,7 @@ import org.openapitools.client.ApiClient;
 import org.openapitools.client.model.Problem;
 import org.springframework.web.client.RestClientResponseException;
 
-/// The client that the generator makes for Spring's `RestClient`.
+/// The generated client for Spring's `RestClient`.
 final class GeneratedClient {
   static final String NAME = "spring";
 

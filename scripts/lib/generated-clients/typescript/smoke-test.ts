@@ -1,4 +1,4 @@
-// What most users do, with the client that the generator makes for TypeScript and fetch.
+// Tests common operations with the generated typescript-fetch client.
 
 import { Configuration, ExecutionsApi, JobsApi, ResponseError } from './client';
 import type { Execution, Problem } from './client';

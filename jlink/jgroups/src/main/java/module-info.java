@@ -1,6 +1,6 @@
-/// JGroups, as far as finding peers by gossip needs it: a group over TCP, and its membership.
+/// The subset of JGroups that gossip discovery needs: a group over TCP, and its membership.
 ///
-/// The jar has no descriptor, and twice as much in it.
+/// The upstream jar has no module descriptor and is twice as large.
 module org.jgroups {
   requires java.logging;
   requires java.management;

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- The ids, on the wire, of the classes that this module has; as JGroups numbers them. -->
+<!-- Wire IDs of the classes in this module. The numbers match upstream JGroups. -->
 <magic-number-class-mapping>
   <class id="1" name="org.jgroups.stack.IpAddress"/>
   <class id="3" name="org.jgroups.BytesMessage"/>

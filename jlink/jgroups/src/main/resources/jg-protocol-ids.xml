@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- The ids of the protocols that this module has; as JGroups numbers them. -->
+<!-- IDs of the protocols in this module. The numbers match upstream JGroups. -->
 <protocol-ids>
   <class id="2" name="org.jgroups.protocols.FD_SOCK"/>
   <class id="4" name="org.jgroups.protocols.FRAG2"/>

@@ -3,8 +3,8 @@ import io.opentelemetry.exporter.sender.jdk.internal.JdkHttpSenderProvider;
 import io.opentelemetry.sdk.common.export.Compressor;
 import io.opentelemetry.sdk.common.export.HttpSenderProvider;
 
-/// OpenTelemetry, as far as making traces and sending them by OTLP over HTTP needs it, as one
-/// module: its jars have no descriptors, and there are nine of them.
+/// The subset of OpenTelemetry that creates traces and exports them with OTLP over HTTP. It merges
+/// nine jars, which have no module descriptors.
 ///
 /// The services below replace the `META-INF/services` files, which a named module doesn't read.
 module io.opentelemetry {

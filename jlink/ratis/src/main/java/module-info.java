@@ -9,13 +9,13 @@ import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelProvider;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerProvider;
 import org.apache.ratis.thirdparty.io.grpc.util.OutlierDetectionLoadBalancerProvider;
 
-/// Apache Ratis with what it shades (gRPC, Netty, protobuf, Guava), as one module.
+/// Apache Ratis and its shaded libraries (gRPC, Netty, protobuf, Guava), as one module.
 ///
-/// Its jars are no modules and can't become modules one by one: ratis-server and ratis-server-api
-/// share packages. The services below replace the `META-INF/services` files, which a named module
-/// doesn't read; those for Unix domain sockets are left out. Of what is shaded only protobuf is
-/// exported, for the command codec, and gRPC's server, for what it shall not serve or take. Whoever
-/// requires it provides its `MetricRegistries`.
+/// The jars can't become separate modules, because ratis-server and ratis-server-api share
+/// packages. The services below replace the `META-INF/services` files, which a named module doesn't
+/// read; the Unix domain socket services are omitted. Of the shaded libraries, only protobuf (for
+/// the command codec) and the gRPC server with its TLS support (to restrict what it serves and
+/// accepts) are exported. A module that requires this one must provide `MetricRegistries`.
 module org.apache.ratis {
   requires java.logging;
   requires java.management;

@@ -1,4 +1,4 @@
-# The operator makes the password of `admin` itself, into the Secret <name of this Grafana>-admin-credentials.
+# The operator generates the `admin` password and stores it in the Secret <name of this Grafana>-admin-credentials.
 apiVersion: grafana.integreatly.org/v1beta1
 kind: Grafana
 metadata:
@@ -25,7 +25,7 @@ spec:
     name: Prometheus
     type: prometheus
     access: proxy
-    # The operator's Service in front of a Prometheus in the same namespace. One in another: patch this.
+    # The operator's Service for a Prometheus in the same namespace. Patch this URL for another namespace.
     url: http://prometheus-operated:9090
     isDefault: true
     jsonData:

@@ -1,4 +1,4 @@
-# The same Grafana as objects of the Grafana operator (v5): see ../../../../components/operators.
+# The same Grafana setup, as resources for the Grafana operator (v5). See ../../../../components/operators.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 

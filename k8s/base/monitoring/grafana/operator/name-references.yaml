@@ -1,4 +1,4 @@
-# The ConfigMap with the dashboard is made for the plain Grafana; its name gets a hash, and the overlay's prefix.
+# The dashboard's ConfigMap is generated for the plain Grafana, and its name gets a hash and the overlay's prefix.
 nameReference:
   - kind: ConfigMap
     fieldSpecs:

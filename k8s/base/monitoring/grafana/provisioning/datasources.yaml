@@ -8,5 +8,5 @@ datasources:
     url: http://$PROMETHEUS_HOST:9090
     isDefault: true
     jsonData:
-      # How often it scrapes: $__rate_interval follows from it.
+      # The scrape interval, from which Grafana derives $__rate_interval.
       timeInterval: 15s
