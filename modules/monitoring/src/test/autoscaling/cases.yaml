@@ -1,4 +1,4 @@
-# What the autoscaler is told. DELAY and BACKLOG stand for the queries of the adapter, for the StatefulSet `db` in namespace `p`.
+# The autoscaler metrics. DELAY and BACKLOG stand for the adapter queries for the StatefulSet `db` in namespace `p`.
 evaluation_interval: 15s
 tests:
   - name: nodes that are busy are late, and another cluster isn't

@@ -1,4 +1,4 @@
-# The alerts of deliveries.yaml over long windows: when they fire, and that they don't before, or in a case that is near.
+# Checks that the long-window alerts of deliveries.yaml fire, but not too early and not in similar harmless cases.
 rule_files: [../../../../../k8s/base/monitoring/prometheus/rules/deliveries.yaml]
 evaluation_interval: 1m
 tests:

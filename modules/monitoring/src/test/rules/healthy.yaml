@@ -1,5 +1,5 @@
-# A cluster that is idle, and whose nodes are restarted one after the other, each away for a minute (from minute 10, 12 and 14
-# on): nothing fires. Every metric that a rule asks for is here.
+# No alert fires during a rolling restart of an idle cluster, whose nodes are each down for a minute (at minutes 10, 12
+# and 14). This file includes every metric that a rule uses.
 rule_files: [../../../../../k8s/base/monitoring/prometheus/rules/*.yaml]
 evaluation_interval: 15s
 tests:

@@ -1,4 +1,4 @@
-# Each alert of the rules of this name: when it fires, and that it doesn't before, or in a case that is near.
+# Checks that each alert in the rule file of the same name fires, but not too early and not in similar harmless cases.
 rule_files: [../../../../../k8s/base/monitoring/prometheus/rules/monitoring.yaml]
 evaluation_interval: 15s
 tests:

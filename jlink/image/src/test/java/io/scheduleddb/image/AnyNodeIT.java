@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Clients needn't know who leads: every node does everything.
+/// Every node serves every request, so clients don't need to know the leader.
 @Timeout(600)
 class AnyNodeIT {
   private static final int ROUNDS = 30;
@@ -52,8 +52,7 @@ class AnyNodeIT {
     return Clusters.withSteadyLeader(folder, 3, settings);
   }
 
-  /// The node that was asked tells the way of a command: whom it sent it to, and when it applied it
-  /// itself.
+  /// The receiving node's trace shows where it forwarded the command and when it applied it.
   private static void assertTold(Collector collector, ServerProcess asked, ServerProcess leader)
       throws Exception {
     NodeUnderTest.until(() -> {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A cluster whose clients need a key.
+/// A cluster that requires API keys.
 @Timeout(300)
 class ApiKeysIT {
   private static final String ADMIN = "the-key-of-the-administrator";

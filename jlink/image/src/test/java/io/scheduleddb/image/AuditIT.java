@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Who changed what, and whether that was changed.
+/// The audit log records who changed what, and tampering with it is detected.
 @Timeout(180)
 class AuditIT {
   private static final String ADMIN = "the-key-of-the-administrator";
@@ -33,7 +33,7 @@ class AuditIT {
   @Test
   void tellsWhatWasDoneAndCanBeVerified() throws Exception {
     Path file = Files.writeString(folder.resolve("admin.key"), ADMIN + "\n");
-    // As in production: the token opens the backup, and the key the log.
+    // As in production, backups require the cluster token and the audit log requires the key.
     Map<String, String> settings =
         Map.of("ADMIN_KEY_FILE", file.toString(), "CLUSTER_TOKEN", "the-token-of-the-cluster");
     try (ServerProcess node = ServerProcess.started(IMAGE, folder, settings)) {

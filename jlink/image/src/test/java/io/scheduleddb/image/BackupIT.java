@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Backups, and what becomes of them.
+/// Tests backup and restore.
 @Timeout(600)
 class BackupIT {
   private static final String SOON_AGAIN =
@@ -57,9 +57,9 @@ class BackupIT {
     }
   }
 
-  /// What the old cluster leaves behind.
+  /// The state of the lost cluster.
   ///
-  /// @param acknowledged jobs that were, before the backup was asked for
+  /// @param acknowledged the jobs that were acknowledged before the backup was requested
   private record Left(List<String> acknowledged, String ledger, String cluster) {}
 
   private Left backUpAndLose(Receiver receiver, Path backup) throws Exception {
@@ -134,8 +134,8 @@ class BackupIT {
     assertTrue(unknown.contains("\"outcome\":\"unknown\""), unknown);
   }
 
-  /// What the old cluster delivered after the backup comes again where it may, under a higher
-  /// fence; the rest goes on.
+  /// Calls that the old cluster made after the backup are repeated with a higher fence if the job
+  /// allows it. The other jobs continue.
   private static void assertGoesOn(Receiver receiver, ServerProcess node) throws Exception {
     List<Received> again = answered(receiver, "again");
     assertEquals(again.getFirst().webhookId(), again.getLast().webhookId());
@@ -171,7 +171,7 @@ class BackupIT {
         file.setLength(file.length() - 5000);
       }
       assertEquals(BAD_DATA, node.pipe(PATIENCE, cut, folder.resolve("out"), "restore", "-"));
-      // What a crash amid a restore leaves.
+      // Simulate a crash during a restore.
       Files.writeString(node.data().resolve("restore.properties"), "");
       Files.createDirectories(node.data().resolve("state/half"));
       node.start();

@@ -39,7 +39,7 @@ final class Browser implements AutoCloseable {
   private final String url;
   private final ChromeDriver driver;
 
-  /// @param url of a node
+  /// Starts a browser for the node at `url`.
   Browser(String url) {
     requireInstalled();
     this.url = url;

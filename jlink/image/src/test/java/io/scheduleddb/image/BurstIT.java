@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Very many jobs at one instant, in a small heap, beside a receiver that hangs.
+/// Delivers a large burst with a small heap while one receiver hangs.
 class BurstIT {
   private static final int JOBS = 10_000;
   private static final int HANGING = 300;

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// All nodes make the calls of a burst, with secrets in them.
+/// All nodes share the calls of a burst, including calls that use secrets.
 @Timeout(180)
 class CallSharingIT {
   private static final int JOBS = 120;
@@ -72,7 +72,7 @@ class CallSharingIT {
     };
   }
 
-  /// One that makes calls for the leader just now. A node counts them every second.
+  /// Returns a follower that is currently making calls. Nodes update that count every second.
   private static ServerProcess helping(List<ServerProcess> helpers) throws Exception {
     AtomicReference<ServerProcess> found = new AtomicReference<>();
     NodeUnderTest.until(() -> {
@@ -98,7 +98,7 @@ class CallSharingIT {
   }
 
   private static void burst(ServerProcess node, String name, Receiver receiver) throws Exception {
-    // In a slot that is granted when all nodes are members.
+    // Use a slot that is granted after all nodes have become members.
     Instant due = Instant.now().plus(ServerCluster.SLOT_GAP.multipliedBy(3));
     String jobs =
         IntStream.range(0, JOBS)
@@ -114,7 +114,7 @@ class CallSharingIT {
     return ((Number) total).intValue();
   }
 
-  /// The nodes that stand in the ledger of the jobs.
+  /// Returns the nodes that appear in the jobs' history.
   private static Set<String> callers(ServerProcess node, String name) throws Exception {
     Set<String> callers = new TreeSet<>();
     for (int i = 0; i < JOBS; i++) {

@@ -27,13 +27,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Nodes that can't be brought in by the log alone, because it has been cut: one that was away, and
-/// a new one.
+/// A node that was down and a new node catch up although the log has been truncated.
 @Timeout(7200)
 class CatchUpIT {
-  /// The log is cut every 64 MB, and keeps a thousand entries: more than a cut's worth, of jobs so
-  /// small that a thousand of them are less than that, by so few clients that most entries hold
-  /// one.
+  /// Enough to force a truncation, which happens every 64 MB and keeps 1,000 entries. The jobs are
+  /// small enough for 1,000 of them to take less than that, and with few clients most entries hold
+  /// one job.
   private static final long LOG_BYTES = 100_000_000;
 
   private static final int FEW = 2;
@@ -66,7 +65,7 @@ class CatchUpIT {
     }
   }
 
-  /// Creates many jobs, through all nodes that run.
+  /// Creates many jobs through all running nodes.
   private static void fill(ServerCluster cluster, String name, int count, int clients, String more)
       throws Exception {
     AtomicInteger next = new AtomicInteger();
@@ -99,8 +98,8 @@ class CatchUpIT {
     assertTrue(answer.isOk() || mayExist && answer.status() == 409, answer.body());
   }
 
-  /// The index of the first entry that a node still has in its log, from the names of its segments:
-  /// `log_<first>-<last>`, `log_inprogress_<first>`.
+  /// Returns the first index in a node's log, from the segment names `log_<first>-<last>` and
+  /// `log_inprogress_<first>`.
   private static long firstInLog(ServerProcess node) throws IOException {
     try (Stream<Path> files = Files.walk(node.data().resolve("raft"))) {
       return files

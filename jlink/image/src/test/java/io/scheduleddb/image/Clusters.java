@@ -19,30 +19,30 @@ import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Assumptions;
 
-/// What tests of clusters share. Each is short by itself; `scripts/soak` makes it long by system
-/// properties.
+/// Helpers for cluster tests. The tests are short by default, and `scripts/soak` extends them
+/// through system properties.
 final class Clusters {
   static final Duration PATIENCE = Duration.ofSeconds(60);
 
-  /// Of a job that is due in an hour: it stays as it is.
+  /// The fields of a job that is due in an hour, and so doesn't change during a test.
   static final String LATER = "\"delay\":\"1h\",\"webhook_url\":\"http://127.0.0.1:9/\"";
 
   private static final int PER_SECOND = 60;
 
   private Clusters() {}
 
-  /// A cluster on the loopback address that doesn't run yet.
+  /// Creates a cluster on the loopback address without starting it.
   static ServerCluster loopback(Path folder, int size) {
     return new ServerCluster(options(folder, Map.of()), Network.loopback(), size);
   }
 
-  /// A cluster in network namespaces that doesn't run yet; the test is skipped where there are
-  /// none, unless somebody waits for its figures.
+  /// Creates a cluster in network namespaces without starting it. If namespaces are unavailable,
+  /// the test is skipped, except in a run that requires its measurements.
   static ServerCluster inNamespaces(Path folder, int size) {
     return inNamespaces(folder, size, Map.of());
   }
 
-  /// The same with these settings of all nodes.
+  /// Creates a cluster in network namespaces, with these settings on all nodes.
   static ServerCluster inNamespaces(Path folder, int size, Map<String, String> settings) {
     String missing = NamespaceNetwork.missing();
     String unable = "partitions are not tested here: " + missing;
@@ -55,26 +55,25 @@ final class Clusters {
     return new ServerCluster.Options(NodeUnderTest.IMAGE.toAbsolutePath(), folder, settings);
   }
 
-  /// A cluster on the loopback address whose leader stays in office on a busy machine, for tests
-  /// that count calls or name the leader. It doesn't run yet.
+  /// Creates a loopback cluster that keeps its leader on a busy machine, without starting it. Use
+  /// it for tests that count calls or depend on the leader's identity.
   static ServerCluster withSteadyLeader(Path folder, int size, Map<String, String> settings) {
     Map<String, String> all = new HashMap<>(settings);
     all.put("ELECTION_TIMEOUT", "3s");
     return new ServerCluster(options(folder, all), Network.loopback(), size);
   }
 
-  /// How much of something: `soak.<name>` when it is given, else `inShort`.
+  /// Returns the system property `soak.<name>`, or `inShort` if it isn't set.
   static int soak(String name, int inShort) {
     return Integer.getInteger("soak." + name, inShort);
   }
 
-  /// Whether the bounds of time are those of the promises: on a machine that does other things as
-  /// well they would fail for nothing.
+  /// Returns whether to enforce the documented time limits, which a busy machine would exceed.
   static boolean isStrict() {
     return Boolean.getBoolean("soak.strict");
   }
 
-  /// Clients at work on a cluster that serves.
+  /// Starts clients against a ready cluster.
   static Trial trial(ServerCluster cluster) {
     return new Trial(cluster, load()).start();
   }
@@ -83,7 +82,7 @@ final class Clusters {
     return Trial.Options.standard(PER_SECOND, System.nanoTime());
   }
 
-  /// Ends a trial in which no promise may have been broken.
+  /// Finishes a trial and asserts that no guarantee was violated.
   static TrialReport assertKept(Trial trial) throws Exception {
     TrialReport report = trial.finish();
     System.out.println(report.text());
@@ -91,16 +90,16 @@ final class Clusters {
     return report;
   }
 
-  /// Ends a trial in which, besides, each request must have been served by its second try.
+  /// Like [#assertKept], and also asserts that every request was served within one retry.
   static TrialReport assertAllServed(Trial trial) throws Exception {
     TrialReport report = assertKept(trial);
     assertEquals(0, report.failures().unserved(), report::text);
     return report;
   }
 
-  /// Takes one step of a rolling restart, and waits until all nodes are ready again.
+  /// Performs one step of a rolling restart and waits until all nodes are ready again.
   ///
-  /// @param change is done while the node is down
+  /// @param change runs while the node is down
   static void restart(ServerCluster cluster, Trial trial, ServerProcess node, Trial.Harm change)
       throws Exception {
     Await.pause(Duration.ofSeconds(1));
@@ -111,14 +110,14 @@ final class Clusters {
     cluster.awaitAgreed(PATIENCE, cluster.nodes());
   }
 
-  /// Hands the leadership to a node, and waits until all nodes know it.
+  /// Transfers leadership to a node and waits until all nodes agree.
   static void lead(ServerCluster cluster, ServerProcess node) throws Exception {
     Answer answer = new Operator(node.api()).lead(node.node());
     assertEquals(200, answer.status(), answer.body());
     assertEquals(node, cluster.awaitAgreed(PATIENCE, cluster.nodes()));
   }
 
-  /// A job is stored through a node.
+  /// Creates a job through a node.
   static Answer create(ServerProcess node, String id) throws Exception {
     Answer answer = node.api().post("/jobs", "{\"id\":\"" + id + "\"," + LATER + "}");
     assertEquals(201, answer.status(), answer.body());

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The commands of users, as they type them in a shell.
+/// Runs CLI commands in a shell, as users do.
 @Timeout(180)
 class CommandLineIT {
   @TempDir private static Path folder;
@@ -44,7 +44,7 @@ class CommandLineIT {
     return UserShell.of(commands, folder, node.url()).redirectErrorStream(true);
   }
 
-  /// What the commands print, to both streams.
+  /// Runs commands and returns their standard output and error.
   private static String run(String commands, int expected) throws Exception {
     Process process = shell(commands).start();
     String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/// The container image, as an orchestrator would run it: `scripts/container test`.
+/// Runs the container image as an orchestrator would. Run it with `scripts/container test`.
 @EnabledIfSystemProperty(named = Containers.IMAGE, matches = ".+")
 @Timeout(300)
 class ContainerIT {
@@ -35,7 +35,7 @@ class ContainerIT {
     "--env=CLUSTER_TOKEN=a-secret-of-tests"
   };
 
-  /// What people look around with inside, and what `kubectl cp` and the node itself need.
+  /// Commands for debugging, and those that `kubectl cp` and the node itself need.
   private static final List<String> COMMANDS =
       List.of("sh", "wget", "nslookup", "tar", "sleep", "chattr", "scheduled-db");
 
@@ -74,7 +74,7 @@ class ContainerIT {
   private static void passesTheLeadershipOn(List<Container> nodes) throws Exception {
     Container leader = leader(nodes);
     assertEquals(0, leader.stop(PATIENCE), leader::log);
-    // An election after its end would take longer than this question.
+    // Without a leadership transfer, the election would outlast this request.
     String next = status(without(leader, nodes).getFirst()).leader();
     assertNotNull(next);
     assertNotEquals(leader.name(), next);

@@ -20,19 +20,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/// What the container image needs: `scripts/container test` prints it. `-Dcontainer.memory=160m`
-/// tries another limit.
+/// Measures the container's resource needs, which `scripts/container test` prints. Use
+/// `-Dcontainer.memory=160m` to try another limit.
 @EnabledIfSystemProperty(named = Containers.IMAGE, matches = ".+")
 @Timeout(300)
 class ContainerLimitsIT {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-  /// What the probe of the start grants: 60 tries, one every two seconds.
+  /// The time that the startup probe allows: 60 attempts, two seconds apart.
   private static final Duration START = Duration.ofSeconds(120);
 
   private static final String MEMORY = System.getProperty("container.memory", Containers.MEMORY);
 
-  /// Less than is asked for in the manifests, so that there is room.
+  /// Less than the manifests request, to prove that there is headroom.
   private static final String UNDER_LOAD = System.getProperty("container.memory", "192m");
 
   private static final int JOBS = 30_000;
@@ -83,7 +83,7 @@ class ContainerLimitsIT {
     }
   }
 
-  /// What it has had at most so far: its own, and of the page cache what nobody else wanted.
+  /// Returns the container's peak memory usage, including reclaimable page cache.
   private static String mostMemory(Container node) throws Exception {
     String files = "/sys/fs/cgroup/memory.peak /sys/fs/cgroup/memory/memory.max_usage_in_bytes";
     String most = node.exec("sh", "-c", "cat " + files + " 2>/dev/null || true");

@@ -11,17 +11,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
 
-/// Containers of the image under test, on a network of their own that knows their names: what
-/// Kubernetes would do, by `podman`. Each runs as it would there: no capability, no way to get one,
-/// nothing to write to but its volume.
+/// Runs the image under test with `podman`, on a private network with name resolution. As in
+/// Kubernetes, each container has no capabilities, can't gain any, and can write only to its
+/// volume.
 final class Containers implements AutoCloseable {
-  /// The system property that names the image; without it there is nothing to test.
+  /// The system property that names the image. Without it, the tests are skipped.
   static final String IMAGE = "container.image";
 
-  /// The memory that each may use.
+  /// The default memory limit per container.
   static final String MEMORY = "256m";
 
-  /// The name with the addresses of all.
+  /// The DNS name that resolves to all containers.
   static final String NAME = "db";
 
   private static final List<String> HARDENED =
@@ -34,22 +34,22 @@ final class Containers implements AutoCloseable {
     this(MEMORY);
   }
 
-  /// @param memory that each may use, such as `192m`
+  /// Creates the network. `memory` is the limit per container, such as `192m`.
   Containers(String memory) {
     limits = List.of("--memory=" + memory, "--memory-swap=" + memory);
     podman("network", "create", network);
   }
 
-  /// One that runs.
+  /// Starts a container.
   ///
-  /// @param options podman's, such as `--env=SLOT_GAP=1s`
+  /// @param options podman options, such as `--env=SLOT_GAP=1s`
   Container start(String name, String... options) {
     List<String> all = new ArrayList<>(HARDENED);
     all.addAll(List.of(options));
     return startWritable(name, all.toArray(String[]::new));
   }
 
-  /// One whose root could be written to.
+  /// Starts a container with a writable root file system.
   Container startWritable(String name, String... options) {
     List<String> words = new ArrayList<>(List.of("run", "--detach", "--name=" + name));
     words.addAll(List.of("--hostname=" + name, "--network=" + network, "--network-alias=" + NAME));
@@ -63,7 +63,7 @@ final class Containers implements AutoCloseable {
     return container;
   }
 
-  /// The tests' own address as containers reach it; there is none before one of them runs.
+  /// Returns the address at which containers reach the test. It exists only once a container runs.
   InetAddress here() {
     String format = "{{(index (index .Subnets) 0).Gateway}}";
     return InetAddress.ofLiteral(podman("network", "inspect", "--format=" + format, network));
@@ -77,15 +77,15 @@ final class Containers implements AutoCloseable {
     podman("network", "rm", network);
   }
 
-  /// One of them.
+  /// One container.
   record Container(String name) {
-    /// A client of its API, under the address that it has now.
+    /// Returns an API client for the container's current address.
     ApiClient api() {
       String format = "{{range .NetworkSettings.Networks}}{{.IPAddress}}{{end}}";
       return new ApiClient("http://" + inspect(format) + ":8080");
     }
 
-    /// Waits until a GET of `path` is answered with 200; how long that took.
+    /// Waits until a GET of `path` returns 200, and returns how long that took.
     Duration await(String path, Duration patience) throws InterruptedException, TimeoutException {
       try (ApiClient api = api()) {
         Duration took = Await.until(patience, () -> !isRunning() || answers(api, path), this::log);
@@ -104,14 +104,14 @@ final class Containers implements AutoCloseable {
       }
     }
 
-    /// What a command prints that runs inside.
+    /// Runs a command in the container and returns its output.
     String exec(String... words) {
       List<String> all = new ArrayList<>(List.of("exec", name));
       all.addAll(List.of(words));
       return podman(all.toArray(String[]::new));
     }
 
-    /// Ends it as `kill -9` does.
+    /// Kills the container with SIGKILL.
     void kill() {
       podman("kill", "--signal=KILL", name);
       podman("wait", name);
@@ -121,7 +121,7 @@ final class Containers implements AutoCloseable {
       podman("start", name);
     }
 
-    /// Ends it by SIGTERM; its exit code, which is 137 when it took longer than `grace`.
+    /// Sends SIGTERM and returns the exit code, which is 137 if the shutdown exceeded `grace`.
     int stop(Duration grace) {
       podman("stop", "--time=" + grace.toSeconds(), name);
       return Integer.parseInt(inspect("{{.State.ExitCode}}"));
@@ -135,7 +135,7 @@ final class Containers implements AutoCloseable {
       return podman("logs", name);
     }
 
-    /// Changes of its root that no volume holds, a line each.
+    /// Returns the changes to the root file system outside of volumes, one per line.
     List<String> changes() {
       return podman("diff", name).lines().toList();
     }
@@ -145,12 +145,12 @@ final class Containers implements AutoCloseable {
     }
   }
 
-  /// Runs podman; what it printed.
+  /// Runs podman and returns its output.
   private static String podman(String... words) {
     List<String> command = new ArrayList<>(List.of("podman"));
     command.addAll(List.of(words));
     try {
-      // Its monitor leaves a file where it runs when a container is killed for its memory.
+      // After an OOM kill, podman's monitor leaves a file in the working directory.
       File folder = new File("target");
       Process process =
           new ProcessBuilder(command).directory(folder).redirectErrorStream(true).start();

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The Debian package, installed as an administrator does it, on a machine that systemd runs.
+/// Installs the Debian package on a machine with systemd, as an administrator would.
 class DebianPackageIT {
   private static final Path TOP = Path.of("../..").toAbsolutePath().normalize();
   private static final String SETTINGS = "/etc/scheduled-db/scheduled-db.env";
@@ -74,7 +74,7 @@ class DebianPackageIT {
         () -> "not ready");
   }
 
-  /// Makes a package of the image under that version; where the machine sees it.
+  /// Packages the image with this version and returns the package's path inside the machine.
   private static String packaged(String version, Path folder) throws Exception {
     ProcessBuilder builder =
         new ProcessBuilder("scripts/package", "--version", version, "deb")

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The node for tests of users, by the extension that they use.
+/// Tests the development node through the JUnit extension.
 @Timeout(120)
 class DevNodeIT {
   private static final Instant START = Instant.parse("2027-03-01T00:00:00Z");
@@ -94,7 +94,7 @@ class DevNodeIT {
         .create(NewJob.in(Duration.ofMinutes(1)).id(id).webhookUrl(scheduler.receiver().url(path)));
   }
 
-  /// Whoever verifies a signature goes by the time of the machine.
+  /// Receivers verify signatures against the real clock.
   @Test
   void signaturesCanBeVerifiedInAnotherYear() {
     String secret = "whsec_c2NoZWR1bGVkLWRiLXRlc3RzLXNpZ24tdGhpcw==";

@@ -15,8 +15,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// The ways to find peers need services, resources and reflection of foreign modules: what of it is
-/// missing shows only in the linked image, so this asks the image itself.
+/// Tests discovery in the linked image. It depends on services, resources and reflection in
+/// third-party modules, whose absence shows only there.
 @Timeout(300)
 class DiscoveryIT {
   private static final Path IMAGE = Path.of(System.getProperty(ServerProcess.IMAGE));
@@ -57,7 +57,7 @@ class DiscoveryIT {
     return out.strip();
   }
 
-  /// What runs there.
+  /// The program that runs in the image.
   static final class InTheImage {
     public static void main(String[] arguments) throws Exception {
       System.out.println(

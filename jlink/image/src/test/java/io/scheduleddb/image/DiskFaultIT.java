@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The disk fails under the image, by `strace`: system calls on one file return an error. The node
-/// must end with a line and an exit code, and have all that it acknowledged after the next start.
+/// Uses `strace` to make system calls on one file fail. The node must log the error, exit with an
+/// error code, and still have every acknowledged write after a restart.
 @Timeout(300)
 class DiskFaultIT {
   private static final int FAILED = 70;
@@ -51,7 +51,7 @@ class DiskFaultIT {
     }
   }
 
-  /// SQLite itself would go on when it can't move its log into the database: the store mustn't.
+  /// SQLite continues after a failed WAL checkpoint, but the store must not.
   @Test
   void endsWhenTheDatabaseCanNotTakeItsLog() throws Exception {
     try (NodeUnderTest test = nodeWithAJob()) {
@@ -61,7 +61,7 @@ class DiskFaultIT {
     }
   }
 
-  /// Healthy is a node before it has written to the log; with a job it has.
+  /// A node is healthy before its first log write, so create a job to force one.
   private NodeUnderTest nodeWithAJob() throws Exception {
     NodeUnderTest test = new NodeUnderTest(folder);
     test.create("before", "\"delay\":\"5s\"", "/hook");
@@ -73,13 +73,13 @@ class DiskFaultIT {
     List<String> acknowledged = new ArrayList<>(List.of("before"));
     Process strace = inject(test.node.pid(), file, call, error);
     try {
-      // The first may still be answered: the database is written after the log.
+      // The first request may still succeed, because the database is written after the log.
       for (int i = 0; i < 100; i++) {
         test.create("j" + i, "\"delay\":\"5s\"" + payload, "/hook");
         acknowledged.add("j" + i);
       }
     } catch (IOException e) {
-      // It ended without an answer.
+      // The node exited without responding.
     } finally {
       assertEquals(FAILED, test.node.awaitEnd(PATIENCE));
       strace.waitFor();
@@ -100,7 +100,7 @@ class DiskFaultIT {
             .containsAll(acknowledged));
   }
 
-  /// From now on `call` on `file` fails; returns when that is so.
+  /// Makes `call` fail on `file`, and returns once the fault is active.
   private static Process inject(long pid, Path file, String call, String error) throws IOException {
     List<String> command =
         List.of(

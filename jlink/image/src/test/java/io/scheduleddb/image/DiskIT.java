@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A disk that is nearly full takes no more jobs; what is there goes on, and can be deleted.
+/// A node with a nearly full disk rejects new jobs, but still delivers and deletes existing ones.
 @Timeout(180)
 class DiskIT {
   @TempDir private Path folder;
@@ -20,7 +20,7 @@ class DiskIT {
       test.create("due", "\"delay\":\"8s\"", "/hook");
       test.create("unwanted", "\"delay\":\"1h\"", "/hook");
       test.node.terminate(NodeUnderTest.PATIENCE);
-      // Less than is used on any disk, by whomever; a part of it might not be.
+      // An absolute limit that every disk exceeds. A percentage might not be reached.
       test.node.set("QUEUE_STORAGE_LIMIT", "1MB");
       test.restart();
       String job = "{\"delay\":\"1h\",\"webhook_url\":\"" + test.receiver.url("/hook") + "\"}";

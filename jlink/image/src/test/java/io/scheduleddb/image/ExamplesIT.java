@@ -24,8 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// The programs in `examples/`, run as their pages say. All run at the same time, since they mostly
-/// wait.
+/// Runs the programs in `examples/` as their pages describe. They mostly wait, so all run
+/// concurrently.
 class ExamplesIT {
   enum Example {
     REMINDERS,
@@ -46,8 +46,8 @@ class ExamplesIT {
 
     private final String folder = name().toLowerCase(Locale.ROOT).replace('_', '-');
 
-    /// Pairs of a text of the example and what the test has in its place: fewer jobs, and more time
-    /// for a machine that runs all examples at once.
+    /// Pairs of a text in the example and its replacement. They reduce the number of jobs and allow
+    /// more time, because all examples run concurrently.
     private final List<String> changes;
 
     Example(String... changes) {
@@ -55,7 +55,7 @@ class ExamplesIT {
     }
   }
 
-  /// @param shown what the page says it prints
+  /// A running example. `shown` is the output that its page shows.
   private record Run(Process process, Path output, String shown) {}
 
   private static final Map<Example, Run> RUNS = new EnumMap<>(Example.class);
@@ -90,7 +90,7 @@ class ExamplesIT {
     }
   }
 
-  /// Does what the examples have in common, and returns the secret that signs their calls.
+  /// Runs the common setup and returns the signing secret.
   private static String secret() throws Exception {
     String commands = MarkdownPage.text("examples/README.md", "sh") + "printenv WEBHOOK_SECRET";
     Process shell = UserShell.of(commands, folder, node.url()).start();
@@ -110,7 +110,7 @@ class ExamplesIT {
       }
     }
     List<Block> page = MarkdownPage.blocks("examples/" + example.folder + "/README.md");
-    // As in a terminal, where a command that fails doesn't keep the next one from being typed.
+    // As in a terminal, continue after a command fails.
     String commands = "set +e\n" + here(changed(block(page, "sh"), example), ports);
     Path output = here.resolve("output");
     ProcessBuilder shell = UserShell.of(commands, here, node.url()).redirectOutput(output.toFile());
@@ -130,7 +130,7 @@ class ExamplesIT {
         .text();
   }
 
-  /// The same for this test's node, free ports, and the client that was built with it.
+  /// Adapts a text to this test's node, free ports and freshly built client.
   private static String here(String text, List<String> ports) {
     String client =
         ScheduledDbClient.class.getProtectionDomain().getCodeSource().getLocation().getPath();

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What the image does when it is stopped, or finds its files damaged: it goes on right, or it ends
-/// with a line that says why and an exit code other than 0.
+/// After a shutdown or damage to its files, a node either continues correctly or logs the reason
+/// and exits with a nonzero code.
 @Timeout(300)
 class FaultIT {
   private static final int WRONG_SETTING = 64;

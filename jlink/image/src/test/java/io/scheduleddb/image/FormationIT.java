@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Empty nodes become one cluster by themselves, and take in whom they should.
+/// Empty nodes form one cluster automatically and admit only matching nodes.
 @Timeout(3600)
 class FormationIT {
   private static final Duration FORMED = Duration.ofSeconds(10);
@@ -45,7 +45,7 @@ class FormationIT {
     }
   }
 
-  /// How long it took from the last start on.
+  /// Returns the time from the last node's start until the cluster had formed.
   private static Duration formInSomeOrder(ServerCluster cluster, Random random) throws Exception {
     List<ServerProcess> order = new ArrayList<>(cluster.nodes());
     Collections.shuffle(order, random);
@@ -88,8 +88,7 @@ class FormationIT {
         cluster.awaitMembers(PATIENCE, cluster.nodes());
       }
       for (ServerProcess node : cluster.nodes()) {
-        // Its own store has it, and has it soon: a ready node may lack the newest entries for a
-        // moment.
+        // Poll its local store, because a ready node can briefly lack the newest entries.
         Await.until(
             PATIENCE,
             () -> {
@@ -102,8 +101,8 @@ class FormationIT {
     }
   }
 
-  /// With another token or name they can't tell the cluster from none, and wait; another slot gap
-  /// is an error for certain.
+  /// A node with another token or cluster name can't see the cluster, and keeps waiting. A
+  /// different slot gap is always an error.
   @Test
   void takesInNobodyWithAnotherTokenNameOrSlotGap() throws Exception {
     try (ServerCluster cluster = Clusters.loopback(folder, 1)) {

@@ -20,11 +20,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Types what the manual tells its readers to type, and holds the replies to those that it shows.
+/// Runs the manual's commands and compares their output with what the manual shows.
 class GuideIT {
   private static final String NODE = "localhost:8080";
 
-  /// What asks a node: curl, and our own commands.
+  /// Matches commands that contact a node: curl and our CLI.
   private static final Pattern ASKING =
       Pattern.compile("localhost:8080|^scheduled-db ", Pattern.MULTILINE);
 
@@ -43,8 +43,8 @@ class GuideIT {
     node.close();
   }
 
-  /// Runs each block of shell commands that asks a node, in order. A block of JSON or text behind
-  /// it is what it prints; without one nothing may be refused.
+  /// Runs each shell block that contacts a node, in order. A following JSON or text block is its
+  /// expected output; without one, no request may be rejected.
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -98,8 +98,8 @@ class GuideIT {
     }
   }
 
-  /// The same commands for this test's node, for a receiver on `port`, and with longer pauses for a
-  /// busy machine.
+  /// Adapts commands to this test's node and a receiver on `port`, with longer waits for a busy
+  /// machine.
   private static String here(NodeUnderTest node, String commands, int port) {
     return commands
         .replace(NODE, URI.create(node.node.url()).getAuthority())
@@ -108,8 +108,7 @@ class GuideIT {
         .replace("https://example.com", "http://localhost:" + port);
   }
 
-  /// What the commands print, on both streams as in a terminal. Ends what they leave in the
-  /// background.
+  /// Returns the commands' standard output and error, and stops their background processes.
   private static String printed(NodeUnderTest node, String place, String commands)
       throws Exception {
     Path output = folder.resolve("output");
@@ -117,7 +116,7 @@ class GuideIT {
         UserShell.of("trap '[ -z \"$!\" ] || kill $!' EXIT\n" + commands, folder, node.node.url())
             .redirectErrorStream(true)
             .redirectOutput(output.toFile());
-    // Without its progress, which it doesn't show in a terminal either.
+    // Hide curl's progress meter, which a terminal doesn't show either.
     Files.writeString(folder.resolve(".curlrc"), "silent\nshow-error\n");
     shell.environment().put("CURL_HOME", folder.toString());
     int status = shell.start().waitFor();

@@ -24,17 +24,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// The linked image, as it would be shipped.
+/// Checks the linked image as it is shipped.
 ///
-/// `modules.txt` names all its modules: whatever comes in besides is a decision. After an intended
-/// change: `scripts/test -Dgolden.update`.
+/// `modules.txt` lists all its modules, so that every addition is deliberate. To update it, run
+/// `scripts/test -Dgolden.update`.
 class ImageIT {
   private static final Path IMAGE = Path.of(System.getProperty(ServerProcess.IMAGE));
   private static final Path GOLDEN = Path.of("src/test/golden/modules.txt");
   private static final long MAX_BYTES = 79_000_000;
   private static final long MEBI = 1 << 20;
 
-  /// Whose jars are parts of modules of ours.
+  /// Libraries whose jars are repackaged into our modules.
   private static final Set<String> UNPACKED =
       Set.of("org.apache.ratis", "io.netty", "org.jgroups", "io.opentelemetry");
 
@@ -96,7 +96,7 @@ class ImageIT {
     }
   }
 
-  /// Whoever looks for known weaknesses must find all that is linked.
+  /// Vulnerability scanners must find every linked library.
   @Test
   void theBillOfMaterialsHasEveryLibrary() throws IOException {
     Set<String> told = new TreeSet<>();
@@ -148,7 +148,7 @@ class ImageIT {
     return descriptors;
   }
 
-  /// What is linked into the image, as a file system.
+  /// Opens the image's linked modules as a file system.
   static FileSystem modules() throws IOException {
     return FileSystems.newFileSystem(URI.create("jrt:/"), Map.of("java.home", IMAGE.toString()));
   }
@@ -159,7 +159,7 @@ class ImageIT {
     }
   }
 
-  /// Runs a program of the image; the lines that it printed.
+  /// Runs a program of the image and returns its output lines.
   private static List<String> run(String program, String... arguments) throws Exception {
     List<String> command = new ArrayList<>(List.of(IMAGE.resolve(program).toString()));
     command.addAll(List.of(arguments));

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The image started as a user would: a service whose provider wasn't linked is missed only here.
+/// Starts the image as a user would. Only this detects a service provider that wasn't linked.
 class ImageRunIT {
   private static final Path IMAGE = Path.of(System.getProperty(ServerProcess.IMAGE));
   private static final Path DOCS = Path.of("../../docs/metrics.md");
@@ -113,7 +113,7 @@ class ImageRunIT {
     assertEquals(48.0, maxHeap(160), 2.0);
   }
 
-  /// On a machine with so much memory; both in MiB.
+  /// Returns the maximum heap on a machine with this much memory. Both are in MiB.
   private static double maxHeap(long memory) throws Exception {
     ProcessBuilder launcher =
         new ProcessBuilder(IMAGE.resolve("bin/scheduled-db").toString(), "--version");

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The Java client, as programs use it that are no part of this project.
+/// Uses the Java client as external programs do.
 @Timeout(180)
 class JavaClientIT {
   private static final String PAGE = "docs/clients.md";
@@ -54,7 +54,7 @@ class JavaClientIT {
     node.close();
   }
 
-  /// Answers are lost, and what is asked again mustn't be stored twice.
+  /// Responses are lost, and a retried request must not create a second job.
   @Test
   void storesEveryJobOnceWhenTheNodeIsKilled() throws Exception {
     Jobs jobs =
@@ -81,10 +81,10 @@ class JavaClientIT {
             .status());
     int port = NodePlace.freePort();
     for (MarkdownPage.Block block : MarkdownPage.blocks(PAGE)) {
-      // Pieces are for clients that users generate.
+      // Blocks without a class are fragments for generated clients.
       if (block.language().equals("java") && block.text().contains("public class ")) {
         String name = block.text().replaceFirst("(?s).*?public class (\\w+).*", "$1");
-        // Readers need some seconds to see it happen.
+        // Shorten the delays, which exist only so that readers can watch.
         String soon = block.text().replace("ofSeconds(3)", "ofMillis(1)").replace("5000", "1");
         String here = soon.replace("http://localhost:8080", node.url()).replace("9000", "" + port);
         Files.writeString(folder.resolve(name + ".java"), "package app;\n" + here);
@@ -119,7 +119,7 @@ class JavaClientIT {
     return new ProcessBuilder(command);
   }
 
-  /// Makes a module of the programs, as Java 17 has it; nothing may be warned of.
+  /// Compiles the programs as a module for Java 17, with no warnings allowed.
   private static Path compiled(String client) throws IOException {
     Path classes = folder.resolve("classes");
     Path descriptor = folder.resolve("module-info.java");
@@ -127,7 +127,7 @@ class JavaClientIT {
         descriptor, "module app { requires io.scheduleddb.client; requires jdk.httpserver; }");
     List<String> arguments = new ArrayList<>(List.of("--release", "17", "-Xlint:all"));
     arguments.addAll(List.of("-d", classes.toString(), "--module-path", client));
-    // Else javac takes the class path of this test.
+    // Otherwise javac uses this test's class path.
     arguments.addAll(List.of("-cp", folder.toString(), descriptor.toString()));
     arguments.add(folder.resolve("Reminder.java").toString());
     arguments.add(folder.resolve("VerifyingReceiver.java").toString());

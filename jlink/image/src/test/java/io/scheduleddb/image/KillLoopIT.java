@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The promises hold while the image is killed at work. More of it: `scripts/kill-loop`.
+/// The guarantees hold when a node is killed under load. For longer runs, use `scripts/kill-loop`.
 class KillLoopIT {
   private static final Path IMAGE = Path.of(System.getProperty(ServerProcess.IMAGE));
 

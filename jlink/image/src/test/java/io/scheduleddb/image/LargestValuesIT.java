@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The largest values that the API takes, in a small heap: no request ends the node.
+/// The largest values that the API accepts don't crash a node with a small heap.
 class LargestValuesIT {
   private static final int JOBS = 120;
   private static final int PAYLOAD = 256 << 10;
@@ -51,7 +51,7 @@ class LargestValuesIT {
     }
   }
 
-  /// All but the largest that there may be: 31 of 32 MB.
+  /// Returns a batch close to the maximum size: 31 of 32 MB.
   private static String batch(Instant due, String url) {
     String payload = "x".repeat(PAYLOAD - 2);
     return IntStream.range(0, JOBS)

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The leader is killed at work, again and again.
+/// Repeatedly kills the leader under load.
 @Timeout(7200)
 class LeaderLossIT {
   private static final Duration BETWEEN = Duration.ofSeconds(4);
@@ -61,7 +61,7 @@ class LeaderLossIT {
     assertTrue(gaps.max().compareTo(max) <= 0, gaps.toString());
   }
 
-  /// Each leadership in one line of its leader, and of those who followed.
+  /// The leader and its followers each log one line per term.
   private static void assertToldWhoLeads(ServerCluster cluster, int kills) {
     Map<Object, String> leaders = new HashMap<>();
     for (ServerProcess node : cluster.nodes()) {
@@ -85,7 +85,7 @@ class LeaderLossIT {
     assertTrue(followed.containsAll(leaders.keySet()), () -> leaders + " but " + followed);
   }
 
-  /// The lines of a node about one event; a kill may have cut one off.
+  /// Returns a node's log lines for one event. A kill may have truncated a line.
   private static List<Map<String, @Nullable Object>> lines(ServerProcess node, String event) {
     List<Map<String, @Nullable Object>> all =
         node.output()

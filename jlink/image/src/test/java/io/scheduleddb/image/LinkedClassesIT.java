@@ -22,14 +22,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// The build leaves parts of some libraries out of the image. jlink doesn't notice when one of them
-/// is needed, and a node would only when it gets there, perhaps while it handles a rare error.
+/// The build omits parts of some libraries from the image. jlink doesn't detect when one of them is
+/// needed, and a node would fail only on reaching it, perhaps while handling a rare error.
 class LinkedClassesIT {
   /// The name of a class in those libraries.
   private static final Pattern TRIMMED =
       Pattern.compile("(org/apache/ratis/thirdparty|io/micrometer/core)(/\\w+)*/[A-Z][\\w$]*");
 
-  /// Ratis comes without it, and tells gRPC to use no proxy.
+  /// Ratis omits this package and configures gRPC without a proxy.
   private static final String PROXIES = "org/apache/ratis/thirdparty/io/netty/handler/proxy/";
 
   @Test
@@ -55,7 +55,7 @@ class LinkedClassesIT {
     assertTrue(reached.contains("org/apache/ratis/thirdparty/io/netty/handler/ssl/SslHandler"));
   }
 
-  /// All other classes outside of the JDK, and the descriptors, which name providers.
+  /// Returns all other non-JDK classes, and the module descriptors, which name service providers.
   private static List<Path> roots(FileSystem modules) throws IOException {
     try (Stream<Path> files = Files.walk(modules.getPath("/modules"))) {
       return files

@@ -8,7 +8,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Path;
 
-/// A program that the manual shows or configures, while it listens on a port.
+/// A running server program that the manual shows or configures.
 final class ListeningProgram implements AutoCloseable {
   private final Process process;
   private final Path output;
@@ -18,9 +18,9 @@ final class ListeningProgram implements AutoCloseable {
     this.output = output;
   }
 
-  /// Returns when it takes connections.
+  /// Starts the program and waits until it accepts connections.
   ///
-  /// @param output where it writes
+  /// @param output the file for its output
   static ListeningProgram start(ProcessBuilder command, Path output, int port) throws Exception {
     command.redirectErrorStream(true).redirectOutput(output.toFile());
     ListeningProgram program = new ListeningProgram(command.start(), output);
@@ -42,7 +42,7 @@ final class ListeningProgram implements AutoCloseable {
     }
   }
 
-  /// What it has written so far.
+  /// Returns its output so far.
   String output() {
     return MonitoringFiles.text(output);
   }

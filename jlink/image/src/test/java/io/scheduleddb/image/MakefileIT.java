@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/// The commands of the `Makefile`: all are listed, and all name what there is.
+/// Every target of the `Makefile` is listed and refers to files that exist.
 class MakefileIT {
   private static final Path TOP = Path.of("../..").toAbsolutePath().normalize();
   private static final Pattern TARGET = Pattern.compile("(?m)^([a-z][a-z0-9-]*):");

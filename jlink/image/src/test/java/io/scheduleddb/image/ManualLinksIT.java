@@ -15,8 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// Every link from the README and the manual to a file here, and to a heading in it, leads
-/// somewhere.
+/// Every relative link in the README and the manual points to an existing file and heading.
 class ManualLinksIT {
   private static final Path TOP = Path.of("../..").toAbsolutePath().normalize();
   private static final Pattern LINK = Pattern.compile("]\\((?!https?:)([^)#\\s]*)#?([^)\\s]*)\\)");
@@ -72,7 +71,7 @@ class ManualLinksIT {
     }
   }
 
-  /// The names by which a page's headings are linked to.
+  /// Returns the anchors of a page's headings.
   private static List<String> headings(Path page) {
     try (Stream<String> lines = Files.lines(page)) {
       return lines

@@ -12,23 +12,25 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// The fenced blocks of a page of the manual, in order.
+/// Reads the fenced code blocks of a page of the manual.
 final class MarkdownPage {
-  /// The repository.
+  /// The repository root.
   static final Path TOP = Path.of("../..");
 
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w+)\\n(.*?)^```$");
 
-  /// In a reply that a page shows: anything, or nothing.
+  /// In a page's expected output, this matches any text or none.
   private static final String LEFT_OUT = "…";
 
-  /// @param language what stands behind the fence
-  /// @param line where it begins in the page, for messages
+  /// A code block.
+  ///
+  /// @param language the word after the opening fence
+  /// @param line its first line in the page, for messages
   record Block(String language, String text, long line) {}
 
   private MarkdownPage() {}
 
-  /// @param page its path from the top of the repository
+  /// Returns the blocks of a page, whose path is relative to the repository root.
   static List<Block> blocks(String page) throws IOException {
     String text = Files.readString(TOP.resolve(page));
     List<Block> blocks = new ArrayList<>();
@@ -40,7 +42,7 @@ final class MarkdownPage {
     return blocks;
   }
 
-  /// The text of the first block of a page that is in `language`.
+  /// Returns the text of a page's first block in `language`.
   static String text(String page, String language) throws IOException {
     return blocks(page).stream()
         .filter(block -> block.language().equals(language))
@@ -49,9 +51,9 @@ final class MarkdownPage {
         .orElseThrow();
   }
 
-  /// Holds what was printed to what a page shows.
+  /// Asserts that the output matches what a page shows.
   ///
-  /// @param place in the manual, for messages
+  /// @param place the location in the manual, for messages
   static void assertShown(String place, String shown, String printed) {
     String expected =
         shown

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Members come and go by explicit acts, and by nothing else.
+/// Membership changes only through explicit operations.
 @Timeout(1800)
 class MembersIT {
   @TempDir private Path folder;
@@ -51,7 +51,7 @@ class MembersIT {
     }
   }
 
-  /// Removes the last node, by way of the first.
+  /// Removes the last node through the first.
   private static void remove(ServerCluster cluster, int number) throws Exception {
     ServerProcess leaving = cluster.node(number);
     Answer answer = new Operator(cluster.node(1).api()).remove(leaving.node());
@@ -78,7 +78,7 @@ class MembersIT {
       cluster.awaitMembers(PATIENCE, cluster.nodes());
       assertNotEquals(old, peer(leader, wiped));
       Clusters.create(wiped, "after");
-      // What others wrote a member may lack for a moment, unless it is asked to wait.
+      // A member can briefly lack other nodes' writes, unless the request waits for their index.
       long index = Clusters.create(leader, "elsewhere").index();
       Map<String, String> upTo = Map.of("Scheduled-Db-Index", Long.toString(index));
       for (String job : List.of("before", "meanwhile", "after", "elsewhere")) {
@@ -122,9 +122,9 @@ class MembersIT {
             .anyMatch(each -> each.node().equals(of.node()) && !each.role().equals("listener"));
   }
 
-  /// Each node knows less, whoever leads, and one that nobody else finds is silent, too; for longer
-  /// than anything that removes a member waits: a node is taken for silent after 3 s, for gone
-  /// after 10 s.
+  /// Discovery loses nodes on every member, including the leader, and one undiscovered node also
+  /// stops responding. This outlasts every removal timeout: a node counts as silent after 3 s and
+  /// as gone after 10 s.
   @Test
   void losesNobodyWhileDiscoveryKnowsLess() throws Exception {
     Duration length = Duration.ofSeconds(Clusters.soak("discovery.seconds", 12));

@@ -13,8 +13,8 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// What metrics there are: name, type, labels, and their values where the docs list them. Read from
-/// the tables of `docs/metrics.md` or from what a node shows, to be compared.
+/// The names, types and labels of metrics, with the label values that the docs list. It is read
+/// from `docs/metrics.md` or from a node, so that the two can be compared.
 final class MetricsTable {
   private static final Pattern ROW =
       Pattern.compile("\\| `([a-z_]+)` \\| (counter|gauge|histogram) \\|[^|]*\\|([^|]*)\\|.*");
@@ -27,7 +27,7 @@ final class MetricsTable {
   private final Map<String, String> types = new TreeMap<>();
   private final Map<String, Map<String, SortedSet<String>>> labels = new TreeMap<>();
 
-  /// As the docs have it.
+  /// Reads the metrics from the docs.
   static MetricsTable documented(Path docs) throws IOException {
     MetricsTable table = new MetricsTable();
     for (String line : Files.readAllLines(docs)) {
@@ -70,7 +70,7 @@ final class MetricsTable {
     return CODE.matcher(cell).results().map(found -> found.group(1)).toList();
   }
 
-  /// As a node shows it, without the values of labels of which the docs list none.
+  /// Reads the metrics from a node's response, omitting label values that the docs don't enumerate.
   static MetricsTable served(String text, MetricsTable documented) {
     MetricsTable table = new MetricsTable();
     Map<String, String> families = new HashMap<>();
@@ -101,7 +101,7 @@ final class MetricsTable {
     }
   }
 
-  /// One line for each, so that a difference is seen.
+  /// Returns one line per metric, for readable diffs.
   @Override
   public String toString() {
     StringBuilder lines = new StringBuilder();

@@ -21,14 +21,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// What Kubernetes gets to monitor with works on a real cluster, under a real Prometheus: every
-/// panel shows something, every alert finds the series that it asks for, and alerts fire for what
-/// they are for. Rules and configuration are those that are shipped; only the times are short.
+/// Tests the Kubernetes monitoring setup with a real cluster and Prometheus. Every panel has data,
+/// every alert finds its series, and alerts fire for their conditions. It uses the shipped rules
+/// and configuration, with shorter intervals.
 @Timeout(300)
 class MonitoringIT {
   private static final MonitoringFiles SHIPPED = MonitoringFiles.fromModule();
 
-  /// Those that the load is to set off, and one that has nothing to do with the cluster.
+  /// The alerts that the load should trigger, and one that is unrelated to the cluster.
   private static final Set<String> MEANT =
       Set.of(
           "ScheduledDbFailuresFast",
@@ -36,7 +36,7 @@ class MonitoringIT {
           "ScheduledDbAttemptsFailing",
           "OtelCollectorDown");
 
-  /// Those that a machine that does other things as well may set off, within a few seconds.
+  /// The alerts that a busy machine can trigger within seconds.
   private static final Set<String> OTHERS =
       Set.of(
           "ScheduledDbSlowLog",
@@ -105,7 +105,7 @@ class MonitoringIT {
     }
   }
 
-  /// After all that sets off a series that is there only once something has happened.
+  /// Call this last, because some series exist only after their first event.
   private static void everyAlertFindsWhatItAsksFor(PrometheusProcess prometheus) throws Exception {
     for (PrometheusRule rule : SHIPPED.rules()) {
       for (String selector : new PromqlExpression(rule.expression()).selectors()) {
@@ -114,7 +114,7 @@ class MonitoringIT {
     }
   }
 
-  /// One scrape that takes too long hides the series of a node until the next one.
+  /// A scrape that times out hides a node's series until the next scrape.
   private static void awaitSeries(PrometheusProcess prometheus, String selector) throws Exception {
     Await.until(
         Clusters.PATIENCE,
@@ -127,8 +127,7 @@ class MonitoringIT {
     ServerProcess follower = observed.cluster.others(leader).getFirst();
     follower.kill();
     follower.set("QUEUE_STORAGE_LIMIT", "1MB").start();
-    // As long as it takes: of a series that wasn't there before, the first value counts for
-    // nothing.
+    // Keep sending requests, because the first sample of a new series doesn't count as an increase.
     String job = "{" + Clusters.LATER + "}";
     observed.awaitFiring(
         () -> leader.api().post("/jobs", job),
@@ -150,7 +149,7 @@ class MonitoringIT {
     observed.awaitFiring(() -> {}, "ScheduledDbDown");
   }
 
-  /// Annotations are templates, which nothing else fills in.
+  /// Annotations are templates, and no other test expands them.
   private static void assertAllSaid(PrometheusProcess prometheus) throws Exception {
     for (Map<String, ?> alert : prometheus.alerts()) {
       String said = String.valueOf(alert.get("annotations"));

@@ -13,14 +13,14 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Nodes `n1`, `n2` and so on that know each other by name, and can come back under it somewhere
-/// else, as the pods of a StatefulSet do.
+/// Nodes `n1`, `n2` and so on that address each other by name and can restart at a new address,
+/// like the pods of a StatefulSet.
 final class Movers implements AutoCloseable {
   final ServerCluster cluster;
   private final NamespaceNetwork network;
   private final HostsFile names;
 
-  /// @param cached for how long the others are told the address before
+  /// Creates the nodes. After a move, the old address stays in use for `cached`.
   Movers(Path folder, int size, Duration cached) throws IOException {
     List<String> nodes = Stream.iterate(1, n -> n + 1).limit(size).map(n -> "n" + n).toList();
     Files.createDirectories(folder);
@@ -53,7 +53,7 @@ final class Movers implements AutoCloseable {
     return node + ".cluster.test";
   }
 
-  /// From its next start on the node is elsewhere.
+  /// Gives a node a new address for its next start.
   void move(ServerProcess node) {
     names.set(name(node.node()), network.move(node.node()));
   }

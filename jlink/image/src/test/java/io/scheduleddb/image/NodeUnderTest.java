@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 
-/// A node of the image with a receiver and a client, for tests that do it harm.
+/// A node of the image with a receiver and a client, for fault injection tests.
 final class NodeUnderTest implements AutoCloseable {
   static final Path IMAGE = Path.of(System.getProperty(ServerProcess.IMAGE));
   static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -24,14 +24,14 @@ final class NodeUnderTest implements AutoCloseable {
     api = new ApiClient(node.awaitHealthy(PATIENCE).url());
   }
 
-  /// Creates a one-time job; `when` is its member `delay` or `timestamp`.
+  /// Creates a one-time job. `when` is its `delay` or `timestamp` field.
   void create(String id, String when, String path) throws Exception {
     String job =
         "{\"id\":\"%s\",%s,\"webhook_url\":\"%s\"}".formatted(id, when, receiver.url(path));
     assertEquals(201, api.post("/jobs", job).status());
   }
 
-  /// Asks until it holds, for at most a minute.
+  /// Polls until the condition holds, for at most a minute.
   static void until(Await.Condition<Exception> condition) throws Exception {
     Await.until(Duration.ofMinutes(1), condition, () -> "see what the test waits for");
   }

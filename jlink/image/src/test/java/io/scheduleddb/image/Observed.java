@@ -18,11 +18,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/// A cluster at work, and a Prometheus that scrapes it as the shipped configuration says.
+/// A running cluster and a Prometheus that scrapes it with the shipped configuration.
 final class Observed implements AutoCloseable {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 
-  /// Of each kind: alerts ask for more than ten failures.
+  /// The number of jobs of each kind. Alerts require more than ten failures.
   private static final int JOBS = 30;
 
   final ServerCluster cluster;
@@ -30,11 +30,11 @@ final class Observed implements AutoCloseable {
   private final Receiver receiver = new Receiver();
 
   Observed(Path folder) throws Exception {
-    // However full the disk of the machine is.
+    // The test must pass however full the machine's disk is.
     Map<String, String> settings = Map.of("QUEUE_STORAGE_LIMIT", "99%", "SLOT_GAP", "1s");
     cluster = new ServerCluster(Clusters.options(folder, settings), Network.loopback(), 3);
     try {
-      // Before it is watched: a cluster that forms refuses requests.
+      // Form the cluster before scraping it, because it rejects requests until then.
       cluster.form(Clusters.PATIENCE);
       prometheus =
           PrometheusProcess.start(
@@ -52,13 +52,13 @@ final class Observed implements AutoCloseable {
             .map(
                 node -> new Pod(node.node(), "qa-scheduled-db", node.place().httpAddress(), "http"))
             .toList();
-    // Nobody listens there.
+    // Nothing listens on this port.
     Pod collector = new Pod("otel-collector-0", "otel-collector", "127.0.0.1:9", "metrics");
     return Map.of("scheduled-db", nodes, "otel-collector", List.of(collector));
   }
 
-  /// Waits until all nodes have been scraped, which takes some seconds: what was counted before
-  /// would not be seen as an increase.
+  /// Waits a few seconds until all nodes have been scraped. Earlier events wouldn't appear as an
+  /// increase.
   void awaitScraped() throws Exception {
     Await.until(
         Clusters.PATIENCE,
@@ -66,8 +66,8 @@ final class Observed implements AutoCloseable {
         prometheus::output);
   }
 
-  /// Has the cluster do all that it is for: calls that succeed, fail, and time out, a receiver that
-  /// is gone, a job that is cancelled and one that recurs, and requests that are refused.
+  /// Generates a mixed workload: calls that succeed, fail, time out or get 410, a cancelled job, a
+  /// recurring job, and rejected requests.
   void work() throws Exception {
     receiver.on("/fails", Behaviour.status(500)).on("/gone", Behaviour.status(410));
     receiver.on("/hangs", Behaviour.hang());
@@ -104,13 +104,13 @@ final class Observed implements AutoCloseable {
     return cluster.awaitAgreed(Clusters.PATIENCE, cluster.nodes());
   }
 
-  /// What is done again and again while a test waits.
+  /// An action to repeat while a test waits.
   @FunctionalInterface
   interface Act {
     void go() throws Exception;
   }
 
-  /// Waits until what fires is as expected.
+  /// Waits until the firing alerts satisfy `holds`.
   void awaitFiring(String expected, Act meanwhile, Predicate<Set<String>> holds) throws Exception {
     Set<String> firing = new TreeSet<>();
     Await.until(
@@ -124,7 +124,7 @@ final class Observed implements AutoCloseable {
         () -> expected + " shall fire, but " + firing + " do\n" + prometheus.output());
   }
 
-  /// Waits until all of these alerts fire, whatever else does.
+  /// Waits until at least these alerts fire.
   void awaitFiring(Act meanwhile, String... alerts) throws Exception {
     List<String> expected = List.of(alerts);
     awaitFiring(expected.toString(), meanwhile, firing -> firing.containsAll(expected));

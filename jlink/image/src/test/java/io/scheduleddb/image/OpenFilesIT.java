@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A node that may open few files.
+/// A node with a low limit on open files.
 @Timeout(120)
 class OpenFilesIT {
   private static final int FILES = 300;
@@ -32,7 +32,7 @@ class OpenFilesIT {
       flood(node.place());
       Await.until(NodeUnderTest.PATIENCE, () -> node.answers("/health/ready"), node::output);
       assertTrue(node.output().contains("event=few-files limit=" + FILES), node::output);
-      // For a moment nothing can be opened at all, and the listener ends for good.
+      // For a moment no file can be opened at all, which permanently stops the listener.
       allow(3, node);
       Await.until(NodeUnderTest.PATIENCE, () -> !isServed(node.place()), node::output);
       allow(FILES, node);
@@ -56,7 +56,7 @@ class OpenFilesIT {
         List.of("sh", "-c", "ulimit -n " + FILES + " && exec \"$@\"", "sh"));
   }
 
-  /// On a connection of its own: those that are open already are served on.
+  /// Uses a new connection, because existing ones are still served.
   private static boolean isServed(NodePlace place) {
     try (Socket client = new Socket()) {
       client.connect(new InetSocketAddress(place.host(), place.httpPort()), 2_000);

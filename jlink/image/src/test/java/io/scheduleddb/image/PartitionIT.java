@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The leader is cut off from its followers, not from clients and receivers: it would answer and
-/// deliver if it might.
+/// Partitions the leader from its followers but not from clients and receivers, so only fencing
+/// keeps it from responding and delivering.
 @Timeout(7200)
 class PartitionIT {
   @TempDir private Path folder;

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The leader is stopped in the middle of its work, replaced, and goes on without having noticed.
+/// The leader is suspended under load and replaced, and then resumes without knowing that.
 @Timeout(7200)
 class PauseIT {
   @TempDir private Path folder;

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// The receivers in `docs/webhooks.md`, each started as the page says.
+/// Runs the receivers in `docs/webhooks.md` as the page describes.
 class ReceiversIT {
   @TempDir private static Path folder;
   private static NodeUnderTest node;
@@ -45,7 +45,7 @@ class ReceiversIT {
     doesTheWorkOnce(language, file, command);
   }
 
-  /// By the JDK of this test: that on the path may be an older one.
+  /// Uses this test's JDK, because the one on the path may be older.
   @Test
   @Timeout(180)
   void doesTheWorkOnceInJava() throws Exception {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The last resort after the majority was lost for good.
+/// Tests recovery after the permanent loss of a majority.
 @Timeout(600)
 class RecoverIT {
   private static final int JOBS = 50;

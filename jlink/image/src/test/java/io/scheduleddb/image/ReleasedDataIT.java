@@ -22,13 +22,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Data that earlier releases have written (`scripts/keep-data`) is opened whole: the API says all
-/// that it said then, and may say more.
+/// Data that earlier releases wrote (`scripts/keep-data`) opens intact. The API returns everything
+/// that it returned then, and may add fields.
 @Timeout(180)
 class ReleasedDataIT {
   private static final Path RELEASED = Path.of("src/test/resources/released").toAbsolutePath();
 
-  /// The data gets older, and must not be purged for it.
+  /// Keep the aging test data from being purged.
   private static final Map<String, String> SETTINGS =
       Map.of("EXECUTION_HISTORY_RETENTION", "87840h");
 
@@ -85,7 +85,7 @@ class ReleasedDataIT {
     assertEquals(List.of(), differences, node::lastOutput);
   }
 
-  /// Notes where `now` lacks something of `then`, or has it otherwise.
+  /// Records where `now` lacks or changes a value of `then`.
   private static void compare(
       String place, @Nullable Object then, @Nullable Object now, List<String> differences) {
     if (then instanceof Map<?, ?> old && now instanceof Map<?, ?> young) {

@@ -19,8 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The configurations in `docs/reverse-proxy.md`, each under the proxy that it is for, but without
-/// TLS and on a free port.
+/// Runs each configuration in `docs/reverse-proxy.md` in its proxy, without TLS and on a free port.
 @Timeout(180)
 class ReverseProxyIT {
   private static final String PAGE = "docs/reverse-proxy.md";
@@ -33,7 +32,7 @@ class ReverseProxyIT {
   void nginx() throws Exception {
     Prerequisites.require(ExternalProgram.NGINX);
     Path users = Files.writeString(folder.resolve("users"), "ada:{PLAIN}secret\n");
-    // One process: the workers of a root's nginx have another user, to whom this folder is closed.
+    // Use one process: under root, nginx workers run as a user who can't access this directory.
     String head =
         "daemon off; master_process off; pid DIR/pid; events {} http { access_log off;"
             + " client_body_temp_path DIR/b; proxy_temp_path DIR/p; fastcgi_temp_path DIR/f;"

@@ -20,14 +20,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Each node is ended and comes back under its name at another address, the last one first, as
-/// Kubernetes updates a StatefulSet, while clients ask any node.
+/// Restarts each node with the same name at a new address, last node first, as Kubernetes updates a
+/// StatefulSet. Meanwhile, clients send requests to all nodes.
 @Timeout(3600)
 class RollingRestartIT {
-  /// What is later is a misfire. How quick a handover is depends on the machine.
+  /// The misfire threshold. The actual speed of a leadership transfer depends on the machine.
   private static final Duration LATE = Duration.ofSeconds(10);
 
-  /// What a client with a second try waits at most, on a machine that does nothing else.
+  /// The maximum wait of a client that retries once, on an idle machine.
   private static final Duration WAIT = Duration.ofSeconds(2);
 
   private static final Pattern WARNING = Pattern.compile("^\\S+ (warn|error) ");
@@ -46,7 +46,8 @@ class RollingRestartIT {
       movers.cluster.form(PATIENCE);
       try (Trial trial = new Trial(movers.cluster, Clusters.load().withoutAvoiding()).start()) {
         for (int round = 0; round < rolls; round++) {
-          // The second one by default: it hands over while the third has just moved.
+          // By default the second node leads, so it transfers leadership just after the third has
+          // moved.
           Clusters.lead(movers.cluster, movers.cluster.node(1 + (round + 1) % 3));
           for (ServerProcess node : movers.cluster.nodes().reversed()) {
             Clusters.restart(movers.cluster, trial, node, () -> movers.move(node));

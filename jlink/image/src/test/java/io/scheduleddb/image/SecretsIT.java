@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A secret is looked for in everything that a busy node leaves behind.
+/// Searches all files and output of a busy node for a secret.
 @Timeout(180)
 class SecretsIT {
   private static final String SECRET = "planted-4711-Zaunkoenig";
@@ -32,7 +32,7 @@ class SecretsIT {
   @TempDir private Path folder;
   private final List<String> calls = new CopyOnWriteArrayList<>();
 
-  /// A receiver that answers with what it got, and fails every other time.
+  /// Starts a receiver that echoes each request and fails every second one.
   private HttpServer echo() throws IOException {
     HttpServer server =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);

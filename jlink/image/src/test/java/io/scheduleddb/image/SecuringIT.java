@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A cluster without keys and token gets both while clients use it.
+/// Enables API keys and a cluster token while clients use the cluster.
 @Timeout(600)
 class SecuringIT {
   @TempDir private Path folder;
@@ -40,7 +40,7 @@ class SecuringIT {
         for (ServerProcess node : cluster.nodes().reversed()) {
           Clusters.restart(cluster, trial, node, () -> open.forEach(node::set));
         }
-        // The others still take nodes without a token.
+        // The other nodes still accept peers without a token.
         ServerProcess strict = cluster.node(1);
         Clusters.restart(cluster, trial, strict, () -> strict.set("CLUSTER_TOKEN_ALSO", ""));
         Clusters.assertAllServed(trial);

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// People without API keys, whom an identity provider knows.
+/// Users sign in through an identity provider instead of using API keys.
 @Timeout(120)
 class SignInIT {
   private static final String CLIENT = "scheduled-db";

@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A stop that is asked for at any moment of a start ends it in order: with exit code 0, and the
-/// next start finds everything as it should be.
+/// A shutdown at any point during startup is clean: the exit code is 0, and the next start
+/// succeeds.
 @Timeout(240)
 class StopIT {
   private static final Duration STEP = Duration.ofMillis(40);

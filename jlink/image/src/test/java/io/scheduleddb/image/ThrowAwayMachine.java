@@ -15,13 +15,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
-/// This machine's files, booted once more by systemd in namespaces of their own. What is changed
-/// there is kept in memory, and forgotten at the end; its network is its loopback device.
+/// Boots this machine's file system with systemd in separate namespaces. Changes are kept in memory
+/// and discarded at the end. Its only network device is loopback.
 final class ThrowAwayMachine implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-  /// Control groups of its own keep it apart from others, where no systemd runs that would do so. A
-  /// container's habit, `policy-rc.d`, would keep packages from starting services.
+  /// Separate cgroups isolate it on hosts that have no systemd to do so. The `policy-rc.d` that
+  /// containers usually have would keep packages from starting services.
   private static final String BOOT =
       """
       for all in /sys/fs/cgroup /sys/fs/cgroup/systemd /sys/fs/cgroup/unified; do
@@ -43,10 +43,10 @@ final class ThrowAwayMachine implements AutoCloseable {
   private final Path log;
   private final Process process;
 
-  /// Boots it, or skips the test where that can't be done.
+  /// Boots the machine, or skips the test if that isn't possible.
   ///
-  /// @param folder an empty one, for its files
-  /// @param shown what it sees as `/mnt`
+  /// @param folder an empty directory for its files
+  /// @param shown the directory to mount at `/mnt`
   ThrowAwayMachine(Path folder, Path shown) throws Exception {
     Prerequisites.require(
         ExternalProgram.CURL,
@@ -71,7 +71,7 @@ final class ThrowAwayMachine implements AutoCloseable {
         && start("systemctl", "is-active", "--quiet", "basic.target").waitFor() == 0;
   }
 
-  /// Runs a command there as root; what it printed.
+  /// Runs a command as root in the machine and returns its output.
   String run(String... command) throws Exception {
     Process running = start(command);
     String output = new String(running.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -91,8 +91,8 @@ final class ThrowAwayMachine implements AutoCloseable {
     return new ProcessBuilder(words).redirectErrorStream(true).start();
   }
 
-  /// Its first process. Before it begins, the shell has short-lived children of its own, which see
-  /// the machine that the test runs on.
+  /// Returns the machine's init process. Before it starts, the shell has short-lived children that
+  /// still run on the host.
   private Optional<ProcessHandle> init() {
     return process.children().filter(ThrowAwayMachine::isFirstOfItsNamespace).findAny();
   }

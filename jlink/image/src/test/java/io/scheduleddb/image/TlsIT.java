@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A cluster whose nodes know each other by certificates.
+/// A cluster whose nodes authenticate each other with certificates.
 @Timeout(300)
 class TlsIT {
   @TempDir private Path folder;
@@ -88,7 +88,7 @@ class TlsIT {
     }
   }
 
-  /// As on the machine of an operator, who knows the authority of the cluster and the token.
+  /// Takes a backup as a remote operator who has the cluster's CA certificate and token.
   private void assertBackupFromElsewhere(ServerProcess node) throws Exception {
     String url = "https://127.0.0.1:" + node.place().httpPort();
     ProcessBuilder shell = UserShell.of("scheduled-db backup --output elsewhere.db", folder, url);
@@ -108,8 +108,8 @@ class TlsIT {
     }
   }
 
-  /// The stranger knows the token, and believes the authority of the cluster, but that hasn't
-  /// signed its certificate.
+  /// The outsider has the token and trusts the cluster's CA, but that CA didn't sign its
+  /// certificate.
   private void assertNobodyElseGetsIn(ServerCluster cluster, ServerProcess member)
       throws Exception {
     Map<String, String> forged =
@@ -125,7 +125,7 @@ class TlsIT {
     stranger.kill();
   }
 
-  /// The number of the certificate that a node shows to those who connect now.
+  /// Returns the serial number of the certificate that a node currently presents.
   private static BigInteger serial(ServerProcess node) throws Exception {
     SSLContext context = SSLContext.getInstance("TLS");
     context.init(null, new TrustManager[] {new Believer()}, null);
@@ -137,7 +137,7 @@ class TlsIT {
     }
   }
 
-  /// Only looks.
+  /// Accepts any certificate, so that the test can inspect it.
   private static final class Believer implements X509TrustManager {
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type) {}

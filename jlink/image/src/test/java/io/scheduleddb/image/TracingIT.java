@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The traces of a node, as a collector gets them.
+/// Checks a node's traces as a collector receives them.
 @Timeout(180)
 class TracingIT {
   private static final String TRACE = "4bf92f3577b34da6a3ce929d0e0e4736";
@@ -48,7 +48,7 @@ class TracingIT {
     assertEquals(201, created.status(), created.body());
   }
 
-  /// Waits until the collector knows of a call that is not among the first `before`.
+  /// Waits for a delivery span after the first `before`.
   private CollectedSpan awaitDelivery(int before) throws Exception {
     NodeUnderTest.until(() -> delivery(before) != null);
     return delivery(before);
@@ -59,7 +59,7 @@ class TracingIT {
     return calls.size() <= before ? null : deliveryOf(calls.get(before));
   }
 
-  /// The span that the receiver was told.
+  /// Returns the span named in the call's `traceparent` header.
   private CollectedSpan deliveryOf(Received call) {
     String[] told = call.headers().getOrDefault("traceparent", "-none-").split("-");
     return collector.spans("deliver").stream()
@@ -98,7 +98,7 @@ class TracingIT {
     }
   }
 
-  /// The request goes on with its caller's trace, down to the transaction.
+  /// The request continues its caller's trace, down to the transaction.
   private void assertWay(CollectedSpan request) {
     assertEquals(List.of(TRACE, CALLER), List.of(request.trace(), request.parent()));
     assertEquals("201", request.attribute("http.response.status_code"));

@@ -24,8 +24,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A cluster of the first release takes the steps of `docs/upgrading.md`, and both ways back of
-/// `docs/operating.md`. It needs the image of that release, which `scripts/soak upgrade` builds.
+/// Upgrades a cluster of the first release as in `docs/upgrading.md`, and tests both rollback
+/// procedures of `docs/operating.md`. It needs that release's image, which `scripts/soak upgrade`
+/// builds.
 @Timeout(600)
 class UpgradeIT {
   private static final String ADMIN = "the-key-of-the-administrator";
@@ -124,7 +125,7 @@ class UpgradeIT {
     }
   }
 
-  /// Three nodes, which have the data and the ports of those before them in the same test.
+  /// Creates three nodes that reuse the data and ports of this test's previous nodes.
   private ServerCluster cluster(Path image, Map<String, String> settings) {
     return new ServerCluster(new ServerCluster.Options(image, folder, settings), network, 3);
   }

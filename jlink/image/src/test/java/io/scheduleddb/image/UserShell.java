@@ -4,11 +4,11 @@ import static io.scheduleddb.image.NodeUnderTest.IMAGE;
 
 import java.nio.file.Path;
 
-/// A shell as users of the image have it: its program is on the path, and knows the node.
+/// A user's shell, with `scheduled-db` on the path and configured for the node.
 final class UserShell {
   private UserShell() {}
 
-  /// @param node the URL of the node that the program asks
+  /// Returns a shell that runs `commands` against the node at the URL `node`.
   static ProcessBuilder of(String commands, Path folder, String node) {
     ProcessBuilder shell = new ProcessBuilder("sh", "-ec", commands).directory(folder.toFile());
     shell.environment().put("SCHEDULED_DB_URL", node);
