@@ -16,9 +16,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// The rules say what an operator needs, and are the same for the Prometheus operator.
+/// The rules are fully documented and match the resource for the Prometheus Operator.
 ///
-/// That one's object is made of them; after an intended change: `scripts/test -Dgolden.update`.
+/// That resource is generated from them. To update it, run `scripts/test -Dgolden.update`.
 class RulesTest {
   private static final MonitoringFiles SHIPPED = MonitoringFiles.fromModule();
   private static final Pattern SECTION = Pattern.compile("(?m)^## (\\w+)$");
