@@ -108,8 +108,13 @@ class TlsTest {
   }
 
   private static Attempt.Result call(CourierOptions options, String url) throws Exception {
+    return call(options, url, Calls.LONG);
+  }
+
+  private static Attempt.Result call(CourierOptions options, String url, Duration timeout)
+      throws Exception {
     try (HttpCourier courier = new HttpCourier(options)) {
-      return Calls.call(courier, Calls.post(url, "1", Duration.ofSeconds(2)));
+      return Calls.call(courier, Calls.post(url, "1", timeout));
     }
   }
 
@@ -258,7 +263,9 @@ class TlsTest {
   void timesOutWhenTheHandshakeHangs() throws Exception {
     CountDownLatch over = new CountDownLatch(1);
     try (RawReceiver receiver = RawReceiver.of((self, socket) -> over.await())) {
-      Attempt.Result result = call(Calls.options(), "https://127.0.0.1:" + receiver.port() + "/");
+      Attempt.Result result =
+          call(
+              Calls.options(), "https://127.0.0.1:" + receiver.port() + "/", Duration.ofSeconds(2));
       assertEquals(ErrorType.TIMEOUT, result.errorType(), result.toString());
       over.countDown();
     }
