@@ -69,10 +69,10 @@ class RestoreTest {
   @Test
   void takesAnEmptyDirectoryOnly() throws Exception {
     Files.createDirectory(directory.resolve("lost+found"));
-    DataDirectory filled = DataDirectory.forRestore(with());
+    DataDirectory filled = DataDirectory.forRestore(with(), Files::createFile);
     filled.mark().end();
     filled.close();
-    String message = refusal(() -> DataDirectory.forRestore(with()));
+    String message = refusal(() -> DataDirectory.forRestore(with(), Files::createFile));
     assertTrue(message.contains(directory + " isn't empty (it contains node.properties"), message);
     DataDirectory.open(with()).close();
   }
@@ -82,21 +82,31 @@ class RestoreTest {
     ModuleOptionsFactory options = new ModuleOptionsFactory(with(), "1.0.0");
     String message = refusal(() -> RecoverCommand.run(options, new ProcessHalt()));
     assertTrue(message.contains("there is nothing to recover"), message);
-    DataDirectory.forRestore(with()).close();
+    DataDirectory.forRestore(with(), Files::createFile).close();
   }
 
   @Test
   void anIncompleteRestoreBlocksStartupAndCanBeRepeated() throws Exception {
-    DataDirectory interrupted = DataDirectory.forRestore(with());
+    DataDirectory interrupted = DataDirectory.forRestore(with(), Files::createFile);
     Files.createDirectories(interrupted.database());
     interrupted.close();
     String message = refusal(() -> DataDirectory.open(with()));
     assertTrue(message.contains("an incomplete restore"), message);
-    try (DataDirectory again = DataDirectory.forRestore(with("--node-id=n2"))) {
+    try (DataDirectory again = DataDirectory.forRestore(with("--node-id=n2"), Files::createFile)) {
       assertTrue(Files.notExists(again.database()));
       assertTrue(again.peer().startsWith("n2"), again.peer());
-      again.mark().undo();
     }
+  }
+
+  @Test
+  void aRejectedBackupLeavesAnEmptyDirectoryEmpty() throws IOException {
+    refusal(() ->
+        DataDirectory.forRestore(
+            with(),
+            staged -> {
+              Files.createFile(staged);
+              throw new InvalidSettingException("rejected");
+            }));
     try (var left = Files.list(directory)) {
       assertEquals(List.of("lock"), left.map(each -> each.getFileName().toString()).toList());
     }

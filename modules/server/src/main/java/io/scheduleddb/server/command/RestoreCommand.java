@@ -14,6 +14,7 @@ import io.scheduleddb.server.config.SettingSource;
 import io.scheduleddb.server.data.DataDirectory;
 import io.scheduleddb.server.data.PartialFile;
 import io.scheduleddb.server.data.RaftPort;
+import io.scheduleddb.server.data.RestoreMark;
 import io.scheduleddb.server.process.CommandFailedException;
 import io.scheduleddb.server.process.LoggingSetup;
 import io.scheduleddb.server.process.ProcessHalt;
@@ -29,6 +30,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 
 /// `scheduled-db restore FILE`: creates a new single-node cluster from a backup, in an empty data
 /// directory. `-` reads the backup from standard input, with or without `--check`.
@@ -74,9 +76,13 @@ public final class RestoreCommand {
     try {
       return file.equals(PIPE) ? command.fromPipe() : command.fromFile(Path.of(file));
     } catch (IOException e) {
-      throw new CommandFailedException(
-          CommandFailedException.OUTPUT, "the restore failed; run it again: " + e);
+      throw failure(e);
     }
+  }
+
+  private static CommandFailedException failure(IOException cause) {
+    return new CommandFailedException(
+        CommandFailedException.OUTPUT, "the restore failed; run it again: " + cause);
   }
 
   /// Drains standard input after a rejected restore. The sender may block until its data is
@@ -126,32 +132,44 @@ public final class RestoreCommand {
 
   private String fromFile(Path file) throws IOException {
     RestorePlan plan = new RestorePlan(options.configuration(), verify(file), Clock.systemUTC());
-    try (DataDirectory directory = DataDirectory.forRestore(options.configuration())) {
-      plan.requireRoom(directory.path(), Files.size(file));
-      Files.createDirectories(PartialFile.folder(directory.database()));
-      Files.copy(file, directory.database());
+    RestoreMark.Staging staging =
+        staged -> {
+          plan.requireRoom(options.configuration().dataDirectory(), Files.size(file));
+          Files.copy(file, staged);
+        };
+    try (DataDirectory directory = open(staging)) {
       return restore(directory, plan);
     }
   }
 
   private String fromPipe() throws IOException {
-    try (DataDirectory directory = DataDirectory.forRestore(options.configuration())) {
-      RestorePlan plan;
-      try {
-        Files.createDirectories(PartialFile.folder(directory.database()));
-        Files.copy(System.in, directory.database());
-        plan =
-            new RestorePlan(
-                options.configuration(), verify(directory.database()), Clock.systemUTC());
-      } catch (InvalidSettingException | CommandFailedException | IOException e) {
-        directory.mark().undo();
-        throw e;
-      }
-      return restore(directory, plan);
+    CompletableFuture<RestorePlan> planned = new CompletableFuture<>();
+    RestoreMark.Staging staging =
+        staged -> {
+          Files.copy(System.in, staged);
+          var plan = new RestorePlan(options.configuration(), verify(staged), Clock.systemUTC());
+          plan.requireSpareRoom(options.configuration().dataDirectory(), Files.size(staged));
+          planned.complete(plan);
+        };
+    try (DataDirectory directory = open(staging)) {
+      return restore(directory, planned.resultNow());
     }
   }
 
+  private DataDirectory open(RestoreMark.Staging staging) {
+    return DataDirectory.forRestore(
+        options.configuration(),
+        staged -> {
+          try {
+            staging.stage(staged);
+          } catch (IOException e) {
+            throw failure(e);
+          }
+        });
+  }
+
   private String restore(DataDirectory directory, RestorePlan plan) throws IOException {
+    directory.mark().install(directory.database());
     BackupFormat.unlabel(directory.database());
     long unknown;
     RestoreForecast forecast;

@@ -79,8 +79,16 @@ public final class RestorePlan {
 
   /// @throws CommandFailedException if the disk has too little free space
   public void requireRoom(Path directory, long bytes) {
+    requireFree(directory, bytes + bytes / SPARE_PART + SPARE_BYTES);
+  }
+
+  /// Like [#requireRoom], for a backup that is already on that disk.
+  void requireSpareRoom(Path directory, long bytes) {
+    requireFree(directory, bytes / SPARE_PART + SPARE_BYTES);
+  }
+
+  private static void requireFree(Path directory, long needed) {
     long free = directory.toFile().getUsableSpace();
-    long needed = bytes + bytes / SPARE_PART + SPARE_BYTES;
     if (free < needed) {
       throw new CommandFailedException(
           CommandFailedException.OUTPUT,

@@ -68,8 +68,8 @@ public final class DataDirectory implements AutoCloseable {
   /// Opens an empty directory for a restore, and marks it until [RestoreMark#end].
   ///
   /// @throws InvalidSettingException if it isn't empty, or another process has locked it
-  public static DataDirectory forRestore(Configuration configuration) {
-    return open(configuration, RestoreMark::begin);
+  public static DataDirectory forRestore(Configuration configuration, RestoreMark.Staging staging) {
+    return open(configuration, mark -> mark.begin(staging));
   }
 
   /// The first step after the directory is locked.
@@ -108,6 +108,7 @@ public final class DataDirectory implements AutoCloseable {
   /// Deletes temporary files of an earlier process, which may be what filled the disk, and releases
   /// the reserve if that isn't enough.
   private static void makeRoom(Path path) throws IOException {
+    delete(path.resolve(RestoreMark.STAGING));
     if (Files.exists(path.resolve(FILE))) {
       delete(path.resolve("copies"));
       Files.deleteIfExists(path.resolve("incoming.db"));

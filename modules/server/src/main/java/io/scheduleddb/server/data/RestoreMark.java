@@ -15,9 +15,18 @@ import java.util.stream.Stream;
 public record RestoreMark(Path directory) {
   private static final String FILE = "restore.properties";
 
+  /// The directory that holds the backup until it has been checked.
+  static final String STAGING = "restore-staging";
+
   /// The entries that an otherwise empty directory may contain.
   private static final Set<String> IGNORED =
-      Set.of("lock", "lost+found", Quarantine.FOLDER, DiskReserve.FILE);
+      Set.of("lock", "lost+found", Quarantine.FOLDER, DiskReserve.FILE, STAGING);
+
+  /// Provides the backup for a restore.
+  public interface Staging {
+    /// Writes the backup to `file`, and throws if it can't be restored.
+    void stage(Path file) throws IOException;
+  }
 
   private DurableProperties file() {
     return new DurableProperties(directory.resolve(FILE), "A restore is in progress");
@@ -26,24 +35,60 @@ public record RestoreMark(Path directory) {
   /// @throws InvalidSettingException if a restore is incomplete
   void requireNone() {
     if (file().exists()) {
+      String alternative =
+          new Quarantine(directory).bytes() > 0
+              ? ". The node's earlier data is in " + directory.resolve(Quarantine.FOLDER)
+              : ", or empty the directory";
       throw new InvalidSettingException(
-          "DATA_DIR %s holds an incomplete restore: run it again, or empty the directory"
-              .formatted(directory));
+          "DATA_DIR %s holds an incomplete restore: run it again%s"
+              .formatted(directory, alternative));
     }
   }
 
-  /// Durably marks an empty directory, or empties a marked one. Data that has failed a check counts
-  /// as absent, and is quarantined.
+  /// Durably marks an empty directory, or empties a marked one, and stages the backup. Data that has
+  /// failed a check counts as absent. It is quarantined only after `staging` has succeeded, and from
+  /// then on only a complete restore removes the mark, so that the node never starts empty.
   ///
   /// @throws InvalidSettingException if the directory isn't empty
-  void begin() throws IOException {
+  void begin(Staging staging) throws IOException {
     Quarantine quarantine = new Quarantine(directory);
-    if (!file().exists()) {
+    boolean resumed = file().exists();
+    if (!resumed) {
       requireEmpty(quarantine.isDamaged());
+    }
+    if (resumed || !quarantine.isDamaged()) {
+      takeOver(quarantine);
+    }
+    try {
+      Files.createDirectories(directory.resolve(STAGING));
+      staging.stage(staged());
+    } catch (IOException | RuntimeException e) {
+      DataDirectory.delete(directory.resolve(STAGING));
+      if (!resumed && file().exists()) {
+        end();
+      }
+      throw e;
+    }
+    takeOver(quarantine);
+  }
+
+  private void takeOver(Quarantine quarantine) throws IOException {
+    if (!file().exists()) {
       file().write(Map.of());
     }
     quarantine.makeRoomForRestore();
     clear();
+  }
+
+  private Path staged() {
+    return directory.resolve(STAGING).resolve("backup.db");
+  }
+
+  /// Moves the staged backup to `database`.
+  public void install(Path database) throws IOException {
+    Files.createDirectories(PartialFile.folder(database));
+    Files.move(staged(), database);
+    DataDirectory.delete(directory.resolve(STAGING));
   }
 
   private void requireEmpty(boolean damaged) throws IOException {
@@ -83,12 +128,6 @@ public record RestoreMark(Path directory) {
     }
     String top = directory.relativize(path).getName(0).toString();
     return !IGNORED.contains(top) && !top.equals(FILE);
-  }
-
-  /// Empties the directory and removes the mark.
-  public void undo() throws IOException {
-    clear();
-    end();
   }
 
   /// Durably removes the mark, once the restore is complete.

@@ -72,17 +72,33 @@ class QuarantineTest {
   }
 
   @Test
-  void aRestoreKeepsTheDamagedDataEvenIfItIsUndone() throws IOException {
+  void aRejectedBackupLeavesTheDamagedDataInPlace() throws IOException {
     RestoreMark mark = new RestoreMark(directory);
-    mark.begin();
-    mark.undo();
+    assertThrows(IOException.class, () -> mark.begin(QuarantineTest::truncated));
+    assertEquals("data", Files.readString(directory.resolve("state/db")));
+    assertTrue(quarantine.isDamaged());
+    assertFalse(Files.exists(directory.resolve(RestoreMark.STAGING)));
+    mark.requireNone();
+  }
+
+  @Test
+  void aNodeDoesNotStartEmptyAfterFailedRestores() throws IOException {
+    RestoreMark mark = new RestoreMark(directory);
+    mark.begin(Files::createFile);
+    assertThrows(IOException.class, () -> mark.begin(QuarantineTest::truncated));
     assertKept();
+    assertThrows(InvalidSettingException.class, mark::requireNone);
+  }
+
+  private static void truncated(Path staged) throws IOException {
+    Files.writeString(staged, "half of a backup");
+    throw new IOException("truncated");
   }
 
   @Test
   void aRestoreThatIsRefusedMovesNothing() throws IOException {
     Files.writeString(directory.resolve("notes.txt"), "the operator's");
-    assertThrows(InvalidSettingException.class, () -> new RestoreMark(directory).begin());
+    assertThrows(InvalidSettingException.class, () -> new RestoreMark(directory).begin(Files::createFile));
     assertTrue(Files.exists(directory.resolve("state/db")) && quarantine.isDamaged());
   }
 }
