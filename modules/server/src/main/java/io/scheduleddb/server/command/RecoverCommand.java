@@ -10,6 +10,7 @@ import io.scheduleddb.server.config.InvalidSettingException;
 import io.scheduleddb.server.config.ModuleOptionsFactory;
 import io.scheduleddb.server.data.DataDirectory;
 import io.scheduleddb.server.data.DurableProperties;
+import io.scheduleddb.server.data.ObsoleteData;
 import io.scheduleddb.server.data.RaftPort;
 import io.scheduleddb.server.process.ProcessHalt;
 import io.scheduleddb.storage.SqliteJobStore;
@@ -70,6 +71,8 @@ public final class RecoverCommand {
       } else if (!intent.exists()) {
         salvage.requireIntact();
       }
+      // This data is about to be the only copy.
+      new ObsoleteData(directory.path()).keep();
       String recovery =
           salvaged.recovered() ? "" : recover(directory, intent, self, lost, failStop);
       directory.quarantine().clearDamage();

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /// Discards the data of a member that is too far behind for the leader's log and whose disk can't
 /// hold both its own store and the leader's.
@@ -54,10 +55,15 @@ public record ObsoleteData(Path directory) {
     mark().delete();
   }
 
-  /// Deletes the data and leaves a node without an identity that will join `cluster`.
-  public void discard(UUID cluster) throws IOException {
-    mark().write(Map.of(CLUSTER, cluster.toString()));
-    finishDiscarding();
+  /// Deletes the data and leaves a node without an identity that will join `source`. Does nothing
+  /// and returns false unless that is the node's own cluster: another one with the same name, such
+  /// as one restored from a backup, may lack this node's data.
+  public boolean discard(@Nullable UUID own, UUID source) throws IOException {
+    if (!source.equals(own)) {
+      return false;
+    }
+    mark().write(Map.of(CLUSTER, source.toString()));
+    return finishDiscarding();
   }
 
   /// Completes a deletion that has begun; returns false if none has.
