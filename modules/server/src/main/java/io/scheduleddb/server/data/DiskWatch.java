@@ -30,8 +30,14 @@ public final class DiskWatch implements AutoCloseable {
   public static DiskWatch start(
       DataDirectory directory, SpaceReclaimer reclaimer, FailStop failStop) {
     DiskWatch watch = new DiskWatch(directory, reclaimer, failStop);
-    reclaimer.reclaimAtStartup();
-    watch.measure();
+    try {
+      reclaimer.reclaimAtStartup();
+      watch.measure();
+    } catch (RuntimeException e) {
+      // Compaction may be the first to read a damaged page, and `failStop` records the damage.
+      failStop.fail("could not start", e);
+      throw e;
+    }
     watch.thread.start();
     return watch;
   }
