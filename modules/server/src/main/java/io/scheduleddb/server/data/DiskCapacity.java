@@ -53,7 +53,8 @@ public final class DiskCapacity implements Capacity {
   ///
   /// @param storeBytes the data in the store
   /// @param reusableBytes allocated but available: free pages of the store, and the reserve
-  /// @param temporaryBytes held only until a download or a content check ends
+  /// @param temporaryBytes held only until a download or a content check ends, or until the
+  ///   operator deletes quarantined data; they count toward the limit, but cause no pressure
   public record Footprint(long storeBytes, long reusableBytes, long temporaryBytes) {
     public static final Footprint NONE = new Footprint(0, 0, 0);
   }

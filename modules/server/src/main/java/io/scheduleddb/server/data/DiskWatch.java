@@ -13,6 +13,7 @@ public final class DiskWatch implements AutoCloseable {
   private final SpaceReclaimer reclaimer;
   private final DiskReserve reserve;
   private final Path copies;
+  private final Quarantine quarantine;
   private final FailStop failStop;
   private final CountDownLatch closed = new CountDownLatch(1);
   private final Thread thread =
@@ -23,6 +24,7 @@ public final class DiskWatch implements AutoCloseable {
     this.reclaimer = reclaimer;
     this.reserve = new DiskReserve(directory.path());
     this.copies = directory.copies();
+    this.quarantine = directory.quarantine();
     this.failStop = failStop;
   }
 
@@ -63,7 +65,7 @@ public final class DiskWatch implements AutoCloseable {
 
   private void measure() {
     SpaceReclaimer.Space space = reclaimer.space();
-    long temporary = space.excessWalBytes();
+    long temporary = space.excessWalBytes() + quarantine.bytes();
     File[] files = copies.toFile().listFiles();
     for (File copy : files == null ? new File[0] : files) {
       temporary += copy.length();

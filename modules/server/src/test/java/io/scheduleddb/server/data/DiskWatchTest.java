@@ -1,5 +1,6 @@
 package io.scheduleddb.server.data;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,6 +14,7 @@ import io.scheduleddb.storage.SqliteJobStore;
 import io.scheduleddb.storage.StorageOptions;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +56,18 @@ class DiskWatchTest {
         assertThrows(StorageException.class, () -> watch(directory, store));
       }
       assertTrue(directory.quarantine().isDamaged());
+    }
+  }
+
+  @Test
+  void quarantinedDataCountsAsTemporary() throws IOException {
+    int bytes = 1 << 20;
+    Path kept = Files.createDirectories(path.resolve("quarantine/then"));
+    Files.write(kept.resolve("db"), new byte[bytes]);
+    try (DataDirectory directory = directory();
+        SqliteJobStore store = store(directory);
+        DiskWatch watch = watch(directory, store)) {
+      assertEquals(bytes, watch.footprint().temporaryBytes());
     }
   }
 }
