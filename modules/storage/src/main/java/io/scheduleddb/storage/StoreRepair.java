@@ -10,9 +10,11 @@ import io.scheduleddb.storage.table.CheckedTables;
 import io.scheduleddb.storage.table.IntegrityCheck;
 import io.scheduleddb.storage.table.UsageMigration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// Removes damaged rows from the store of a stopped node that has no other copy. It runs at an
 /// operator's request and lists its changes. Everything happens in one transaction, which commits
@@ -21,14 +23,12 @@ public final class StoreRepair {
   /// A table with more damaged rows fails the final check.
   private static final int MAX_ROWS_PER_TABLE = 10_000;
 
-  /// The tables in which a job needs its rows to run, each with the position of the job number in
-  /// its key.
-  private static final Map<CheckedTable, Integer> JOB_NUMBER_IN_KEY =
-      Map.of(
-          CheckedTables.JOB, 0,
-          CheckedTables.SPEC, 0,
-          CheckedTables.TURN, 0,
-          CheckedTables.SLOT_ENTRY, 2);
+  /// The tables whose key is the job number.
+  private static final List<CheckedTable> JOBS = List.of(CheckedTables.JOB, CheckedTables.SPEC);
+
+  /// The tables that schedule jobs. A job that loses such a row might never run again.
+  private static final List<CheckedTable> ENTRIES =
+      List.of(CheckedTables.TURN, CheckedTables.SLOT_ENTRY);
 
   /// Tables whose rows other jobs depend on. They are kept for the operator to correct.
   private static final List<CheckedTable> KEPT =
@@ -51,6 +51,7 @@ public final class StoreRepair {
 
   private final Session session;
   private final List<String> changes = new ArrayList<>();
+  private final Set<Long> deleted = new HashSet<>();
 
   private StoreRepair(Session session) {
     this.session = session;
@@ -79,23 +80,41 @@ public final class StoreRepair {
     if (damaged.contains(CheckedTables.META)) {
       throw session.damaged("its log position doesn't match its checksum");
     }
-    damaged.stream().filter(table -> !table.equals(CheckedTables.SPEC)).forEach(this::rewrite);
+    List<DamagedEntry> entries = new ArrayList<>();
+    for (CheckedTable table : damaged) {
+      if (ENTRIES.contains(table)) {
+        entries.addAll(
+            new ChecksumScan(session, table).damaged(MAX_ROWS_PER_TABLE, DamagedEntry::of));
+      }
+      if (!table.equals(CheckedTables.SPEC)) {
+        rewrite(table, entries);
+      }
+    }
     session.run("REINDEX");
     for (CheckedTable table : damaged) {
       ChecksumScan scan = new ChecksumScan(session, table);
       scan.damaged(MAX_ROWS_PER_TABLE).forEach(row -> repair(scan, row));
     }
+    entries.forEach(this::deleteOwner);
     session.sql(HALF_JOBS).all(Row::number).forEach(this::deleteJob);
     session.run(RECOUNT);
     return changes;
   }
 
   /// Rebuilds a table in key order, because a row with a damaged key is out of order and can't be
-  /// looked up.
-  private void rewrite(CheckedTable table) {
+  /// looked up. Damaged entries are left out, so that they can't displace an intact one.
+  private void rewrite(CheckedTable table, List<DamagedEntry> entries) {
+    session.run("CREATE TABLE salvaged AS SELECT * FROM " + table.name() + " NOT INDEXED");
+    if (ENTRIES.contains(table)) {
+      session.run("CREATE INDEX salvaged_by_key ON salvaged (" + table.key() + ")");
+      ChecksumScan scan = new ChecksumScan(session, table);
+      entries.stream()
+          .map(DamagedEntry::row)
+          .filter(row -> row.table().equals(table))
+          .forEach(row -> scan.deleteFrom("salvaged", row));
+    }
     session.run(
         """
-        CREATE TABLE salvaged AS SELECT * FROM %1$s NOT INDEXED;
         DELETE FROM %1$s;
         INSERT OR IGNORE INTO %1$s SELECT * FROM salvaged WHERE true;
         DROP TABLE salvaged\
@@ -103,9 +122,21 @@ public final class StoreRepair {
             .formatted(table.name()));
   }
 
+  private void deleteOwner(DamagedEntry entry) {
+    Long job = entry.job();
+    if (job != null && idOf(job) != null) {
+      deleteJob(job);
+    } else if (!deleted.contains(job)) {
+      changes.add("deleted " + entry.row() + ": its job is unknown and may not run again");
+    }
+  }
+
+  private @Nullable String idOf(long job) {
+    return session.sql("SELECT id FROM job WHERE number = ?").number(job).first(Row::text);
+  }
+
   private void repair(ChecksumScan scan, Scanned row) {
-    Integer position = JOB_NUMBER_IN_KEY.get(row.table());
-    if (position != null && row.key().get(position) instanceof Long job) {
+    if (JOBS.contains(row.table()) && row.key().getFirst() instanceof Long job) {
       deleteJob(job);
     } else if (KEPT.contains(row.table())) {
       requireReadable(row);
@@ -133,7 +164,8 @@ public final class StoreRepair {
   }
 
   private void deleteJob(long number) {
-    String id = session.sql("SELECT id FROM job WHERE number = ?").number(number).first(Row::text);
+    String id = idOf(number);
+    deleted.add(number);
     for (String table : TABLES_BY_JOB) {
       session.sql("DELETE FROM " + table + " WHERE job = ?").number(number).run();
     }

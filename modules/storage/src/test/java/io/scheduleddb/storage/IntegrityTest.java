@@ -16,6 +16,7 @@ import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.storage.table.ContentHash;
 import java.io.IOException;
 import java.io.InputStream;
+import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -192,5 +193,37 @@ class IntegrityTest {
       assertEquals(1, store.reader().due(100, null, 10, Long.MAX_VALUE).size());
       assertEquals(1L, store.reader().counts().get(JobStatus.PENDING));
     }
+  }
+
+  @Test
+  void aFlippedJobNumberInAnEntryDeletesTheJobThatItWasWrittenFor() throws Exception {
+    // Job 3 exists and has an entry with the same key; the other numbers name no job.
+    for (int flipped : List.of(3, 66, -126)) {
+      Path file = store();
+      flipJobOfEntry(file, flipped);
+      String id = StoreSamples.carrying(2, PAYLOAD).id().value();
+      assertEquals(
+          List.of("deleted job " + id), StoreRepair.discardDamaged(StorageOptions.of(file)));
+      try (SqliteJobStore store = open(file)) {
+        assertNull(store.reader().job(2));
+        assertNotNull(store.reader().job(3));
+        assertEquals(2, store.reader().due(100, null, 10, Long.MAX_VALUE).size());
+      }
+      Files.delete(file);
+    }
+  }
+
+  /// Overwrites the job number in the entry of job 2. It lies between two copies of the due time.
+  private static void flipJobOfEntry(Path file, int job) throws IOException, SQLException {
+    long due = Long.parseLong(Dump.ask(file, "SELECT due FROM slot_entry WHERE job = 2").strip());
+    String time = new String(BigInteger.valueOf(due).toByteArray(), StandardCharsets.ISO_8859_1);
+    String bytes = Files.readString(file, StandardCharsets.ISO_8859_1);
+    String root = "SELECT rootpage FROM sqlite_schema WHERE name = 'slot_entry'";
+    int page = (Integer.parseInt(Dump.ask(file, root).strip()) - 1) * 4096;
+    int found = bytes.indexOf(time + (char) 2 + time, page);
+    assertTrue(found >= page && found < page + 4096);
+    byte[] changed = bytes.getBytes(StandardCharsets.ISO_8859_1);
+    changed[found + time.length()] = (byte) job;
+    Files.write(file, changed);
   }
 }

@@ -45,9 +45,9 @@ public record RestoreMark(Path directory) {
     }
   }
 
-  /// Durably marks an empty directory, or empties a marked one, and stages the backup. Data that has
-  /// failed a check counts as absent. It is quarantined only after `staging` has succeeded, and from
-  /// then on only a complete restore removes the mark, so that the node never starts empty.
+  /// Durably marks an empty directory, or empties a marked one, and stages the backup. Data that
+  /// has failed a check counts as absent. It is quarantined only after `staging` has succeeded, and
+  /// from then on only a complete restore removes the mark, so that the node never starts empty.
   ///
   /// @throws InvalidSettingException if the directory isn't empty
   void begin(Staging staging) throws IOException {

@@ -84,7 +84,8 @@ public final class ReplicaStartup {
       }
       directory.requireLog();
       if (obsolete.isRequested()) {
-        if (!quarantine.isDamaged() && search(directory) instanceof Result.Source source
+        if (!quarantine.isDamaged()
+            && search(directory) instanceof Result.Source source
             && obsolete.discard(directory.standing().standing().cluster(), source.cluster())) {
           Replica empty = verified(directory.reopen(options.configuration()));
           return new Replica(empty.directory(), empty.store(), true, source.address());

@@ -98,7 +98,8 @@ class QuarantineTest {
   @Test
   void aRestoreThatIsRefusedMovesNothing() throws IOException {
     Files.writeString(directory.resolve("notes.txt"), "the operator's");
-    assertThrows(InvalidSettingException.class, () -> new RestoreMark(directory).begin(Files::createFile));
+    assertThrows(
+        InvalidSettingException.class, () -> new RestoreMark(directory).begin(Files::createFile));
     assertTrue(Files.exists(directory.resolve("state/db")) && quarantine.isDamaged());
   }
 }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /// Reads all rows of a [CheckedTable], to verify their checksums or to compute missing ones. The
@@ -52,14 +53,20 @@ public final class ChecksumScan {
 
   /// Returns up to `limit` rows that don't match their checksums.
   public List<Scanned> damaged(int limit) {
-    List<Scanned> found = new ArrayList<>();
+    return damaged(limit, (row, _) -> row);
+  }
+
+  /// Like [#damaged(int)], but maps each row together with the values that its checksum covers.
+  public <T> List<T> damaged(int limit, BiFunction<Scanned, @Nullable Object[], T> mapping) {
+    List<T> found = new ArrayList<>();
     int[] keyColumns = keyColumns();
     session
         .sql(select + " NOT INDEXED")
         .each(row -> {
-          Scanned scanned = read(row, keyColumns);
+          @Nullable Object[] values = row.values(table.width());
+          Scanned scanned = read(row, values, keyColumns);
           if (scanned.isDamaged()) {
-            found.add(scanned);
+            found.add(mapping.apply(scanned, values));
           }
           return found.size() < limit;
         });
@@ -86,7 +93,7 @@ public final class ChecksumScan {
     int[] keyColumns = keyColumns();
     long[] bytes = {0};
     query.each(row -> {
-      page.add(read(row, keyColumns));
+      page.add(read(row, row.values(table.width()), keyColumns));
       bytes[0] += page.getLast().bytes;
       return bytes[0] < PAGE_BYTES;
     });
@@ -104,6 +111,14 @@ public final class ChecksumScan {
     bindKey(session.sql("DELETE FROM " + table.name() + where("=")), row).run();
   }
 
+  /// Deletes the row from a copy of its table, in which an intact row may have the same key.
+  public void deleteFrom(String copy, Scanned row) {
+    String delete = "DELETE FROM " + copy + where("=") + " AND checksum IS ?";
+    SqlStatement statement = bindKey(session.sql(delete), row);
+    statement.bind(row.stored);
+    statement.run();
+  }
+
   private String where(String comparison) {
     return " WHERE (" + table.key() + ") " + comparison + " " + keyParameters;
   }
@@ -117,8 +132,7 @@ public final class ChecksumScan {
     return CheckedTable.names(table.key()).stream().mapToInt(table.covered()::indexOf).toArray();
   }
 
-  private Scanned read(Row row, int[] keyColumns) {
-    @Nullable Object[] values = row.values(table.width());
+  private Scanned read(Row row, @Nullable Object[] values, int[] keyColumns) {
     @Nullable Object[] key = new Object[keyWidth];
     for (int i = 0; i < keyWidth; i++) {
       key[i] = values[keyColumns[i]];
