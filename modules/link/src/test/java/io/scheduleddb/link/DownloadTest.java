@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A copy of a store arrives intact or not at all.
 final class DownloadTest {
-  private static final Duration SHORT = Duration.ofMillis(300);
+  private static final Duration SHORT = Duration.ofSeconds(1);
   private static final LinkOptions.Limits SHORT_LIMITS =
       new LinkOptions.Limits(SHORT, SHORT, SHORT, SHORT, 1024, 1024);
   private static final byte[] COPY = new byte[5 << 20];
