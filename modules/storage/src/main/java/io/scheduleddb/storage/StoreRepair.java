@@ -82,12 +82,11 @@ public final class StoreRepair {
     }
     List<DamagedEntry> entries = new ArrayList<>();
     for (CheckedTable table : damaged) {
-      if (ENTRIES.contains(table)) {
-        entries.addAll(
-            new ChecksumScan(session, table).damaged(MAX_ROWS_PER_TABLE, DamagedEntry::of));
-      }
-      if (!table.equals(CheckedTables.SPEC)) {
-        rewrite(table, entries);
+      List<DamagedEntry> found = damagedEntries(table);
+      entries.addAll(found);
+      // The largest table is rewritten only if one of its keys is damaged.
+      if (!table.equals(CheckedTables.SPEC) || !found.isEmpty()) {
+        rewrite(table, found);
       }
     }
     session.run("REINDEX");
@@ -101,17 +100,25 @@ public final class StoreRepair {
     return changes;
   }
 
+  /// Returns the damaged rows whose key may name another job than their own.
+  private List<DamagedEntry> damagedEntries(CheckedTable table) {
+    if (!ENTRIES.contains(table) && !JOBS.contains(table)) {
+      return List.of();
+    }
+    return new ChecksumScan(session, table)
+        .damaged(MAX_ROWS_PER_TABLE, DamagedEntry::of).stream()
+            .filter(entry -> ENTRIES.contains(table) || entry.isRenumbered())
+            .toList();
+  }
+
   /// Rebuilds a table in key order, because a row with a damaged key is out of order and can't be
   /// looked up. Damaged entries are left out, so that they can't displace an intact one.
   private void rewrite(CheckedTable table, List<DamagedEntry> entries) {
     session.run("CREATE TABLE salvaged AS SELECT * FROM " + table.name() + " NOT INDEXED");
-    if (ENTRIES.contains(table)) {
+    if (!entries.isEmpty()) {
       session.run("CREATE INDEX salvaged_by_key ON salvaged (" + table.key() + ")");
       ChecksumScan scan = new ChecksumScan(session, table);
-      entries.stream()
-          .map(DamagedEntry::row)
-          .filter(row -> row.table().equals(table))
-          .forEach(row -> scan.deleteFrom("salvaged", row));
+      entries.forEach(entry -> scan.deleteFrom("salvaged", entry.row()));
     }
     session.run(
         """
@@ -124,8 +131,9 @@ public final class StoreRepair {
 
   private void deleteOwner(DamagedEntry entry) {
     Long job = entry.job();
-    if (job != null && idOf(job) != null) {
-      deleteJob(job);
+    String id = job == null || entry.id() != null ? entry.id() : idOf(job);
+    if (job != null && id != null) {
+      deleteJob(job, id);
     } else if (!deleted.contains(job)) {
       changes.add("deleted " + entry.row() + ": its job is unknown and may not run again");
     }
@@ -164,7 +172,10 @@ public final class StoreRepair {
   }
 
   private void deleteJob(long number) {
-    String id = idOf(number);
+    deleteJob(number, idOf(number));
+  }
+
+  private void deleteJob(long number, @Nullable String id) {
     deleted.add(number);
     for (String table : TABLES_BY_JOB) {
       session.sql("DELETE FROM " + table + " WHERE job = ?").number(number).run();

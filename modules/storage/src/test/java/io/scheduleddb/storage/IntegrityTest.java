@@ -17,6 +17,7 @@ import io.scheduleddb.storage.table.ContentHash;
 import java.io.IOException;
 import java.io.InputStream;
 import java.math.BigInteger;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -206,6 +207,30 @@ class IntegrityTest {
           List.of("deleted job " + id), StoreRepair.discardDamaged(StorageOptions.of(file)));
       try (SqliteJobStore store = open(file)) {
         assertNull(store.reader().job(2));
+        assertNotNull(store.reader().job(3));
+        assertEquals(2, store.reader().due(100, null, 10, Long.MAX_VALUE).size());
+      }
+      Files.delete(file);
+    }
+  }
+
+  @Test
+  void aRowWithTheNumberOfAnotherJobDoesNotDeleteThatJob() throws Exception {
+    for (String table : List.of("job", "spec")) {
+      Path file = store();
+      String root = "SELECT rootpage FROM sqlite_schema WHERE name = '" + table + "'";
+      int page = (Integer.parseInt(Dump.ask(file, root).strip()) - 1) * 4096;
+      byte[] bytes = Files.readAllBytes(file);
+      // The second cell begins with its length, in one or two bytes, and its row number.
+      int cell = page + ByteBuffer.wrap(bytes).getShort(page + 10);
+      int number = cell + (bytes[cell] < 0 ? 2 : 1);
+      assertEquals(2, bytes[number]);
+      bytes[number] = 3;
+      Files.write(file, bytes);
+      String id = StoreSamples.carrying(2, PAYLOAD).id().value();
+      assertEquals(
+          List.of("deleted job " + id), StoreRepair.discardDamaged(StorageOptions.of(file)));
+      try (SqliteJobStore store = open(file)) {
         assertNotNull(store.reader().job(3));
         assertEquals(2, store.reader().due(100, null, 10, Long.MAX_VALUE).size());
       }
