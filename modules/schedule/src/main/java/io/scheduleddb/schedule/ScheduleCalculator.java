@@ -103,7 +103,7 @@ public final class ScheduleCalculator {
   }
 
   /// Explains which parts of a job's schedule match or don't match an instant, ignoring its bounds.
-  public static List<Explanation.Reason> grounds(JobSpec job, Instant at) {
+  public static List<Explanation.Reason> reasons(JobSpec job, Instant at) {
     return ScheduleExplainer.of(
         job, at, at.equals(new ScheduleTimes(job).unbounded(at.minusMillis(1))));
   }

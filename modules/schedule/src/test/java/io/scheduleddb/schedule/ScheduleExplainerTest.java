@@ -25,7 +25,7 @@ class ScheduleExplainerTest {
     boolean due = instant.equals(ScheduleCalculator.next(job, instant.minusMillis(1)));
     return Stream.concat(
             Stream.of(due ? "due" : "not due"),
-            ScheduleCalculator.grounds(job, instant).stream().map(ScheduleExplainerTest::line))
+            ScheduleCalculator.reasons(job, instant).stream().map(ScheduleExplainerTest::line))
         .toList();
   }
 

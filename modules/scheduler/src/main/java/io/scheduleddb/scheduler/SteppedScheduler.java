@@ -61,7 +61,7 @@ public final class SteppedScheduler implements InstantSource, AutoCloseable {
   private volatile boolean closed;
   private @Nullable ClockMove move;
 
-  /// The next stored attempt after all current work, or null if there is none.
+  /// The earliest stored attempt that starts after `now`, or null if there is none.
   private @Nullable DueJob coming;
 
   /// The dependencies of a scheduler.
@@ -163,13 +163,13 @@ public final class SteppedScheduler implements InstantSource, AutoCloseable {
   /// Does all work at this instant; returns false if calls are still in flight.
   private boolean settle() {
     while (true) {
-      // Check before the step, so that the step sees the end of every call that isn't in flight.
+      // Check before the step, so that, if no call is in flight, the step sees all their results.
       boolean busy = calls.isBusy();
       long before = calls.count();
       boolean answered = calls.answer();
       Instant wake = scheduler.step(now);
       boolean worked = log.work(node) || answered || !wake.isAfter(now);
-      if (!worked && !busy && calls.count() == before && !goAhead()) {
+      if (!worked && !busy && calls.count() == before && !advanceInternalClock()) {
         return true;
       }
       if (!worked && calls.isBusy()) {
@@ -180,7 +180,7 @@ public final class SteppedScheduler implements InstantSource, AutoCloseable {
 
   /// Advances the internal clock to the next attempt if it is due by the visible clock; returns
   /// whether it did.
-  private boolean goAhead() {
+  private boolean advanceInternalClock() {
     coming = coming();
     DueJob next = coming;
     if (next == null || !isDue(next) || next.entry().at().isAfter(visible.plus(AHEAD))) {

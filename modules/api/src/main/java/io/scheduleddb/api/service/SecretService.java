@@ -13,8 +13,9 @@ public interface SecretService {
 
   /// Stores a value. Storing the current value again is not a rotation: earlier values are kept.
   ///
-  /// @param overlap how long earlier values may still sign calls. If null, a new value ends them
-  ///   immediately, and an unchanged value leaves their deadlines as they are
+  /// @param overlap how long earlier values may still sign calls. If null, storing a new value
+  ///   expires the earlier ones immediately, and an unchanged value leaves their deadlines as they
+  ///   are
   Reply.SecretStored put(String name, String value, @Nullable Duration overlap);
 
   /// Deletes a secret. Calls that need it fail from then on.

@@ -75,7 +75,7 @@ public record ConsensusOptions(
   }
 
   /// Returns a copy that uses the given certificates, or no TLS if they are null.
-  public ConsensusOptions knownBy(@Nullable Certificates others) {
+  public ConsensusOptions withCertificates(@Nullable Certificates others) {
     return new ConsensusOptions(
         self,
         cluster,

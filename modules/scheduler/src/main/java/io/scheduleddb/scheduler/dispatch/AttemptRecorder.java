@@ -55,7 +55,8 @@ public final class AttemptRecorder {
     long index = dueTimes.index();
     Instant next = dueTimes.after(job, due, 0);
     Command advance =
-        dueTimes.reckoned(index, job.spec(), new Command.AdvanceJob(job.number(), due, next));
+        dueTimes.withCalendarCheck(
+            index, job.spec(), new Command.AdvanceJob(job.number(), due, next));
     return UnknownZones.stays(due, next)
         ? List.of(advance, UnknownZones.pause(job))
         : List.of(advance);

@@ -335,7 +335,8 @@ public final class DueEntryProcessor {
 
   /// Carries out a decision other than a call.
   ///
-  /// @param index the log index from before `decision` was computed; see [DueTimes#reckoned]
+  /// @param index the log index from before `decision` was computed; see
+  ///   [DueTimes#withCalendarCheck]
   private void applyDecision(
       DispatchDecision decision, SlotEntry entry, Job job, Grant grant, long index) {
     long fence = grant.fence();
@@ -370,7 +371,7 @@ public final class DueEntryProcessor {
       SlotEntry entry, Job job, long index, Command command, @Nullable Instant next) {
     entries.settle(entry);
     deciding.add(entry);
-    commandSender.send(dueTimes.reckoned(index, job.spec(), command));
+    commandSender.send(dueTimes.withCalendarCheck(index, job.spec(), command));
     if (UnknownZones.stays(entry.due(), next)) {
       commandSender.send(UnknownZones.pause(job));
     }

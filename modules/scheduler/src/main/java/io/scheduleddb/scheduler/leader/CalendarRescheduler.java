@@ -237,7 +237,7 @@ public final class CalendarRescheduler {
           && dueTimes.exclusion(job.spec(), Objects.requireNonNull(pending)) == null) {
         return pending;
       }
-      return dueTimes.free(job, now, reader);
+      return dueTimes.nextUntaken(job, now, reader);
     } catch (ZoneRulesException e) {
       return pending;
     }

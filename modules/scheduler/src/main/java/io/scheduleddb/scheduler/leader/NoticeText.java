@@ -54,8 +54,8 @@ record NoticeText(String title, String text) {
   /// Returns the text for a digest of `count` notifications.
   static NoticeText digest(int count, Instant from, Collection<String> ids) {
     return new NoticeText(
-        count + " more notices",
-        "%d more notices of jobs since %s, the first of %s"
+        count + " more notifications",
+        "%d more notifications since %s, including those for the jobs %s"
             .formatted(count, JsonText.MILLIS.format(from), String.join(", ", ids)));
   }
 

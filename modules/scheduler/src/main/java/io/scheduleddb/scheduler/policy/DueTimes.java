@@ -60,11 +60,11 @@ public final class DueTimes {
 
   /// Returns whether the job has an occurrence at this instant.
   public boolean isDue(JobSpec spec, Instant at) {
-    return isNamed(spec, at) && exclusion(spec, at) == null;
+    return matchesSchedule(spec, at) && exclusion(spec, at) == null;
   }
 
   /// Returns whether the schedule matches this instant, ignoring exclusions.
-  public boolean isNamed(JobSpec spec, Instant at) {
+  public boolean matchesSchedule(JobSpec spec, Instant at) {
     return at.equals(ScheduleCalculator.next(spec, at.minusMillis(1)));
   }
 
@@ -74,7 +74,7 @@ public final class DueTimes {
     return at != null
         && spec.schedule() instanceof Schedule.Cron
         && at.equals(spec.bounds().start())
-        && !isNamed(spec, at);
+        && !matchesSchedule(spec, at);
   }
 
   /// Returns what excludes an instant, in words for the user, or null if nothing does.
@@ -87,7 +87,7 @@ public final class DueTimes {
     return calendars.excludes(calendar, zone, at);
   }
 
-  /// Returns the index for [#reckoned]. Read it before computing a due instant.
+  /// Returns the index for [#withCalendarCheck]. Read it before computing a due instant.
   public long index() {
     return calendars.index();
   }
@@ -96,7 +96,7 @@ public final class DueTimes {
   /// change since the instant was computed. A job without calendars needs no wrapper.
   ///
   /// @param index the value of [#index] before the instant was computed
-  public Command reckoned(long index, JobSpec spec, Command command) {
+  public Command withCalendarCheck(long index, JobSpec spec, Command command) {
     return spec.exclude().calendars().isEmpty() ? command : new Command.Reckoned(index, command);
   }
 
@@ -104,16 +104,16 @@ public final class DueTimes {
   /// revision that `next` was computed from, because another schedule could have the same pending
   /// instant but a different successor.
   ///
-  /// @param index see [#reckoned]
+  /// @param index see [#withCalendarCheck]
   public Command move(long index, Job job, @Nullable Instant next) {
     Command.Client move = new Command.RescheduleJob(job.id(), job.nextDue(), next, List.of());
     Precondition same = new Precondition.Revision(job.revision()).pinnedTo(job);
-    return reckoned(index, job.spec(), new Command.Conditional(job.id(), same, move));
+    return withCalendarCheck(index, job.spec(), new Command.Conditional(job.id(), same, move));
   }
 
   /// Returns the first due instant after `after` that no other occurrence has taken, for a job that
   /// is being rescheduled. A cancelled or triggered occurrence may have taken an instant.
-  public @Nullable Instant free(Job job, Instant after, JobStore.Reader reader) {
+  public @Nullable Instant nextUntaken(Job job, Instant after, JobStore.Reader reader) {
     DueSource.Search search = source.search(job.spec(), after);
     Instant next = search.next(after);
     while (next != null && !next.equals(job.nextDue()) && isTaken(job, next, reader)) {
@@ -133,28 +133,28 @@ public final class DueTimes {
   }
 
   /// Returns the reasons why a job is or isn't due at an instant.
-  public List<Reason> grounds(JobSpec spec, Instant at) {
-    List<Reason> grounds = new ArrayList<>(ScheduleCalculator.grounds(spec, at));
+  public List<Reason> reasons(JobSpec spec, Instant at) {
+    List<Reason> reasons = new ArrayList<>(ScheduleCalculator.reasons(spec, at));
     Instant start = spec.bounds().start();
     Instant last = spec.bounds().last();
     if (start != null && at.isBefore(start)) {
-      grounds.add(
+      reasons.add(
           Reason.of(Code.START, "it is before start_date " + start).with("start_date", start));
     }
     if (last != null && at.isAfter(last)) {
-      grounds.add(Reason.of(Code.END, "it is after last_date " + last).with("last_date", last));
+      reasons.add(Reason.of(Code.END, "it is after last_date " + last).with("last_date", last));
     }
     String exclusion = exclusion(spec, at);
     if (exclusion != null) {
-      grounds.add(Reason.of(Code.EXCLUDED, exclusion + " excludes it").with("by", exclusion));
+      reasons.add(Reason.of(Code.EXCLUDED, exclusion + " excludes it").with("by", exclusion));
     }
-    return grounds;
+    return reasons;
   }
 
   /// Returns the due instant after `due`, or null if the job has no further occurrence. Returns
   /// `due` itself if this node doesn't know the job's time zone ([UnknownZones]).
   ///
-  /// @param passed the number of occurrences since the job's newest that have no entry
+  /// @param passed the number of elapsed occurrences that `job.occurrences()` does not count yet
   public @Nullable Instant after(Job job, Instant due, int passed) {
     boolean recurring = job.spec().schedule().recurring();
     long max = job.spec().bounds().maxOccurrences();

@@ -102,7 +102,7 @@ public final class Explainer {
   private DueStatus dueStatus(JobSpec spec, Instant at) {
     try {
       boolean due = dueTimes.isDue(spec, at);
-      List<Reason> reasons = new ArrayList<>(dueTimes.grounds(spec, at));
+      List<Reason> reasons = new ArrayList<>(dueTimes.reasons(spec, at));
       if (due && spec.jitter() != null) {
         reasons.add(
             Reason.of(Code.JITTER, "jitter delays its start by " + spec.offset())

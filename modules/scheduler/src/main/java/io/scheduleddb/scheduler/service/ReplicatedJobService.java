@@ -102,7 +102,7 @@ public final class ReplicatedJobService implements JobService {
     Command.CreateJob create = command(draft);
     checkCapacity(1);
     return commandClient
-        .propose(dueTimes.reckoned(index, create.spec(), create))
+        .propose(dueTimes.withCalendarCheck(index, create.spec(), create))
         .thenApply(Reply.Stored.class::cast)
         .whenComplete((_, refusal) -> refusals.note(draft.namespace(), refusal));
   }
@@ -131,7 +131,10 @@ public final class ReplicatedJobService implements JobService {
     checkCapacity(creates.size());
     Command all = new Command.CreateJobs(creates, key);
     for (Command.CreateJob create : creates) {
-      all = all instanceof Command.Reckoned ? all : dueTimes.reckoned(index, create.spec(), all);
+      all =
+          all instanceof Command.Reckoned
+              ? all
+              : dueTimes.withCalendarCheck(index, create.spec(), all);
     }
     return ((Reply.StoredAll) commandClient.submit(all)).jobs();
   }
@@ -226,7 +229,7 @@ public final class ReplicatedJobService implements JobService {
       pauseSettler.settle(replace.id(), pinned, from);
     }
     Command command = CommandClient.given(replace.id(), pinned, replace);
-    return commandClient.submit(dueTimes.reckoned(index, replace.job().spec(), command));
+    return commandClient.submit(dueTimes.withCalendarCheck(index, replace.job().spec(), command));
   }
 
   @Override
@@ -265,7 +268,7 @@ public final class ReplicatedJobService implements JobService {
   /// Returns the first millisecond at or after `at` that isn't a time of the schedule.
   private Instant firstUnscheduled(JobSpec spec, Instant at) {
     Instant free = at;
-    while (dueTimes.isNamed(spec, free)) {
+    while (dueTimes.matchesSchedule(spec, free)) {
       free = free.plusMillis(1);
     }
     return free;

@@ -71,7 +71,7 @@ public record ReplicatedPauseService(
       boolean upgrading = refusal.problem().kind() == Problem.Kind.NOT_UPGRADED;
       if (upgrading && misfire == null && next != null) {
         Command before = CommandClient.given(id, expected, new Command.ResumeJob(id, next));
-        return changed(commandClient.submit(dueTimes.reckoned(index, job.spec(), before)));
+        return changed(commandClient.submit(dueTimes.withCalendarCheck(index, job.spec(), before)));
       }
       throw refusal;
     }

@@ -74,7 +74,7 @@ public record ZoneRescheduler(CommandClient commandClient, DueTimes dueTimes, In
       if (next == null || !next.isAfter(now) || job.status() == JobStatus.PAUSED) {
         return null;
       }
-      Instant due = dueTimes.free(job, now, commandClient.reader());
+      Instant due = dueTimes.nextUntaken(job, now, commandClient.reader());
       return next.equals(due) || dueTimes.isFirstRun(job.spec(), next)
           ? null
           : new Affected(job, zoned.zoneData(), true, due, null);

@@ -15,8 +15,8 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Applies redeliveries, which reopen finished occurrences, and backfills, which open past instants
-/// of the schedule.
+/// Applies redeliveries, which reopen finished occurrences, and backfills, which create occurrences
+/// for past scheduled times.
 ///
 /// # Pacing
 ///
@@ -126,8 +126,8 @@ public final class RedeliveryTransitions {
     return new Reply.Repaired(taken);
   }
 
-  /// Returns whether a backfill delivers an instant that isn't open. It leaves out instants that
-  /// the schedule hasn't reached, including those of a pause that hasn't ended.
+  /// Returns whether a backfill should run `due`, which must have no open occurrence. It leaves out
+  /// instants that the schedule hasn't reached, including those of a pause that hasn't ended.
   public static boolean isMissing(Job job, Instant due, @Nullable Outcome outcome, boolean again) {
     Instant next = job.status().isFinal() ? null : job.nextDue();
     return (next == null || due.isBefore(next)) && (again || outcome != Outcome.COMPLETED);

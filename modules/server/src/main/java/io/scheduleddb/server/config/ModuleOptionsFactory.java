@@ -186,7 +186,7 @@ public record ModuleOptionsFactory(Configuration configuration, String version) 
             ConsensusOptions.Timing.of(election),
             ConsensusOptions.Pace.DEFAULT,
             clock)
-        .knownBy(certificates());
+        .withCertificates(certificates());
   }
 
   private ConsensusOptions.@Nullable Certificates certificates() {

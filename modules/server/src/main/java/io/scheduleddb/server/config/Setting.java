@@ -27,7 +27,7 @@ public enum Setting {
       "secret shared by all nodes of the cluster; default none: anyone who can reach the"
           + " nodes can join"),
   CLUSTER_TOKEN_ALSO(
-      "second token to accept during a token change, or none to accept nodes without a token"),
+      "second token to accept during a token change, or the word none to accept nodes without a token"),
   BOOTSTRAP_EXPECT(
       "number of nodes that form a new cluster, 1 to 7; default: 1 without discovery,"
           + " otherwise 3"),
@@ -79,7 +79,7 @@ public enum Setting {
       "addresses that jobs may call despite EGRESS_PRESET, such as 10.1.0.0/16,api.local:8443"),
   EGRESS_DENY("addresses that jobs may not call; overrides EGRESS_ALLOW and EGRESS_PRESET"),
   EGRESS_PROXY(
-      "proxy for all calls, such as http://proxy:3128, or environment for HTTPS_PROXY, HTTP_PROXY"
+      "proxy for all calls, such as http://proxy:3128, or the word environment to use HTTPS_PROXY, HTTP_PROXY"
           + " and NO_PROXY; default none"),
   EGRESS_CA_FILE("PEM file with additional CAs to trust for receivers' certificates"),
   EGRESS_CLIENT_CERTS(
@@ -97,7 +97,7 @@ public enum Setting {
           + " which is on unless the cluster was upgraded from 1.0"),
   AUDIT_RETENTION("how long the audit log is kept; default 720h"),
   MAX_EXECUTION_ATTEMPTS(
-      "attempts for jobs without retry settings, 1 to 100, seconds apart; default: 14"
+      "attempts for jobs without retry settings, 1 to 100, with a backoff that starts at one second; default: 14"
           + " in three days"),
   JOB_EXECUTION_TIMEOUT("timeout of a call, for jobs that don't set their own; default 30s"),
   SHUTDOWN_TIMEOUT("how long a stopping node waits for in-flight calls; default 20s"),

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The requests, responses, calls and final state of a trial. All instants come from one clock.
 ///
-/// @param end every earlier due time must have an outcome in `jobs`
+/// @param end the cutoff; every due time before it must have an outcome in `jobs`
 /// @param jobs the jobs that were found at the end, by id
 public record History(
     List<Create> creates,
@@ -61,9 +61,9 @@ public record History(
   ///
   /// @param createdAt when the job was stored; a recurring job has no earlier occurrence, even if
   ///   its anchor is older
-  /// @param said the node's complete responses for the job and its history
+  /// @param rawResponses the node's complete responses for the job and its history
   public record FinalJob(
-      String status, Instant createdAt, List<Occurrence> occurrences, String said) {
+      String status, Instant createdAt, List<Occurrence> occurrences, String rawResponses) {
     public FinalJob {
       occurrences = List.copyOf(occurrences);
     }

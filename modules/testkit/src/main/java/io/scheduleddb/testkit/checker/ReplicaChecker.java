@@ -41,6 +41,6 @@ public final class ReplicaChecker {
   }
 
   private static String said(@Nullable FinalJob job) {
-    return job == null ? NOTHING : job.said();
+    return job == null ? NOTHING : job.rawResponses();
   }
 }

@@ -2,7 +2,7 @@ package io.scheduleddb.testkit.promises;
 
 import java.util.List;
 
-/// The promises that a random history checks.
+/// The guarantees that are checked in each randomized run.
 final class AllPromises {
   private AllPromises() {}
 

@@ -8,8 +8,8 @@ import io.scheduleddb.testkit.model.JobHistory;
 import io.scheduleddb.testkit.model.LoggedCommand;
 import org.jspecify.annotations.Nullable;
 
-/// A bulk action changes only a job that it selected, in the state in which it matched the filter:
-/// not a later job with the same id, and not a job that has changed since.
+/// A bulk action changes a job only if it selected that job and the job has not changed since: not
+/// a later job with the same id, and not a job that has changed since.
 final class BulkActionsHitTheirJobs extends Promise {
   @Override
   void logged(LoggedCommand logged, JobHistory history) {

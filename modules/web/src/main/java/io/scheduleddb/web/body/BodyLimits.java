@@ -31,7 +31,7 @@ public record BodyLimits(int maxBytes, int batch, Semaphore ordinary, Semaphore 
         new Semaphore(2 * batch));
   }
 
-  /// Returns an empty reservation of `room` for one body.
+  /// Returns an empty reservation that takes bytes from `room` as the body arrives.
   static Share share(Semaphore room) {
     return new Share(room);
   }

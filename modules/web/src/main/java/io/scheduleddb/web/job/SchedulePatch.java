@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Handles a patch that sets a different kind of schedule. A job has exactly one schedule, so the
+/// Handles a patch that switches to another schedule field. A job has exactly one schedule, so the
 /// new one replaces the old one.
 final class SchedulePatch {
   private static final Set<String> ONCE = Set.of("timestamp", "delay");
