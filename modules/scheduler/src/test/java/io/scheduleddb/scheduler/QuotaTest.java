@@ -187,6 +187,8 @@ class QuotaTest {
 
   @Test
   void theOldestHistoryIsPurgedToKeepRoomForNewJobs() {
+    // Failures, because EarlyPurgeTest covers the successes, which are purged sooner.
+    simulation.receiver = _ -> new Answer(400, Duration.ofMillis(20));
     limitBytes(20_000);
     simulation.apply(JobSamples.every("team/a", Duration.ofSeconds(30), in(30)));
     simulation.apply(JobSamples.every("team/b", Duration.ofSeconds(30), in(30)));
