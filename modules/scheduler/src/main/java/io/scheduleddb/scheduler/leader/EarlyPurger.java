@@ -71,14 +71,16 @@ public final class EarlyPurger {
 
   /// Does a bounded amount of work; returns when to call again.
   public Instant step(Instant now) {
-    if (!replicator.mayDeliver()) {
-      inFlight = null;
-      return Instant.MAX;
-    }
     boolean clockWentBack = now.plus(IDLE).isBefore(stepAt);
-    if (!now.isBefore(stepAt) || clockWentBack) {
+    if (now.isBefore(stepAt) && !clockWentBack) {
+      return stepAt;
+    }
+    if (replicator.mayDeliver()) {
       stepAt = now.plus(inFlight == null ? purge(now) : settle(inFlight));
       report(now);
+    } else {
+      inFlight = null;
+      stepAt = now.plus(IDLE);
     }
     return stepAt;
   }
