@@ -359,7 +359,11 @@ public final class DueEntryProcessor {
           entries.catchUp(entry, host, isPaced);
         }
       }
-      case DispatchDecision.Later(Instant at) -> entries.delay(entry, at);
+      case DispatchDecision.Later(Instant at) -> {
+        // The execution that this one waits for may need its catch-up permit.
+        entries.catchUp().ended(entry);
+        entries.delay(entry, at);
+      }
       case DispatchDecision.Wait _ -> entries.block(entry);
       case DispatchDecision.Deliver _ ->
           Invariant.check(false, "unexpected decision to deliver", entry);
