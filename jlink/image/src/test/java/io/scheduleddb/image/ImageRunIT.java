@@ -45,7 +45,8 @@ class ImageRunIT {
       assertEquals(201, created.status(), created.body());
       assertEquals(201, api.send("PUT", "/queues/mail", LIMITS, Map.of()).status());
       ApiClient.Answer named =
-          api.send("PUT", "/namespaces/billing", "{\"max_jobs\":100}", Map.of());
+          api.send(
+              "PUT", "/namespaces/billing", "{\"max_jobs\":100,\"max_bytes\":10000000}", Map.of());
       assertEquals(201, named.status(), named.body());
       Await.until(PATIENCE, () -> !receiver.received().isEmpty(), node::lastOutput);
       assertFalse(receiver.received().getFirst().headers().containsKey("traceparent"));

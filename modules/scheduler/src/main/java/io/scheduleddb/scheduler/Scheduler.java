@@ -218,7 +218,7 @@ public final class Scheduler {
         LeaderTasks.of(options, reader, dueTimes, searches, commandSender, capacity),
         new SlotGranter(options, reader, slotReader, commandSender, tracing, sharing::owners),
         new DueEntryProcessor(
-            options, reader, slotReader, dueTimes, searches, jobLocks, fence, commandSender, calls),
+            options, slotReader, dueTimes, searches, jobLocks, fence, commandSender, calls),
         new AttemptEvaluator(options.node(), retries, telemetry),
         sharing);
   }

@@ -2,6 +2,7 @@ package io.scheduleddb.consensus.quorum;
 
 import io.scheduleddb.api.cluster.PeerLink;
 import io.scheduleddb.consensus.codec.PeerMessages;
+import io.scheduleddb.consensus.leadership.LeaderContact;
 import io.scheduleddb.consensus.leadership.MemberRoutes;
 import java.time.Duration;
 import java.util.UUID;

@@ -6,7 +6,7 @@ import io.scheduleddb.api.log.ClusterView.Role;
 import io.scheduleddb.consensus.codec.PeerMessages;
 import io.scheduleddb.consensus.config.ConsensusOptions;
 import io.scheduleddb.consensus.leadership.KnownCommitIndex;
-import io.scheduleddb.consensus.quorum.LeaderContact;
+import io.scheduleddb.consensus.leadership.LeaderContact;
 import io.scheduleddb.consensus.replication.LogApplier;
 import io.scheduleddb.consensus.replication.ReplicaCheck;
 import java.time.Duration;

@@ -68,7 +68,6 @@ public final class DueEntryProcessor {
 
   public DueEntryProcessor(
       SchedulerOptions options,
-      JobStore.Reader reader,
       SlotReader slotReader,
       DueTimes dueTimes,
       DeferredSearches searches,
@@ -76,7 +75,7 @@ public final class DueEntryProcessor {
       DeliveryFence fence,
       CommandSender commandSender,
       CallTracker calls) {
-    this.reader = reader;
+    this.reader = slotReader.store();
     this.slotReader = slotReader;
     this.dueTimes = dueTimes;
     this.searches = searches;

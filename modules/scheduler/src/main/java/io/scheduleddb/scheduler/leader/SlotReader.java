@@ -62,6 +62,11 @@ public final class SlotReader {
     this.reader = reader;
   }
 
+  /// Returns the store that the entries are read from.
+  public JobStore.Reader store() {
+    return reader;
+  }
+
   /// @param trace the span of the grant, or null if it has none
   void open(Grant grant, @Nullable TraceContext trace) {
     streams.putIfAbsent(grant.slot(), new Stream(grant, trace));

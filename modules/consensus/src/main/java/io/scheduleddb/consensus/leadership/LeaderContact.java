@@ -1,4 +1,4 @@
-package io.scheduleddb.consensus.quorum;
+package io.scheduleddb.consensus.leadership;
 
 import io.scheduleddb.api.Event;
 import io.scheduleddb.consensus.config.ConsensusOptions;

@@ -1,4 +1,4 @@
-package io.scheduleddb.consensus.quorum;
+package io.scheduleddb.consensus.leadership;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
