@@ -13,6 +13,7 @@ import io.scheduleddb.testkit.receiver.Collector;
 import io.scheduleddb.testkit.receiver.Received;
 import io.scheduleddb.testkit.receiver.Receiver;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -114,12 +115,18 @@ class TracingIT {
     assertTrue(apply.startNanos() >= propose.startNanos() - 1_000_000);
   }
 
+  /// Returns the newest grant of the slot before the call. A restarted node grants a slot again.
   private CollectedSpan grantOf(CollectedSpan delivery) {
     return collector.spans("grant").stream()
         .filter(grant ->
             grant.attribute("scheduled_db.slot").equals(delivery.attribute("scheduled_db.slot")))
-        .findAny()
+        .filter(grant -> fence(grant) <= fence(delivery))
+        .max(Comparator.comparingLong(TracingIT::fence))
         .orElseThrow(() -> new AssertionError(delivery + " of " + collector.spans("grant")));
+  }
+
+  private static long fence(CollectedSpan span) {
+    return Long.parseLong(span.attribute("scheduled_db.fence"));
   }
 
   @Test

@@ -7,7 +7,6 @@ import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.NoticeRule;
 import io.scheduleddb.api.job.Queue;
-import io.scheduleddb.api.namespace.Usage;
 import io.scheduleddb.api.schedule.Calendar;
 import io.scheduleddb.api.schedule.Exclusions;
 import io.scheduleddb.api.schema.JobSpecCodec;
