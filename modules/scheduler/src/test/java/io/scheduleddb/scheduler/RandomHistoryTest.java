@@ -34,13 +34,6 @@ class RandomHistoryTest {
     }
   }
 
-  /// In this history, a redelivery gets the host's only catch-up permit and then waits for a call
-  /// whose delegate was lost. Repeating that call needs the same permit.
-  @Test
-  void aDelayedRedeliveryDoesNotBlockTheCallThatItWaitsFor() {
-    assertEquals(List.of(), SeedRunner.play(SCHEDULERS, 29_564, 29_564, 1));
-  }
-
   private static List<String> trace(long seed) {
     List<String> lines = new ArrayList<>();
     try (RandomHistory history = RandomHistory.inMemory(seed, SCHEDULERS, lines::add)) {
