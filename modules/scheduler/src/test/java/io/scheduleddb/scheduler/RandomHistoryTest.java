@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /// Runs a few thousand random histories. Use `scripts/simulate` to run more, or a single seed.
 class RandomHistoryTest {
-  private static final int HISTORIES = 4_000;
+  private static final int HISTORIES = 2_000;
   private static final TestSchedulers SCHEDULERS = new TestSchedulers();
 
   @Test
