@@ -36,6 +36,9 @@ class RollingRestartIT {
   private static final Pattern UNRELATED =
       Pattern.compile("no API keys|Unexpected long sleep|JvmPauseMonitor");
 
+  /// The messages that every restart causes unless peers know that the shutdown is planned.
+  private static final Pattern ROUTINE = Pattern.compile("CLOSING|Failed to resolve name");
+
   @TempDir private Path folder;
 
   @Test
@@ -61,7 +64,10 @@ class RollingRestartIT {
       Set<String> members =
           Objects.requireNonNull(NodeStatus.of(movers.cluster.node(1).api())).memberNodes();
       assertEquals(Set.of("n1", "n2", "n3"), members);
-      assertEquals(List.of(), warnings(movers.cluster.nodes()));
+      List<String> warnings = warnings(movers.cluster.nodes());
+      assertEquals(List.of(), warnings.stream().filter(ROUTINE.asPredicate()).toList());
+      // On an overloaded machine, timeouts and reconnects can still cause other warnings.
+      assertTrue(warnings.isEmpty() || !Clusters.isStrict(), warnings::toString);
 
       replaceWithAnEmptyVolume(movers);
     }
