@@ -78,6 +78,10 @@ spec:
           - path: /health
             pathType: Exact
             backend: *api
+          # Only the status of the delivery pause; pausing and resuming change the cluster.
+          - path: /deliveries
+            pathType: Exact
+            backend: *api
           - path: /debug/cluster
             pathType: Exact
             backend: *api

@@ -163,14 +163,14 @@ class OverlaysTest {
         PodEnvironment.of(Renderings.of(overlay), 0, Map.of()).get("SHUTDOWN_TIMEOUT");
     int deliveries = Integer.parseInt(shutdown.replace("s", ""));
     int atWork =
-        seconds("Node", "FAREWELL")
+        seconds("Node", "REMOVAL_TIMEOUT")
             + seconds("ClusterMember", "BEFORE_HANDOVER")
             + seconds("ClusterMember", "RECORDING")
             + seconds("ClusterMember", "HANDOVER")
             + deliveries
             + seconds("ClusterMember", "RECORDING");
     int amidStart =
-        seconds("ShutdownHook", "START_SECONDS") + seconds("Node", "FORMATION_ENDS") + atWork;
+        seconds("ShutdownHook", "START_SECONDS") + seconds("Node", "FORMATION_TIMEOUT") + atWork;
     int grace = pod.number("terminationGracePeriodSeconds");
     assertTrue(grace >= pause + amidStart, grace + " < " + pause + " + " + amidStart);
   }
