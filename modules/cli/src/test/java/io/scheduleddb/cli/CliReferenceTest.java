@@ -27,7 +27,7 @@ class CliReferenceTest {
 
       This page lists the client commands of `scheduled-db`. For an introduction, see the [CLI guide](cli.md). The
       operator commands `backup`, `restore`, `recover` and `health` are described in [operating.md](operating.md),
-      `audit verify` in [security.md](security.md), and `dev` in [testing.md](testing.md).
+      `audit verify` in [audit.md](audit.md), and `dev` in [testing.md](testing.md).
 
       """;
 
