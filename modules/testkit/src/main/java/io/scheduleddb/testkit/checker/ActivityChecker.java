@@ -22,7 +22,7 @@ public final class ActivityChecker {
   private static <T> void require(
       List<T> all, Predicate<T> counts, String done, List<Violation> violations) {
     if (all.stream().noneMatch(counts)) {
-      String what = "no job was " + done + ", of " + all.size() + " tries";
+      String what = "no job was " + done + " in " + all.size() + " attempts";
       violations.add(new Violation(Violation.Kind.IDLE, "", what));
     }
   }

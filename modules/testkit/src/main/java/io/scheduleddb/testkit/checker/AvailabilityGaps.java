@@ -42,16 +42,16 @@ public record AvailabilityGaps(List<Duration> gaps) {
   private static Duration longest(List<Instant> acknowledged, Instant fault, Instant end) {
     Duration longest = Duration.ZERO;
     Instant before = fault;
-    for (Instant one : acknowledged) {
-      if (one.isAfter(fault)) {
-        longest = max(longest, Duration.between(before, one));
-        before = one;
+    for (Instant write : acknowledged) {
+      if (write.isAfter(fault)) {
+        longest = max(longest, Duration.between(before, write));
+        before = write;
       }
       if (before.isAfter(fault.plus(AFTER))) {
         return longest;
       }
     }
-    // With no acknowledgement after the fault, the gap lasts to the end of the history.
+    // If no write was acknowledged after the fault, the gap lasts until the end of the history.
     return before.equals(fault) ? Duration.between(fault, end) : longest;
   }
 

@@ -57,7 +57,8 @@ public final class DeliveryChecker {
     }
     checker.deliveries.keySet().stream()
         .filter(job -> !known.contains(job))
-        .forEach(job -> checker.report(Violation.Kind.GHOST, job, "delivered, never created"));
+        .forEach(
+            job -> checker.report(Violation.Kind.GHOST, job, "was delivered but never created"));
     return List.copyOf(checker.violations);
   }
 
@@ -67,7 +68,7 @@ public final class DeliveryChecker {
     FinalJob found = history.jobs().get(job);
     if (create.kind() == Kind.FAIL) {
       if (found != null || !received.isEmpty()) {
-        report(Violation.Kind.GHOST, job, "refused, yet there");
+        report(Violation.Kind.GHOST, job, "was rejected but exists or was delivered");
       }
       return;
     }
@@ -77,7 +78,7 @@ public final class DeliveryChecker {
     if (found != null) {
       checkOutcomes(create, found, received);
     } else if (create.kind() == Kind.OK) {
-      report(Violation.Kind.LOST, job, "acknowledged, due " + create.due() + ", not there");
+      report(Violation.Kind.LOST, job, "was acknowledged but is missing; due " + create.due());
     }
   }
 
@@ -98,7 +99,7 @@ public final class DeliveryChecker {
   private void checkNotAfter(Cancel cancel, List<Received> received) {
     for (Received one : received) {
       if (one.at().isAfter(cancel.answered())) {
-        String when = Duration.between(cancel.answered(), one.at()) + " after the answer";
+        String when = Duration.between(cancel.answered(), one.at()) + " after the cancel response";
         report(
             Violation.Kind.AFTER_CANCEL, cancel.job(), "due " + one.due() + ", delivered " + when);
       }
@@ -123,8 +124,9 @@ public final class DeliveryChecker {
     }
   }
 
-  /// Returns whether the call under the older grant was in flight during a fault. That call doesn't
-  /// always arrive first, because a suspended process can send it when it resumes.
+  /// Returns whether a fault explains a repeated call: the call with the lower fence must have been
+  /// in flight during the fault. That call doesn't always arrive first, because a suspended process
+  /// can finish sending it when it resumes.
   private boolean isExplained(Received before, Received again) {
     if (before.fence() == again.fence()) {
       return false;
@@ -150,7 +152,7 @@ public final class DeliveryChecker {
       if (!isDue(create, due)) {
         report(Violation.Kind.UNEXPECTED, job, "due " + due);
       } else if (occurrence.outcome() == null && expected.contains(due)) {
-        String state = " is still open, the job " + found.status();
+        String state = " is still open, and the job is " + found.status();
         report(Violation.Kind.UNSETTLED, job, "due " + due + state);
       }
       boolean arrived = received.stream().anyMatch(one -> one.due().equals(due));
@@ -160,7 +162,7 @@ public final class DeliveryChecker {
     }
     for (Instant due : expected) {
       if (!seen.contains(due)) {
-        String state = " isn't in the ledger, the job " + found.status();
+        String state = " isn't in the ledger, and the job is " + found.status();
         report(Violation.Kind.UNSETTLED, job, "due " + due + state);
       }
     }

@@ -16,7 +16,7 @@ final class ExactSchemas {
 
   /// Returns the file with closed schemas: objects allow only their listed fields, and strings with
   /// `x-extensible-enum` allow only the listed values.
-  static JsonNode ofAnswers(JsonNode file) {
+  static JsonNode ofResponses(JsonNode file) {
     Set<String> parts = new HashSet<>();
     file.findValues("allOf").forEach(all -> parts.addAll(all.findValuesAsString("$ref")));
     JsonNode exact = file.deepCopy();
@@ -26,8 +26,8 @@ final class ExactSchemas {
 
   /// Returns the schemas for requests, in which an instant can also be a number and fields accept
   /// the additional types in `x-also-accepts`.
-  static JsonNode ofRequests(JsonNode answers) {
-    JsonNode exact = answers.deepCopy();
+  static JsonNode ofRequests(JsonNode responses) {
+    JsonNode exact = responses.deepCopy();
     for (JsonNode parent : exact.findParents("format")) {
       if (parent instanceof ObjectNode schema
           && schema.path("format").asString("").equals("date-time")) {
@@ -45,7 +45,8 @@ final class ExactSchemas {
     return exact;
   }
 
-  /// Closes the schemas under `node`, except for `parts`, which other schemas extend.
+  /// Makes the schemas under `node` reject unlisted fields and values. Skips the schemas in
+  /// `parts`, because other schemas extend them with more fields.
   private static void close(String at, JsonNode node, Set<String> parts) {
     boolean extended = parts.contains("#" + at) || at.contains("/allOf/");
     if (node instanceof ObjectNode schema && !extended && !at.endsWith("/properties")) {

@@ -9,7 +9,8 @@ import java.time.Instant;
 /// @param asked when the injection began
 /// @param ended when the injection had taken effect
 /// @param leader whether the node was the leader
-/// @param index the leader's commit index, an upper bound on the fences of the grants that it knew
+/// @param index the leader's commit index, which is an upper bound on the fence of any call that
+///   the node had started
 public record Fault(
     Kind kind, String node, Instant asked, Instant ended, boolean leader, long index) {
 
@@ -23,7 +24,7 @@ public record Fault(
     CUT,
     /// SIGTERM.
     STOP,
-    /// No injected fault: another node was elected spontaneously.
+    /// Not an injected fault: the cluster elected another leader on its own.
     ELECTION
   }
 

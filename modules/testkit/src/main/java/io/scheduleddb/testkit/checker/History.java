@@ -31,11 +31,11 @@ public record History(
 
   /// The result of an operation.
   public enum Kind {
-    /// It was acknowledged.
+    /// The operation was acknowledged.
     OK,
-    /// It was rejected and had no effect.
+    /// The operation was rejected and had no effect.
     FAIL,
-    /// Its result is unknown.
+    /// The operation may or may not have taken effect.
     INFO
   }
 

@@ -31,22 +31,23 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 public final class OpenApiValidator {
   private static final String ID = "https://openapi.test/file";
 
-  /// Longer bodies are skipped, because validating them takes too long.
-  private static final int MOST = 1 << 16;
+  /// The length at which a body is no longer validated, because validating it would take too long.
+  private static final int MAX_BODY_CHARS = 1 << 16;
 
   /// Statuses that any request can get, although no operation lists them.
-  private static final Set<Integer> ALWAYS = Set.of(414, 500);
+  private static final Set<Integer> UNLISTED_STATUSES = Set.of(414, 500);
 
   private static final Pattern NAMESPACE = Pattern.compile("^/namespaces/[^/]+(?=/)");
 
   /// Matches the response to a partially rejected batch.
-  private static final Pattern PARTLY = Pattern.compile("\"refused\":[1-9]");
+  private static final Pattern PARTIALLY_REJECTED = Pattern.compile("\"refused\":[1-9]");
 
-  /// The response to a dry run has its own type, which `x-dry-run` names.
+  /// Matches the query of a dry run. Its response has a different schema, which the extension
+  /// `x-dry-run` names.
   private static final Pattern DRY_RUN = Pattern.compile("(.*&)?dry_run(=true)?(&.*)?");
 
   private final JsonNode file;
-  private final Schemas answers;
+  private final Schemas responses;
   private final Schemas requests;
 
   /// Creates a strict validator, which rejects anything that the file doesn't describe.
@@ -58,43 +59,45 @@ public final class OpenApiValidator {
 
   private OpenApiValidator(JsonNode file, boolean complete) {
     this.file = file;
-    JsonNode exact = complete ? ExactSchemas.ofAnswers(file) : file;
-    answers = new Schemas(exact);
+    JsonNode exact = complete ? ExactSchemas.ofResponses(file) : file;
+    responses = new Schemas(exact);
     requests = new Schemas(ExactSchemas.ofRequests(exact));
   }
 
   /// Returns the ways in which a request and its response violate the file. A request that the
   /// server accepts must be valid; a rejected one can be valid or invalid.
-  public List<String> objections(HttpRequest request, HttpResponse<String> answer) {
+  public List<String> objections(HttpRequest request, HttpResponse<String> response) {
     String method = request.method().toLowerCase(Locale.ROOT);
     String path = path(local(request), method);
     String operation = "/paths/" + escaped(path == null ? "" : path) + "/" + method;
     if (file.at(operation).isMissingNode()) {
-      boolean known = answer.statusCode() < 400 && !method.equals("head");
+      boolean known = response.statusCode() < 400 && !method.equals("head");
       return known ? List.of(method + " " + request.uri() + " isn't described") : List.of();
     }
     List<String> objections = new ArrayList<>();
     String body = RequestBodyCollector.of(request);
-    boolean taken = answer.statusCode() < 300 && !PARTLY.matcher(answer.body()).find();
-    boolean said = !file.at(operation + "/requestBody").isMissingNode() || !body.equals("{}");
-    if (taken && !body.isEmpty() && said) {
+    boolean accepted =
+        response.statusCode() < 300 && !PARTIALLY_REJECTED.matcher(response.body()).find();
+    boolean expectsBody =
+        !file.at(operation + "/requestBody").isMissingNode() || !body.equals("{}");
+    if (accepted && !body.isEmpty() && expectsBody) {
       checkRequest(request, body, path, objections);
     }
     String status =
-        ALWAYS.contains(answer.statusCode()) || isNowhere(request, answer)
+        UNLISTED_STATUSES.contains(response.statusCode()) || isNamespaceError(request, response)
             ? "/components/responses/Problem"
-            : operation + "/responses/" + answer.statusCode();
+            : operation + "/responses/" + response.statusCode();
     if (file.at(status).isMissingNode()) {
-      objections.add(method + " " + path + " isn't said to answer " + answer.statusCode());
-    } else if (!answer.body().isEmpty() && !method.equals("head")) {
-      String told = type(answer.headers().firstValue("Content-Type").orElse(""));
-      String content = resolved(status) + "/content/" + escaped(told);
+      objections.add(method + " " + path + " isn't said to answer " + response.statusCode());
+    } else if (!response.body().isEmpty() && !method.equals("head")) {
+      String mediaType = type(response.headers().firstValue("Content-Type").orElse(""));
+      String content = resolved(status) + "/content/" + escaped(mediaType);
       String query = Objects.requireNonNullElse(request.uri().getQuery(), "");
       String preview = file.at(content + "/x-dry-run").asString("");
       boolean dry = !preview.isEmpty() && DRY_RUN.matcher(query).matches();
       String schema = dry ? "/components/schemas/" + preview : content + "/schema";
-      String what = "answer " + answer.statusCode() + " to " + method + " " + path;
-      check(content, schema, told, answer.body(), what, objections);
+      String what = "answer " + response.statusCode() + " to " + method + " " + path;
+      check(content, schema, mediaType, response.body(), what, objections);
     }
     return objections;
   }
@@ -104,10 +107,10 @@ public final class OpenApiValidator {
     return NAMESPACE.matcher(request.uri().getPath()).replaceFirst("");
   }
 
-  /// Any namespaced route can return 404 for an unknown namespace, or 405 for an operation other
-  /// than a list across all namespaces.
-  private static boolean isNowhere(HttpRequest request, HttpResponse<String> answer) {
-    return Set.of(404, 405).contains(answer.statusCode())
+  /// Returns whether the response is one that any route under `/namespaces/` can give: 404 for an
+  /// unknown namespace, or 405 if a request for all namespaces is not a list request.
+  private static boolean isNamespaceError(HttpRequest request, HttpResponse<String> response) {
+    return Set.of(404, 405).contains(response.statusCode())
         && !local(request).equals(request.uri().getPath());
   }
 
@@ -121,7 +124,7 @@ public final class OpenApiValidator {
     if (isDescribed(content, type, body, what, objections)) {
       JsonNode fields = ExactSchemas.withoutNulls(new JsonMapper().readTree(body));
       if (method.equals("put")) {
-        passOver(content + "/schema", item + "get/responses/200", fields);
+        removeReadOnlyFields(content + "/schema", item + "get/responses/200", fields);
       }
       requests
           .at(content + "/schema")
@@ -130,10 +133,11 @@ public final class OpenApiValidator {
     }
   }
 
-  /// Removes response-only fields, because `PUT` accepts the response of `GET`.
-  private void passOver(String schema, String shownBy, JsonNode body) {
-    String answer = resolved(shownBy) + "/content/application~1json/schema";
-    Set<String> shown = new HashSet<>(file.at(resolved(answer) + "/properties").propertyNames());
+  /// Removes response-only fields from a `PUT` body. The server ignores them, so that clients can
+  /// send back what `GET` returned.
+  private void removeReadOnlyFields(String schema, String shownBy, JsonNode body) {
+    String response = resolved(shownBy) + "/content/application~1json/schema";
+    Set<String> shown = new HashSet<>(file.at(resolved(response) + "/properties").propertyNames());
     shown.removeAll(file.at(resolved(schema) + "/properties").propertyNames());
     if (body instanceof ObjectNode fields) {
       fields.remove(shown);
@@ -146,25 +150,27 @@ public final class OpenApiValidator {
   }
 
   /// Returns the ways in which a response would break a client generated from this file.
-  public List<String> surprises(HttpRequest request, HttpResponse<String> answer) {
+  public List<String> surprises(HttpRequest request, HttpResponse<String> response) {
     String method = request.method().toLowerCase(Locale.ROOT);
     String path = path(local(request), method);
-    String told = type(answer.headers().firstValue("Content-Type").orElse(""));
+    String mediaType = type(response.headers().firstValue("Content-Type").orElse(""));
     String status =
         "/paths/%s/%s/responses/%d"
-            .formatted(escaped(path == null ? "" : path), method, answer.statusCode());
-    String content = resolved(status) + "/content/" + escaped(told);
+            .formatted(escaped(path == null ? "" : path), method, response.statusCode());
+    String content = resolved(status) + "/content/" + escaped(mediaType);
     List<String> surprises = new ArrayList<>();
-    boolean may = asksWhatIsKnown(request, status.replaceFirst("/responses/.*", "/parameters"));
-    if (may && answer.statusCode() < 300 && !file.at(content).isMissingNode()) {
-      String what = "answer " + answer.statusCode() + " to " + method + " " + path;
-      check(content, content + "/schema", told, answer.body(), what, surprises);
+    boolean may =
+        hasOnlyListedParameters(request, status.replaceFirst("/responses/.*", "/parameters"));
+    if (may && response.statusCode() < 300 && !file.at(content).isMissingNode()) {
+      String what = "answer " + response.statusCode() + " to " + method + " " + path;
+      check(content, content + "/schema", mediaType, response.body(), what, surprises);
     }
     return surprises;
   }
 
-  /// Returns whether the file lists all query parameters of a request. Others imply a newer client.
-  private boolean asksWhatIsKnown(HttpRequest request, String parameters) {
+  /// Returns whether the file lists all query parameters of a request. A request with any other
+  /// parameter can't come from a client that was generated from this file.
+  private boolean hasOnlyListedParameters(HttpRequest request, String parameters) {
     String query = request.uri().getQuery();
     if (query == null) {
       return true;
@@ -185,7 +191,7 @@ public final class OpenApiValidator {
       String what,
       List<String> objections) {
     if (isDescribed(content, type, body, what, objections)) {
-      answers
+      responses
           .at(schema)
           .validate(body, InputFormat.JSON)
           .forEach(error -> objections.add(what + ": " + error + " in " + shown(body)));
@@ -199,7 +205,7 @@ public final class OpenApiValidator {
       objections.add(what + " isn't said to be " + type);
       return false;
     }
-    return type.matches("application/(.*\\+)?json") && body.length() < MOST;
+    return type.matches("application/(.*\\+)?json") && body.length() < MAX_BODY_CHARS;
   }
 
   private static String shown(String body) {
@@ -214,12 +220,12 @@ public final class OpenApiValidator {
   }
 
   private void examples(String at, JsonNode node, List<String> wrong) {
-    boolean beside = node.has("schema");
-    String schema = beside ? at + "/schema" : at;
-    if (node.has("example") && (beside || at.contains("/schemas/") || at.contains("/schema/"))) {
+    boolean hasSchema = node.has("schema");
+    String schema = hasSchema ? at + "/schema" : at;
+    if (node.has("example") && (hasSchema || at.contains("/schemas/") || at.contains("/schema/"))) {
       example(schema, node.get("example"), wrong);
     }
-    if (beside && node.has("examples")) {
+    if (hasSchema && node.has("examples")) {
       node.get("examples").forEach(each -> example(schema, each.get("value"), wrong));
     }
     for (Map.Entry<String, JsonNode> member : node.properties()) {
@@ -231,7 +237,7 @@ public final class OpenApiValidator {
   }
 
   private void example(String schema, JsonNode example, List<String> wrong) {
-    answers.at(schema).validate(example).forEach(error -> wrong.add(schema + ": " + error));
+    responses.at(schema).validate(example).forEach(error -> wrong.add(schema + ": " + error));
   }
 
   /// Returns the target of the reference at `pointer`, or `pointer` if there is no reference.
@@ -241,8 +247,8 @@ public final class OpenApiValidator {
   }
 
   /// Returns the matching path template with the fewest variables, or null if none matches.
-  private @Nullable String path(String said, String method) {
-    String[] parts = said.split("/", -1);
+  private @Nullable String path(String actual, String method) {
+    String[] parts = actual.split("/", -1);
     return file.get("paths").propertyNames().stream()
         .filter(path -> file.get("paths").get(path).has(method))
         .filter(path -> matches(path.split("/"), parts))
@@ -250,10 +256,10 @@ public final class OpenApiValidator {
         .orElse(null);
   }
 
-  private static boolean matches(String[] path, String[] said) {
-    boolean same = path.length == said.length;
+  private static boolean matches(String[] path, String[] actual) {
+    boolean same = path.length == actual.length;
     for (int i = 0; same && i < path.length; i++) {
-      same = path[i].startsWith("{") || path[i].equals(said[i]);
+      same = path[i].startsWith("{") || path[i].equals(actual[i]);
     }
     return same;
   }

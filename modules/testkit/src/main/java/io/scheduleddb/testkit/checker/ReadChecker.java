@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 /// been acknowledged or observed, every later read on any node must find the job. The same applies
 /// to its cancellation and completion.
 ///
-/// A job that was cancelled with a call in flight becomes completed if that call succeeds. A job
-/// whose cancel response reported no call in flight must not.
+/// A job that was cancelled with a call in flight becomes completed if that call succeeds. If the
+/// cancel response reported no call in flight, the job must stay cancelled.
 public final class ReadChecker {
   private static final String CANCELLED = "cancelled";
   private static final String COMPLETED = "completed";
@@ -66,7 +66,7 @@ public final class ReadChecker {
 
   private void check(Read read) {
     if (read.status() == null) {
-      check(read, exists.get(read.job()), "there");
+      check(read, exists.get(read.job()), "present");
       return;
     }
     boolean succeeded = COMPLETED.equals(read.status());
@@ -81,13 +81,13 @@ public final class ReadChecker {
 
   private void check(Read read, @Nullable Instant known, String what) {
     if (known != null && read.asked().isAfter(known)) {
-      String said = read.status() == null ? "not there" : read.status();
+      String observed = read.status() == null ? "missing" : read.status();
       violations.add(
           new Violation(
               Violation.Kind.STALE_READ,
               read.job(),
-              "known to be %s at %s, %s at %s by %s"
-                  .formatted(what, known, said, read.asked(), read.node())));
+              "was known to be %s at %s, but was %s at %s on %s"
+                  .formatted(what, known, observed, read.asked(), read.node())));
     }
   }
 

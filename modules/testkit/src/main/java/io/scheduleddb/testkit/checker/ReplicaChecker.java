@@ -24,23 +24,25 @@ public final class ReplicaChecker {
     List<Violation> violations = new ArrayList<>();
     for (Create create : creates) {
       String job = create.job();
-      Map<String, String> said = new TreeMap<>();
-      replicas.forEach((node, jobs) -> said.put(node, said(jobs.get(job))));
+      Map<String, String> responses = new TreeMap<>();
+      replicas.forEach((node, jobs) -> responses.put(node, responses(jobs.get(job))));
       if (create.kind() == Kind.OK) {
-        said.forEach((node, what) -> {
+        responses.forEach((node, what) -> {
           if (what.equals(NOTHING)) {
-            violations.add(new Violation(Violation.Kind.LOST, job, "acknowledged, not on " + node));
+            violations.add(
+                new Violation(
+                    Violation.Kind.LOST, job, "was acknowledged but is missing on " + node));
           }
         });
       }
-      if (said.values().stream().distinct().count() > 1) {
-        violations.add(new Violation(Violation.Kind.UNEQUAL, job, said.toString()));
+      if (responses.values().stream().distinct().count() > 1) {
+        violations.add(new Violation(Violation.Kind.UNEQUAL, job, responses.toString()));
       }
     }
     return List.copyOf(violations);
   }
 
-  private static String said(@Nullable FinalJob job) {
+  private static String responses(@Nullable FinalJob job) {
     return job == null ? NOTHING : job.rawResponses();
   }
 }

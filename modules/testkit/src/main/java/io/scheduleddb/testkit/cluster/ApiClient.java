@@ -14,31 +14,31 @@ import org.jspecify.annotations.Nullable;
 
 /// A client for a node's HTTP API that exchanges JSON as text. Thread-safe.
 public final class ApiClient implements AutoCloseable {
-  static final Duration PATIENCE = Duration.ofSeconds(20);
+  static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(20);
   private static final String AUTHORIZATION = "Authorization";
 
   private final HttpClient http;
   private final URI base;
-  private final Duration patience;
+  private final Duration timeout;
   private final @Nullable String key;
 
   /// Creates a client for a base URL such as `http://127.0.0.1:8080`.
   public ApiClient(String base) {
-    this(base, PATIENCE);
+    this(base, DEFAULT_TIMEOUT);
   }
 
-  /// Creates a client with `patience` as its request timeout.
-  public ApiClient(String base, Duration patience) {
-    this(base, patience, null, null);
+  /// Creates a client with the given request timeout.
+  public ApiClient(String base, Duration timeout) {
+    this(base, timeout, null, null);
   }
 
   /// Creates a client.
   ///
   /// @param key the API key for requests without an `Authorization` header, or null
   /// @param tls the context that verifies an `https` node, or null for the platform's default
-  ApiClient(String base, Duration patience, @Nullable String key, @Nullable SSLContext tls) {
+  ApiClient(String base, Duration timeout, @Nullable String key, @Nullable SSLContext tls) {
     this.base = URI.create(base);
-    this.patience = patience;
+    this.timeout = timeout;
     this.key = key;
     HttpClient.Builder client =
         HttpClient.newBuilder()
@@ -80,7 +80,7 @@ public final class ApiClient implements AutoCloseable {
       throws IOException, InterruptedException {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(base.resolve(path))
-            .timeout(patience)
+            .timeout(timeout)
             .header("Content-Type", "application/json")
             .method(
                 method, body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body));

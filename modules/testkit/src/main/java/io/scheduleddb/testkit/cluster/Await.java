@@ -21,14 +21,15 @@ public final class Await {
 
   /// Polls until `condition` holds and returns how long that took.
   ///
-  /// @throws TimeoutException after `patience`, with `state` in its message
+  /// @throws TimeoutException after `timeout`, with `state` in its message
   public static <E extends Exception> Duration until(
-      Duration patience, Condition<E> condition, Supplier<String> state)
+      Duration timeout, Condition<E> condition, Supplier<String> state)
       throws E, InterruptedException, TimeoutException {
     Instant start = Instant.now();
     while (!condition.holds()) {
-      if (Instant.now().isAfter(start.plus(patience))) {
-        throw new TimeoutException("not after " + patience + ": " + state.get());
+      if (Instant.now().isAfter(start.plus(timeout))) {
+        throw new TimeoutException(
+            "the condition wasn't met within " + timeout + ": " + state.get());
       }
       pause(Duration.ofMillis(MILLIS_BETWEEN));
     }
@@ -39,7 +40,7 @@ public final class Await {
   public static void pause(Duration time) throws InterruptedException {
     boolean opened = new CountDownLatch(1).await(time.toNanos(), TimeUnit.NANOSECONDS);
     if (opened) {
-      throw new AssertionError("nobody can open it");
+      throw new AssertionError("unreachable: the latch is never released");
     }
   }
 }

@@ -23,17 +23,17 @@ public final class ClusterClient implements AutoCloseable {
   static final int UNKNOWN = 599;
 
   private final Options options;
-  private final List<Door> doors = new CopyOnWriteArrayList<>();
-  private final Map<Door, Instant> avoidedUntil = new ConcurrentHashMap<>();
+  private final List<Target> targets = new CopyOnWriteArrayList<>();
+  private final Map<Target, Instant> avoidedUntil = new ConcurrentHashMap<>();
 
   /// The client's configuration.
   ///
   /// @param retries whether to retry a failed request on another node
   /// @param avoid how long to avoid a node after it failed; zero disables this
-  /// @param patience the request timeout
-  public record Options(boolean retries, Duration avoid, Duration patience) {}
+  /// @param timeout the request timeout
+  public record Options(boolean retries, Duration avoid, Duration timeout) {}
 
-  private record Door(String node, ApiClient api) {}
+  private record Target(String node, ApiClient api) {}
 
   /// The final response to a request.
   ///
@@ -47,18 +47,18 @@ public final class ClusterClient implements AutoCloseable {
 
   /// Adds a node to the targets.
   public void open(ServerProcess node) {
-    doors.add(new Door(node.node(), new ApiClient(node.url(), options.patience())));
+    targets.add(new Target(node.node(), new ApiClient(node.url(), options.timeout())));
   }
 
   /// Removes a node from the targets.
   public void shut(ServerProcess node) {
-    doors.removeIf(door -> door.node().equals(node.node()));
+    targets.removeIf(target -> target.node().equals(node.node()));
   }
 
   /// Sends a request to a node that `random` selects.
   public Reached send(String method, String path, String body, Random random)
       throws InterruptedException {
-    List<Door> order = order(random);
+    List<Target> order = order(random);
     Instant start = Instant.now();
     Answer first = tryOne(order.getFirst(), method, path, body);
     if (isAnswered(first) || !options.retries() || order.size() == 1) {
@@ -72,40 +72,40 @@ public final class ClusterClient implements AutoCloseable {
     return Duration.between(start, Instant.now());
   }
 
-  private List<Door> order(Random random) {
-    List<Door> order = new ArrayList<>(doors);
+  private List<Target> order(Random random) {
+    List<Target> order = new ArrayList<>(targets);
     Collections.shuffle(order, random);
     Instant now = Instant.now();
     order.sort((a, b) -> Boolean.compare(isAvoided(a, now), isAvoided(b, now)));
     return order;
   }
 
-  private boolean isAvoided(Door door, Instant now) {
-    return avoidedUntil.getOrDefault(door, Instant.MIN).isAfter(now);
+  private boolean isAvoided(Target target, Instant now) {
+    return avoidedUntil.getOrDefault(target, Instant.MIN).isAfter(now);
   }
 
-  private Answer tryOne(Door door, String method, String path, String body)
+  private Answer tryOne(Target target, String method, String path, String body)
       throws InterruptedException {
-    Answer answer = ask(door, method, path, body);
+    Answer answer = ask(target, method, path, body);
     if (!isAnswered(answer)) {
-      avoidedUntil.put(door, Instant.now().plus(options.avoid()));
+      avoidedUntil.put(target, Instant.now().plus(options.avoid()));
     }
     return answer;
   }
 
-  private static Answer ask(Door door, String method, String path, String body)
+  private static Answer ask(Target target, String method, String path, String body)
       throws InterruptedException {
     try {
-      return door.api().send(method, path, body, Map.of());
+      return target.api().send(method, path, body, Map.of());
     } catch (ConnectException e) {
-      return failed(UNSENT, door, e);
+      return failed(UNSENT, target, e);
     } catch (IOException e) {
-      return failed(UNKNOWN, door, e);
+      return failed(UNKNOWN, target, e);
     }
   }
 
-  private static Answer failed(int status, Door door, IOException e) {
-    return new Answer(status, door.node() + ": " + e.getClass().getSimpleName(), null, -1);
+  private static Answer failed(int status, Target target, IOException e) {
+    return new Answer(status, target.node() + ": " + e.getClass().getSimpleName(), null, -1);
   }
 
   private static boolean isAnswered(Answer answer) {
@@ -114,6 +114,6 @@ public final class ClusterClient implements AutoCloseable {
 
   @Override
   public void close() {
-    doors.forEach(door -> door.api().close());
+    targets.forEach(target -> target.api().close());
   }
 }

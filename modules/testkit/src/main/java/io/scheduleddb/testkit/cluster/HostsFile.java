@@ -36,13 +36,14 @@ public final class HostsFile implements AutoCloseable {
   public synchronized void set(String name, String address) {
     if (addresses.containsKey(name)) {
       // The result is ignored: a failure shows up as a node that can't be resolved.
-      var _ = later.schedule(() -> tell(name, address), cached.toMillis(), TimeUnit.MILLISECONDS);
+      var _ =
+          later.schedule(() -> publish(name, address), cached.toMillis(), TimeUnit.MILLISECONDS);
     } else {
-      tell(name, address);
+      publish(name, address);
     }
   }
 
-  private synchronized void tell(String name, String address) {
+  private synchronized void publish(String name, String address) {
     addresses.put(name, address);
     String lines =
         addresses.entrySet().stream()

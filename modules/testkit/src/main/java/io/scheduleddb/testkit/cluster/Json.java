@@ -159,6 +159,6 @@ public final class Json {
   }
 
   private IllegalArgumentException malformed() {
-    return new IllegalArgumentException("no JSON at " + position + ": " + text);
+    return new IllegalArgumentException("invalid JSON at position " + position + ": " + text);
   }
 }

@@ -70,7 +70,7 @@ public final class NamespaceNetwork implements Network {
         return namespaces;
       }
     }
-    throw new IllegalStateException("all numbers are taken");
+    throw new IllegalStateException("all subnet numbers are in use");
   }
 
   /// Locks a number. Closing the channel or exiting the process releases the lock.
@@ -176,7 +176,8 @@ public final class NamespaceNetwork implements Network {
     filter(node, "");
   }
 
-  /// Matches the whole subnet except this process. A node reaches itself through `lo`.
+  /// Returns an nftables chain that drops traffic with every address in the subnet except the test
+  /// process's. The node can still reach itself through `lo`.
   private String drop(String hook, String side) {
     String way = hook.equals("input") ? "iifname" : "oifname";
     return """
@@ -219,7 +220,7 @@ public final class NamespaceNetwork implements Network {
   /// connection has closed, which can take minutes.
   private void removeLinks() {
     String[] links = new File("/sys/class/net").list((_, name) -> name.startsWith(bridge() + "x"));
-    for (String link : Objects.requireNonNull(links, "Linux has that folder")) {
+    for (String link : Objects.requireNonNull(links, "cannot list /sys/class/net")) {
       // The link may disappear concurrently.
       CommandLine.succeeds("ip", "link", "del", link);
     }

@@ -12,7 +12,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 ///
 /// @param prefix the start of the command line, for example to enter a network namespace
 public record NodePlace(String node, String host, int httpPort, int raftPort, List<String> prefix) {
-  /// Below the ephemeral port range, so that no client takes a node's port while the node is down.
+  /// The first port to use. All ports are below the ephemeral range, so that no client socket takes
+  /// a node's port while the node is down.
   private static final int FIRST = 20_000;
 
   private static final int COUNT = 12_000;

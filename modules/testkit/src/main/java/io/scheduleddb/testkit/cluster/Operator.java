@@ -26,17 +26,17 @@ public record Operator(ApiClient api) {
 
   /// Makes every node hash its content at the same log index, and returns the distinct hashes.
   /// Consistent replicas produce exactly one.
-  public Set<String> contentHashes(List<ServerProcess> nodes, Duration patience)
+  public Set<String> contentHashes(List<ServerProcess> nodes, Duration timeout)
       throws IOException, InterruptedException, TimeoutException {
     NodeStatus before = NodeStatus.of(api);
     Answer answer = api.send("POST", "/cluster/check", "{}", TOKEN);
     if (!answer.isOk()) {
-      throw new IllegalStateException("no check: " + answer);
+      throw new IllegalStateException("the consistency check was rejected: " + answer);
     }
     long from = before == null ? 0 : before.commitIndex();
     Set<String> hashes = new HashSet<>();
     Await.until(
-        patience,
+        timeout,
         () -> {
           Set<Long> indexes = new HashSet<>();
           hashes.clear();

@@ -65,7 +65,7 @@ public final class ServerCluster implements AutoCloseable {
       all.putAll(discovery(peers));
     }
     all.put("SLOT_GAP", SLOT_GAP.toSeconds() + "s");
-    // Several short-lived nodes share few cores.
+    // Keep the JVMs small, because several short-lived nodes share a few cores.
     all.put("SCHEDULED_DB_JVM_OPTIONS", "-Xmx96m -XX:TieredStopAtLevel=1");
     all.putAll(options.settings());
     all.putAll(settings);
@@ -110,33 +110,33 @@ public final class ServerCluster implements AutoCloseable {
   }
 
   /// Starts all nodes, waits until they form a cluster, and returns the leader.
-  public ServerProcess form(Duration patience) throws InterruptedException, TimeoutException {
+  public ServerProcess form(Duration timeout) throws InterruptedException, TimeoutException {
     nodes.forEach(ServerProcess::start);
-    return awaitMembers(patience, nodes);
+    return awaitMembers(timeout, nodes);
   }
 
   /// Waits until `members` are ready and agree on a leader that lists exactly them as members.
   /// Returns that leader.
-  public ServerProcess awaitMembers(Duration patience, List<ServerProcess> members)
+  public ServerProcess awaitMembers(Duration timeout, List<ServerProcess> members)
       throws InterruptedException, TimeoutException {
     Set<String> names = members.stream().map(ServerProcess::node).collect(Collectors.toSet());
     Await.until(
-        patience,
+        timeout,
         () -> {
           ServerProcess leader = agreed(members);
           NodeStatus status = leader == null ? null : NodeStatus.of(leader.api());
           return status != null && status.memberNodes().equals(names);
         },
         this::describe);
-    return awaitAgreed(patience, members);
+    return awaitAgreed(timeout, members);
   }
 
   /// Waits until `members` are ready and agree on a leader, and returns it.
-  public ServerProcess awaitAgreed(Duration patience, List<ServerProcess> members)
+  public ServerProcess awaitAgreed(Duration timeout, List<ServerProcess> members)
       throws InterruptedException, TimeoutException {
-    Await.until(patience, () -> agreed(members) != null, this::describe);
+    Await.until(timeout, () -> agreed(members) != null, this::describe);
     ServerProcess leader = agreed(members);
-    return leader != null ? leader : awaitAgreed(patience, members);
+    return leader != null ? leader : awaitAgreed(timeout, members);
   }
 
   private @Nullable ServerProcess agreed(List<ServerProcess> members) throws InterruptedException {
@@ -161,18 +161,18 @@ public final class ServerCluster implements AutoCloseable {
   }
 
   private static String describe(ServerProcess node) {
-    String said = "doesn't run";
+    String state = "isn't running";
     if (node.isRunning()) {
       try {
-        said = node.api().get("/health").body() + " " + NodeStatus.of(node.api());
+        state = node.api().get("/health").body() + " " + NodeStatus.of(node.api());
       } catch (IOException e) {
-        said = "doesn't answer: " + e;
+        state = "isn't responding: " + e;
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
-        said = "interrupted";
+        state = "interrupted";
       }
     }
-    return node.node() + " " + said + "\n" + node.lastOutput();
+    return node.node() + " " + state + "\n" + node.lastOutput();
   }
 
   @Override

@@ -43,7 +43,7 @@ public final class ServerProcess implements AutoCloseable {
     this.api =
         new ApiClient(
             url,
-            ApiClient.PATIENCE,
+            ApiClient.DEFAULT_TIMEOUT,
             adminKey(settings.get("ADMIN_KEY_FILE")),
             authority == null ? null : TestAuthority.trusting(Path.of(authority)));
     environment.put("NODE_ID", place.node());
@@ -112,32 +112,32 @@ public final class ServerProcess implements AutoCloseable {
   /// Starts or restarts the node.
   public ServerProcess start() {
     if (isRunning()) {
-      throw new IllegalStateException("the node " + node() + " still runs as " + pid());
+      throw new IllegalStateException("the node " + node() + " is still running with pid " + pid());
     }
     process = launch(builder());
     return this;
   }
 
   /// Runs a command of the image with this node's settings and returns its exit code.
-  public int run(Duration patience, String... arguments)
+  public int run(Duration timeout, String... arguments)
       throws InterruptedException, TimeoutException {
-    return awaitEnd(launch(builder(arguments)), patience, arguments);
+    return awaitEnd(launch(builder(arguments)), timeout, arguments);
   }
 
   /// Like [#run], with `in` as standard input and `out` as standard output.
-  public int pipe(Duration patience, Path in, Path out, String... arguments)
+  public int pipe(Duration timeout, Path in, Path out, String... arguments)
       throws InterruptedException, TimeoutException {
     ProcessBuilder builder = builder(arguments).redirectErrorStream(false);
     builder.redirectInput(in.toFile()).redirectOutput(out.toFile());
     builder.redirectError(ProcessBuilder.Redirect.appendTo(output.toFile()));
-    return awaitEnd(launch(builder), patience, arguments);
+    return awaitEnd(launch(builder), timeout, arguments);
   }
 
-  private static int awaitEnd(Process command, Duration patience, String... arguments)
+  private static int awaitEnd(Process command, Duration timeout, String... arguments)
       throws InterruptedException, TimeoutException {
-    if (!command.waitFor(patience.toMillis(), TimeUnit.MILLISECONDS)) {
+    if (!command.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
       command.destroyForcibly().waitFor();
-      throw new TimeoutException(List.of(arguments) + " still runs after " + patience);
+      throw new TimeoutException(List.of(arguments) + " is still running after " + timeout);
     }
     return command.exitValue();
   }
@@ -148,9 +148,9 @@ public final class ServerProcess implements AutoCloseable {
   }
 
   /// Waits until `GET /health` returns 200. A [TimeoutException] includes the end of the output.
-  public ServerProcess awaitHealthy(Duration patience)
+  public ServerProcess awaitHealthy(Duration timeout)
       throws TimeoutException, InterruptedException {
-    Await.until(patience, () -> !isRunning() || answers("/health"), this::describe);
+    Await.until(timeout, () -> !isRunning() || answers("/health"), this::describe);
     if (!isRunning()) {
       throw new TimeoutException(describe());
     }
@@ -194,16 +194,16 @@ public final class ServerProcess implements AutoCloseable {
     CommandLine.run("sh", "-c", "kill -" + name + " " + pid());
   }
 
-  /// Sends SIGTERM and returns the exit code. Throws [TimeoutException] after `patience`.
-  public int terminate(Duration patience) throws InterruptedException, TimeoutException {
+  /// Sends SIGTERM and returns the exit code. Throws [TimeoutException] after `timeout`.
+  public int terminate(Duration timeout) throws InterruptedException, TimeoutException {
     process().destroy();
-    return awaitEnd(patience);
+    return awaitEnd(timeout);
   }
 
-  /// Waits for the process and returns its exit code. Throws [TimeoutException] after `patience`.
-  public int awaitEnd(Duration patience) throws InterruptedException, TimeoutException {
-    if (!process().waitFor(patience.toMillis(), TimeUnit.MILLISECONDS)) {
-      throw new TimeoutException("still runs after " + patience + ": " + describe());
+  /// Waits for the process and returns its exit code. Throws [TimeoutException] after `timeout`.
+  public int awaitEnd(Duration timeout) throws InterruptedException, TimeoutException {
+    if (!process().waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
+      throw new TimeoutException("still running after " + timeout + ": " + describe());
     }
     return exitCode();
   }
@@ -215,7 +215,7 @@ public final class ServerProcess implements AutoCloseable {
   /// Deletes the data of a stopped node, to simulate the loss of its disk.
   public void wipe() {
     if (isRunning()) {
-      throw new IllegalStateException("the node " + node() + " still runs as " + pid());
+      throw new IllegalStateException("the node " + node() + " is still running with pid " + pid());
     }
     try (Stream<Path> files = Files.walk(data)) {
       for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {

@@ -100,7 +100,7 @@ public final class TestAuthority {
       context.init(null, trust.getTrustManagers(), null);
       return context;
     } catch (GeneralSecurityException | IOException e) {
-      throw new IllegalStateException("no certificate of an authority in " + file, e);
+      throw new IllegalStateException("no CA certificate in " + file, e);
     }
   }
 }

@@ -12,8 +12,8 @@ import java.util.Random;
 import java.util.Set;
 
 /// Applies an action to the jobs that match a filter, as `POST /jobs/bulk` does. Time passes
-/// between the selection and each job's turn. A simulated request ends with its first command, so a
-/// job that has changed meanwhile is refused and not retried.
+/// between the selection and the change to each job. A simulated request can submit only one
+/// command, so if a job has changed in the meantime, its command is rejected and not retried.
 record BulkActions(RandomUsers users) {
   private static final int MAX_JOBS = 3;
 

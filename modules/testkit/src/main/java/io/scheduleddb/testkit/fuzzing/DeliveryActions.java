@@ -16,7 +16,8 @@ final class DeliveryActions {
   private final SimulatedCluster cluster;
   private final RandomUsers users;
 
-  /// Most histories have no pause, because nothing else is exercised during one.
+  /// Whether this history pauses deliveries. Most don't, because a pause stops the calls that the
+  /// other checks need.
   private final boolean pauses;
 
   DeliveryActions(SimulatedCluster cluster, RandomUsers users) {
@@ -34,7 +35,7 @@ final class DeliveryActions {
     }
   }
 
-  /// Ends a pause whose resume request was lost.
+  /// Resumes deliveries, in case an earlier resume request was lost.
   void end(SimulatedNode leader) {
     var _ = leader.submit(new Command.ResumeDeliveries());
   }

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 /// requests after the history of their jobs was purged. It is separate from [RandomHistory], whose
 /// checkers rely on a complete history.
 final class DiskPressureHistory implements AutoCloseable {
-  /// One seed in this many has such a history, too.
+  /// A disk pressure history runs for one in this many seeds.
   private static final int SEEDS_PER_HISTORY = 20;
 
   private static final int STEPS = 50;
@@ -110,7 +110,8 @@ final class DiskPressureHistory implements AutoCloseable {
     }
   }
 
-  /// Whether an execution fails depends on its scheduled time alone.
+  /// Responds to a call. Whether it fails depends only on its scheduled time, so all attempts of an
+  /// execution get the same result.
   private SimulatedCourier.Answer receive(Courier.Delivery call) {
     trace.note(cluster.now(), "call", call.job(), call.due());
     promise.arrived(call, cluster.now());

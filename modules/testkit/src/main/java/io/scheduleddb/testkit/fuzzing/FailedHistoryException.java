@@ -12,7 +12,7 @@ public final class FailedHistoryException extends RuntimeException {
 
   FailedHistoryException(long seed, Instant at, Throwable failure, List<String> last) {
     super(
-        "%s%n%nseed %d at %s: %s%nplay it again: scripts/simulate --trace --seed %d"
+        "%s%n%nseed %d at %s: %s%nto reproduce: scripts/simulate --trace --seed %d"
             .formatted(String.join("\n", last), seed, at, what(failure), seed),
         failure);
     this.seed = seed;

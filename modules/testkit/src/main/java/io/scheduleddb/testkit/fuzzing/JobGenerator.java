@@ -36,7 +36,7 @@ final class JobGenerator {
   /// The number of queues, which are named `q0`, `q1` and so on.
   static final int QUEUES = 2;
 
-  /// Few enough that calls compete for hosts.
+  /// The number of receiver hosts, which is small so that calls compete for a host's capacity.
   private static final int HOSTS = 3;
 
   static final List<String> CALENDARS = List.of("closed", "strike");
@@ -59,11 +59,11 @@ final class JobGenerator {
           JobSchema.MAX_OCCURRENCES);
 
   private final Random random;
-  private final HistoryPeriod epoch;
+  private final HistoryPeriod historyPeriod;
 
-  JobGenerator(Random random, HistoryPeriod epoch) {
+  JobGenerator(Random random, HistoryPeriod historyPeriod) {
     this.random = random;
-    this.epoch = epoch;
+    this.historyPeriod = historyPeriod;
   }
 
   JobDraft draw(String id, Instant now) {
@@ -85,7 +85,7 @@ final class JobGenerator {
     job.set(JobSchema.LABELS, group(random));
     secrets(job);
     notifications(job, once);
-    lineUp(job);
+    setPlacement(job);
     call(job);
     retry(job);
     return new JobDraft(
@@ -97,7 +97,7 @@ final class JobGenerator {
 
   /// Returns a replacement for a job, with a new target and possibly a new schedule. The policies
   /// stay the same, so that the checkers can still evaluate the job's ledger.
-  JobDraft instead(JobDraft draft, Instant now) {
+  JobDraft replacement(JobDraft draft, Instant now) {
     boolean same = random.nextInt(3) == 0;
     JobValues other = isOnce(draft.values()) ? once(now) : recurring(now);
     JobValues job = draft.values().copy();
@@ -109,7 +109,7 @@ final class JobGenerator {
       job.set(JobSchema.JITTER, null);
     }
     if (random.nextInt(4) == 0) {
-      lineUp(job);
+      setPlacement(job);
     }
     call(job);
     retry(job);
@@ -136,7 +136,8 @@ final class JobGenerator {
     job.set(JobSchema.SIGNING_SECRET, random.nextInt(5) == 0 ? SecretActions.NAME : null);
   }
 
-  /// Each notification is a job of its own, so few jobs report every success.
+  /// Sets notification rules. Few jobs report every success, because each notification creates
+  /// another job.
   private void notifications(JobValues job, boolean once) {
     if (random.nextInt(3) == 0) {
       int after = once ? 1 : 1 + random.nextInt(2);
@@ -151,7 +152,7 @@ final class JobGenerator {
   }
 
   /// Assigns a queue, concurrency key and priority to about half of the jobs.
-  private void lineUp(JobValues job) {
+  private void setPlacement(JobValues job) {
     boolean alone = random.nextBoolean();
     job.set(JobSchema.QUEUE, alone || random.nextInt(3) == 0 ? null : queue());
     job.set(
@@ -164,8 +165,8 @@ final class JobGenerator {
     return "q" + random.nextInt(QUEUES);
   }
 
-  /// Returns a jitter for which the job's offset falls early in a second, so that no occurrence is
-  /// in flight when the history ends.
+  /// Returns a jitter that gives the job an offset in the first 300 ms of a second. A history ends
+  /// in the middle of a second, so none of the job's occurrences is then in flight.
   private Duration jitter(JobId id, JobValues when) {
     Duration jitter;
     do {
@@ -174,7 +175,8 @@ final class JobGenerator {
     return jitter;
   }
 
-  /// Returns the minimum interval between two occurrences of this kind of schedule.
+  /// Returns the exclusive upper bound for the job's jitter, which is the minimum interval between
+  /// two occurrences of its kind of schedule.
   private static Duration longestJitter(JobValues job) {
     return Duration.ofSeconds(job.get(JobSchema.CRON_EXPRESSION) == null ? 2 : 60);
   }
@@ -243,22 +245,23 @@ final class JobGenerator {
         .set(JobSchema.ANCHOR, second(now, random.nextInt(20) - 10));
   }
 
-  /// Returns a schedule that is due once per history, on the day of the DST transition, if any.
+  /// Returns an interval of whole days that is due once during the history, which may be on the day
+  /// of a DST transition.
   private JobValues days(Instant now) {
     Period days = Period.ofDays(1 + random.nextInt(3));
     Instant anchor = second(now, 5 + random.nextInt(60));
-    LocalDateTime local = LocalDateTime.ofInstant(anchor, epoch.zone());
+    LocalDateTime local = LocalDateTime.ofInstant(anchor, historyPeriod.zone());
     return new JobValues()
         .set(JobSchema.INTERVAL, new JobInterval.Civil(days))
-        .set(JobSchema.TIME_ZONE, epoch.zone().getId())
-        .set(JobSchema.ANCHOR, local.minus(days).atZone(epoch.zone()).toInstant());
+        .set(JobSchema.TIME_ZONE, historyPeriod.zone().getId())
+        .set(JobSchema.ANCHOR, local.minus(days).atZone(historyPeriod.zone()).toInstant());
   }
 
-  /// Returns a cron schedule for every minute or some minutes near the history's time, in every
-  /// hour or some hours near it.
+  /// Returns a cron schedule. Its minute and hour fields each match either all values or a few
+  /// values near the time of the history.
   private JobValues cron() {
-    ZoneId zone = epoch.zone();
-    LocalDateTime middle = LocalDateTime.ofInstant(epoch.change(), zone);
+    ZoneId zone = historyPeriod.zone();
+    LocalDateTime middle = LocalDateTime.ofInstant(historyPeriod.change(), zone);
     String minutes =
         switch (random.nextInt(4)) {
           case 0 -> "*/2";
@@ -312,14 +315,15 @@ final class JobGenerator {
 
   /// Sets the retry policy. A quarter of the jobs use the default policy.
   private void retry(JobValues job) {
-    boolean unsaid = random.nextInt(4) == 0;
-    job.set(JobSchema.MAX_ATTEMPTS, unsaid ? null : (Long) (1L + random.nextInt(3)));
+    boolean useDefaults = random.nextInt(4) == 0;
+    job.set(JobSchema.MAX_ATTEMPTS, useDefaults ? null : (Long) (1L + random.nextInt(3)));
     job.set(
-        JobSchema.INITIAL_BACKOFF, unsaid ? null : Duration.ofMillis(500 + random.nextInt(1_500)));
-    job.set(JobSchema.MULTIPLIER, unsaid ? null : (Double) 2.0);
-    job.set(JobSchema.MAX_BACKOFF, unsaid ? null : Duration.ofSeconds(4));
-    job.set(JobSchema.RETRY_JITTER, unsaid ? null : (Boolean) random.nextBoolean());
-    boolean ages = !unsaid && random.nextInt(4) == 0;
+        JobSchema.INITIAL_BACKOFF,
+        useDefaults ? null : Duration.ofMillis(500 + random.nextInt(1_500)));
+    job.set(JobSchema.MULTIPLIER, useDefaults ? null : (Double) 2.0);
+    job.set(JobSchema.MAX_BACKOFF, useDefaults ? null : Duration.ofSeconds(4));
+    job.set(JobSchema.RETRY_JITTER, useDefaults ? null : (Boolean) random.nextBoolean());
+    boolean ages = !useDefaults && random.nextInt(4) == 0;
     job.set(JobSchema.MAX_AGE, ages ? Duration.ofSeconds(5) : null);
     job.set(JobSchema.RETRY_ON, retryOn());
   }

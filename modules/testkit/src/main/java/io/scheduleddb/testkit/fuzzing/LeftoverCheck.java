@@ -16,22 +16,26 @@ final class LeftoverCheck {
     var loads = leader.reader().slots(Long.MIN_VALUE, Long.MAX_VALUE, 10);
     for (JobStore.SlotLoad load : loads) {
       var left = leader.reader().due(load.slot(), null, 3, Long.MAX_VALUE);
-      Invariant.check(left.isEmpty(), "entries left", left);
+      Invariant.check(left.isEmpty(), "no entries remain", left);
     }
     int most = (int) GRANTED_AT_ONCE.dividedBy(slotGap) + 2;
     var grants = leader.reader().grants();
-    Invariant.check(grants.size() <= most, "grants left", grants);
+    Invariant.check(grants.size() <= most, "no old grants remain", grants);
     var vitals = leader.scheduling().vitals();
-    Invariant.check(vitals.inFlight() == 0 && vitals.buffered() == 0, "busy", vitals);
+    Invariant.check(
+        vitals.inFlight() == 0 && vitals.buffered() == 0, "the dispatcher is idle", vitals);
   }
 
   static void checkEqual(List<SimulatedNode> nodes) {
     SimulatedNode first = nodes.getFirst();
     String content = first.content();
     for (SimulatedNode node : nodes.subList(1, nodes.size())) {
-      Invariant.check(node.applied() == first.applied(), "behind", node.id());
+      Invariant.check(
+          node.applied() == first.applied(),
+          "all replicas have applied the same entries",
+          node.id());
       boolean equal = node.content().equals(content);
-      Invariant.check(equal, "replicas differ", node);
+      Invariant.check(equal, "all replicas have the same content", node);
     }
   }
 }

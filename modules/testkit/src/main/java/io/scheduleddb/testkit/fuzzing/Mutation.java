@@ -60,7 +60,7 @@ public record Mutation(String name, String what, Path source, String piece, Stri
     int at = original.indexOf(piece);
     if (at < 0 || original.indexOf(piece, at + 1) >= 0) {
       throw new IllegalStateException(
-          "mutation " + name + ": the piece doesn't stand exactly once in " + source);
+          "mutation " + name + ": the fragment doesn't occur exactly once in " + source);
     }
     return original.substring(0, at) + replacement + original.substring(at + piece.length());
   }

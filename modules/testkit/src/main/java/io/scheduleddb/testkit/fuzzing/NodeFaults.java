@@ -47,21 +47,21 @@ final class NodeFaults {
     return leader == null ? cluster.someNode() : leader;
   }
 
-  private Duration pause() {
+  private Duration downtime() {
     return millis(random.nextInt(8) == 0 ? 20_000 : 4_000).plusMillis(1);
   }
 
   private void crash(SimulatedNode node) {
     if (node.isUp()) {
       node.crash();
-      bootAfter(node, pause());
+      bootAfter(node, downtime());
     }
   }
 
   private void cutPower(SimulatedNode node) {
     if (node.isUp()) {
       node.cutPower();
-      bootAfter(node, pause());
+      bootAfter(node, downtime());
     }
   }
 
@@ -73,10 +73,10 @@ final class NodeFaults {
   }
 
   /// Restarts a node after a delay. If it lags, it may install a snapshot from the leader.
-  private void bootAfter(SimulatedNode node, Duration pause) {
+  private void bootAfter(SimulatedNode node, Duration downtime) {
     cluster.expectElection();
     cluster.after(
-        pause,
+        downtime,
         () -> {
           node.boot();
           SimulatedNode leader = cluster.leader();
@@ -131,7 +131,7 @@ final class NodeFaults {
 
   private void cut(SimulatedNode node) {
     node.courier().cut();
-    cluster.observer.happened(node, EventRecorder.CUT);
+    cluster.observer.happened(node, EventRecorder.CALLS_ABORTED);
   }
 
   private static void during(

@@ -117,7 +117,7 @@ final class QuotaHistory implements AutoCloseable {
     cluster.trouble().end();
     cluster.nodes().forEach(SimulatedNode::heal);
     cluster.advance(Duration.ofSeconds(40));
-    // The quotas stay: held notifications must get through them.
+    // Leave the quotas in place, to check that they delay notifications but don't block them.
     for (int round = 0; round < MAX_IDLE_ROUNDS && !isIdle(); round++) {
       cluster.advance(Duration.ofSeconds(10));
     }

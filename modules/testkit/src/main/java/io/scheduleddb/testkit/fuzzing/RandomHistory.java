@@ -31,11 +31,11 @@ public final class RandomHistory implements AutoCloseable {
   private final Duration slotGap;
   private final SimulatedCluster cluster;
   private final SimulationTrace trace;
-  private final EventRecorder chronicle;
+  private final EventRecorder recorder;
   private final RandomUsers users;
   private final SecretActions secrets;
-  private final UserActions deeds;
-  private final NodeFaults mishaps;
+  private final UserActions userActions;
+  private final NodeFaults nodeFaults;
   private final DeliveryActions deliveryActions;
 
   /// Creates a history that uses in-memory stores.
@@ -56,23 +56,23 @@ public final class RandomHistory implements AutoCloseable {
     this.seed = seed;
     random = new Random(seed);
     slotGap = Duration.ofSeconds(List.of(1, 3, 10, 3600).get(random.nextInt(4)));
-    HistoryPeriod epoch = HistoryPeriod.draw(random);
+    HistoryPeriod historyPeriod = HistoryPeriod.draw(random);
     int nodes = random.nextInt(5) == 0 ? 1 : 3;
     List<Duration> clocks =
         IntStream.range(0, nodes).mapToObj(_ -> SimulationSettings.drawClock(random)).toList();
     cluster =
         new SimulatedCluster(
             new SimulationSettings(
-                random, epoch.start(random), slotGap, clocks, stores, schedulers, true));
+                random, historyPeriod.start(random), slotGap, clocks, stores, schedulers, true));
     trace = new SimulationTrace(reader);
-    chronicle = new EventRecorder(cluster, trace);
-    users = new RandomUsers(cluster, chronicle, new JobGenerator(random, epoch));
+    recorder = new EventRecorder(cluster, trace);
+    users = new RandomUsers(cluster, recorder, new JobGenerator(random, historyPeriod));
     secrets = new SecretActions(users);
-    deeds = new UserActions(secrets, users);
+    userActions = new UserActions(secrets, users);
     deliveryActions = new DeliveryActions(cluster, users);
-    mishaps = new NodeFaults(cluster);
-    cluster.observer = chronicle;
-    cluster.receiver = new RandomReceivers(cluster, chronicle)::receive;
+    nodeFaults = new NodeFaults(cluster);
+    cluster.observer = recorder;
+    cluster.receiver = new RandomReceivers(cluster, recorder)::receive;
   }
 
   /// Runs the history.
@@ -88,31 +88,31 @@ public final class RandomHistory implements AutoCloseable {
 
   private void play() {
     cluster.advance(millis(1_500));
-    JobGenerator.CALENDARS.forEach(users::close);
+    JobGenerator.CALENDARS.forEach(users::putCalendar);
     users.limit(Quota.NONE);
     secrets.putAll(cluster.nodes().getFirst());
     for (int i = 0; i < STEPS; i++) {
-      deeds.step();
+      userActions.step();
       deliveryActions.step();
-      mishaps.step();
+      nodeFaults.step();
       cluster.advance(millis(random.nextInt(4_000)));
     }
-    quieten();
+    runQuietPeriod();
     SimulatedNode leader = Objects.requireNonNull(cluster.leader());
-    chronicle.end(leader);
+    recorder.end(leader);
     users.end(leader);
     cluster.advance(Duration.ofSeconds(5));
     awaitNotifications(leader);
-    chronicle.drained();
+    recorder.drained();
     LeftoverCheck.check(leader, slotGap);
     LeftoverCheck.checkEqual(cluster.nodes());
   }
 
-  private void quieten() {
+  private void runQuietPeriod() {
     cluster.trouble().end();
     cluster.nodes().forEach(SimulatedNode::heal);
     cluster.advance(Duration.ofSeconds(20));
-    users.open(awaitLeader());
+    users.removePausesAndRates(awaitLeader());
     secrets.putAll(awaitLeader());
     deliveryActions.end(awaitLeader());
     cluster.advance(QUIET);
@@ -132,7 +132,7 @@ public final class RandomHistory implements AutoCloseable {
       }
       cluster.advance(Duration.ofSeconds(1));
     }
-    throw new AssertionError("nobody leads");
+    throw new AssertionError("no leader was elected");
   }
 
   /// Waits for all pending retries. After repeated failures, the backoff lasts minutes.
@@ -143,8 +143,8 @@ public final class RandomHistory implements AutoCloseable {
     }
   }
 
-  /// Notifications may be waiting for a retry or a digest. One that never ends is left for
-  /// [LeftoverCheck].
+  /// Waits for notifications that are pending a retry or a digest. If one never finishes,
+  /// [LeftoverCheck] reports it.
   private void awaitNotifications(SimulatedNode leader) {
     JobStore.Reader reader = leader.reader();
     for (int waits = 0; waits < MAX_NOTIFICATION_WAITS; waits++) {

@@ -16,14 +16,14 @@ import java.util.Random;
 /// period.
 final class RandomReceivers {
   private final SimulatedCluster cluster;
-  private final EventRecorder chronicle;
+  private final EventRecorder recorder;
 
   /// The time until which each receiver hangs, by URL.
   private final Map<String, Instant> hanging = new HashMap<>();
 
-  RandomReceivers(SimulatedCluster cluster, EventRecorder chronicle) {
+  RandomReceivers(SimulatedCluster cluster, EventRecorder recorder) {
     this.cluster = cluster;
-    this.chronicle = chronicle;
+    this.recorder = recorder;
   }
 
   Answer receive(SimulatedNode node, Delivery delivery) {
@@ -34,13 +34,13 @@ final class RandomReceivers {
       answer = new Answer(0, timeout);
     }
     if (SeenNotification.isNotification(delivery)) {
-      chronicle.notified(SeenNotification.of(delivery));
+      recorder.notified(SeenNotification.of(delivery));
       return answer;
     }
     if (answer.status() == 410) {
-      chronicle.history(delivery).requests().disturb();
+      recorder.history(delivery).requests().disturb();
     }
-    chronicle.arrived(node, delivery, answer.status(), answer.after());
+    recorder.arrived(node, delivery, answer.status(), answer.after());
     return answer;
   }
 

@@ -37,20 +37,20 @@ import org.jspecify.annotations.Nullable;
 /// Users who send requests to random nodes and record requests and responses in the
 /// [EventRecorder].
 final class RandomUsers {
-  private static final int MOST_JOBS = 14;
+  private static final int MAX_JOBS = 14;
 
   /// The namespace of every fourth job.
   static final NamespaceName TEAM = new NamespaceName("team");
 
   private final SimulatedCluster cluster;
-  private final EventRecorder chronicle;
-  private final JobGenerator shapes;
+  private final EventRecorder recorder;
+  private final JobGenerator generator;
   private final List<JobDraft> drafts = new ArrayList<>();
 
-  RandomUsers(SimulatedCluster cluster, EventRecorder chronicle, JobGenerator shapes) {
+  RandomUsers(SimulatedCluster cluster, EventRecorder recorder, JobGenerator generator) {
     this.cluster = cluster;
-    this.chronicle = chronicle;
-    this.shapes = shapes;
+    this.recorder = recorder;
+    this.generator = generator;
   }
 
   Random random() {
@@ -62,27 +62,28 @@ final class RandomUsers {
   }
 
   /// Creates a new job, unless the maximum number of jobs is reached.
-  void draw() {
-    if (drafts.size() < MOST_JOBS) {
-      drafts.add(shapes.draw(nextId(0), now()));
+  void createJob() {
+    if (drafts.size() < MAX_JOBS) {
+      drafts.add(generator.draw(nextId(0), now()));
       ask(drafts.getLast());
     }
   }
 
   /// Creates two jobs in one atomic batch.
-  void drawBatch() {
+  void createBatch() {
     SimulatedNode node = someNode();
-    if (node == null || drafts.size() + 2 > MOST_JOBS) {
+    if (node == null || drafts.size() + 2 > MAX_JOBS) {
       return;
     }
-    List<JobDraft> batch = List.of(shapes.draw(nextId(0), now()), shapes.draw(nextId(1), now()));
+    List<JobDraft> batch =
+        List.of(generator.draw(nextId(0), now()), generator.draw(nextId(1), now()));
     drafts.addAll(batch);
-    batch.forEach(draft -> chronicle.history(id(draft)).requests().askCreation(node.clock()));
+    batch.forEach(draft -> recorder.history(id(draft)).requests().askCreation(node.clock()));
     request(
         node.ask(services -> services.jobs().createAll(batch, null)),
         reply -> {
           if (reply instanceof Reply.StoredAll(List<Reply.Stored> all)) {
-            all.forEach(each -> chronicle.replied(node, chronicle.history(each.job().id()), each));
+            all.forEach(each -> recorder.replied(node, recorder.history(each.job().id()), each));
           }
         });
   }
@@ -94,24 +95,25 @@ final class RandomUsers {
       return;
     }
     int some = random().nextInt(drafts.size());
-    JobDraft draft = shapes.instead(drafts.get(some), now());
+    JobDraft draft = generator.replacement(drafts.get(some), now());
     drafts.set(some, draft);
-    JobHistory history = chronicle.history(id(draft));
+    JobHistory history = recorder.history(id(draft));
     history.requests().askCreation(node.clock());
     history.requests().askReplacement();
     request(node, history, jobs -> jobs.replace(draft, Precondition.none()));
   }
 
-  /// Deletes a job and creates another one with its id, while `request` is made for the old job.
+  /// Deletes a job, creates another one with the same id, and immediately runs `request`, which may
+  /// still see the old job.
   void reuseId(Consumer<JobHistory> request) {
     SimulatedNode node = someNode();
     if (node == null || drafts.isEmpty()) {
       return;
     }
     int some = random().nextInt(drafts.size());
-    JobDraft draft = shapes.instead(drafts.get(some), now());
+    JobDraft draft = generator.replacement(drafts.get(some), now());
     drafts.set(some, draft);
-    JobHistory history = chronicle.history(id(draft));
+    JobHistory history = recorder.history(id(draft));
     history.requests().askDelete();
     history.requests().askCreation(node.clock());
     var _ = node.submit(new Command.DeleteJob(history.id()));
@@ -120,12 +122,12 @@ final class RandomUsers {
   }
 
   JobHistory history(JobId id) {
-    return chronicle.history(id);
+    return recorder.history(id);
   }
 
   /// Replaces the content of a calendar.
-  void close(String calendar) {
-    Exclusions exclusions = shapes.exclusions(now());
+  void putCalendar(String calendar) {
+    Exclusions exclusions = generator.exclusions(now());
     request(services -> services.calendars().put(calendar, exclusions, null));
   }
 
@@ -142,7 +144,7 @@ final class RandomUsers {
 
   /// Returns the name of a random queue.
   String queue() {
-    return shapes.queue();
+    return generator.queue();
   }
 
   /// Submits a command that concerns no particular job.
@@ -154,8 +156,9 @@ final class RandomUsers {
   }
 
   /// Removes pauses and rate limits from queues and the namespace by submitting commands directly.
-  /// The remaining concurrency limits stay, so that leaked permits are detected at the end.
-  void open(SimulatedNode leader) {
+  /// The namespace and the other queues keep their concurrency limits, so that a leaked permit is
+  /// detected at the end.
+  void removePausesAndRates(SimulatedNode leader) {
     Namespace team = leader.reader().namespaces().namespace(TEAM);
     Quota quota = new Quota(0, null, null, team == null ? 0 : team.quota().concurrency());
     var _ = leader.submit(new Command.PutNamespace(TEAM, quota));
@@ -168,15 +171,15 @@ final class RandomUsers {
   }
 
   /// Runs an action after a short random delay.
-  void later(Runnable deed) {
-    cluster.after(Duration.ofMillis(random().nextInt(1_500)), deed);
+  void later(Runnable action) {
+    cluster.after(Duration.ofMillis(random().nextInt(1_500)), action);
   }
 
   /// Repeats a create request, as a client does after a timeout, unless the job may have been
   /// deleted.
-  void askAgain() {
+  void repeatCreate() {
     JobDraft draft = drafts.isEmpty() ? null : drafts.get(random().nextInt(drafts.size()));
-    if (draft != null && !chronicle.history(id(draft)).requests().doomed()) {
+    if (draft != null && !recorder.history(id(draft)).requests().mayBeDeleted()) {
       ask(draft);
     }
   }
@@ -184,17 +187,17 @@ final class RandomUsers {
   private void ask(JobDraft draft) {
     SimulatedNode node = someNode();
     if (node != null) {
-      JobHistory history = chronicle.history(id(draft));
+      JobHistory history = recorder.history(id(draft));
       history.requests().askCreation(node.clock());
       request(node, history, jobs -> jobs.create(draft));
     }
   }
 
   /// Returns a random job that has been requested, or null if there is none.
-  @Nullable JobHistory someone() {
+  @Nullable JobHistory anyJob() {
     return drafts.isEmpty()
         ? null
-        : chronicle.history(id(drafts.get(random().nextInt(drafts.size()))));
+        : recorder.history(id(drafts.get(random().nextInt(drafts.size()))));
   }
 
   private static JobId id(JobDraft draft) {
@@ -218,7 +221,7 @@ final class RandomUsers {
   void requestServices(JobHistory history, Function<Services, Object> request) {
     SimulatedNode node = someNode();
     if (node != null) {
-      request(node.ask(request), reply -> chronicle.replied(node, history, reply));
+      request(node.ask(request), reply -> recorder.replied(node, history, reply));
     }
   }
 
@@ -232,14 +235,14 @@ final class RandomUsers {
 
   /// Returns the histories of all requested jobs.
   List<JobHistory> all() {
-    return drafts.stream().map(draft -> chronicle.history(id(draft))).toList();
+    return drafts.stream().map(draft -> recorder.history(id(draft))).toList();
   }
 
   private void request(
       SimulatedNode node, JobHistory history, Function<JobService, Object> request) {
     request(
         node.ask(services -> request.apply(services.jobs())),
-        reply -> chronicle.replied(node, history, reply));
+        reply -> recorder.replied(node, history, reply));
   }
 
   private static void request(Asked asked, Consumer<Reply> then) {
@@ -265,9 +268,9 @@ final class RandomUsers {
     }
     ProblemException refusal = asked.refusal();
     if (asked.answer() instanceof Job job) {
-      chronicle.read(node, history, consistency, job);
+      recorder.read(node, history, consistency, job);
     } else if (refusal != null && refusal.problem().kind() == Problem.Kind.NOT_FOUND) {
-      chronicle.read(node, history, consistency, null);
+      recorder.read(node, history, consistency, null);
     }
   }
 
@@ -304,7 +307,7 @@ final class RandomUsers {
   /// Cancels all jobs by submitting commands directly.
   void end(SimulatedNode leader) {
     for (JobDraft draft : drafts) {
-      chronicle.history(id(draft)).requests().askCancel(now());
+      recorder.history(id(draft)).requests().askCancel(now());
       var _ = leader.submit(new Command.CancelJob(id(draft), null, List.of()));
     }
   }

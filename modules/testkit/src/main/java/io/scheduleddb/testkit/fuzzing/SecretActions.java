@@ -5,7 +5,8 @@ import io.scheduleddb.testkit.simulation.SimulatedNode;
 import java.time.Duration;
 import java.util.List;
 
-/// Rotates and deletes the secret that jobs use. Both namespaces have one, under the same name.
+/// Rotates and deletes the secret that jobs use. Each of the two namespaces has a secret with this
+/// name.
 final class SecretActions {
   static final String NAME = "token";
 

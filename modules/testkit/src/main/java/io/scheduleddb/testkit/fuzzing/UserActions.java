@@ -33,24 +33,24 @@ final class UserActions {
   /// Performs at most one random action.
   void step() {
     switch (users.random().nextInt(42)) {
-      case 0, 1, 2, 3, 4, 5 -> users.draw();
-      case 6 -> users.askAgain();
-      case 7, 8 -> someone(this::cancel);
-      case 9 -> someone(this::delete);
-      case 10, 11 -> someone(this::pause);
-      case 12, 13, 14 -> someone(this::resume);
-      case 15, 16, 17 -> someone(history -> users.read(history, Consistency.LINEARIZABLE));
-      case 18, 19 -> someone(history -> users.read(history, Consistency.LOCAL));
-      case 20 -> someone(this::changeOnesMind);
-      case 21 -> users.drawBatch();
+      case 0, 1, 2, 3, 4, 5 -> users.createJob();
+      case 6 -> users.repeatCreate();
+      case 7, 8 -> anyJob(this::cancel);
+      case 9 -> anyJob(this::delete);
+      case 10, 11 -> anyJob(this::pause);
+      case 12, 13, 14 -> anyJob(this::resume);
+      case 15, 16, 17 -> anyJob(history -> users.read(history, Consistency.LINEARIZABLE));
+      case 18, 19 -> anyJob(history -> users.read(history, Consistency.LOCAL));
+      case 20 -> anyJob(this::pauseBriefly);
+      case 21 -> users.createBatch();
       case 22, 23 -> users.replace();
-      case 24 -> someone(this::trigger);
-      case 25, 26 -> someone(this::redeliver);
+      case 24 -> anyJob(this::trigger);
+      case 25, 26 -> anyJob(this::redeliver);
       case 27 -> redeliverAll();
-      case 28, 29 -> someone(this::backfill);
+      case 28, 29 -> anyJob(this::backfill);
       case 30, 31 -> limit();
-      case 32, 33, 34 -> closeSomething();
-      case 35 -> someone(users::reschedule);
+      case 32, 33, 34 -> changeCalendar();
+      case 35 -> anyJob(users::reschedule);
       case 36 -> limitNamespace();
       case 39 -> new BulkActions(users).run();
       case 40 -> secrets.change();
@@ -90,14 +90,15 @@ final class UserActions {
   }
 
   /// Changes a calendar, whether or not a job uses it yet.
-  private void closeSomething() {
-    users.close(JobGenerator.CALENDARS.get(users.random().nextInt(JobGenerator.CALENDARS.size())));
+  private void changeCalendar() {
+    users.putCalendar(
+        JobGenerator.CALENDARS.get(users.random().nextInt(JobGenerator.CALENDARS.size())));
   }
 
-  private void someone(Consumer<JobHistory> deed) {
-    JobHistory history = users.someone();
+  private void anyJob(Consumer<JobHistory> action) {
+    JobHistory history = users.anyJob();
     if (history != null) {
-      deed.accept(history);
+      action.accept(history);
     }
   }
 
@@ -151,7 +152,7 @@ final class UserActions {
     List<Instant> over = history.attempts().over(users.random().nextInt(4));
     if (!over.isEmpty()) {
       Instant due = over.get(users.random().nextInt(over.size()));
-      history.requests().askAmends();
+      history.requests().askRedelivery();
       users.requestServices(
           history,
           services ->
@@ -167,7 +168,7 @@ final class UserActions {
             ? Set.of(Outcome.FAILED, Outcome.TIMEOUT)
             : Set.of(Outcome.values());
     LedgerEntry.Filter filter = new LedgerEntry.Filter(outcomes, null, Map.of(), null, null);
-    users.all().forEach(history -> history.requests().askAmends());
+    users.all().forEach(history -> history.requests().askRedelivery());
     int limit = 1 + users.random().nextInt(20);
     users.request(services -> services.redeliveries().redeliver(filter, null, limit, "all"));
   }
@@ -177,7 +178,7 @@ final class UserActions {
     Instant from = to.minusMillis(1 + users.random().nextInt(40_000));
     Overlap overlap = users.random().nextInt(3) == 0 ? Overlap.ALLOW : null;
     boolean again = users.random().nextInt(3) == 0;
-    history.requests().askAmends();
+    history.requests().askRedelivery();
     users.requestServices(
         history,
         services ->
@@ -190,7 +191,7 @@ final class UserActions {
   }
 
   /// Pauses a job and resumes it soon afterward.
-  private void changeOnesMind(JobHistory history) {
+  private void pauseBriefly(JobHistory history) {
     pause(history);
     users.later(() -> resume(history));
   }

@@ -14,12 +14,12 @@ import java.util.TreeMap;
 /// The attempts and outcomes that the log has recorded for one job.
 public final class AttemptHistory {
   private final TreeMap<Instant, Instant> retries = new TreeMap<>();
-  private final Map<Instant, Set<Integer>> putOff = new HashMap<>();
+  private final Map<Instant, Set<Integer>> throttled = new HashMap<>();
   private final TreeMap<Instant, Outcome> outcomes = new TreeMap<>();
 
   void log(Command.RecordAttempt record) {
-    if (isPutOff(record)) {
-      putOff
+    if (isThrottled(record)) {
+      throttled
           .computeIfAbsent(record.entry().due(), _ -> new HashSet<>())
           .add(record.attempt().number());
     }
@@ -45,13 +45,13 @@ public final class AttemptHistory {
     int before = record.entry().cause().before();
     int number = record.attempt().number();
     long excused =
-        putOff.getOrDefault(record.entry().due(), Set.of()).stream()
+        throttled.getOrDefault(record.entry().due(), Set.of()).stream()
             .filter(each -> each > before && each < number)
             .count();
-    return number - before - (int) excused - (isPutOff(record) ? 1 : 0);
+    return number - before - (int) excused - (isThrottled(record) ? 1 : 0);
   }
 
-  private static boolean isPutOff(Command.RecordAttempt record) {
+  private static boolean isThrottled(Command.RecordAttempt record) {
     Attempt.Result result = record.attempt().result();
     return result.httpStatus() == 429 && result.retryAfter() != null;
   }
@@ -61,7 +61,8 @@ public final class AttemptHistory {
     return retries.getOrDefault(due, Instant.MIN);
   }
 
-  /// Returns the due times that have an outcome, newest first, without the newest `passed`.
+  /// Returns the due times that have an outcome, newest first, after skipping the newest `passed`
+  /// of them.
   public List<Instant> over(int passed) {
     return outcomes.descendingKeySet().stream().skip(passed).toList();
   }

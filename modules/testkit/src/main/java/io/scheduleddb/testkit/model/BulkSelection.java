@@ -2,8 +2,9 @@ package io.scheduleddb.testkit.model;
 
 import org.jspecify.annotations.Nullable;
 
-/// The job that a bulk action selected. It travels in the reason of the action's command, so that a
-/// checker can compare it with the job that the command reached.
+/// The number and revision of the job that a bulk action selected. They are encoded in the `reason`
+/// of the action's command, so that a checker can compare them with the job that the command
+/// changed.
 public record BulkSelection(long number, long revision) {
   private static final String PREFIX = "bulk ";
 
@@ -11,7 +12,7 @@ public record BulkSelection(long number, long revision) {
     return PREFIX + number + " " + revision;
   }
 
-  /// Returns null for the reason of a command that isn't part of a bulk action.
+  /// Parses a command's reason. Returns null if the command isn't part of a bulk action.
   public static @Nullable BulkSelection parse(@Nullable String reason) {
     if (reason == null || !reason.startsWith(PREFIX)) {
       return null;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// The calls of one job, as nodes made them and receivers saw them.
+/// The calls of one job: which ones started, which ones reached the receiver, and how it responded.
 public final class CallHistory {
   private final TreeMap<Instant, List<SeenCall>> started = new TreeMap<>();
   private final TreeMap<Instant, List<SeenCall>> arrived = new TreeMap<>();

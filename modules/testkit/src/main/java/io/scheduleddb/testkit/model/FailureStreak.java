@@ -6,11 +6,12 @@ import io.scheduleddb.api.log.Command.Verdict;
 import io.scheduleddb.api.log.Reply;
 import org.jspecify.annotations.Nullable;
 
-/// Bounds on the number of a recurring job's consecutive failures.
+/// A lower bound on the number of a recurring job's consecutive failures, and whether that bound is
+/// exact.
 ///
-/// Failed attempts are visible in the log, so they give the lower bound. Whether a missed execution
-/// counts depends on timing, and a queue can miss one without a command, so a streak that may
-/// contain one has no upper bound.
+/// Failed attempts are visible in the log, so they give the lower bound. Missed executions may
+/// count as failures, too, but that depends on timing, and an execution can expire in a queue
+/// without a command. A streak that may contain a missed execution is therefore inexact.
 public final class FailureStreak {
   private int failures;
   private boolean inexact;
@@ -43,7 +44,7 @@ public final class FailureStreak {
       inexact = true;
     }
     if (logged.command() instanceof Command.RecordAttempt record && isFailedAttempt(logged)) {
-      // A redelivery that fails again isn't another failure.
+      // A redelivery that fails again doesn't lengthen the streak.
       failures = record.entry().cause().origin().isRepair() ? Math.max(failures, 1) : failures + 1;
     }
   }

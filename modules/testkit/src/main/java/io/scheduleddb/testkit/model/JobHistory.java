@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Everything that users, receivers and the log have observed about one job.
 public final class JobHistory {
-  /// How long before a cancel request an occurrence can be due and still be unknown to that
-  /// request. The clocks of the requesting node and of the leader can both be skewed.
-  private static final Duration ASKED = Duration.ofMillis(1_500);
+  /// An occurrence that is due up to this long before a cancel request may be missing from the
+  /// ledger, because the clocks of the requesting node and of the leader can both be skewed.
+  private static final Duration CANCEL_CLOCK_MARGIN = Duration.ofMillis(1_500);
 
   private final JobId id;
   private final NaiveCalendars calendars;
@@ -48,10 +48,10 @@ public final class JobHistory {
     return id;
   }
 
-  /// Returns the history of a job that a delayed request recreated after its deletion. Other
-  /// earlier requests may be delayed, too.
-  public JobHistory anew() {
-    return new JobHistory(id, calendars, requests.anew());
+  /// Returns the history for a new job with the same id, which a delayed request created after this
+  /// job was deleted. Earlier requests carry over, because they may be delayed, too.
+  public JobHistory recreated() {
+    return new JobHistory(id, calendars, requests.recreated());
   }
 
   public void store(Job job, Instant horizon) {
@@ -80,11 +80,11 @@ public final class JobHistory {
   }
 
   /// Returns the job's jitter offset: the delay between a due time and its start.
-  public Duration share() {
-    return share(phases.getLast());
+  public Duration jitterOffset() {
+    return jitterOffset(phases.getLast());
   }
 
-  private Duration share(SpecPhase phase) {
+  private Duration jitterOffset(SpecPhase phase) {
     return NaiveJitter.of(id, phase.job().spec().jitter());
   }
 
@@ -94,7 +94,7 @@ public final class JobHistory {
     boolean asked = deviations.isTriggered(due) || redeliveries.times(due) > 0;
     return phases.stream()
         .filter(phase -> !asked && phase.dues().isDue(due))
-        .map(phase -> due.plus(share(phase)))
+        .map(phase -> due.plus(jitterOffset(phase)))
         .min(Instant::compareTo)
         .orElse(due);
   }
@@ -121,7 +121,8 @@ public final class JobHistory {
     return spec().schedule().recurring();
   }
 
-  /// Returns whether the job has ever been queued with others. A pause skips queued occurrences.
+  /// Returns whether the job has ever had a queue or a concurrency key. If so, a pause may have
+  /// skipped occurrences that were waiting for their turn.
   public boolean mayWait() {
     return waits;
   }
@@ -155,7 +156,8 @@ public final class JobHistory {
         && logged.reply() instanceof Reply.Done) {
       if (mayPause(logged)) {
         requests.disturb();
-        // An occurrence of an earlier schedule doesn't give the position in the new one.
+        // After a replacement, the recorded due time may belong to the old schedule, so it doesn't
+        // show where the pause begins in the new schedule.
         pauses.begin(requests.replaced() ? Instant.MIN : record.entry().due().plusMillis(1));
       }
       attempts.log(record);
@@ -184,8 +186,8 @@ public final class JobHistory {
     }
   }
 
-  /// Returns whether `logged`, which [#log] hasn't seen yet, may pause the job because of a 410 or
-  /// `pause_after_failures`.
+  /// Returns whether `logged` may pause the job, because of a 410 response or
+  /// `pause_after_failures`. Call this before passing the command to [#log].
   public boolean mayPause(LoggedCommand logged) {
     if (!(logged.command() instanceof Command.RecordAttempt record)) {
       return false;
@@ -249,12 +251,12 @@ public final class JobHistory {
     boolean cancelled =
         status == JobStatus.CANCELLED
             && cancelAsked != null
-            && (!due.isBefore(cancelAsked.minus(ASKED)) || wasUnknown(cancelAsked));
+            && (!due.isBefore(cancelAsked.minus(CANCEL_CLOCK_MARGIN)) || wasUnknown(cancelAsked));
     return cancelled || mayBeExcluded(due) || deviations.isPassed(due) || pauses.covers(due);
   }
 
-  /// Returns whether a cancel may have been requested before the job existed. Such a request knows
-  /// none of the due times that pass in between.
+  /// Returns whether a cancel may have been requested before the job was created. Such a request
+  /// lists none of the due times that pass before it takes effect.
   private boolean wasUnknown(Instant asked) {
     return !created().createdAt().plusMillis(SimulationSettings.CLOCK_OFF_MS).isBefore(asked);
   }

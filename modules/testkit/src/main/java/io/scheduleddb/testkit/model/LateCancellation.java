@@ -12,14 +12,15 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The cancellation of a job that had fallen behind during an outage. It ends due times that the
-/// job never reached. Those that the misfire policy would have dropped are recorded as cancelled
-/// instead of missed, but like missed ones they don't count toward `max_occurrences`.
+/// The cancellation of a job that had fallen behind during an outage. The cancellation records an
+/// outcome for each overdue due time that the job never reached. Due times that the misfire policy
+/// would have dropped are recorded as cancelled instead of missed, but they still don't count
+/// toward `max_occurrences`.
 ///
 /// @param job the job after the cancellation
 /// @param passed the due times that the job hadn't reached, oldest first
-/// @param earliest the lower bound of the requesting node's clock
-/// @param latest the upper bound of the requesting node's clock
+/// @param earliest the earliest time that the requesting node's clock can have shown
+/// @param latest the latest time that the requesting node's clock can have shown
 public record LateCancellation(Job job, List<Instant> passed, Instant earliest, Instant latest) {
   /// The lateness beyond which an occurrence is a misfire.
   private static final Duration GRACE = Duration.ofSeconds(10);
@@ -41,7 +42,8 @@ public record LateCancellation(Job job, List<Instant> passed, Instant earliest, 
     return null;
   }
 
-  /// Returns this cancellation with the job's last pause, which is null if there was none.
+  /// Returns this cancellation with `pause` attached to the job, unless the job already has a
+  /// pause. `pause` is the job's last pause, or null if it was never paused.
   public LateCancellation after(@Nullable Pause pause) {
     return job.pause() != null
         ? this
@@ -57,22 +59,22 @@ public record LateCancellation(Job job, List<Instant> passed, Instant earliest, 
     if (replaced) {
       return recorded.stream().filter(due -> !passed.contains(due)).toList();
     }
-    // The pending occurrence was overdue, too.
+    // The job's pending occurrence, which precedes `passed`, was overdue, too.
     long before = recorded.stream().filter(due -> due.isBefore(passed.getFirst())).count();
     int pending = (int) Math.max(0, before - 1);
-    List<Instant> behind = recorded.subList(pending, recorded.size());
-    List<Instant> dropped = behind.subList(0, dropped(behind, now));
+    List<Instant> overdue = recorded.subList(pending, recorded.size());
+    List<Instant> dropped = overdue.subList(0, dropped(overdue, now));
     return recorded.stream().filter(due -> !dropped.contains(due)).toList();
   }
 
   /// Returns how many of the oldest overdue occurrences would have been dropped at `now`.
-  private int dropped(List<Instant> behind, Instant now) {
-    Misfire paused = job.missedAt(behind.getFirst());
+  private int dropped(List<Instant> overdue, Instant now) {
+    Misfire paused = job.missedAt(overdue.getFirst());
     if (paused != null) {
-      int fell = (int) behind.stream().filter(due -> job.missedAt(due) != null).count();
-      return dropped(paused, fell);
+      int inPause = (int) overdue.stream().filter(due -> job.missedAt(due) != null).count();
+      return dropped(paused, inPause);
     }
-    if (Duration.between(behind.getFirst(), now).compareTo(GRACE) <= 0) {
+    if (Duration.between(overdue.getFirst(), now).compareTo(GRACE) <= 0) {
       return 0;
     }
     Policies policies = job.spec().policies();
@@ -80,8 +82,8 @@ public record LateCancellation(Job job, List<Instant> passed, Instant earliest, 
     int old =
         oldest == null
             ? 0
-            : (int) behind.stream().filter(due -> isTooOld(due, oldest, now)).count();
-    return Math.max(old, dropped(policies.misfire(), behind.size()));
+            : (int) overdue.stream().filter(due -> isTooOld(due, oldest, now)).count();
+    return Math.max(old, dropped(policies.misfire(), overdue.size()));
   }
 
   private static boolean isTooOld(Instant due, Duration oldest, Instant now) {

@@ -46,7 +46,7 @@ public record NaiveDues(NavigableSet<Instant> all, Instant horizon) {
   private static Schedule.Every exactly(Schedule.Recurrence rule) {
     Matcher matcher = RULE.matcher(rule.rule());
     if (!matcher.matches()) {
-      throw new IllegalArgumentException("no naive reckoning of " + rule);
+      throw new IllegalArgumentException("the reference model doesn't support " + rule);
     }
     long count = matcher.group(2) == null ? 1 : Long.parseLong(matcher.group(2));
     long seconds = matcher.group(1).equals("MINUTELY") ? 60 * count : count;

@@ -49,7 +49,7 @@ final class PauseHistory {
     }
   }
 
-  /// Extends the pause backward when a calendar change makes the paused job due earlier.
+  /// Moves the start of the pause back when a calendar change makes the paused job due earlier.
   void move(@Nullable Instant next) {
     if (next != null && isPausedAfter(next)) {
       pauses.set(pauses.size() - 1, new Pause(next, null));

@@ -19,7 +19,7 @@ public final class RedeliveryHistory {
   private final Set<Instant> backfilled = new HashSet<>();
   private final Map<Instant, List<Instant>> earlier = new TreeMap<>();
   private final Map<Instant, Integer> attempts = new TreeMap<>();
-  private final Set<Instant> over = new HashSet<>();
+  private final Set<Instant> finished = new HashSet<>();
 
   /// Records a command of the job and returns the due times whose outcome it may have reset.
   List<Instant> log(LoggedCommand logged, long job) {
@@ -27,12 +27,12 @@ public final class RedeliveryHistory {
       case Command.RecordAttempt record when logged.reply() instanceof Reply.Done -> {
         attempts.put(record.entry().due(), record.attempt().number());
         if (record.verdict() instanceof Verdict.Final) {
-          over.add(record.entry().due());
+          finished.add(record.entry().due());
         }
         yield List.of();
       }
       case Command.SkipOccurrences skip when logged.reply() instanceof Reply.Done -> {
-        over.add(skip.entry().due());
+        finished.add(skip.entry().due());
         yield List.of();
       }
       case Command.RedeliverOccurrence redeliver when logged.reply() instanceof Reply.Placed ->
@@ -50,14 +50,15 @@ public final class RedeliveryHistory {
     };
   }
 
-  private List<Instant> ask(List<Instant> dues, boolean taken) {
-    // A reopened occurrence had already ended, so later ones don't wait for it again.
+  private List<Instant> ask(List<Instant> dues, boolean accepted) {
+    // A due time that is reopened had already ended once, so the later due times of its backfill
+    // don't wait for it again.
     earlier.replaceAll((_, before) -> before.stream().filter(due -> !dues.contains(due)).toList());
     for (Instant due : dues) {
       asked.merge(due, 1, Integer::sum);
-      over.remove(due);
+      finished.remove(due);
       earlier.remove(due);
-      if (taken) {
+      if (accepted) {
         promised.add(due);
       }
     }
@@ -87,8 +88,8 @@ public final class RedeliveryHistory {
     return promised;
   }
 
-  /// Returns whether the job may have delivered due times that don't count toward its limit: those
-  /// before its start, or those missed during a pause.
+  /// Returns whether the job may have delivered due times that don't count toward
+  /// `max_occurrences`, such as times before its start or times that it missed during a pause.
   public boolean hasUncounted() {
     return !backfilled.isEmpty() || !asked.isEmpty();
   }
@@ -96,7 +97,7 @@ public final class RedeliveryHistory {
   /// Returns an earlier due time of the same backfill that is still open, or null if there is none.
   public @Nullable Instant before(Instant due) {
     return earlier.getOrDefault(due, List.of()).stream()
-        .filter(each -> !over.contains(each))
+        .filter(each -> !finished.contains(each))
         .findFirst()
         .orElse(null);
   }

@@ -16,25 +16,25 @@ public final class RequestHistory {
   private boolean replaced;
   private boolean triggered;
   private boolean acknowledged;
-  private boolean over;
-  private boolean doomed;
+  private boolean cancelConfirmed;
+  private boolean mayBeDeleted;
   private boolean deletedById;
   private final Set<Long> deletedInBulk = new HashSet<>();
   private boolean disturbed;
   private long revision;
 
-  /// Returns the history of a job that a delayed request recreated after its deletion. Other
-  /// earlier requests may be delayed, too.
-  RequestHistory anew() {
-    RequestHistory anew = new RequestHistory();
-    anew.createdBy.addAll(createdBy);
-    anew.cancelAsked = cancelAsked;
-    anew.doomed = doomed;
-    anew.deletedById = deletedById;
-    anew.replaced = replaced;
-    anew.triggered = triggered;
-    anew.disturbed = true;
-    return anew;
+  /// Returns the history for a new job with the same id, which a delayed request created after this
+  /// job was deleted. Earlier requests carry over, because they may be delayed, too.
+  RequestHistory recreated() {
+    RequestHistory recreated = new RequestHistory();
+    recreated.createdBy.addAll(createdBy);
+    recreated.cancelAsked = cancelAsked;
+    recreated.mayBeDeleted = mayBeDeleted;
+    recreated.deletedById = deletedById;
+    recreated.replaced = replaced;
+    recreated.triggered = triggered;
+    recreated.disturbed = true;
+    return recreated;
   }
 
   /// Records a create request at a node whose time is `clock`.
@@ -50,13 +50,13 @@ public final class RequestHistory {
 
   /// Records a delete request, which may take effect at any time.
   public void askDelete() {
-    doomed = true;
+    mayBeDeleted = true;
     deletedById = true;
   }
 
-  /// A bulk action has selected the job with this number for deletion.
+  /// Records that a bulk action has selected the job with this number for deletion.
   public void askBulkDelete(long number) {
-    doomed = true;
+    mayBeDeleted = true;
     deletedInBulk.add(number);
   }
 
@@ -65,7 +65,8 @@ public final class RequestHistory {
     return deletedById || deletedInBulk.contains(number);
   }
 
-  /// Records that a user or a 410 response may change the job's course from now on.
+  /// Records that a user request or a 410 response may interfere with the job's schedule from now
+  /// on. Checkers accept more outcomes for such a job.
   public void disturb() {
     disturbed = true;
   }
@@ -78,14 +79,14 @@ public final class RequestHistory {
   public void askReplacement() {
     replaced = true;
     disturbed = true;
-    over = false;
+    cancelConfirmed = false;
   }
 
   /// Records a redelivery or backfill request. It may take effect at any time and revive a finished
   /// one-time job.
-  public void askAmends() {
+  public void askRedelivery() {
     disturbed = true;
-    over = false;
+    cancelConfirmed = false;
   }
 
   /// Records a trigger request. It may take effect at any time, revive a finished job, and give a
@@ -94,7 +95,7 @@ public final class RequestHistory {
     triggered = true;
     replaced = true;
     disturbed = true;
-    over = false;
+    cancelConfirmed = false;
   }
 
   /// Returns whether the job may have been cancelled, even if it was replaced later.
@@ -122,7 +123,7 @@ public final class RequestHistory {
       case Reply.Stored(Job job, boolean _) -> acknowledge(job);
       case Reply.Cancelled(Job job, boolean inFlight) -> {
         acknowledge(job);
-        over |= !inFlight && !replaced;
+        cancelConfirmed |= !inFlight && !replaced;
       }
       case Reply.Changed(Job job) -> acknowledge(job);
       default -> {}
@@ -147,13 +148,13 @@ public final class RequestHistory {
     return acknowledged;
   }
 
-  public boolean over() {
-    return over;
+  public boolean cancelConfirmed() {
+    return cancelConfirmed;
   }
 
   /// Returns whether the job may have been deleted.
-  public boolean doomed() {
-    return doomed;
+  public boolean mayBeDeleted() {
+    return mayBeDeleted;
   }
 
   public boolean disturbed() {

@@ -21,19 +21,20 @@ public final class ScheduleDeviations {
   private final Map<Instant, Overlap> triggered = new HashMap<>();
   private final TreeSet<Instant> passed = new TreeSet<>();
   private final Set<Instant> deferred = new HashSet<>();
-  private final List<Rest> rests = new ArrayList<>();
+  private final List<Gap> gaps = new ArrayList<>();
   private @Nullable Instant last;
 
-  /// The gap between a job's last occurrence, at `from`, and an extra one that it got because an
-  /// earlier one was missed.
-  private record Rest(Instant from, Instant to) {
+  /// A period without occurrences. It arises when a job has reached its last occurrence, at `from`,
+  /// and later gets one more, at `to`, to make up for one that was missed.
+  private record Gap(Instant from, Instant to) {
     boolean covers(Instant due) {
       return due.isAfter(from) && due.isBefore(to);
     }
 
-    /// Returns the part of the gap that remains after the job has moved back to `due`.
-    Rest until(Instant due) {
-      return due.isBefore(to) ? new Rest(from, due) : this;
+    /// Returns the part of the gap that remains after the job's next due time has moved back to
+    /// `due`.
+    Gap until(Instant due) {
+      return due.isBefore(to) ? new Gap(from, due) : this;
     }
   }
 
@@ -61,7 +62,8 @@ public final class ScheduleDeviations {
     }
   }
 
-  /// Records a last occurrence. An earlier one may still be open, and triggered ones don't count.
+  /// Records that `entry` is the last occurrence of the schedule. Ignores triggered occurrences. An
+  /// earlier occurrence may still be open.
   private void end(SlotEntry entry) {
     if (entry.cause().origin() == Origin.SCHEDULED) {
       end(entry.due());
@@ -72,16 +74,17 @@ public final class ScheduleDeviations {
     last = last == null || due.isAfter(last) ? due : last;
   }
 
-  /// Records a reschedule. Due times in between are skipped, unless the job later moves back.
+  /// Records that the next due time moved from `from` to `to`. The due times that this passes over
+  /// are skipped, unless the job later moves back.
   private void move(@Nullable Instant from, @Nullable Instant to) {
     if (from != null) {
       passed.add(from);
     } else if (to != null && last != null) {
-      rests.add(new Rest(last, to));
+      gaps.add(new Gap(last, to));
     }
     if (to != null) {
       passed.tailSet(to, true).clear();
-      rests.replaceAll(rest -> rest.until(to));
+      gaps.replaceAll(gap -> gap.until(to));
     }
   }
 
@@ -101,6 +104,6 @@ public final class ScheduleDeviations {
 
   /// Returns whether the job was rescheduled past `due`.
   public boolean isPassed(Instant due) {
-    return passed.contains(due) || rests.stream().anyMatch(rest -> rest.covers(due));
+    return passed.contains(due) || gaps.stream().anyMatch(gap -> gap.covers(due));
   }
 }

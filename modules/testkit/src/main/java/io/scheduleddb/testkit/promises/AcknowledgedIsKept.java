@@ -18,41 +18,48 @@ final class AcknowledgedIsKept extends Promise {
   void logged(LoggedCommand logged, JobHistory history) {
     Job job = logged.created(history.id());
     if (job != null) {
-      check(known.add(job.id()) || history.requests().doomed(), "created once more", job, history);
+      check(
+          known.add(job.id()) || history.requests().mayBeDeleted(),
+          "the job was created twice",
+          job,
+          history);
     }
   }
 
   @Override
   void replied(SimulatedNode node, Reply reply, JobHistory history) {
     switch (reply) {
-      case Reply.Stored(Job job, boolean _) -> has(node, job, history);
-      case Reply.Cancelled(Job job, boolean _) -> has(node, job, history);
-      case Reply.Changed(Job job) -> has(node, job, history);
+      case Reply.Stored(Job job, boolean _) -> checkStored(node, job, history);
+      case Reply.Cancelled(Job job, boolean _) -> checkStored(node, job, history);
+      case Reply.Changed(Job job) -> checkStored(node, job, history);
       default -> {}
     }
   }
 
-  private void has(SimulatedNode node, Job acknowledged, JobHistory history) {
+  private void checkStored(SimulatedNode node, Job acknowledged, JobHistory history) {
     Job job = node.reader().job(acknowledged.id());
-    check(job != null || history.requests().doomed(), "acknowledged, but not stored", acknowledged);
+    check(
+        job != null || history.requests().mayBeDeleted(),
+        "an acknowledged job isn't in the store",
+        acknowledged);
     boolean stored =
         job == null
             || job.number() != acknowledged.number()
             || job.revision() >= acknowledged.revision();
-    check(stored, "acknowledged, but not done", acknowledged, history);
+    check(stored, "the store has an older revision than was acknowledged", acknowledged, history);
   }
 
   /// Checks a node that has applied all committed entries.
   @Override
   void recovered(SimulatedNode node, List<JobHistory> histories) {
     for (JobHistory history : histories) {
-      boolean expected = history.requests().acknowledged() && !history.requests().doomed();
+      boolean expected = history.requests().acknowledged() && !history.requests().mayBeDeleted();
       Job job = expected ? node.reader().job(history.id()) : null;
-      check(!expected || job != null, "lost", history, node);
+      check(!expected || job != null, "an acknowledged job was lost", history, node);
       boolean kept = job == null || job.revision() >= history.requests().revision();
-      check(kept, "a change is lost", history, node, job);
-      boolean over = job == null || !history.requests().over() || job.status().isFinal();
-      check(over, "cancelled, but goes on", history, node, job);
+      check(kept, "an acknowledged change was lost", history, node, job);
+      boolean over = job == null || !history.requests().cancelConfirmed() || job.status().isFinal();
+      check(over, "a cancelled job is still active", history, node, job);
     }
   }
 }

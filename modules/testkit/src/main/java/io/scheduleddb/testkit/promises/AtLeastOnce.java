@@ -22,7 +22,11 @@ final class AtLeastOnce extends Promise {
     for (Execution execution : newest) {
       if (execution.outcome() != null
           && !history.attempts().outcomes().containsKey(execution.due())) {
-        check(allowed(execution, history), "an outcome that can't be", execution, history);
+        check(
+            allowed(execution, history),
+            "no call, policy or request explains the outcome",
+            execution,
+            history);
       }
     }
   }
@@ -70,7 +74,8 @@ final class AtLeastOnce extends Promise {
           execution.outcome() != Outcome.COMPLETED
               || history.mayBeUncalled()
               || execution.attempts().getLast().result().errorType() == null;
-      check(recorded, "completed by a failed attempt", execution, history);
+      check(
+          recorded, "the execution is completed, but its last attempt failed", execution, history);
     }
   }
 }

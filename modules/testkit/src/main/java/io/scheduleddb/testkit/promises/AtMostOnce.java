@@ -10,10 +10,10 @@ final class AtMostOnce extends Promise {
   @Override
   void arrived(SeenCall call, JobHistory history) {
     boolean once = history.spec().policies().delivery() == Guarantee.AT_MOST_ONCE;
-    int most = history.redeliveries().times(call.due());
+    int redeliveries = history.redeliveries().times(call.due());
     check(
-        !once || history.calls().arrivals(call.due()).size() <= most,
-        "twice",
+        !once || history.calls().arrivals(call.due()).size() <= redeliveries,
+        "an at-most-once execution was called twice",
         history.calls().arrivals(call.due()),
         call);
   }

@@ -8,8 +8,8 @@ import io.scheduleddb.testkit.model.JobHistory;
 import io.scheduleddb.testkit.model.LoggedCommand;
 import org.jspecify.annotations.Nullable;
 
-/// A bulk action changes a job only if it selected that job and the job has not changed since: not
-/// a later job with the same id, and not a job that has changed since.
+/// A bulk action changes only the job that it selected. It doesn't change a later job with the same
+/// id, or a job that was modified after the selection.
 final class BulkActionsHitTheirJobs extends Promise {
   @Override
   void logged(LoggedCommand logged, JobHistory history) {
@@ -18,7 +18,10 @@ final class BulkActionsHitTheirJobs extends Promise {
     }
     switch (logged.command()) {
       case Command.DeleteJob _ ->
-          check(history.requests().mayDelete(history.created().number()), "deleted", history);
+          check(
+              history.requests().mayDelete(history.created().number()),
+              "a job was deleted that no request selected",
+              history);
       case Command.PauseJob pause -> checkSelected(pause.reason(), logged.reply());
       case Command.EndPause resume -> checkSelected(resume.reason(), logged.reply());
       case Command.CancelJob cancel -> checkSelected(cancel.reason(), logged.reply());
@@ -37,9 +40,16 @@ final class BulkActionsHitTheirJobs extends Promise {
           default -> null;
         };
     if (selected != null && job != null) {
-      check(job.number() == selected.number(), "another job with its id", selected, job);
       check(
-          job.revision() <= selected.revision() + 1, "changed since its selection", selected, job);
+          job.number() == selected.number(),
+          "the action changed another job with the same id",
+          selected,
+          job);
+      check(
+          job.revision() <= selected.revision() + 1,
+          "the job was modified after it was selected",
+          selected,
+          job);
     }
   }
 }

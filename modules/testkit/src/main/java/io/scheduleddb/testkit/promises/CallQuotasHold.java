@@ -12,7 +12,8 @@ import java.util.Map;
 final class CallQuotasHold extends Promise {
   private final Quota quota;
 
-  /// By node and term: a leader doesn't know the calls of another.
+  /// The start times of calls, by node and term. Each leader is checked separately, because it
+  /// doesn't know about the calls of other leaders.
   private final Map<String, List<Instant>> starts = new HashMap<>();
 
   private final Map<String, List<Instant>> ends = new HashMap<>();
@@ -30,24 +31,24 @@ final class CallQuotasHold extends Promise {
     }
     if (rate != null && before.size() >= rate.starts()) {
       Instant earliest = before.get(before.size() - rate.starts()).plus(rate.period());
-      check(!clock.isBefore(earliest), "over call_rate", leader, clock, before, rate);
+      check(!clock.isBefore(earliest), "calls exceed call_rate", leader, clock, before, rate);
     }
     before.add(clock);
   }
 
-  /// A call occupies its receiver from `now` to `end`.
+  /// Checks a call that its receiver handles from `now` to `end`.
   void occupy(String leader, Instant now, Instant end) {
     List<Instant> inFlight = ends.computeIfAbsent(leader, _ -> new ArrayList<>());
     inFlight.removeIf(each -> !each.isAfter(now));
     inFlight.add(end);
     check(
         quota.concurrency() == 0 || inFlight.size() <= quota.concurrency(),
-        "over concurrency",
+        "calls exceed the namespace's concurrency",
         leader,
         inFlight);
   }
 
-  /// A node has aborted its calls.
+  /// Records that a node has aborted its calls.
   void aborted() {
     ends.clear();
   }

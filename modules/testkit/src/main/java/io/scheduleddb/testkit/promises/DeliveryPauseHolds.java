@@ -16,9 +16,11 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// No call starts during a delivery pause, except by a leader that was deposed before it. An
-/// execution that becomes due during the pause isn't given up as unknown, whatever fails meanwhile,
-/// unless a failover coincides with the pause's start or end.
+/// No call starts during a delivery pause, except on a leader that was deposed before the pause
+/// began.
+///
+/// An execution that becomes due during the pause must not end as `unknown`, even if nodes fail
+/// during the pause. The exception is a failover that coincides with the start or end of the pause.
 final class DeliveryPauseHolds extends Promise {
   /// How far past the start of a pause an earlier, deposed leader may still start calls.
   private static final Duration DEPOSED_REACH = Duration.ofMillis(6_250);
@@ -67,7 +69,10 @@ final class DeliveryPauseHolds extends Promise {
 
   @Override
   void started(SeenCall call, JobHistory history) {
-    check(pause == null || call.epoch() < pause.position().term(), "called in a pause", call);
+    check(
+        pause == null || call.epoch() < pause.position().term(),
+        "a call started during a delivery pause",
+        call);
   }
 
   @Override
@@ -78,7 +83,11 @@ final class DeliveryPauseHolds extends Promise {
       Instant at = skip.entry().at();
       for (Ended each : ended) {
         boolean heldBack = at.isAfter(each.from) && at.isBefore(each.to);
-        check(!heldBack || logged.position().term() != each.term, "lost in a pause", skip, each);
+        check(
+            !heldBack || logged.position().term() != each.term,
+            "an execution that was due during a delivery pause ended as unknown",
+            skip,
+            each);
       }
     }
   }

@@ -20,7 +20,7 @@ public final class EarlyPurgeIsSafe extends Promise {
   /// A deposed leader's call can arrive this long after its successor recorded the execution.
   private static final Duration LATE_ARRIVAL = Duration.ofSeconds(45);
 
-  /// Under lasting pressure, no success gets older than this.
+  /// The maximum age of a successful execution in the ledger while disk pressure lasts.
   private static final Duration MAX_AGE = Duration.ofSeconds(90);
 
   private static final int ALL = 10_000;

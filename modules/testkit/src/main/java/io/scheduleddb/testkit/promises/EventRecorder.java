@@ -36,11 +36,11 @@ import org.jspecify.annotations.Nullable;
 
 /// Passes each event to every [Promise], and then records it in the job's history.
 public final class EventRecorder implements SimulationObserver {
-  /// The event of a node that aborts its calls.
-  public static final String CUT = "breaks off its calls";
+  /// The event that is reported when a node aborts its calls.
+  public static final String CALLS_ABORTED = "aborts its calls";
 
   /// The maximum duration of a history.
-  private static final Duration LONGEST = Duration.ofMinutes(15);
+  private static final Duration MAX_DURATION = Duration.ofMinutes(15);
 
   /// How many of a job's newest occurrences are checked after each of its commands.
   private static final int NEWEST = 20;
@@ -52,7 +52,7 @@ public final class EventRecorder implements SimulationObserver {
   private final TreeMap<String, JobHistory> histories = new TreeMap<>();
   private final TreeMap<Long, JobHistory> numbers = new TreeMap<>();
 
-  /// The jobs that have had an id, by the log index of their creation.
+  /// For each id, the histories of all jobs that have had it, by the log index of their creation.
   private final Map<JobId, NavigableMap<Long, JobHistory>> incarnations = new HashMap<>();
 
   private final NaiveCalendars calendars = new NaiveCalendars();
@@ -65,7 +65,7 @@ public final class EventRecorder implements SimulationObserver {
     this.cluster = cluster;
     this.trace = trace;
     this.promises = AllPromises.all();
-    this.horizon = cluster.now().plus(LONGEST);
+    this.horizon = cluster.now().plus(MAX_DURATION);
   }
 
   public List<JobHistory> histories() {
@@ -90,13 +90,14 @@ public final class EventRecorder implements SimulationObserver {
     all(promise -> promise.notified(notification));
   }
 
-  /// To be called after [#end], when all jobs are cancelled and no notification is pending.
+  /// Runs the checks that require all jobs to be cancelled and no notification to be pending. Call
+  /// it after [#end].
   public void drained() {
     all(promise -> promise.drained(histories()));
   }
 
-  private void all(Consumer<Promise> tell) {
-    promises.forEach(tell);
+  private void all(Consumer<Promise> action) {
+    promises.forEach(action);
   }
 
   private SeenCall call(SimulatedNode node, Delivery delivery) {
@@ -114,7 +115,7 @@ public final class EventRecorder implements SimulationObserver {
     SeenCall call = call(node, delivery);
     trace.note(cluster.now(), "starts", call);
     all(promise -> promise.started(call, history));
-    all(promise -> promise.setsOut(node, call, history));
+    all(promise -> promise.startedOn(node, call, history));
     history.calls().start(call);
   }
 
@@ -145,7 +146,7 @@ public final class EventRecorder implements SimulationObserver {
     if (entry.position().index() > newest) {
       newest = entry.position().index();
       for (int i = 0; i < replies.size(); i++) {
-        Command command = unconditional(entry.commands().get(i));
+        Command command = unwrap(entry.commands().get(i));
         if (command instanceof Command.GrantSlot grant) {
           leaders.put(grant.epoch(), grant.owners().getFirst());
         }
@@ -155,10 +156,10 @@ public final class EventRecorder implements SimulationObserver {
     }
   }
 
-  private static Command unconditional(Command command) {
+  private static Command unwrap(Command command) {
     return switch (command) {
-      case Command.Reckoned reckoned -> unconditional(reckoned.command());
-      case Command.Audited audited -> unconditional(audited.command());
+      case Command.Reckoned reckoned -> unwrap(reckoned.command());
+      case Command.Audited audited -> unwrap(audited.command());
       case Command.Conditional given -> given.command();
       default -> command;
     };
@@ -169,7 +170,7 @@ public final class EventRecorder implements SimulationObserver {
     Set<JobHistory> touched = new LinkedHashSet<>();
     fresh.forEach(logged -> touched.addAll(log(logged)));
     fresh.clear();
-    touched.forEach(history -> look(node, history));
+    touched.forEach(history -> checkNewestOccurrences(node, history));
     if (recovering.remove(node.id())) {
       all(promise -> promise.recovered(node, histories()));
     }
@@ -195,7 +196,7 @@ public final class EventRecorder implements SimulationObserver {
   }
 
   /// Checks and records the newest occurrences of a job.
-  private void look(SimulatedNode node, JobHistory history) {
+  private void checkNewestOccurrences(SimulatedNode node, JobHistory history) {
     Job job = history.isStored() ? node.reader().job(history.created().number()) : null;
     if (job != null) {
       List<Execution> executions = node.reader().executions(job.number(), null, NEWEST);
@@ -213,7 +214,7 @@ public final class EventRecorder implements SimulationObserver {
   private void store(Job job, long index) {
     JobHistory history = history(job.id());
     if (history.isStored()) {
-      history = history.anew();
+      history = history.recreated();
       histories.put(job.id().value(), history);
     }
     history.store(job, horizon);
@@ -288,7 +289,7 @@ public final class EventRecorder implements SimulationObserver {
   @Override
   public void happened(SimulatedNode node, String what) {
     trace.note(cluster.now(), node, what);
-    if (what.equals(CUT)) {
+    if (what.equals(CALLS_ABORTED)) {
       histories.values().forEach(history -> history.calls().release(node.id()));
     }
     if (what.equals("boots")) {

@@ -21,24 +21,24 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Queued occurrences start in order. In a queue, the longest wait goes first, and each priority
-/// level counts as ten seconds of waiting. For one concurrency key, the oldest goes first.
+/// Queued occurrences start in order. In a queue, the occurrence that has waited longest starts
+/// first, and each priority level counts as ten seconds of waiting. Among the occurrences with one
+/// concurrency key, the oldest starts first.
 ///
-/// Occurrences that were enqueued later and jobs that moved to another queue are ignored. An
-/// occurrence that was enqueued earlier and holds a key keeps it for its retries, which doesn't
-/// count as overtaking.
+/// The check ignores occurrences that were enqueued after the starting one was released, and jobs
+/// that moved to another queue. An occurrence that already holds a key keeps it for its retries,
+/// which doesn't count as overtaking.
 final class EveryoneInTurn extends Promise {
   /// The maximum time by which an occurrence is released before its start, plus a margin.
   private static final Duration AHEAD = Duration.ofMillis(510);
 
-  private static final long STEP = 10_000;
+  private static final long MILLIS_PER_PRIORITY = 10_000;
 
-  private final Map<Place, Instant> linedUp = new HashMap<>();
+  private final Map<Occurrence, Instant> linedUp = new HashMap<>();
   private final Map<Turn, Instant> firstLinedUp = new HashMap<>();
   private final Set<JobHistory> histories = new HashSet<>();
 
-  /// An occurrence.
-  private record Place(long job, Instant due) {}
+  private record Occurrence(long job, Instant due) {}
 
   /// An execution or redelivery, which holds its concurrency key until it ends.
   private record Turn(long job, Instant due, SlotEntry.Cause cause) {
@@ -50,14 +50,14 @@ final class EveryoneInTurn extends Promise {
   @Override
   void logged(LoggedCommand logged, JobHistory history) {
     if (logged.command() instanceof Command.LineUp lineUp && logged.reply() instanceof Reply.Done) {
-      linedUp.put(new Place(lineUp.entry().job(), lineUp.entry().due()), logged.time());
+      linedUp.put(new Occurrence(lineUp.entry().job(), lineUp.entry().due()), logged.time());
       firstLinedUp.putIfAbsent(new Turn(lineUp.entry()), logged.time());
       histories.add(history);
     }
   }
 
   @Override
-  void setsOut(SimulatedNode node, SeenCall call, JobHistory history) {
+  void startedOn(SimulatedNode node, SeenCall call, JobHistory history) {
     JobStore.Reader reader = node.reader();
     @Nullable Job job = reader.job(history.id());
     if (job == null || !job.spec().placement().waits() || history.requests().replaced()) {
@@ -90,15 +90,20 @@ final class EveryoneInTurn extends Promise {
 
   private void checkBefore(
       JobStore.Reader reader, Job waiting, QueueTicket starts, SlotEntry started) {
-    Instant letGo = started.at().minus(AHEAD);
+    Instant releasedAt = started.at().minus(AHEAD);
     Instant hasKeySince = firstLinedUp.getOrDefault(new Turn(started), Instant.MAX);
     for (SlotEntry entry : reader.entries(waiting.number())) {
       @Nullable QueueTicket other = entry.isInLine() ? ticket(reader, waiting, entry.due()) : null;
-      Instant since = linedUp.getOrDefault(new Place(waiting.number(), entry.due()), Instant.MAX);
+      Instant since =
+          linedUp.getOrDefault(new Occurrence(waiting.number(), entry.due()), Instant.MAX);
       boolean hadItsKey =
           other != null && other.stage() == Stage.KEY && !since.isBefore(hasKeySince);
-      if (other != null && !hadItsKey && since.isBefore(letGo)) {
-        check(!isBefore(other, starts), "overtaken", other, starts);
+      if (other != null && !hadItsKey && since.isBefore(releasedAt)) {
+        check(
+            !isBefore(other, starts),
+            "an occurrence started before one that was ahead of it in the queue",
+            other,
+            starts);
       }
     }
   }
@@ -115,6 +120,6 @@ final class EveryoneInTurn extends Promise {
   }
 
   private static long rank(QueueTicket ticket) {
-    return ticket.since().toEpochMilli() - STEP * ticket.placement().priority();
+    return ticket.since().toEpochMilli() - MILLIS_PER_PRIORITY * ticket.placement().priority();
   }
 }

@@ -32,7 +32,7 @@ final class FailingJobsArePaused extends Promise {
           mustBePaused.add(history);
         }
       }
-      // These can resume or revive the job before its state is read.
+      // These commands can resume the job or reactivate it before the checker reads its state.
       case Command.EndPause _, Command.ReplaceJob _, Command.RescheduleJob _ ->
           mustBePaused.remove(history);
       default -> {}

@@ -29,7 +29,7 @@ final class FenceIncreases extends Promise {
   private record Sent(JobId job, Instant due, int attempt, long fence) {}
 
   @Override
-  void setsOut(SimulatedNode node, SeenCall call, JobHistory history) {
+  void startedOn(SimulatedNode node, SeenCall call, JobHistory history) {
     sent.add(new Sent(history.id(), call.due(), call.attempt(), fence(call)));
     checkNotLower(history.id(), call);
     for (SeenCall earlier : history.calls().arrivals(call.due())) {
@@ -37,7 +37,7 @@ final class FenceIncreases extends Promise {
     }
     // Triggers, backfills and replacements can start several executions at the same time.
     boolean concurrent = history.spec().policies().overlap() == Overlap.ALLOW;
-    if (!concurrent && !history.requests().disturbed() && !history.requests().doomed()) {
+    if (!concurrent && !history.requests().disturbed() && !history.requests().mayBeDeleted()) {
       checkHigher(history.id(), call);
     }
     Job job = node.reader().job(history.id());
@@ -69,15 +69,22 @@ final class FenceIncreases extends Promise {
 
   private void checkNotLower(Object scope, SeenCall call) {
     SeenCall before = lastStarted.put(scope, call);
-    check(before == null || fence(before) <= fence(call), "a lower fence", scope, before, call);
+    check(
+        before == null || fence(before) <= fence(call), "the fence decreased", scope, before, call);
   }
 
   private void checkHigher(Object scope, SeenCall call) {
     SeenCall before = highestArrived.get(scope);
-    check(before == null || fence(before) < fence(call), "no higher fence", scope, before, call);
+    check(
+        before == null || fence(before) < fence(call),
+        "the fence didn't increase",
+        scope,
+        before,
+        call);
   }
 
-  /// Only a named queue can allow several holders, and only a replacement can change a job's key.
+  /// Returns whether no other job can hold this job's concurrency key at the same time. Only a
+  /// named queue can allow several holders, and only a replacement can change a job's key.
   private static boolean holdsKeyAlone(JobHistory history) {
     return !history.spec().placement().isNamed() && !history.requests().replaced();
   }

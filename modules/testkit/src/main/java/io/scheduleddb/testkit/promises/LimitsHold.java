@@ -23,11 +23,11 @@ import org.jspecify.annotations.Nullable;
 /// concurrency key never exceed the queue's limit per key, on any node. No call starts while the
 /// node's store shows its queue as paused or throttled by a receiver.
 ///
-/// The limits ignore calls that started before the limit was set, and jobs that were moved or
-/// deleted or whose calls can be aborted.
+/// The check ignores calls that started before the limit was set. It also ignores jobs that were
+/// replaced or deleted, and jobs whose overlap policy can abort a call.
 final class LimitsHold extends Promise {
   private final Map<String, Setting> settings = new HashMap<>();
-  private final Map<String, Integer> mostWithKey = new HashMap<>();
+  private final Map<String, Integer> maxKeyConcurrency = new HashMap<>();
   private final Map<String, Instant> starts = new HashMap<>();
   private final Set<JobHistory> histories = new HashSet<>();
 
@@ -41,7 +41,7 @@ final class LimitsHold extends Promise {
   private static boolean counts(JobHistory history) {
     Overlap overlap = history.spec().policies().overlap();
     return !history.requests().replaced()
-        && !history.requests().doomed()
+        && !history.requests().mayBeDeleted()
         && overlap != Overlap.REPLACE;
   }
 
@@ -55,7 +55,7 @@ final class LimitsHold extends Promise {
           };
       if (queue != null) {
         settings.put(node + " " + queue.name(), new Setting(queue, node.now()));
-        mostWithKey.merge(queue.name(), queue.keyConcurrency(), Math::max);
+        maxKeyConcurrency.merge(queue.name(), queue.keyConcurrency(), Math::max);
       }
     }
   }
@@ -67,7 +67,7 @@ final class LimitsHold extends Promise {
   }
 
   @Override
-  void setsOut(SimulatedNode node, SeenCall call, JobHistory history) {
+  void startedOn(SimulatedNode node, SeenCall call, JobHistory history) {
     Job job = node.reader().job(history.id());
     if (job == null) {
       return;
@@ -75,15 +75,16 @@ final class LimitsHold extends Promise {
     String name = job.spec().placement().name();
     Queue queue =
         Objects.requireNonNullElse(node.reader().queues().queue(name), Queue.unlimited(name));
-    // A node that installed a snapshot learns of changes and deletions without applying them.
+    // A node that installed a snapshot never applied the commands that changed or deleted the
+    // queue, so take the current setting from its store.
     settings.compute(
         node + " " + name,
         (_, known) ->
             known != null && known.queue.equals(queue) ? known : new Setting(queue, node.now()));
-    check(!queue.paused(), "starts although its queue is paused", queue, call);
+    check(!queue.paused(), "a call started while its queue was paused", queue, call);
     Instant held = node.reader().queues().load(name).heldUntil();
     boolean early = held != null && call.clock().isBefore(held);
-    check(!early, "starts although a receiver has put its queue off", held, call);
+    check(!early, "a call started while a receiver was throttling its queue", held, call);
   }
 
   @Override
@@ -93,28 +94,34 @@ final class LimitsHold extends Promise {
       return;
     }
     Setting setting = settings.get(call.node() + " " + placement.name());
-    int most = setting == null ? 0 : setting.queue.concurrency();
+    int limit = setting == null ? 0 : setting.queue.concurrency();
     int withKey = 1;
-    int underWay = 1;
+    int inFlight = 1;
     for (JobHistory other : histories) {
       for (SeenCall busy : counts(other) ? other.calls().busy(call.now()) : List.<SeenCall>of()) {
-        QueuePlacement its = other.spec().placement();
+        QueuePlacement otherPlacement = other.spec().placement();
         boolean same = other == history && busy.due().equals(call.due());
-        boolean sameQueue = !same && its.name().equals(placement.name());
+        boolean sameQueue = !same && otherPlacement.name().equals(placement.name());
         withKey +=
-            sameQueue && placement.key() != null && placement.key().equals(its.key()) ? 1 : 0;
+            sameQueue && placement.key() != null && placement.key().equals(otherPlacement.key())
+                ? 1
+                : 0;
         boolean counted = sameQueue && !other.calls().isLost(busy);
-        underWay += counted && setting != null && isUnder(setting, busy, call) ? 1 : 0;
+        inFlight += counted && setting != null && isUnder(setting, busy, call) ? 1 : 0;
       }
     }
-    int mostKeys = mostWithKey.getOrDefault(placement.name(), 1);
+    int keyLimit = maxKeyConcurrency.getOrDefault(placement.name(), 1);
     check(
-        placement.key() == null || withKey <= mostKeys,
-        "beside others with its key",
+        placement.key() == null || withKey <= keyLimit,
+        "calls exceed the limit of their concurrency key",
         call,
         history);
     boolean old = setting != null && startedBefore(setting, call);
-    check(most == 0 || old || underWay <= most, "more than the queue allows", call, setting);
+    check(
+        limit == 0 || old || inFlight <= limit,
+        "calls exceed the queue's concurrency",
+        call,
+        setting);
   }
 
   private boolean isUnder(Setting setting, SeenCall busy, SeenCall call) {

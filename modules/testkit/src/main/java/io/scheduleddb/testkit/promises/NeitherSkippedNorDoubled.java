@@ -27,8 +27,9 @@ import org.jspecify.annotations.Nullable;
 final class NeitherSkippedNorDoubled extends Promise {
   private final Map<Long, LateCancellation> cancelled = new HashMap<>();
 
-  /// The last pause of each job. A job drops its pause once it has advanced past it, which can
-  /// happen between the preparation of a cancel command and its application.
+  /// The last pause of each job, by job number. The checker keeps its own copy, because a job drops
+  /// its pause once it has advanced past it. That can happen after a cancel command is prepared and
+  /// before it is applied.
   private final Map<Long, Pause> pauses = new HashMap<>();
 
   @Override
@@ -50,7 +51,7 @@ final class NeitherSkippedNorDoubled extends Promise {
       boolean excluding = !job.spec().exclude().isNothing();
       check(
           first || far || excluding,
-          "not the first due instant",
+          "a new job doesn't start at its first due time",
           history.requests().createdBy(),
           job);
     }
@@ -61,22 +62,22 @@ final class NeitherSkippedNorDoubled extends Promise {
       boolean sent = !history.calls().arrivals(move.expected()).isEmpty();
       boolean fresh =
           !sent && (history.requests().disturbed() || !history.calls().hasStarted(move.expected()));
-      check(fresh, "moved although it has started", move, history);
+      check(fresh, "an occurrence was rescheduled after it had started", move, history);
     }
   }
 
   @Override
   void started(SeenCall call, JobHistory history) {
-    check(history.isDue(call.due()), "not an instant of the schedule", call, history);
+    check(history.isDue(call.due()), "the due time isn't in the schedule", call, history);
     boolean moved = history.deviations().isPassed(call.due()) && !history.requests().disturbed();
-    check(!moved, "started although it was moved", call, history);
+    check(!moved, "an occurrence started after it was rescheduled", call, history);
   }
 
   @Override
   void recorded(Job job, List<Execution> newest, JobHistory history) {
     for (Execution execution : newest) {
       boolean due = history.isDue(execution.due());
-      check(due, "not an instant of the schedule", execution, history);
+      check(due, "the due time isn't in the schedule", execution, history);
     }
   }
 
@@ -87,15 +88,17 @@ final class NeitherSkippedNorDoubled extends Promise {
     }
     Job job = ending.job();
     List<Instant> recorded = counted(ending, history, LateCancellation::latest);
-    long most = most(recorded, ending, history);
-    if (most > 0 && history.redeliveries().hasUncounted()) {
-      // Backfills and redeliveries don't count, and can't be distinguished from those that do.
+    long limit = limit(recorded, ending, history);
+    if (limit > 0 && history.redeliveries().hasUncounted()) {
+      // Backfills and redeliveries don't count toward the limit, and the checker can't tell them
+      // from the occurrences that do.
       return;
     }
-    check(most == 0 || recorded.size() <= most, "more than max_occurrences", recorded, history);
-    // An occurrence that was close to its maximum age at the cancel may have counted.
+    check(limit == 0 || recorded.size() <= limit, "more than max_occurrences", recorded, history);
+    // An occurrence that was close to `misfire_max_age` when the job was cancelled may or may not
+    // have counted, so also compute the largest possible count.
     List<Instant> atMost = counted(ending, history, LateCancellation::earliest);
-    boolean used = most > 0 && atMost.size() + missedSinceCancel(ending, history) >= most;
+    boolean used = limit > 0 && atMost.size() + missedSinceCancel(ending, history) >= limit;
     if (history.phases().size() == 1) {
       for (Instant due : dues(history.phases().getFirst(), begun(ending, history))) {
         boolean later = used && !atMost.isEmpty() && due.isAfter(atMost.getLast());
@@ -110,7 +113,8 @@ final class NeitherSkippedNorDoubled extends Promise {
   }
 
   /// Returns how many queued occurrences were missed after the cancel request. They still counted
-  /// when the command was prepared, so it lists no further due times to replace them.
+  /// toward `max_occurrences` when the cancel command was prepared, so the command doesn't list
+  /// later due times to make up for them.
   private static long missedSinceCancel(FinalJobState ending, JobHistory history) {
     Instant asked = history.requests().cancelAsked();
     if (asked == null || ending.job().status() != JobStatus.CANCELLED || !history.mayWait()) {
@@ -124,13 +128,13 @@ final class NeitherSkippedNorDoubled extends Promise {
 
   /// Returns the maximum number of occurrences, or 0 if there is no limit. A job that had reached
   /// its limit when it was replaced also gets the first occurrence of its new schedule.
-  private static long most(List<Instant> recorded, FinalJobState ending, JobHistory history) {
-    long most = history.spec().bounds().maxOccurrences();
-    if (most == 0 || history.phases().size() == 1) {
-      return most;
+  private static long limit(List<Instant> recorded, FinalJobState ending, JobHistory history) {
+    long limit = history.spec().bounds().maxOccurrences();
+    if (limit == 0 || history.phases().size() == 1) {
+      return limit;
     }
     List<Instant> newest = dues(history.phases().getLast(), begun(ending, history));
-    return Math.max(most, recorded.stream().filter(due -> !newest.contains(due)).count() + 1);
+    return Math.max(limit, recorded.stream().filter(due -> !newest.contains(due)).count() + 1);
   }
 
   /// Returns the scheduled occurrences that count toward `max_occurrences`.
@@ -141,12 +145,12 @@ final class NeitherSkippedNorDoubled extends Promise {
     return late == null
         ? recorded
         : late.counted(
-            recorded, history.phases().size() > 1, asked.apply(late).minus(history.share()));
+            recorded, history.phases().size() > 1, asked.apply(late).minus(history.jitterOffset()));
   }
 
   /// Returns the latest due time that must have started.
   private static Instant begun(FinalJobState ending, JobHistory history) {
-    return ending.now().minus(history.share());
+    return ending.now().minus(history.jitterOffset());
   }
 
   private static List<Instant> dues(SpecPhase phase, Instant end) {
@@ -154,8 +158,8 @@ final class NeitherSkippedNorDoubled extends Promise {
     return phase.dues().between(first, end);
   }
 
-  /// Checks a replaced job's occurrences after the last replacement, unless the job may have been
-  /// cancelled or has `max_occurrences`. Earlier occurrences aren't counted.
+  /// Checks that a replaced job skipped no occurrence after its last replacement. Jobs that may
+  /// have been cancelled or that have `max_occurrences` aren't checked.
   private void checkPhases(FinalJobState ending, JobHistory history) {
     SpecPhase last = history.phases().getLast();
     if (last.job().spec().bounds().maxOccurrences() == 0 && !history.requests().mayBeCancelled()) {
@@ -183,14 +187,18 @@ final class NeitherSkippedNorDoubled extends Promise {
         expected = history.dueAfter(expected);
       }
       boolean far = expected == null && next != null && !next.isBefore(history.dues().horizon());
-      check(far || Objects.equals(next, expected), "stopped for ever", expected, ending);
-      check(!used, "goes on after its last occurrence", ending);
+      check(
+          far || Objects.equals(next, expected),
+          "the job isn't waiting for its next due time",
+          expected,
+          ending);
+      check(!used, "the job is still active after its last occurrence", ending);
     }
     boolean ended = job.status() == JobStatus.COMPLETED;
     boolean counted = history.requests().replaced() && history.spec().bounds().maxOccurrences() > 0;
     boolean all = counted || used || history.dueAfter(begun(ending, history)) == null;
-    check(!ended || all, "ended early", ending, history);
+    check(!ended || all, "the job completed before its last occurrence", ending, history);
     boolean still = Objects.requireNonNull(ending.seen()).status() == job.status();
-    check(still, "something is on its way for ever", ending);
+    check(still, "a call is still in flight after the quiet period", ending);
   }
 }

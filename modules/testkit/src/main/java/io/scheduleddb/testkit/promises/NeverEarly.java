@@ -13,20 +13,24 @@ import java.time.Instant;
 /// No call starts before its due time, by the calling node's clock. No retry starts before its
 /// backoff has elapsed, unless the job was replaced and may have another retry policy.
 final class NeverEarly extends Promise {
-  private static final Duration LONGEST_PAUSE = Duration.ofHours(1);
+  private static final Duration MAX_RETRY_AFTER = Duration.ofHours(1);
 
   @Override
   void started(SeenCall call, JobHistory history) {
-    check(!call.clock().isBefore(call.due()), "early", call);
+    check(!call.clock().isBefore(call.due()), "a call started before its due time", call);
     Instant retryAt =
         call.attempt() == 1 ? history.startOf(call.due()) : history.attempts().retryAt(call.due());
-    check(!call.clock().isBefore(retryAt), "before the pause is over", retryAt, call);
+    check(
+        !call.clock().isBefore(retryAt),
+        "a call started before its jitter or backoff had elapsed",
+        retryAt,
+        call);
   }
 
   @Override
   void arrived(SeenCall call, JobHistory history) {
     Instant clocks = call.now().plusMillis(SimulationSettings.CLOCK_OFF_MS);
-    check(!clocks.isBefore(call.due()), "early by any clock", call);
+    check(!clocks.isBefore(call.due()), "a call arrived early, even allowing for clock skew", call);
   }
 
   @Override
@@ -35,24 +39,24 @@ final class NeverEarly extends Promise {
         && record.verdict() instanceof Command.Verdict.Retry(Instant at)
         && record.attempt().result().errorType() != ErrorType.CANCELLED
         && !history.requests().replaced()) {
-      Duration pause = pause(record, history);
-      Instant earliest = record.attempt().result().endedAt().plus(pause);
-      check(!at.isBefore(earliest), "the pause is too short", pause, record);
+      Duration delay = delay(record, history);
+      Instant earliest = record.attempt().result().endedAt().plus(delay);
+      check(!at.isBefore(earliest), "the backoff is too short", delay, record);
     }
   }
 
-  private static Duration pause(Command.RecordAttempt record, JobHistory history) {
+  private static Duration delay(Command.RecordAttempt record, JobHistory history) {
     RetryPolicy policy = history.spec().retry();
-    Duration pause = policy.initialBackoff();
+    Duration delay = policy.initialBackoff();
     for (int i = 1; i < history.attempts().failures(record); i++) {
-      pause = Duration.ofMillis((long) (pause.toMillis() * policy.multiplier()));
+      delay = Duration.ofMillis((long) (delay.toMillis() * policy.multiplier()));
     }
     boolean halved = policy.isPatient() && !history.recurring();
-    Duration least = halved ? pause.dividedBy(2) : policy.jitter() ? Duration.ZERO : pause;
+    Duration least = halved ? delay.dividedBy(2) : policy.jitter() ? Duration.ZERO : delay;
     Duration backoff = shorter(least, policy.maxBackoff());
-    Duration asked = record.attempt().result().retryAfter();
-    Duration patience = asked == null ? Duration.ZERO : shorter(asked, LONGEST_PAUSE);
-    return backoff.compareTo(patience) > 0 ? backoff : patience;
+    Duration retryAfter = record.attempt().result().retryAfter();
+    Duration requested = retryAfter == null ? Duration.ZERO : shorter(retryAfter, MAX_RETRY_AFTER);
+    return backoff.compareTo(requested) > 0 ? backoff : requested;
   }
 
   private static Duration shorter(Duration one, Duration other) {

@@ -15,7 +15,7 @@ import java.util.List;
 /// user requested it or an earlier leader may already have made the call.
 final class NothingExcludedStarts extends Promise {
   @Override
-  void setsOut(SimulatedNode node, SeenCall call, JobHistory history) {
+  void startedOn(SimulatedNode node, SeenCall call, JobHistory history) {
     JobStore.Reader reader = node.reader();
     Job job = reader.job(history.id());
     boolean tried = call.attempt() > 1 || history.calls().hasStarted(call.due());
@@ -30,11 +30,11 @@ final class NothingExcludedStarts extends Promise {
       Calendar calendar = reader.calendars().calendar(name);
       boolean excluded =
           calendar != null && NaiveCalendars.excludes(calendar.exclusions(), call.due());
-      check(!excluded, "starts for an excluded instant", call, calendar);
+      check(!excluded, "a call started for an excluded due time", call, calendar);
     }
   }
 
-  /// Returns whether the occurrence was requeued after an earlier leader may have called.
+  /// Returns whether the occurrence was requeued because an earlier leader may have made its call.
   private static boolean isTried(JobStore.Reader reader, Job job, SeenCall call) {
     QueueTicket ticket =
         reader.queues().standing(job.spec().placement(), job.number(), call.due()).ticket();

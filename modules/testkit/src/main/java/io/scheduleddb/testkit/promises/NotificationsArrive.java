@@ -74,7 +74,7 @@ final class NotificationsArrive extends Promise {
   void drained(List<JobHistory> histories) {
     for (JobHistory history : histories) {
       // Deleting a job drops its pending notifications, and its successor has the same id.
-      if (history.isStored() && !history.requests().doomed()) {
+      if (history.isStored() && !history.requests().mayBeDeleted()) {
         Expected job = expected.getOrDefault(history, new Expected());
         checkNoneInvented(job, history);
         // A namespace's quota can reject notifications.

@@ -18,8 +18,8 @@ final class OneOutcomeEach extends Promise {
   @Override
   void arrived(SeenCall call, JobHistory history) {
     Outcome outcome = history.attempts().outcomes().get(call.due());
-    // A late call of a deleted job looks like a call of the next job with its id.
-    boolean open = outcome == null || history.requests().doomed();
+    // A late call of a deleted job can't be distinguished from a call of a new job with that id.
+    boolean open = outcome == null || history.requests().mayBeDeleted();
     check(open, "sent although it has an outcome", outcome, call);
   }
 
@@ -31,14 +31,14 @@ final class OneOutcomeEach extends Promise {
       listed.add(execution.due());
       Outcome known = history.attempts().outcomes().get(execution.due());
       boolean same = known == null || known == execution.outcome();
-      check(same, "another outcome than before", known, execution, history);
+      check(same, "the outcome changed", known, execution, history);
     }
     history
         .attempts()
         .outcomes()
         .forEach((due, outcome) -> {
           boolean kept = due.isBefore(since) || listed.contains(due);
-          check(kept, "its outcome is gone", due, outcome, history);
+          check(kept, "a recorded outcome disappeared", due, outcome, history);
         });
   }
 
@@ -48,7 +48,11 @@ final class OneOutcomeEach extends Promise {
       boolean deferred = !history.recurring() && history.deviations().isDeferred(execution.due());
       boolean waits =
           (execution.origin().isRepair() || deferred) && ending.job().status() == JobStatus.PAUSED;
-      check(waits || execution.outcome() != null, "open for ever", execution, history);
+      check(
+          waits || execution.outcome() != null,
+          "an execution is still open after the quiet period",
+          execution,
+          history);
     }
     if (ending.stored() != null && !history.recurring()) {
       JobStatus status = ending.job().status();
@@ -57,10 +61,14 @@ final class OneOutcomeEach extends Promise {
       boolean one = history.requests().replaced() || ending.ledger().size() == 1;
       check(
           waits || history.requests().triggered() || (one && ending.recorded().contains(due)),
-          "not its one outcome",
+          "a one-time job doesn't have exactly one outcome",
           ending,
           history);
-      check(waits || status.isFinal(), "goes on after its one outcome", ending, history);
+      check(
+          waits || status.isFinal(),
+          "a one-time job is still active after its outcome",
+          ending,
+          history);
     }
   }
 }

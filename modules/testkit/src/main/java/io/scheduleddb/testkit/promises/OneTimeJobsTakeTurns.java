@@ -19,9 +19,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Under `queue` and `replace`, a leader doesn't call a one-time job until its previous call has
-/// ended, unless a trigger allows it. Under every policy, an execution is skipped only if a trigger
-/// asked for that, and waiting for another execution doesn't make it a misfire.
+/// The executions of a one-time job run one after another. Under the overlap policies `queue` and
+/// `replace`, a leader doesn't start a call until the job's previous call has ended, unless a
+/// trigger specified `allow`. Under every policy, an execution is skipped only if its trigger
+/// specified `skip`, and waiting for another execution doesn't make it a misfire.
 final class OneTimeJobsTakeTurns extends Promise {
   private final Set<Requested> requested = new HashSet<>();
 
@@ -39,15 +40,16 @@ final class OneTimeJobsTakeTurns extends Promise {
   @Override
   void arrived(SeenCall call, JobHistory history) {
     Overlap policy = history.spec().policies().overlap();
-    // A late call of a deleted job looks like a call of the next job with its id.
+    // A late call of a deleted job can't be distinguished from a call of a new job with that id.
     if (history.recurring()
         || (policy != Overlap.QUEUE && policy != Overlap.REPLACE)
-        || history.requests().doomed()
+        || history.requests().mayBeDeleted()
         || isRequested(Overlap.ALLOW, call.due(), history)) {
       return;
     }
     for (SeenCall other : history.calls().busy(call.now())) {
-      // A receiver doesn't notice that its call was aborted.
+      // The simulated receiver stays busy with an aborted call, so use the log to determine whether
+      // the call has ended.
       boolean ended = history.redeliveries().recorded(other.due()) >= other.attempt();
       boolean excused =
           other.epoch() != call.epoch()
@@ -76,7 +78,10 @@ final class OneTimeJobsTakeTurns extends Promise {
       if (command instanceof Command.SkipOccurrences skip
           && skip.outcome() == Outcome.MISSED
           && skip.entry().cause().equals(Cause.DEFERRED)) {
-        check(Pause.REASON.equals(skip.reason()), "missed because it waited", skip);
+        check(
+            Pause.REASON.equals(skip.reason()),
+            "an execution was missed because it waited for another",
+            skip);
       }
     }
   }

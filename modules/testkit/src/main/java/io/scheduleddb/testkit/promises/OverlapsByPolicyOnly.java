@@ -7,9 +7,9 @@ import io.scheduleddb.testkit.model.SeenCall;
 /// A leader runs two occurrences of a job concurrently only if the overlap policy allows it. Under
 /// `replace`, the earlier call is aborted.
 ///
-/// A trigger can override the policy for its own occurrence, and a retry can run concurrently with
-/// an occurrence admitted that way. Redeliveries and backfills wait for scheduled occurrences, but
-/// not the other way around.
+/// A trigger can override the policy for the occurrence that it starts, and retries of other
+/// occurrences can then run concurrently with that one. Redeliveries and backfills wait for
+/// scheduled occurrences, but scheduled occurrences don't wait for them.
 final class OverlapsByPolicyOnly extends Promise {
   @Override
   void arrived(SeenCall call, JobHistory history) {
@@ -20,20 +20,26 @@ final class OverlapsByPolicyOnly extends Promise {
             && history.redeliveries().times(call.due()) == 0;
     if (known && (policy == Overlap.SKIP || policy == Overlap.QUEUE)) {
       for (SeenCall other : history.calls().busy(call.now())) {
-        check(isApart(other, call, history), "beside another occurrence", other, call, history);
+        check(
+            isApart(other, call, history),
+            "two occurrences ran concurrently",
+            other,
+            call,
+            history);
       }
     }
   }
 
   private static boolean isApart(SeenCall other, SeenCall call, JobHistory history) {
-    // A triggered occurrence can start before a scheduled one that is due earlier, regardless of
-    // the order of arrival. It can also abort the earlier call without the receiver noticing.
-    boolean let =
+    // A triggered occurrence can start before a scheduled one that is due earlier, and the two
+    // calls can arrive in either order. A trigger can also abort the earlier call, which the
+    // simulated receiver doesn't notice.
+    boolean allowedByTrigger =
         history.requests().triggered()
             && (other.due().isAfter(call.due())
                 || history.calls().isOlder(call, other)
                 || history.attempts().outcomes().containsKey(other.due()));
-    return let
+    return allowedByTrigger
         || other.due().equals(call.due())
         || other.epoch() != call.epoch()
         || history.calls().isLost(other)

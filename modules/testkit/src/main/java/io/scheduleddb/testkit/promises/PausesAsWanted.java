@@ -22,14 +22,15 @@ import org.jspecify.annotations.Nullable;
 /// Occurrences that fall within a pause are delivered or missed according to the requested misfire
 /// policy, and a pause with an end time ends.
 final class PausesAsWanted extends Promise {
-  /// Part of the reason for an occurrence that was released after a pause and expired in its queue.
+  /// Text that appears in the reason of an occurrence that expired while waiting in its queue.
   private static final String WAITED = "after waiting for";
 
-  private final Map<Long, Misfire> named = new HashMap<>();
+  private final Map<Long, Misfire> requestedPolicies = new HashMap<>();
   private final Map<Long, Ended> ended = new HashMap<>();
 
-  /// A finished pause that covered the due times from `from` to `until`. None is recorded if an
-  /// occurrence was in flight, because that occurrence determines how the job continues.
+  /// A finished pause that covered the due times from `from` to `until`. A pause that ends while an
+  /// occurrence is in flight isn't recorded, because that occurrence determines how the job
+  /// continues.
   private record Ended(Instant from, Instant until, Misfire misfire) {
     boolean covers(Instant due) {
       return !due.isBefore(from) && !due.isAfter(until);
@@ -39,7 +40,7 @@ final class PausesAsWanted extends Promise {
   @Override
   void logged(LoggedCommand logged, JobHistory history) {
     if (logged.command() instanceof Command.RecordAttempt record && history.mayPause(logged)) {
-      // The job may be paused again while it catches up.
+      // This attempt may pause the job again while it is catching up on the previous pause.
       ended.remove(record.entry().job());
     }
     if (!(logged.reply() instanceof Reply.Changed(Job job))) {
@@ -48,7 +49,7 @@ final class PausesAsWanted extends Promise {
     if (logged.command() instanceof Command.PauseJob pause) {
       ended.remove(job.number());
       @Nullable Misfire misfire = pause.pause() == null ? null : pause.pause().misfire();
-      named.put(job.number(), misfire);
+      requestedPolicies.put(job.number(), misfire);
     } else if (logged.command() instanceof Command.EndPause end
         && job.status() != JobStatus.PAUSED) {
       end(end, job, logged.time());
@@ -56,13 +57,14 @@ final class PausesAsWanted extends Promise {
   }
 
   private void end(Command.EndPause end, Job job, Instant time) {
-    // The policy applies only to this pause.
-    @Nullable Misfire before = named.remove(job.number());
+    // A misfire policy that was given with the pause applies only to that pause.
+    @Nullable Misfire before = requestedPolicies.remove(job.number());
     if (job.status() == JobStatus.PENDING
         && job.updatedAt().equals(time)
         && job.nextDue() != null
         && job.pause() != null
-        // A repeated command changes nothing, and may have the time of another that did.
+        // A repeated resume command changes nothing, but can have the same timestamp as the command
+        // that did end the pause.
         && job.pause().until().equals(time.minus(job.spec().offset()))) {
       Misfire standard = job.spec().schedule().recurring() ? Misfire.SKIP : Misfire.FIRE_ALL;
       Misfire misfire =
@@ -70,7 +72,7 @@ final class PausesAsWanted extends Promise {
       Instant until = job.pause().until();
       Ended known = ended.get(job.number());
       if (known == null || !known.until.equals(until)) {
-        // Otherwise the pause had already ended in the same log entry.
+        // If `until` is unchanged, an earlier command in the same log entry ended the pause.
         ended.put(job.number(), new Ended(job.nextDue(), until, misfire));
       }
     }
@@ -84,22 +86,23 @@ final class PausesAsWanted extends Promise {
     }
     for (Execution execution : newest) {
       Instant due = execution.due();
-      boolean fell = execution.origin() == Origin.SCHEDULED && pause.covers(due);
+      boolean inPause = execution.origin() == Origin.SCHEDULED && pause.covers(due);
       // A calendar may now exclude an occurrence that was scheduled before the pause.
       boolean excluded = execution.outcome() == Outcome.SKIPPED && history.mayBeExcluded(due);
       boolean fresh =
           execution.outcome() != null && !history.attempts().outcomes().containsKey(due);
-      if (fell && fresh && !excluded) {
+      if (inPause && fresh && !excluded) {
         // After a failover, the outcome of an at-most-once occurrence can be unknown.
         boolean right =
-            execution.outcome() == Outcome.UNKNOWN || asWanted(pause, execution, history);
-        check(right, "not as wanted after a pause", pause, execution, history);
+            execution.outcome() == Outcome.UNKNOWN || followsPolicy(pause, execution, history);
+        check(
+            right, "the outcome contradicts the pause's misfire policy", pause, execution, history);
         check(execution.outcome() != Outcome.SKIPPED, "skipped after a pause", execution, history);
       }
     }
   }
 
-  private static boolean asWanted(Ended pause, Execution execution, JobHistory history) {
+  private static boolean followsPolicy(Ended pause, Execution execution, JobHistory history) {
     boolean missed = execution.outcome() == Outcome.MISSED;
     String reason = Objects.requireNonNullElse(execution.reason(), "");
     if (missed && history.mayWait() && reason.contains(WAITED) && pause.misfire != Misfire.SKIP) {
@@ -107,7 +110,7 @@ final class PausesAsWanted extends Promise {
     }
     boolean last = history.dues().between(execution.due().plusMillis(1), pause.until).isEmpty();
     if (missed && last && history.recurring() && history.mayWait()) {
-      // The job has advanced, and the occurrence may have expired in its queue.
+      // The job has moved past this occurrence, which may then have expired in its queue.
       return pause.misfire == Misfire.SKIP || !Pause.REASON.equals(execution.reason());
     }
     return switch (pause.misfire) {
@@ -126,7 +129,7 @@ final class PausesAsWanted extends Promise {
     if (ending.stored() != null && ending.job().status() == JobStatus.PAUSED) {
       boolean lasts =
           ending.job().pause() == null || ending.job().pause().until().isAfter(ending.now());
-      check(lasts, "a pause that doesn't end", ending, history);
+      check(lasts, "the job is still paused after the pause's end time", ending, history);
     }
   }
 }

@@ -22,7 +22,7 @@ abstract class Promise {
   void started(SeenCall call, JobHistory history) {}
 
   /// Like [#started], with access to the node's state at that moment.
-  void setsOut(SimulatedNode node, SeenCall call, JobHistory history) {}
+  void startedOn(SimulatedNode node, SeenCall call, JobHistory history) {}
 
   /// Called when a call arrives at its receiver.
   void arrived(SeenCall call, JobHistory history) {}

@@ -27,8 +27,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Observes a history with one namespace that has quotas, and has their promises check it. It also
-/// checks that quotas lose no notification.
+/// Observes a history with one namespace that has quotas, and passes its events to [QuotasHold] and
+/// [CallQuotasHold]. It also checks that no notification is lost because of a quota.
 public final class QuotaRecorder implements SimulationObserver {
   private static final Pattern DIGEST = Pattern.compile("\"count\":(\\d+)");
 
@@ -71,7 +71,9 @@ public final class QuotaRecorder implements SimulationObserver {
     }
   }
 
-  /// A namespace near `max_bytes` loses its completed jobs early. The command names them by number.
+  /// Tracks early purging, which removes the completed jobs of a namespace that is close to
+  /// `max_bytes`. The purge command identifies jobs by number, so this method remembers the numbers
+  /// of new jobs.
   private void followPurging(SimulatedNode node, Command command, Reply reply) {
     if (reply instanceof Reply.Stored(Job job, boolean isNew) && isNew) {
       unpurged.put(job.number(), job);
@@ -96,7 +98,8 @@ public final class QuotaRecorder implements SimulationObserver {
     stored.checkDeleted(node.reader());
   }
 
-  /// Calls in flight when the namespace is deleted no longer count against it, so checks end there.
+  /// Stops checking once the namespace is deleted, because its calls in flight no longer count
+  /// toward its quotas.
   @Override
   public void started(SimulatedNode node, Courier.Delivery delivery) {
     if (!deleted) {
@@ -104,7 +107,7 @@ public final class QuotaRecorder implements SimulationObserver {
     }
   }
 
-  /// A call arrives, and its receiver responds after `duration`.
+  /// Records the arrival of a call whose receiver responds after `duration`.
   public void arrived(SimulatedNode node, Courier.Delivery delivery, Duration duration) {
     String body = String.valueOf(delivery.target().payload());
     if (delivery.job().name().startsWith("notice-")
@@ -124,7 +127,7 @@ public final class QuotaRecorder implements SimulationObserver {
   @Override
   public void happened(SimulatedNode node, String what) {
     trace.note(cluster.now(), node, what);
-    if (what.equals(EventRecorder.CUT)) {
+    if (what.equals(EventRecorder.CALLS_ABORTED)) {
       calls.aborted();
     }
   }

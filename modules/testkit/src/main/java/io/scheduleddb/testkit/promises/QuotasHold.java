@@ -19,15 +19,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/// Follows the log with its own model of one namespace, and checks that nothing is stored beyond
-/// `max_jobs`, `max_bytes` or `create_rate`, and that `max_jobs` refuses nothing while there is
-/// room. The model leaves out history, so its bytes are a lower bound.
+/// Follows the log with its own model of one namespace. It checks that nothing is stored beyond
+/// `max_jobs`, `max_bytes` or `create_rate`, and that no job is rejected while the namespace is
+/// below `max_jobs`. The model doesn't count the bytes of execution history, so its size is a lower
+/// bound.
 final class QuotasHold extends Promise {
   private final NamespaceName name;
   private final Map<String, Long> jobs = new HashMap<>();
   private final Map<String, Long> calendars = new HashMap<>();
 
-  /// When each job was created since `create_rate` was last changed.
+  /// The creation times of the jobs that were created since `create_rate` was last changed.
   private final List<Instant> created = new ArrayList<>();
 
   private Quota quota = Quota.NONE;
@@ -93,7 +94,7 @@ final class QuotasHold extends Promise {
     checkBytes();
     Queue.Rate rate = quota.createRate();
     for (int i = 0; rate != null && i < created.size(); i++) {
-      // A batch is accepted when one job would be.
+      // A whole batch is accepted if the rate allows one more job, so check for one job.
       Duration needed = rate.gap().multipliedBy(created.size() - i + 1L).minusMillis(1);
       Duration allowed = Duration.between(created.get(i), time).plus(rate.period());
       check(needed.compareTo(allowed) <= 0, "over create_rate", created, time, rate);

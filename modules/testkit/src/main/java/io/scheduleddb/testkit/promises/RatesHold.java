@@ -25,8 +25,9 @@ final class RatesHold extends Promise {
   /// How far in advance start times are assigned, plus a margin.
   private static final Duration AHEAD = Duration.ofMillis(510);
 
-  /// Start times are truncated to milliseconds, and the first is at least 1 ms after the command.
-  private static final Duration CUT = Duration.ofMillis(2);
+  /// A tolerance for rounding: start times are truncated to milliseconds, and the first start is at
+  /// least 1 ms after the command.
+  private static final Duration ROUNDING = Duration.ofMillis(2);
 
   private final Map<String, Rated> queues = new HashMap<>();
 
@@ -35,7 +36,7 @@ final class RatesHold extends Promise {
   private final Map<String, List<Instant>> seen = new HashMap<>();
 
   /// The rate-limited queue of each call that has started but not arrived.
-  private final Map<String, Rated> underWay = new HashMap<>();
+  private final Map<String, Rated> inFlight = new HashMap<>();
 
   private long newest = -1;
 
@@ -68,7 +69,7 @@ final class RatesHold extends Promise {
   }
 
   @Override
-  void setsOut(SimulatedNode node, SeenCall call, JobHistory history) {
+  void startedOn(SimulatedNode node, SeenCall call, JobHistory history) {
     Job job = node.reader().job(history.id());
     Rated queue = job == null ? null : queues.get(job.spec().placement().name());
     // The leader may not have applied the rate yet.
@@ -80,13 +81,19 @@ final class RatesHold extends Promise {
     for (SlotEntry entry : node.reader().entries(job.number())) {
       if (entry.due().equals(call.due()) && entry.at().isAfter(queue.since.plus(AHEAD))) {
         String name = job.number() + " " + entry.due();
-        Duration least = queue.gap.minus(CUT);
+        Duration least = queue.gap.minus(ROUNDING);
         queue
             .starts
             .subMap(entry.at().minus(least), false, entry.at().plus(least), false)
-            .forEach((at, other) -> check(other.equals(name), "too soon", at, other, call));
+            .forEach((at, other) ->
+                check(
+                    other.equals(name),
+                    "two start times are closer than the rate allows",
+                    at,
+                    other,
+                    call));
         queue.starts.put(entry.at(), name);
-        underWay.put(name(call), queue);
+        inFlight.put(name(call), queue);
       }
     }
   }
@@ -97,7 +104,7 @@ final class RatesHold extends Promise {
 
   @Override
   void arrived(SeenCall call, JobHistory history) {
-    Rated queue = underWay.remove(name(call));
+    Rated queue = inFlight.remove(name(call));
     Queue.Rate rate = queue == null ? null : queue.queue.rate();
     if (queue == null || rate == null || !queue.equals(queues.get(queue.queue.name()))) {
       return;
@@ -111,7 +118,12 @@ final class RatesHold extends Promise {
     if (before.size() >= rate.starts()) {
       Instant other = before.get(before.size() - rate.starts());
       Duration span = Duration.between(other, call.clock());
-      check(span.compareTo(rate.period()) >= 0, "too many in its period", span, queue.queue, call);
+      check(
+          span.compareTo(rate.period()) >= 0,
+          "more calls arrived in one period than the rate allows",
+          span,
+          queue.queue,
+          call);
     }
     before.add(call.clock());
   }

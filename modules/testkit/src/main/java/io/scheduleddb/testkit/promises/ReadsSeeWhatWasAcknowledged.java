@@ -15,7 +15,7 @@ final class ReadsSeeWhatWasAcknowledged extends Promise {
 
   @Override
   void read(SimulatedNode node, Consistency consistency, @Nullable Job job, JobHistory history) {
-    if (history.requests().doomed()) {
+    if (history.requests().mayBeDeleted()) {
       return;
     }
     long revision = job == null ? 0 : job.revision();
@@ -28,7 +28,13 @@ final class ReadsSeeWhatWasAcknowledged extends Promise {
     }
     Map<String, Long> here = shown.computeIfAbsent(node.id(), _ -> new HashMap<>());
     long before = here.getOrDefault(history.id().value(), 0L);
-    check(revision >= before, "a read that goes back", node, revision, before, history);
+    check(
+        revision >= before,
+        "a read returned an older revision than an earlier read",
+        node,
+        revision,
+        before,
+        history);
     here.put(history.id().value(), revision);
   }
 

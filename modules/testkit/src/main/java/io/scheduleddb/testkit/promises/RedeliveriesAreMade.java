@@ -11,8 +11,9 @@ import io.scheduleddb.testkit.model.SeenCall;
 import java.time.Instant;
 import java.util.Set;
 
-/// A redelivery or backfill is delivered or exhausts its attempts; no policy drops it. Attempt
-/// numbers continue, and a backfill runs from the oldest due time to the newest.
+/// A redelivery or backfill is delivered or exhausts its attempts; no policy drops it. Its attempt
+/// numbers continue from the earlier attempts, and a backfill runs from the oldest due time to the
+/// newest.
 final class RedeliveriesAreMade extends Promise {
   /// The outcomes that are allowed if the job wasn't cancelled.
   private static final Set<Outcome> TRIED =
@@ -22,7 +23,7 @@ final class RedeliveriesAreMade extends Promise {
   void started(SeenCall call, JobHistory history) {
     RedeliveryHistory redeliveries = history.redeliveries();
     int recorded = redeliveries.recorded(call.due());
-    check(call.attempt() > recorded, "an attempt that was recorded before", recorded, call);
+    check(call.attempt() > recorded, "an attempt number was reused", recorded, call);
     boolean first = redeliveries.times(call.due()) > 0 && call.attempt() == recorded + 1;
     boolean ordered =
         history.spec().policies().overlap() != Overlap.ALLOW
@@ -30,7 +31,11 @@ final class RedeliveriesAreMade extends Promise {
             && first
             && history.calls().arrivals(call.due()).isEmpty();
     Instant before = ordered ? redeliveries.before(call.due()) : null;
-    check(before == null, "before an earlier one", before, call);
+    check(
+        before == null,
+        "a backfill started a due time before an earlier one had ended",
+        before,
+        call);
   }
 
   @Override
@@ -46,7 +51,7 @@ final class RedeliveriesAreMade extends Promise {
               .filter(each -> each.due().equals(due))
               .map(Execution::outcome)
               .anyMatch(outcome -> outcome != null && TRIED.contains(outcome));
-      check(tried, "asked for, and not tried", due, ending, history);
+      check(tried, "an accepted redelivery was never attempted", due, ending, history);
     }
   }
 }

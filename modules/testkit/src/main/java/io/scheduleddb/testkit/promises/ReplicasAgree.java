@@ -14,6 +14,11 @@ final class ReplicasAgree extends Promise {
   @Override
   void applied(SimulatedNode node, LogEntry entry, List<Reply> replies) {
     List<Reply> first = known.putIfAbsent(entry.position().index(), replies);
-    check(first == null || first.equals(replies), "another reply", node, entry, replies);
+    check(
+        first == null || first.equals(replies),
+        "the same entry produced different replies",
+        node,
+        entry,
+        replies);
   }
 }

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 /// After "retry now" was accepted, the next attempt of each execution that was waiting for a retry
 /// has the next number and doesn't wait for its backoff.
 final class RetriesStartOnRequest extends Promise {
-  /// A retry that is this close isn't moved during a failover.
+  /// During a failover, a retry that is due within this time isn't moved, because the deposed
+  /// leader may still start it.
   private static final Duration DEPOSED_REACH = Duration.ofMillis(6_250);
 
   private final Map<Execution, Failure> waiting = new HashMap<>();
@@ -28,7 +29,8 @@ final class RetriesStartOnRequest extends Promise {
   void logged(LoggedCommand logged, JobHistory history) {
     if (logged.command() instanceof Command.RetryJob retry
         && logged.reply() instanceof Reply.Changed changed) {
-      // An attempt that was in flight at the request can be recorded just before it in the log.
+      // Ignore attempts that were in flight when the request was made. Their result can appear in
+      // the log just before the request.
       waiting.replaceAll((execution, failure) ->
           execution.job == changed.job().number()
                   && failure.requestedAt == null
@@ -49,9 +51,13 @@ final class RetriesStartOnRequest extends Promise {
         && before.requestedAt != null
         && before.attempt.cause().equals(entry.cause())
         && !history.requests().replaced()) {
-      check(entry.attempt() == before.attempt.attempt() + 1, "another attempt", before, record);
+      check(
+          entry.attempt() == before.attempt.attempt() + 1,
+          "the retry has the wrong attempt number",
+          before,
+          record);
       boolean prompt = !entry.at().isAfter(before.requestedAt.plus(DEPOSED_REACH));
-      check(prompt || history.mayWait(), "still in backoff", before, record);
+      check(prompt || history.mayWait(), "the retry waited for its backoff", before, record);
     }
     if (record.verdict() instanceof Command.Verdict.Retry) {
       waiting.put(execution, new Failure(entry, null));

@@ -23,9 +23,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// A call carries the value that its namespace's secret had when the call started, and is signed by
-/// that value and by the earlier ones whose overlap hasn't ended. The history never contains a
-/// value.
+/// A call carries the value that the secret had when the call started. It is signed with that
+/// value, and with each earlier value whose rotation overlap hasn't ended. A secret's value never
+/// appears in the execution history.
 final class SecretsStayCurrent extends Promise {
   private static final SimulatedCipher CIPHER = new SimulatedCipher();
 
@@ -89,11 +89,12 @@ final class SecretsStayCurrent extends Promise {
   }
 
   @Override
-  void setsOut(SimulatedNode node, SeenCall call, JobHistory history) {
+  void startedOn(SimulatedNode node, SeenCall call, JobHistory history) {
     String header = SimulatedCourier.echoed(call.delivery());
     String signedBy = call.delivery().target().proof().secret();
     if (header != null) {
-      // An empty text matches no value: without its secret, the call must not be made.
+      // If the secret is missing, the call must not be made. Expect an empty string, which matches
+      // no call.
       header =
           SecretText.filled(
               header, name -> valid(name, node, call).stream().findFirst().orElse(""));
@@ -113,8 +114,8 @@ final class SecretsStayCurrent extends Promise {
   void arrived(SeenCall call, JobHistory history) {
     Wanted sent = new Wanted(SimulatedCourier.echoed(call.delivery()), call.delivery().signing());
     Wanted expected = wanted.get(new Start(call));
-    check(sent.equals(expected), "the wrong secrets", sent, expected, call);
+    check(sent.equals(expected), "the call has the wrong secret values", sent, expected, call);
     boolean signs = call.delivery().target().proof().secret() != null;
-    check(!signs || !sent.signing.isEmpty(), "not signed", call);
+    check(!signs || !sent.signing.isEmpty(), "the call isn't signed", call);
   }
 }

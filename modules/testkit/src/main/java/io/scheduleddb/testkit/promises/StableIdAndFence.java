@@ -19,22 +19,33 @@ final class StableIdAndFence extends Promise {
   void arrived(SeenCall call, JobHistory history) {
     Occurrence occurrence = new Occurrence(call.delivery().job().value(), call.due());
     Occurrence known = ids.putIfAbsent(call.delivery().webhookId(), occurrence);
-    check(known == null || known.equals(occurrence), "the id of another", call);
+    check(
+        known == null || known.equals(occurrence),
+        "two occurrences have the same webhook-id",
+        call);
     List<SeenCall> before = history.calls().arrivals(call.due());
     for (SeenCall earlier : before) {
       String id = earlier.delivery().webhookId();
-      check(id.equals(call.delivery().webhookId()), "another id", earlier, call);
+      check(
+          id.equals(call.delivery().webhookId()),
+          "the webhook-id changed between attempts",
+          earlier,
+          call);
       boolean fenced =
           earlier.epoch() == call.epoch() || earlier.delivery().fence() < call.delivery().fence();
-      check(fenced, "a fence that falls", earlier, call);
+      check(fenced, "the fence didn't increase under a new leader", earlier, call);
       boolean same = earlier.attempt() == call.attempt() && earlier.epoch() == call.epoch();
       check(
-          !same || history.calls().isLost(earlier) || history.requests().doomed(),
-          "twice under one leader",
+          !same || history.calls().isLost(earlier) || history.requests().mayBeDeleted(),
+          "one leader sent the same attempt twice",
           earlier,
           call);
     }
-    check(call.epoch() >= newestEpoch, "by a deposed leader", newestEpoch, call);
+    check(
+        call.epoch() >= newestEpoch,
+        "a deposed leader sent a call after its successor",
+        newestEpoch,
+        call);
     newestEpoch = call.epoch();
   }
 }

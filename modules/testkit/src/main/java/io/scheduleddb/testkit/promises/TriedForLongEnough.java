@@ -15,8 +15,9 @@ import java.time.Instant;
 import java.util.Objects;
 
 /// An occurrence fails permanently only when its retry policy ends: by the number of attempts, by
-/// age, or by a non-retryable result. Under the default policy, it ends earlier only if the next
-/// occurrence is near, and its retries never block that occurrence.
+/// age, or by a non-retryable result. Under the default policy, a recurring job may also give up
+/// after [#QUICK] attempts or when its next occurrence is near, and its retries never delay the
+/// next occurrence.
 final class TriedForLongEnough extends Promise {
   /// The number of initial attempts that are made in quick succession.
   private static final int QUICK = 5;
@@ -26,17 +27,22 @@ final class TriedForLongEnough extends Promise {
 
   @Override
   void logged(LoggedCommand logged, JobHistory history) {
-    // After a replacement, a late record may still follow the previous policy.
+    // After a replacement, an attempt that is recorded late may still follow the old policy.
     if (logged.command() instanceof Command.RecordAttempt record
         && logged.reply() instanceof Reply.Done
         && !history.requests().replaced()) {
       switch (record.verdict()) {
         case Verdict.Final(Outcome outcome, _)
             when outcome == Outcome.FAILED || outcome == Outcome.TIMEOUT ->
-            check(mayEnd(record, history), "given up early", record, history);
+            check(
+                mayEnd(record, history), "retries ended before the policy allows", record, history);
         case Verdict.Final _ -> {}
         case Verdict.Retry(Instant at) ->
-            check(!isInTheWay(at, logged.time(), record, history), "in the way", record, history);
+            check(
+                !delaysNextOccurrence(at, logged.time(), record, history),
+                "a retry would delay the next occurrence",
+                record,
+                history);
       }
     }
   }
@@ -49,38 +55,40 @@ final class TriedForLongEnough extends Promise {
             || history.spec().policies().delivery() == Guarantee.AT_MOST_ONCE;
     int failures = history.attempts().failures(record);
     int made = record.attempt().number() - record.entry().cause().before();
-    boolean hurries = policy.isPatient() && history.recurring();
+    boolean mayEndEarly = policy.isPatient() && history.recurring();
     return isFinal
         || failures >= policy.maxAttempts()
         || policy.maxAttempts() == 1
         || policy.maxAge() != null
-        || (hurries && (made >= QUICK || isNear(result, history)));
+        || (mayEndEarly && (made >= QUICK || isNear(result, history)));
   }
 
   private static boolean isNear(Result result, JobHistory history) {
-    Duration asked = result.retryAfter();
-    Duration pause = asked == null || asked.compareTo(LONGEST_QUICK) < 0 ? LONGEST_QUICK : asked;
-    Instant next = history.dues().after(result.endedAt().minus(history.share()));
-    return next != null && !next.plus(history.share()).isAfter(result.endedAt().plus(pause));
+    Duration retryAfter = result.retryAfter();
+    Duration delay =
+        retryAfter == null || retryAfter.compareTo(LONGEST_QUICK) < 0 ? LONGEST_QUICK : retryAfter;
+    Instant next = history.dues().after(result.endedAt().minus(history.jitterOffset()));
+    return next != null && !next.plus(history.jitterOffset()).isAfter(result.endedAt().plus(delay));
   }
 
-  /// Returns whether the next occurrence, which isn't deferred yet, would become due before the
-  /// retry. If another node made the call, it may have become due before the leader `heard` the
-  /// result.
-  private static boolean isInTheWay(
-      Instant at, Instant heard, Command.RecordAttempt record, JobHistory history) {
+  /// Returns whether a retry at `at` would delay the job's next occurrence. It doesn't count if
+  /// that occurrence is already deferred, or was already due at `reportedAt`, when the leader
+  /// received the result. `reportedAt` can be later than the end of the call if another node made
+  /// it.
+  private static boolean delaysNextOccurrence(
+      Instant at, Instant reportedAt, Command.RecordAttempt record, JobHistory history) {
     Instant due = history.nextAfter(record.entry().due());
     if (due == null) {
       return false;
     }
-    Instant next = due.plus(history.share());
+    Instant next = due.plus(history.jitterOffset());
     return history.spec().retry().isPatient()
         && history.recurring()
         && !history.requests().disturbed()
         && history.spec().bounds().maxOccurrences() == 0
         && history.spec().policies().overlap() != Overlap.ALLOW
         && !history.deviations().isDeferred(due)
-        && next.isAfter(heard)
+        && next.isAfter(reportedAt)
         && next.isAfter(record.attempt().result().endedAt())
         && !at.isBefore(next);
   }

@@ -15,9 +15,9 @@ import java.util.TreeMap;
 final class OtlpSpans {
   private OtlpSpans() {}
 
-  static List<CollectedSpan> of(ResourceSpans told) {
-    Map<String, String> resource = values(told.getResource().getAttributesList());
-    return told.getScopeSpansList().stream()
+  static List<CollectedSpan> of(ResourceSpans resourceSpans) {
+    Map<String, String> resource = values(resourceSpans.getResource().getAttributesList());
+    return resourceSpans.getScopeSpansList().stream()
         .flatMap(scope -> scope.getSpansList().stream())
         .map(span -> of(span, resource))
         .toList();

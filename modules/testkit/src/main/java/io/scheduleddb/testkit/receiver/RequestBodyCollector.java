@@ -8,7 +8,7 @@ import java.util.concurrent.Flow;
 
 /// Collects the body that a request publishes.
 public final class RequestBodyCollector implements Flow.Subscriber<ByteBuffer> {
-  private static final int MOST = 1 << 20;
+  private static final int MAX_BYTES = 1 << 20;
 
   private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
 
@@ -20,7 +20,7 @@ public final class RequestBodyCollector implements Flow.Subscriber<ByteBuffer> {
     RequestBodyCollector text = new RequestBodyCollector();
     request
         .bodyPublisher()
-        .filter(body -> body.contentLength() > 0 && body.contentLength() < MOST)
+        .filter(body -> body.contentLength() > 0 && body.contentLength() < MAX_BYTES)
         .ifPresent(body -> body.subscribe(text));
     String body = text.bytes.toString(StandardCharsets.UTF_8).strip();
     return body.startsWith("{") || body.startsWith("[") ? body : "";

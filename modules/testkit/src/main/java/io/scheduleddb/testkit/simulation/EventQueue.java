@@ -47,7 +47,7 @@ final class EventQueue {
   }
 
   /// Advances the time to `next`, or by one millisecond if `next` isn't in the future.
-  void goOn(Instant next) {
+  void advanceTo(Instant next) {
     now = next.isAfter(now) ? next : now.plusMillis(1);
   }
 }

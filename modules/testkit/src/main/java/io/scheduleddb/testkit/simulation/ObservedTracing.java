@@ -10,7 +10,8 @@ import io.scheduleddb.api.telemetry.Tracing;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Reports each call when the leader starts it, whichever node makes it, and when it is lost.
+/// Uses the tracing hooks to report when the leader starts a call, no matter which node makes it,
+/// and when the leader loses contact with that node.
 record ObservedTracing(Consumer<Delivery> started, Consumer<Delivery> lost) implements Tracing {
   @Override
   public boolean isOn() {

@@ -13,7 +13,7 @@ final class SharedLog {
   private final List<LogEntry> committed = new ArrayList<>();
   private final List<Appended> tail = new ArrayList<>();
   private long term;
-  private long phantoms;
+  private long deposedEntries;
 
   /// An uncommitted entry, which is committed no earlier than `commitAt`.
   record Appended(LogEntry entry, List<WaitingCommand> batch, Instant commitAt) {}
@@ -46,9 +46,9 @@ final class SharedLog {
   }
 
   /// Creates an entry of a deposed leader, which will never be committed.
-  Appended appendInVain(Instant clock, List<Command> commands, List<WaitingCommand> batch) {
-    phantoms++;
-    LogEntry entry = new LogEntry(new LogPosition(term, -phantoms), clock, commands);
+  Appended appendAsDeposed(Instant clock, List<Command> commands, List<WaitingCommand> batch) {
+    deposedEntries++;
+    LogEntry entry = new LogEntry(new LogPosition(term, -deposedEntries), clock, commands);
     return new Appended(entry, batch, Instant.MAX);
   }
 

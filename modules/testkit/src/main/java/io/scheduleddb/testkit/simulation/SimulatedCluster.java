@@ -19,20 +19,21 @@ import org.jspecify.annotations.Nullable;
 /// uncommitted entries survives and the rest is lost.
 ///
 /// A deposed leader doesn't learn of the election immediately. Until it does, it appends entries
-/// that are never committed and applies nothing new. It may deliver for one fence window after a
-/// majority last confirmed it, which is no later than its successor's election.
+/// that are never committed and applies nothing new. It may keep starting calls for one fence
+/// window after a majority last confirmed its leadership. That confirmation is never later than its
+/// successor's election.
 public final class SimulatedCluster implements AutoCloseable {
   /// The default start time of a simulation.
   public static final Instant START = Instant.parse("2026-06-01T12:00:00Z");
 
   /// The maximum number of rounds at one instant, which detects livelocks.
-  private static final int MOST_ROUNDS = 100_000;
+  private static final int MAX_ROUNDS = 100_000;
 
   private final Random random;
   private final SchedulerFactory schedulers;
   private final boolean sharing;
   private final RandomFaults trouble;
-  private final EventQueue agenda;
+  private final EventQueue events;
   private final SharedLog log = new SharedLog();
   private final List<SimulatedNode> nodes = new ArrayList<>();
   private @Nullable SimulatedNode leader;
@@ -57,7 +58,7 @@ public final class SimulatedCluster implements AutoCloseable {
     schedulers = setting.schedulers();
     sharing = setting.sharing();
     trouble = new RandomFaults(random);
-    agenda = new EventQueue(setting.start());
+    events = new EventQueue(setting.start());
     for (Duration ahead : setting.ahead()) {
       String name = "n" + (nodes.size() + 1);
       nodes.add(
@@ -67,7 +68,7 @@ public final class SimulatedCluster implements AutoCloseable {
   }
 
   public Instant now() {
-    return agenda.now();
+    return events.now();
   }
 
   /// Returns the channel through which a node shares calls with other nodes.
@@ -114,7 +115,7 @@ public final class SimulatedCluster implements AutoCloseable {
   }
 
   boolean hasMajority(SimulatedNode node) {
-    // Every step of a leader asks this, so it avoids a stream.
+    // This runs in every step of a leader, so it uses a loop, which is faster than a stream.
     int reachable = 0;
     for (SimulatedNode each : nodes) {
       reachable += each.isReachable() ? 1 : 0;
@@ -128,7 +129,7 @@ public final class SimulatedCluster implements AutoCloseable {
 
   /// Schedules an action after a delay.
   public void after(Duration span, Runnable action) {
-    agenda.after(span, action);
+    events.after(span, action);
   }
 
   /// Appends an entry of a node that believes it leads. A deposed leader's entry is never
@@ -138,7 +139,7 @@ public final class SimulatedCluster implements AutoCloseable {
     Instant at = now().plus(trouble.committing());
     return leads(node)
         ? log.append(node.clock(), commands, batch, at)
-        : log.appendInVain(node.clock(), commands, batch);
+        : log.appendAsDeposed(node.clock(), commands, batch);
   }
 
   private boolean commit() {
@@ -149,7 +150,8 @@ public final class SimulatedCluster implements AutoCloseable {
     return leader != null && hasMajority(leader);
   }
 
-  /// Starts a new term. The previous leader may have been confirmed until now, and learns later.
+  /// Starts a new term. A majority may have confirmed the previous leader until this moment, and
+  /// that leader learns of the election only later.
   public void elect(SimulatedNode elected) {
     observer.happened(elected, "elected");
     SimulatedNode deposed = leader;
@@ -203,9 +205,9 @@ public final class SimulatedCluster implements AutoCloseable {
   public void settle() {
     boolean any = true;
     for (int round = 0; any; round++) {
-      Invariant.check(round < MOST_ROUNDS, "comes to rest", now());
+      Invariant.check(round < MAX_ROUNDS, "the cluster becomes idle", now());
       any = commit();
-      any |= agenda.work();
+      any |= events.work();
       for (SimulatedNode node : nodes) {
         any |= node.work();
       }
@@ -217,12 +219,12 @@ public final class SimulatedCluster implements AutoCloseable {
     Instant end = now().plus(span);
     settle();
     while (now().isBefore(end)) {
-      Instant next = earlier(end, agenda.next());
+      Instant next = earlier(end, events.next());
       next = log.nextCommit().isBefore(next) && mayCommit() ? log.nextCommit() : next;
       for (SimulatedNode node : nodes) {
         next = earlier(next, node.next());
       }
-      agenda.goOn(next);
+      events.advanceTo(next);
       settle();
     }
   }

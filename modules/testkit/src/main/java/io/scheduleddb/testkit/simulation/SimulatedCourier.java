@@ -13,13 +13,14 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Makes calls to simulated receivers. A call connects, checks that it may start, arrives and gets
-/// a response, each at its own instant. Delayed steps run only in [#work].
+/// Makes calls to simulated receivers. A call goes through four steps, each at its own instant: it
+/// connects, checks that it may start, arrives, and gets a response. Delayed steps run only in
+/// [#work].
 public final class SimulatedCourier implements Courier {
   /// Receivers repeat the value of this request header in their response body.
   public static final String ECHOED_HEADER = "X-Echo";
 
-  private static final int CUT = -1;
+  private static final int ABORTED = -1;
 
   private final World world;
   private List<Call> calls = new ArrayList<>();
@@ -58,7 +59,7 @@ public final class SimulatedCourier implements Courier {
 
     @Nullable ErrorType error() {
       return switch (status) {
-        case CUT -> ErrorType.CANCELLED;
+        case ABORTED -> ErrorType.CANCELLED;
         case 0 -> ErrorType.TIMEOUT;
         default -> status / 100 == 2 ? null : ErrorType.HTTP_ERROR;
       };
@@ -87,14 +88,14 @@ public final class SimulatedCourier implements Courier {
     Instant at = world.time.instant().plus(connecting);
     Call call = new Call(delivery, caller, world.clock.instant(), null, at);
     if (connecting.isZero()) {
-      happen(call);
+      runNextStep(call);
     } else {
       calls.add(call);
     }
     return () -> cut(each -> each.caller.equals(caller));
   }
 
-  private void happen(Call call) {
+  private void runNextStep(Call call) {
     if (call.answer != null) {
       call.caller.ended(result(call, call.answer.error(), call.answer));
     } else {
@@ -125,7 +126,7 @@ public final class SimulatedCourier implements Courier {
     List<Call> left = new ArrayList<>();
     calls.forEach(call -> (call.due == null || call.due.isAfter(now) ? left : due).add(call));
     calls = left;
-    due.forEach(this::happen);
+    due.forEach(this::runNextStep);
     return true;
   }
 
@@ -145,7 +146,7 @@ public final class SimulatedCourier implements Courier {
 
   private void cut(Predicate<Call> which) {
     Instant now = world.time.instant();
-    Answer cut = new Answer(CUT, Duration.ZERO);
+    Answer cut = new Answer(ABORTED, Duration.ZERO);
     calls.replaceAll(call ->
         which.test(call) ? new Call(call.delivery, call.caller, call.startedAt, cut, now) : call);
   }
@@ -179,7 +180,7 @@ public final class SimulatedCourier implements Courier {
   }
 
   @Override
-  public void drain(Duration patience) {}
+  public void drain(Duration timeout) {}
 
   @Override
   public void close() {}

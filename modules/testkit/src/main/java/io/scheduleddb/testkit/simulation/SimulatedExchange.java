@@ -41,11 +41,11 @@ final class SimulatedExchange implements CallExchange {
   }
 
   @Override
-  public CompletableFuture<byte[]> ask(byte[] message, Duration patience) {
+  public CompletableFuture<byte[]> ask(byte[] message, Duration timeout) {
     CompletableFuture<byte[]> answer = new CompletableFuture<>();
     SimulatedNode asked = leader;
     int process = node.process();
-    cluster.after(patience, () -> fail(answer, process));
+    cluster.after(timeout, () -> fail(answer, process));
     if (asked != null) {
       cluster.after(cluster.trouble().hop(), () -> arrive(asked, message, answer, process));
     }

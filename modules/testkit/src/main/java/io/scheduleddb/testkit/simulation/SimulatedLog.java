@@ -15,8 +15,9 @@ import org.jspecify.annotations.Nullable;
 
 /// A simulated node's view of the log.
 ///
-/// The single thread can't block on a reply, so a request made through [#ask] ends once it has
-/// submitted its command. The reply arrives later.
+/// The simulation's only thread can't block while it waits for a reply. A request that is made
+/// through [#ask] therefore returns as soon as it has submitted its command, and the reply arrives
+/// later.
 public final class SimulatedLog implements Replicator {
   private final Function<Command, CompletableFuture<Reply>> log;
   private final Reading reading;
@@ -83,7 +84,7 @@ public final class SimulatedLog implements Replicator {
     }
     sent = reply;
     return CompletableFuture.failedFuture(
-        new ProblemException(Problem.Kind.UNAVAILABLE, "the answer comes later"));
+        new ProblemException(Problem.Kind.UNAVAILABLE, "the reply arrives later"));
   }
 
   @Override
@@ -107,7 +108,7 @@ public final class SimulatedLog implements Replicator {
 
   @Override
   public ClusterView view() {
-    throw new UnsupportedOperationException("nobody asks");
+    throw new UnsupportedOperationException("the simulation doesn't use the cluster view");
   }
 
   @Override

@@ -29,10 +29,10 @@ final class SimulatedReplica {
 
   private Instant appliesAt = Instant.MIN;
   private Instant confirmedAt = Instant.MIN;
-  private long told = NOT_LEADING;
+  private long leadingTerm = NOT_LEADING;
 
   /// The last term in which this node led.
-  private long led = NOT_LEADING;
+  private long lastLedTerm = NOT_LEADING;
 
   SimulatedReplica(SimulatedCluster cluster, SimulatedNode node) {
     this.cluster = cluster;
@@ -41,17 +41,17 @@ final class SimulatedReplica {
 
   /// Drops all pending commands.
   void crash() {
-    told = NOT_LEADING;
+    leadingTerm = NOT_LEADING;
     own.clear();
     List<WaitingCommand> lost = new ArrayList<>(queue);
     queue.clear();
     expected.values().forEach(lost::addAll);
     expected.clear();
-    unknown(lost);
+    failAsUnknown(lost);
   }
 
-  private void unknown(List<WaitingCommand> batch) {
-    batch.stream().filter(waiting -> waiting.home() == node).forEach(WaitingCommand::unknown);
+  private void failAsUnknown(List<WaitingCommand> batch) {
+    batch.stream().filter(waiting -> waiting.home() == node).forEach(WaitingCommand::failAsUnknown);
   }
 
   /// Fails the pending commands that an installed snapshot covers, because their replies are
@@ -60,18 +60,18 @@ final class SimulatedReplica {
     List<LogPosition> passed =
         expected.keySet().stream().filter(each -> each.index() <= node.applied()).toList();
     passed.forEach(each -> {
-      unknown(expected.getOrDefault(each, List.of()));
+      failAsUnknown(expected.getOrDefault(each, List.of()));
       expected.remove(each);
     });
   }
 
   boolean believesToLead() {
-    return told != NOT_LEADING;
+    return leadingTerm != NOT_LEADING;
   }
 
   /// Returns whether this node has led after `term`, so that the leader of that term is obsolete.
   boolean hasLedSince(long term) {
-    return led > term;
+    return lastLedTerm > term;
   }
 
   /// Returns until when this node may start calls without another confirmation by a majority.
@@ -97,8 +97,8 @@ final class SimulatedReplica {
   long readable(Consistency consistency) {
     if (consistency == Consistency.LINEARIZABLE) {
       SimulatedNode leader = cluster.leader();
-      boolean led = leader != null && cluster.leads(leader) && cluster.hasMajority(leader);
-      if (!led || !node.isReachable() || (believesToLead() && leader != node)) {
+      boolean hasLeader = leader != null && cluster.leads(leader) && cluster.hasMajority(leader);
+      if (!hasLeader || !node.isReachable() || (believesToLead() && leader != node)) {
         throw new ProblemException(Problem.Kind.UNAVAILABLE, "no leader");
       }
       applyAll();
@@ -110,8 +110,8 @@ final class SimulatedReplica {
   void lead(long term) {
     learn();
     applyAll();
-    told = term;
-    led = term;
+    leadingTerm = term;
+    lastLedTerm = term;
     node.stateMachine().leading(term);
   }
 
@@ -119,25 +119,26 @@ final class SimulatedReplica {
   void learn() {
     if (believesToLead()) {
       cluster.observer.happened(node, "learns that it is deposed");
-      told = NOT_LEADING;
+      leadingTerm = NOT_LEADING;
       node.stateMachine().following();
       List<Appended> left = List.copyOf(own);
       own.clear();
       left.forEach(this::abandon);
       if (cluster.random().nextBoolean()) {
-        queue.forEach(WaitingCommand::unknown);
+        queue.forEach(WaitingCommand::failAsUnknown);
         queue.clear();
       }
     }
   }
 
-  /// Fails the commands of an entry from a lost term, or resends them to the new leader later.
+  /// Handles an entry that this node appended before it was deposed: either fails its commands, or
+  /// resends them to the new leader later.
   private void abandon(Appended appended) {
     appended.entry().commands().forEach(node.stateMachine()::abandoned);
     if (!cluster.log().holds(appended.entry()) && cluster.random().nextBoolean()) {
       cluster.after(cluster.trouble().millis(6_000), () -> queue.addAll(appended.batch()));
     } else {
-      appended.batch().forEach(WaitingCommand::unknown);
+      appended.batch().forEach(WaitingCommand::failAsUnknown);
     }
   }
 
@@ -152,8 +153,10 @@ final class SimulatedReplica {
 
   /// Returns whether there are committed entries that this node can receive and hasn't applied.
   private boolean lags() {
-    boolean ignorant = believesToLead() && !cluster.leads(node);
-    return !node.isIsolated() && !ignorant && node.applied() < cluster.committed().size() - 1;
+    boolean deposedUnknowingly = believesToLead() && !cluster.leads(node);
+    return !node.isIsolated()
+        && !deposedUnknowingly
+        && node.applied() < cluster.committed().size() - 1;
   }
 
   boolean propose() {
@@ -183,11 +186,11 @@ final class SimulatedReplica {
         batch.stream().map(each -> node.stateMachine().prepare(each.command())).toList();
     if (cluster.trouble().refuses()) {
       commands.forEach(node.stateMachine()::abandoned);
-      batch.forEach(WaitingCommand::unknown);
+      batch.forEach(WaitingCommand::failAsUnknown);
       return;
     }
     if (cluster.trouble().losesAnswer()) {
-      batch.forEach(WaitingCommand::unknown);
+      batch.forEach(WaitingCommand::failAsUnknown);
       own.add(cluster.append(node, commands, List.of()));
       return;
     }

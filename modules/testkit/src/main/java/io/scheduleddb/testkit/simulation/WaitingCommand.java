@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 /// A pending command and the node that waits for its reply.
 record WaitingCommand(Command command, CompletableFuture<Reply> reply, SimulatedNode home) {
   /// Fails the reply, because the outcome is unknown.
-  void unknown() {
+  void failAsUnknown() {
     reply.completeExceptionally(new ProblemException(Problem.Kind.UNAVAILABLE, "outcome unknown"));
   }
 }

@@ -14,7 +14,8 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Early purging in one transaction. Unlike SQLite, it keys marks by the job's id alone.
+/// Early purging in one transaction. Unlike the SQLite store, it keys the record of what was purged
+/// by job id alone.
 record MemoryEarlyPurge(Tables tables, MemoryWriter writer) implements EarlyPurgeStore.Writer {
   private static final Comparator<Recorded> OLDEST =
       Comparator.comparing(Recorded::at)

@@ -10,8 +10,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
-/// Purges old data in the order that all stores share: finished jobs, the history of deleted jobs,
-/// old occurrences, old keys. Attempts go before their outcome, and history before its job.
+/// Purges old data in the same order as every other store: finished jobs, the history of deleted
+/// jobs, old occurrences, and then old idempotency keys. Attempts are removed before their outcome,
+/// and a job's history before the job.
 final class MemoryPurge {
   private static final Comparator<Job> OLDEST =
       Comparator.comparing(Job::updatedAt).thenComparingLong(Job::number);

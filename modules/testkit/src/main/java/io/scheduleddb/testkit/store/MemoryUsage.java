@@ -43,7 +43,8 @@ record MemoryUsage(Tables tables) {
         .toList();
   }
 
-  /// Returns the size of each item; lazily, because counting them needs no sizes.
+  /// Returns the size of each item. Sizes are computed lazily, because callers that only count the
+  /// items don't need them.
   private Stream<LongSupplier> sizes(NamespaceName name, Usage.Kind kind) {
     long number =
         name.isDefault()

@@ -69,7 +69,8 @@ final class Tables {
   final NavigableMap<String, DeliveryState> deliveryState = new TreeMap<>();
   final NavigableMap<Long, String> reckonedBy = new TreeMap<>();
 
-  /// A cache, not content: computing a size encodes the spec.
+  /// Caches the size of each spec, because computing a size encodes the spec. The cache is not part
+  /// of the store's content.
   private final IdentityHashMap<JobSpec, Long> sizes = new IdentityHashMap<>();
 
   /// An occurrence of a job.

@@ -27,8 +27,8 @@ public final class ClientFailures {
     if (answer.status() < 400 || answer.status() >= 500) {
       unserved++;
     }
-    String said = answer.body().replace(job, "...");
-    String start = said.substring(0, Math.min(MAX_CHARS, said.length()));
+    String message = answer.body().replace(job, "...");
+    String start = message.substring(0, Math.min(MAX_CHARS, message.length()));
     counts.merge(answer.status() + " " + start, 1, Integer::sum);
   }
 
@@ -38,7 +38,7 @@ public final class ClientFailures {
 
   void add(ClientFailures other) {
     waited(other.longest);
-    other.counts.forEach((said, count) -> counts.merge(said, count, Integer::sum));
+    other.counts.forEach((message, count) -> counts.merge(message, count, Integer::sum));
     unserved += other.unserved;
   }
 
@@ -54,7 +54,9 @@ public final class ClientFailures {
 
   /// Returns one line per distinct error, with its count.
   public List<String> lines() {
-    return counts.entrySet().stream().map(said -> said.getValue() + " x " + said.getKey()).toList();
+    return counts.entrySet().stream()
+        .map(message -> message.getValue() + " x " + message.getKey())
+        .toList();
   }
 
   @Override

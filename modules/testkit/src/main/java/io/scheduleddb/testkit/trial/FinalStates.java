@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Reads the state and history of jobs from one node's replica.
 final class FinalStates {
-  private static final int AT_ONCE = 8;
+  private static final int THREADS = 8;
 
   private static final String LOCAL = "?consistency=local";
 
@@ -34,7 +34,7 @@ final class FinalStates {
   /// Returns the jobs among `ids` that exist.
   Map<String, FinalJob> of(Collection<String> ids) throws InterruptedException, ExecutionException {
     Map<String, FinalJob> jobs = new ConcurrentHashMap<>();
-    try (ExecutorService readers = Executors.newFixedThreadPool(AT_ONCE)) {
+    try (ExecutorService readers = Executors.newFixedThreadPool(THREADS)) {
       List<Future<?>> reads = new ArrayList<>();
       for (String id : ids) {
         reads.add(
@@ -58,18 +58,18 @@ final class FinalStates {
     Map<String, @Nullable Object> job = accepted(answer).json();
     String status = String.valueOf(Json.text(job, "status"));
     Instant createdAt = Instant.parse(String.valueOf(Json.text(job, "created_at")));
-    StringBuilder said = new StringBuilder(answer.body());
-    List<Occurrence> occurrences = occurrences(id, said);
-    return Optional.of(new FinalJob(status, createdAt, occurrences, said.toString()));
+    StringBuilder responses = new StringBuilder(answer.body());
+    List<Occurrence> occurrences = occurrences(id, responses);
+    return Optional.of(new FinalJob(status, createdAt, occurrences, responses.toString()));
   }
 
-  private List<Occurrence> occurrences(String id, StringBuilder said)
+  private List<Occurrence> occurrences(String id, StringBuilder responses)
       throws IOException, InterruptedException {
     List<Occurrence> occurrences = new ArrayList<>();
     @Nullable String page = "/jobs/" + id + "/executions" + LOCAL;
     while (page != null) {
       Answer answer = accepted(api.get(page));
-      said.append(answer.body());
+      responses.append(answer.body());
       for (Map<String, @Nullable Object> execution : Json.objects(answer.json(), "executions")) {
         Instant due = Instant.parse(String.valueOf(Json.text(execution, "scheduled_at")));
         occurrences.add(new Occurrence(due, Json.text(execution, "outcome")));

@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Polls for the leader and records each change as an `ELECTION` fault. Not thread-safe.
 final class LeaderWatch {
-  private static final Duration BETWEEN = Duration.ofMillis(250);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
   /// A leader change within this time after a fault is attributed to that fault.
-  private static final Duration CONSEQUENCE = Duration.ofSeconds(15);
+  private static final Duration ATTRIBUTION_WINDOW = Duration.ofSeconds(15);
 
   private final ServerCluster cluster;
   private @Nullable NodeStatus last;
@@ -34,7 +34,7 @@ final class LeaderWatch {
 
   void run(CountDownLatch over) throws InterruptedException {
     try {
-      while (!over.await(BETWEEN.toMillis(), TimeUnit.MILLISECONDS)) {
+      while (!over.await(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
         for (ServerProcess node : cluster.running()) {
           look(node);
         }
@@ -61,7 +61,7 @@ final class LeaderWatch {
 
   /// Creates a client with a short timeout, because a node may be suspended.
   private static ApiClient client(String url) {
-    return new ApiClient(url, BETWEEN.multipliedBy(2));
+    return new ApiClient(url, POLL_INTERVAL.multipliedBy(2));
   }
 
   /// Returns the leader changes that no fault of the deposed leader explains.
@@ -75,6 +75,6 @@ final class LeaderWatch {
     return fault.leader()
         && fault.node().equals(change.node())
         && change.ended().isAfter(fault.asked())
-        && change.ended().isBefore(fault.ended().plus(CONSEQUENCE));
+        && change.ended().isBefore(fault.ended().plus(ATTRIBUTION_WINDOW));
   }
 }

@@ -19,12 +19,12 @@ import org.jspecify.annotations.Nullable;
 /// @param lastDue when the last job is due
 record QuiescenceWait(ServerCluster cluster, Instant lastDue) {
 
-  /// Returns when the cluster is idle or `patience` has elapsed. The checkers report any jobs that
+  /// Returns when the cluster is idle or `timeout` has elapsed. The checkers report any jobs that
   /// are still open. Throws [TimeoutException] if a node doesn't catch up.
-  void await(Duration patience) throws InterruptedException, TimeoutException {
-    Instant end = Instant.now().plus(patience);
+  void await(Duration timeout) throws InterruptedException, TimeoutException {
+    Instant end = Instant.now().plus(timeout);
     Await.until(
-        patience.plusSeconds(1),
+        timeout.plusSeconds(1),
         () ->
             Instant.now().isAfter(end)
                 || Instant.now().isAfter(lastDue)

@@ -17,14 +17,14 @@ import java.util.concurrent.TimeUnit;
 /// A client that makes linearizable reads of other clients' jobs on random nodes, mostly of the
 /// newest job. It runs on one thread, and any thread can add jobs.
 final class ReadWorkload {
-  private final ClusterClient gateway;
+  private final ClusterClient clusterClient;
   private final Random random;
   private final List<String> jobs = Collections.synchronizedList(new ArrayList<>());
   final ClientFailures failures = new ClientFailures();
   final List<Read> reads = new ArrayList<>();
 
-  ReadWorkload(ClusterClient gateway, long seed) {
-    this.gateway = gateway;
+  ReadWorkload(ClusterClient clusterClient, long seed) {
+    this.clusterClient = clusterClient;
     this.random = new Random(seed);
   }
 
@@ -46,7 +46,7 @@ final class ReadWorkload {
 
   private void read(String job) throws InterruptedException {
     Instant asked = Instant.now();
-    Reached reached = gateway.send("GET", "/jobs/" + job, "", random);
+    Reached reached = clusterClient.send("GET", "/jobs/" + job, "", random);
     Answer answer = reached.answer();
     if (answer.isOk()) {
       String status = Json.text(answer.json(), "status");

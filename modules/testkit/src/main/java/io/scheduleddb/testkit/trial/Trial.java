@@ -45,7 +45,7 @@ public final class Trial implements AutoCloseable {
   private final ServerCluster cluster;
   private final Options options;
   private final Receiver receiver;
-  private final ClusterClient gateway;
+  private final ClusterClient clusterClient;
   private final ReadWorkload reader;
   private final LeaderWatch watch;
   private final List<Workload> clients = new ArrayList<>();
@@ -59,7 +59,7 @@ public final class Trial implements AutoCloseable {
   /// @param perSecond the total request rate of all clients
   /// @param retries whether clients retry once on another node
   /// @param avoid how long clients avoid a node that failed
-  /// @param patience the request timeout
+  /// @param timeout the request timeout
   /// @param quiet how long to wait at the end for due occurrences to finish
   /// @param seed the seed of all random choices
   public record Options(
@@ -67,7 +67,7 @@ public final class Trial implements AutoCloseable {
       int perSecond,
       boolean retries,
       Duration avoid,
-      Duration patience,
+      Duration timeout,
       Duration quiet,
       Tolerance tolerance,
       long seed) {
@@ -85,8 +85,9 @@ public final class Trial implements AutoCloseable {
           seed);
     }
 
-    /// Returns these options for clients that never avoid a node. Their timeout exceeds the node's
-    /// own timeout for the log, so a retry means that the first request was rejected.
+    /// Returns these options for clients that never avoid a node. Their request timeout is longer
+    /// than the node's timeout for a write, so a client retries only after a node has rejected its
+    /// request.
     public Options withoutAvoiding() {
       return new Options(
           clients,
@@ -111,15 +112,15 @@ public final class Trial implements AutoCloseable {
     this.cluster = cluster;
     this.options = options;
     receiver = new Receiver(cluster.network().here());
-    gateway =
+    clusterClient =
         new ClusterClient(
-            new ClusterClient.Options(options.retries(), options.avoid(), options.patience()));
-    cluster.running().forEach(gateway::open);
-    reader = new ReadWorkload(gateway, options.seed() - 1);
+            new ClusterClient.Options(options.retries(), options.avoid(), options.timeout()));
+    cluster.running().forEach(clusterClient::open);
+    reader = new ReadWorkload(clusterClient, options.seed() - 1);
     watch = new LeaderWatch(cluster);
     for (int i = 0; i < options.clients(); i++) {
       String url = receiver.url("/hook");
-      clients.add(new Workload("c" + i, gateway, url, options.seed() + i, reader::add));
+      clients.add(new Workload("c" + i, clusterClient, url, options.seed() + i, reader::add));
     }
   }
 
@@ -144,12 +145,12 @@ public final class Trial implements AutoCloseable {
 
   /// Adds a node to the clients' targets.
   public void open(ServerProcess node) {
-    gateway.open(node);
+    clusterClient.open(node);
   }
 
   /// Removes a node from the clients' targets.
   public void shut(ServerProcess node) {
-    gateway.shut(node);
+    clusterClient.shut(node);
   }
 
   /// Injects a fault into a node and records it.
@@ -253,7 +254,7 @@ public final class Trial implements AutoCloseable {
   public void close() {
     over.countDown();
     threads.close();
-    gateway.close();
+    clusterClient.close();
     receiver.close();
   }
 }

@@ -29,10 +29,10 @@ final class Workload {
   private static final int MAX_RECURRING = 8;
 
   /// How long after its due time a job may still be in flight, which makes it worth cancelling.
-  private static final Duration LIVELY = Duration.ofSeconds(1);
+  private static final Duration CANCEL_WINDOW = Duration.ofSeconds(1);
 
   private final String name;
-  private final ClusterClient gateway;
+  private final ClusterClient clusterClient;
   private final String webhookUrl;
   private final Random random;
   private final Consumer<String> created;
@@ -44,9 +44,13 @@ final class Workload {
 
   /// Creates a client that reports to `created` each job that may have been created.
   Workload(
-      String name, ClusterClient gateway, String webhookUrl, long seed, Consumer<String> created) {
+      String name,
+      ClusterClient clusterClient,
+      String webhookUrl,
+      long seed,
+      Consumer<String> created) {
     this.name = name;
-    this.gateway = gateway;
+    this.clusterClient = clusterClient;
     this.webhookUrl = webhookUrl;
     this.random = new Random(seed);
     this.created = created;
@@ -56,7 +60,7 @@ final class Workload {
   void run(Duration pause, CountDownLatch over) throws InterruptedException {
     while (!over.await(pause.toNanos(), TimeUnit.NANOSECONDS)) {
       int choice = random.nextInt(100);
-      Instant ended = Instant.now().minus(LIVELY);
+      Instant ended = Instant.now().minus(CANCEL_WINDOW);
       open.removeIf(each -> each.interval() == null && each.due().isBefore(ended));
       List<Create> recurring = open.stream().filter(each -> each.interval() != null).toList();
       if (recurring.size() > MAX_RECURRING) {
@@ -121,7 +125,7 @@ final class Workload {
   }
 
   private Reached post(String path, String body, String job) throws InterruptedException {
-    Reached reached = gateway.send("POST", path, body, random);
+    Reached reached = clusterClient.send("POST", path, body, random);
     failures.note(reached, job);
     return reached;
   }
