@@ -11,10 +11,18 @@ import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.Policies;
+import io.scheduleddb.api.job.Policies.Guarantee;
+import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.schedule.Bounds;
+import io.scheduleddb.api.schedule.Schedule;
+import io.scheduleddb.api.schema.JobDraft;
+import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.testkit.simulation.SimulatedCluster;
 import io.scheduleddb.testkit.simulation.SimulatedCourier;
 import io.scheduleddb.testkit.simulation.SimulatedNode;
@@ -170,5 +178,37 @@ class CallSharingTest {
     assertFalse(stopped.isDone());
     cluster.advance(Duration.ofSeconds(3));
     assertTrue(stopped.isDone());
+  }
+
+  /// The host has one catch-up permit. The redelivery gets it when the delegate of the overdue
+  /// execution is lost, and must give it back, because it has to wait for that execution.
+  @Test
+  void aWaitingRedeliveryDoesNotBlockTheLostCallThatItWaitsFor() {
+    Policies queue = new Policies(Misfire.FIRE_ALL, Overlap.QUEUE, Guarantee.AT_LEAST_ONCE);
+    JobId id = new JobId("job");
+    apply(JobSamples.create("job", new Schedule.Once(DUE), DUE, queue, Bounds.NONE));
+    called();
+    cluster.receiver =
+        (node, delivery) -> {
+          arrivals.add(new Arrival(node, delivery.webhookId(), cluster.now()));
+          return new SimulatedCourier.Answer(200, Duration.ofSeconds(5));
+        };
+
+    // While this call holds the permit, both executions of the job queue for it.
+    Instant overdue = DUE.minusSeconds(60);
+    apply(JobSamples.once("blocker", overdue));
+    JobDraft draft = JobSamples.draft("job", overdue).with(JobSchema.OVERLAP_POLICY, Overlap.QUEUE);
+    cluster.nodes().getFirst().ask(services -> services.jobs().replace(draft, Precondition.none()));
+    cluster.advance(Duration.ofSeconds(1));
+    apply(new Command.RedeliverOccurrence(id, DUE, null, null));
+    cluster.advance(Duration.ofSeconds(6));
+    assertEquals(3, arrivals.size());
+    Arrival lost = arrivals.getLast();
+    lost.node().crash();
+
+    cluster.advance(Duration.ofSeconds(60));
+    assertEquals(
+        List.of(lost.id(), arrivals.getFirst().id()),
+        arrivals.stream().skip(3).map(Arrival::id).toList());
   }
 }

@@ -4,6 +4,7 @@ import static io.scheduleddb.scheduler.Simulation.in;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.Courier;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
@@ -11,7 +12,9 @@ import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
+import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schedule.Schedule;
 import io.scheduleddb.testkit.simulation.SimulatedCourier;
@@ -21,8 +24,11 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// Catching up doesn't flood receivers, and on-time calls don't wait for the backlog. The outage
 /// lasts from 1 s to 601 s, and one job is due in each second from 2 s on.
@@ -176,6 +182,32 @@ class CatchUpTest {
         Instant start = simulation.arrivals("left" + i).getFirst();
         assertTrue(!start.isBefore(in(20 + i)), i + " at " + start);
       }
+    }
+  }
+
+  static Stream<Quota> callQuotas() {
+    Queue.Rate hourly = new Queue.Rate(1, Duration.ofHours(1));
+    return Stream.of(new Quota(0, null, hourly, 0), new Quota(0, null, null, 1));
+  }
+
+  /// The limited namespace has overdue jobs for enough hosts to take every catch-up permit.
+  @ParameterizedTest
+  @MethodSource("callQuotas")
+  void aBacklogThatWaitsForItsQuotaDoesNotBlockOtherNamespaces(Quota quota) {
+    try (Simulation simulation = new Simulation(directory, 1, limits(16, 4, 500))) {
+      simulation.receiver = _ -> new SimulatedCourier.Answer(200, Duration.ofSeconds(20));
+      simulation.advance(Duration.ofSeconds(1));
+      simulation.apply(new Command.PutNamespace(new NamespaceName("team"), quota));
+      for (int i = 0; i < 50; i++) {
+        simulation.apply(JobSamples.once("team/job" + i, in(-60), "http://host" + i % 10 + "/"));
+      }
+      simulation.advance(Duration.ofSeconds(1));
+      simulation.apply(JobSamples.once("same-host", in(-60), "http://host1/"));
+      simulation.apply(JobSamples.once("other-host", in(-60), "http://elsewhere/"));
+      simulation.advance(Duration.ofSeconds(1));
+      assertEquals(1, simulation.arrivals("same-host").size());
+      assertEquals(1, simulation.arrivals("other-host").size());
+      assertEquals(3, simulation.deliveries().size());
     }
   }
 }

@@ -4,13 +4,13 @@ import io.scheduleddb.api.cluster.CallExchange;
 import io.scheduleddb.api.delivery.Courier;
 import io.scheduleddb.api.log.Replicator;
 import io.scheduleddb.api.log.StateMachine;
+import io.scheduleddb.api.secret.SecretCipher;
 import io.scheduleddb.api.service.Services;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.api.telemetry.Tracing;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.testkit.simulation.SchedulerFactory;
-import io.scheduleddb.testkit.simulation.SimulatedCipher;
 import io.scheduleddb.testkit.simulation.SimulationSettings;
 import java.time.Duration;
 import java.time.Instant;
@@ -51,9 +51,12 @@ public final class TestSchedulers implements SchedulerFactory {
 
     @Override
     public Running connect(
-        Replicator log, Courier courier, CallExchange exchange, Tracing tracing) {
-      return new Process(
-          scheduler.connect(log, courier, () -> null, tracing, new SimulatedCipher(), exchange));
+        Replicator log,
+        Courier courier,
+        CallExchange exchange,
+        SecretCipher cipher,
+        Tracing tracing) {
+      return new Process(scheduler.connect(log, courier, () -> null, tracing, cipher, exchange));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler.dispatch;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
 import java.time.Duration;
@@ -17,9 +18,13 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Late entries use at most half of the permits, both in total and per host. The backlog from an
 /// outage is also limited to the catch-up rate; entries that are late because of a burst are not. A
-/// released entry counts against the limits until its call ends or the log settles it. Hosts are
-/// served round-robin, so a slow host delays only its own entries, and each host's oldest entry
-/// goes first. A waiting entry uses about 100 bytes.
+/// released entry holds a catch-up permit until its call ends or the log settles it.
+///
+/// Each host has one *lane* per namespace, in which the oldest entry goes first. Hosts and their
+/// lanes are served round-robin, so a slow host or a large backlog delays only its own entries. A
+/// released entry that must then wait for something in its own namespace, such as a quota, is
+/// *suspended*: it gives up its permit and counts only against its lane. A waiting entry uses about
+/// 100 bytes.
 final class CatchUpQueue {
   /// How long unused rate accumulates. Without this limit, a quiet minute would allow a flood.
   private static final Duration MAX_ACCUMULATION = Duration.ofMillis(20);
@@ -28,8 +33,9 @@ final class CatchUpQueue {
   private final int maxReleased;
   private final int maxReleasedPerHost;
   private final Map<String, Host> hosts = new HashMap<>();
-  private final Map<SlotEntry, Host> waiting = new HashMap<>();
-  private final Map<SlotEntry, Host> released = new HashMap<>();
+  private final Map<SlotEntry, Lane> waiting = new HashMap<>();
+  private final Map<SlotEntry, Lane> released = new HashMap<>();
+  private final Map<SlotEntry, Lane> suspended = new HashMap<>();
 
   /// The hosts that have both a waiting entry and a free permit, in round-robin order.
   private final SequencedSet<Host> readyHosts = new LinkedHashSet<>();
@@ -39,14 +45,37 @@ final class CatchUpQueue {
 
   private static final class Host {
     private final String name;
+    private final Map<NamespaceName, Lane> lanes = new HashMap<>();
+
+    /// The lanes that can release an entry, in round-robin order.
+    private final SequencedSet<Lane> readyLanes = new LinkedHashSet<>();
+
+    private int waiting;
+    private int released;
+
+    Host(String name) {
+      this.name = name;
+    }
+
+    /// Returns the entry that this host releases next, with whether the rate applies to it.
+    Map.Entry<SlotEntry, Boolean> next() {
+      return readyLanes.getFirst().queue.firstEntry();
+    }
+  }
+
+  private static final class Lane {
+    private final Host host;
+    private final NamespaceName namespace;
 
     /// The waiting entries in order, each with whether the catch-up rate applies to it.
     private final SequencedMap<SlotEntry, Boolean> queue = new LinkedHashMap<>();
 
     private int released;
+    private int suspended;
 
-    Host(String name) {
-      this.name = name;
+    Lane(Host host, NamespaceName namespace) {
+      this.host = host;
+      this.namespace = namespace;
     }
   }
 
@@ -58,17 +87,19 @@ final class CatchUpQueue {
 
   /// Returns whether an entry has been released and may start.
   boolean isReleased(SlotEntry entry) {
-    return released.containsKey(entry);
+    return released.containsKey(entry) || suspended.containsKey(entry);
   }
 
   /// Queues an entry.
   ///
   /// @param isPaced whether the catch-up rate applies to it
-  void park(SlotEntry entry, String name, boolean isPaced) {
-    Host host = hosts.computeIfAbsent(name, Host::new);
-    if (host.queue.putIfAbsent(entry, isPaced) == null) {
-      waiting.put(entry, host);
-      updateReadiness(host);
+  void park(SlotEntry entry, String hostName, NamespaceName namespace, boolean isPaced) {
+    Host host = hosts.computeIfAbsent(hostName, Host::new);
+    Lane lane = host.lanes.computeIfAbsent(namespace, _ -> new Lane(host, namespace));
+    if (lane.queue.putIfAbsent(entry, isPaced) == null) {
+      waiting.put(entry, lane);
+      host.waiting++;
+      updateReadiness(lane);
     }
   }
 
@@ -77,24 +108,69 @@ final class CatchUpQueue {
     if (!isDue(now)) {
       return null;
     }
-    Host host = readyHosts.removeFirst();
-    Map.Entry<SlotEntry, Boolean> first = host.queue.pollFirstEntry();
+    Lane lane = readyHosts.removeFirst().readyLanes.removeFirst();
+    Map.Entry<SlotEntry, Boolean> first = lane.queue.pollFirstEntry();
     allowed -= first.getValue() ? 1 : 0;
     SlotEntry entry = first.getKey();
     waiting.remove(entry);
-    released.put(entry, host);
-    host.released++;
-    updateReadiness(host);
+    lane.host.waiting--;
+    takePermit(entry, lane);
     return entry;
   }
 
-  private void updateReadiness(Host host) {
-    if (host.queue.isEmpty() || host.released >= maxReleasedPerHost) {
+  /// Frees the permit of a released entry while it waits for something in its own namespace. The
+  /// entry stays released, so it doesn't queue here again.
+  void suspend(SlotEntry entry) {
+    Lane lane = released.get(entry);
+    if (lane != null) {
+      suspended.put(entry, lane);
+      lane.suspended++;
+      freePermit(entry);
+    }
+  }
+
+  /// Notes that the call of an entry has started. A suspended entry takes a permit again, even if
+  /// that briefly exceeds the limit.
+  void started(SlotEntry entry) {
+    Lane lane = suspended.remove(entry);
+    if (lane != null) {
+      lane.suspended--;
+      takePermit(entry, lane);
+    }
+  }
+
+  private void takePermit(SlotEntry entry, Lane lane) {
+    released.put(entry, lane);
+    lane.released++;
+    lane.host.released++;
+    updateReadiness(lane);
+  }
+
+  private void freePermit(SlotEntry entry) {
+    Lane lane = released.remove(entry);
+    if (lane != null) {
+      lane.released--;
+      lane.host.released--;
+      updateReadiness(lane);
+    }
+  }
+
+  private void updateReadiness(Lane lane) {
+    Host host = lane.host;
+    if (lane.queue.isEmpty() || lane.suspended >= maxReleasedPerHost) {
+      host.readyLanes.remove(lane);
+    } else {
+      host.readyLanes.add(lane);
+    }
+    if (host.readyLanes.isEmpty() || host.released >= maxReleasedPerHost) {
       readyHosts.remove(host);
     } else {
       readyHosts.add(host);
     }
-    if (host.queue.isEmpty() && host.released == 0) {
+    if (lane.queue.isEmpty() && lane.released == 0 && lane.suspended == 0) {
+      host.lanes.remove(lane.namespace);
+    }
+    if (host.lanes.isEmpty()) {
       hosts.remove(host.name);
     }
   }
@@ -102,7 +178,7 @@ final class CatchUpQueue {
   /// Returns whether an entry can be released at `now`.
   boolean isDue(Instant now) {
     refill(now);
-    return canRelease() && (allowed >= 1 || !readyHosts.getFirst().queue.firstEntry().getValue());
+    return canRelease() && (allowed >= 1 || !readyHosts.getFirst().next().getValue());
   }
 
   private boolean canRelease() {
@@ -125,10 +201,11 @@ final class CatchUpQueue {
 
   /// Forgets an entry that the log has settled, whether it was waiting or released.
   void settled(SlotEntry entry) {
-    Host host = waiting.remove(entry);
-    if (host != null) {
-      host.queue.remove(entry);
-      updateReadiness(host);
+    Lane lane = waiting.remove(entry);
+    if (lane != null) {
+      lane.queue.remove(entry);
+      lane.host.waiting--;
+      updateReadiness(lane);
     }
     ended(entry);
   }
@@ -136,10 +213,11 @@ final class CatchUpQueue {
   /// Frees the permit of a released entry. The call may belong to an earlier epoch, so if the same
   /// entry is waiting here again, it stays queued.
   void ended(SlotEntry entry) {
-    Host host = released.remove(entry);
-    if (host != null) {
-      host.released--;
-      updateReadiness(host);
+    freePermit(entry);
+    Lane lane = suspended.remove(entry);
+    if (lane != null) {
+      lane.suspended--;
+      updateReadiness(lane);
     }
   }
 
@@ -147,14 +225,14 @@ final class CatchUpQueue {
   /// waits, or if it is backlog from an outage, which is paced on purpose.
   @Nullable Instant oldestUnpaced(String host) {
     Host at = hosts.get(host);
-    Map.Entry<SlotEntry, Boolean> first = at == null ? null : at.queue.firstEntry();
+    Map.Entry<SlotEntry, Boolean> first = at == null || at.readyLanes.isEmpty() ? null : at.next();
     return first == null || first.getValue() ? null : first.getKey().at();
   }
 
   /// Returns the number of waiting entries of a host.
   int waiting(String host) {
     Host at = hosts.get(host);
-    return at == null ? 0 : at.queue.size();
+    return at == null ? 0 : at.waiting;
   }
 
   /// Returns the total number of waiting entries.
@@ -166,6 +244,7 @@ final class CatchUpQueue {
     hosts.clear();
     waiting.clear();
     released.clear();
+    suspended.clear();
     readyHosts.clear();
   }
 }

@@ -2,6 +2,7 @@ package io.scheduleddb.scheduler.dispatch;
 
 import io.scheduleddb.api.Event;
 import io.scheduleddb.api.Invariant;
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.store.JobStore.DueJob;
@@ -151,6 +152,7 @@ final class DispatchEntries {
   /// Delays the next evaluation of an entry until `at`.
   void delay(SlotEntry entry, Instant at) {
     if (move(entry, EntryState.DELAYED)) {
+      catchUp.suspend(entry);
       delayed.add(entry, at);
     }
   }
@@ -161,9 +163,9 @@ final class DispatchEntries {
   }
 
   /// Puts a late entry into the catch-up queue.
-  void catchUp(SlotEntry entry, String host, boolean isPaced) {
+  void catchUp(SlotEntry entry, String host, NamespaceName namespace, boolean isPaced) {
     if (move(entry, EntryState.CATCHING_UP)) {
-      catchUp.park(entry, host, isPaced);
+      catchUp.park(entry, host, namespace, isPaced);
     }
   }
 
@@ -179,6 +181,9 @@ final class DispatchEntries {
   /// Makes an entry wait for a permit of its host or namespace.
   void awaitPermit(SlotEntry entry, String scope) {
     if (move(entry, EntryState.HOST_BUSY)) {
+      if (NamespaceLimiter.isNamespace(scope)) {
+        catchUp.suspend(entry);
+      }
       callLimiter.park(entry, scope);
     }
   }
@@ -201,6 +206,7 @@ final class DispatchEntries {
   /// Marks an entry as in flight.
   void start(SlotEntry entry) {
     move(entry, EntryState.IN_FLIGHT);
+    catchUp.started(entry);
   }
 
   /// Notes that the command that settles an entry has been sent to the log.

@@ -355,7 +355,7 @@ public final class DueEntryProcessor {
       case DispatchDecision.CatchUp(boolean isPaced) -> {
         String host = host(job);
         if (spilled.keeps(entry, host)) {
-          entries.catchUp(entry, host, isPaced);
+          entries.catchUp(entry, host, job.id().namespace(), isPaced);
         }
       }
       case DispatchDecision.Later(Instant at) -> {

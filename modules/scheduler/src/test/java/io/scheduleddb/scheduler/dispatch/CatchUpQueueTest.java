@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.scheduler.TestSchedulers;
 import io.scheduleddb.testkit.simulation.SchedulerFactory.Limits;
@@ -29,7 +30,7 @@ class CatchUpQueueTest {
 
   private void park(String host, int... numbers) {
     for (int number : numbers) {
-      catchUp.park(entry(number), host, true);
+      catchUp.park(entry(number), host, NamespaceName.DEFAULT, true);
     }
   }
 
@@ -61,7 +62,7 @@ class CatchUpQueueTest {
   void theRateAppliesOnlyToTheBacklog() {
     park("a", 1, 2);
     for (int i = 10; i < 60; i++) {
-      catchUp.park(entry(i), "b", false);
+      catchUp.park(entry(i), "b", NamespaceName.DEFAULT, false);
     }
     assertEquals(List.of(1L, 10L), polled(T, Duration.ofMillis(3), true));
     assertEquals(2L, polled(T.plusMillis(100), Duration.ofMillis(1), true).getFirst());
@@ -125,5 +126,28 @@ class CatchUpQueueTest {
     park("a", 1);
     catchUp.ended(entry(1));
     assertEquals(List.of(1L), polled(T.plusSeconds(2), Duration.ofSeconds(1), false));
+  }
+
+  @Test
+  void namespacesTakeTurnsOnTheSameHost() {
+    park("a", 1, 2, 3);
+    catchUp.park(entry(11), "a", new NamespaceName("other"), true);
+    assertEquals(List.of(1L, 11L, 2L, 3L), polled(T, Duration.ofSeconds(1), true));
+  }
+
+  @Test
+  void suspendedEntriesBlockOnlyTheirOwnLane() {
+    park("a", 1, 2, 3);
+    assertEquals(List.of(1L, 2L), polled(T, Duration.ofSeconds(1), false));
+    catchUp.suspend(entry(1));
+    catchUp.suspend(entry(2));
+    catchUp.park(entry(11), "a", new NamespaceName("other"), true);
+    assertEquals(List.of(11L), polled(T.plusSeconds(2), Duration.ofSeconds(1), true));
+
+    catchUp.started(entry(1));
+    catchUp.started(entry(2));
+    assertEquals(List.of(), polled(T.plusSeconds(4), Duration.ofSeconds(1), true));
+    catchUp.ended(entry(1));
+    assertEquals(List.of(3L), polled(T.plusSeconds(6), Duration.ofSeconds(1), true));
   }
 }

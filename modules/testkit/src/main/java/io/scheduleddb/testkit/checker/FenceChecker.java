@@ -89,7 +89,7 @@ public final class FenceChecker {
   }
 
   private boolean wasOnItsWay(Received one) {
-    return history.faults().stream().anyMatch(fault -> fault.wasOnItsWay(one));
+    return history.faults().stream().anyMatch(fault -> fault.leader() && fault.wasOnItsWay(one));
   }
 
   private void report(Received one, String when) {

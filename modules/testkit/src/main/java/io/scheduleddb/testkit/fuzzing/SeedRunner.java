@@ -77,6 +77,7 @@ public final class SeedRunner {
         history.run();
         DiskPressureHistory.run(seed, schedulers, null);
         QuotaHistory.runIfSelected(seed, schedulers, null);
+        HeldCallsHistory.runIfSelected(seed, schedulers, null);
       } catch (FailedHistoryException failure) {
         failed.put(seed, failure);
       } catch (RuntimeException | Error e) {

@@ -62,6 +62,7 @@ public final class Simulate {
       history.run();
       DiskPressureHistory.run(from, schedulers, line -> System.out.println(line));
       QuotaHistory.runIfSelected(from, schedulers, line -> System.out.println(line));
+      HeldCallsHistory.runIfSelected(from, schedulers, line -> System.out.println(line));
       System.out.println("seed " + from + ": every promise was kept");
       return List.of();
     } catch (FailedHistoryException failure) {

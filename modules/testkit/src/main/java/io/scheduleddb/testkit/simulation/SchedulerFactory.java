@@ -4,6 +4,7 @@ import io.scheduleddb.api.cluster.CallExchange;
 import io.scheduleddb.api.delivery.Courier;
 import io.scheduleddb.api.log.Replicator;
 import io.scheduleddb.api.log.StateMachine;
+import io.scheduleddb.api.secret.SecretCipher;
 import io.scheduleddb.api.service.Services;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.telemetry.Tracing;
@@ -36,7 +37,12 @@ public interface SchedulerFactory {
     StateMachine stateMachine();
 
     /// Connects the scheduler to its log and, through `exchange`, to other nodes that make calls.
-    Running connect(Replicator log, Courier courier, CallExchange exchange, Tracing tracing);
+    Running connect(
+        Replicator log,
+        Courier courier,
+        CallExchange exchange,
+        SecretCipher cipher,
+        Tracing tracing);
   }
 
   /// The running scheduler of one node.

@@ -5,10 +5,23 @@ import io.scheduleddb.api.secret.SecretCipher;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
-/// A cipher without a key. It hides a value from a text search, and opens it only under its name.
+/// A stand-in for encryption. It hides a value from a text search, and opens it only under its
+/// name.
 public final class SimulatedCipher implements SecretCipher {
-  /// Creates the cipher; all instances are interchangeable.
+  private boolean hasKey = true;
+
+  /// Creates a cipher that has the key, which is the same for all instances.
   public SimulatedCipher() {}
+
+  /// Gives the cipher its key or takes it away. Without the key, it opens no value.
+  public void setHasKey(boolean hasKey) {
+    this.hasKey = hasKey;
+  }
+
+  @Override
+  public boolean canOpen(String sealed) {
+    return hasKey;
+  }
 
   @Override
   public String seal(String name, String value) {
@@ -17,6 +30,9 @@ public final class SimulatedCipher implements SecretCipher {
 
   @Override
   public String open(String name, String sealed) {
+    if (!hasKey) {
+      return NONE.open(name, sealed);
+    }
     Invariant.check(sealed.startsWith(name + ":"), "sealed under another name", name);
     byte[] value = Base64.getDecoder().decode(sealed.substring(name.length() + 1));
     return new String(value, StandardCharsets.UTF_8);

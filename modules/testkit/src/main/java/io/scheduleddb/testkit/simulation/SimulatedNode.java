@@ -20,6 +20,7 @@ import java.util.function.Function;
 /// [SimulatedReplica] handles replication. A crash loses pending commands and the scheduler's
 /// memory. A power cut can also lose the transactions since the last checkpoint.
 public final class SimulatedNode implements AutoCloseable {
+  private final SimulatedCipher cipher = new SimulatedCipher();
   private final SimulatedCluster cluster;
   private final SchedulerFactory.Limits limits;
   private final JobStore store;
@@ -68,6 +69,7 @@ public final class SimulatedNode implements AutoCloseable {
             log,
             courier,
             cluster.exchange(this),
+            cipher,
             new ObservedTracing(
                 delivery -> cluster.observer.started(this, delivery),
                 delivery -> cluster.observer.lost(this, delivery)));
@@ -264,5 +266,10 @@ public final class SimulatedNode implements AutoCloseable {
   @Override
   public void close() {
     store.close();
+  }
+
+  /// Returns the cipher with which this node decrypts secrets. It survives restarts.
+  public SimulatedCipher cipher() {
+    return cipher;
   }
 }

@@ -1,0 +1,156 @@
+package io.scheduleddb.testkit.fuzzing;
+
+import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.job.Queue;
+import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.namespace.Quota;
+import io.scheduleddb.api.schema.JobDraft;
+import io.scheduleddb.api.schema.JobSchema;
+import io.scheduleddb.api.schema.JobValues;
+import io.scheduleddb.testkit.promises.HeldCallsWait;
+import io.scheduleddb.testkit.simulation.SchedulerFactory;
+import io.scheduleddb.testkit.simulation.SimulatedCipher;
+import io.scheduleddb.testkit.simulation.SimulatedCluster;
+import io.scheduleddb.testkit.simulation.SimulatedCourier;
+import io.scheduleddb.testkit.simulation.SimulatedNode;
+import io.scheduleddb.testkit.simulation.SimulationSettings;
+import io.scheduleddb.testkit.simulation.SimulationTrace;
+import io.scheduleddb.testkit.store.MemoryJobStore;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Objects;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// A random history in which the calls of one namespace are held while nodes fail, either because
+/// the nodes lack the key for its secret or because it has a very low call rate. Another namespace
+/// calls the same hosts, and must not be affected.
+final class HeldCallsHistory implements AutoCloseable {
+  private static final int EVERY_NTH_SEED = 20;
+  private static final int STEPS = 20;
+  private static final NamespaceName HELD = new NamespaceName("held");
+  private static final String SECRET = "token";
+
+  /// Long enough to deliver every job at the lowest catch-up rate, one call per second.
+  private static final Duration DRAIN_TIME = Duration.ofSeconds(120);
+
+  private final Random random;
+  private final SimulatedCluster cluster;
+  private final SimulationTrace trace;
+  private final HeldCallsWait promise = new HeldCallsWait(HELD);
+  private final boolean heldByMissingKey;
+  private int jobs;
+
+  private HeldCallsHistory(long seed, SchedulerFactory schedulers, SimulationTrace trace) {
+    this.trace = trace;
+    random = new Random(new SplittableRandom(seed).nextLong());
+    heldByMissingKey = random.nextBoolean();
+    MemoryJobStore.Files files = new MemoryJobStore.Files();
+    List<Duration> clocks =
+        Stream.generate(() -> SimulationSettings.drawClock(random)).limit(3).toList();
+    cluster =
+        new SimulatedCluster(
+            new SimulationSettings(
+                random,
+                SimulatedCluster.START,
+                Duration.ofSeconds(10),
+                clocks,
+                _ -> new MemoryJobStore(files),
+                schedulers,
+                random.nextBoolean()));
+    cluster.receiver =
+        (_, call) -> {
+          trace.note(cluster.now(), "call", call.job(), call.due());
+          promise.arrived(call);
+          return new SimulatedCourier.Answer(200, Duration.ofMillis(random.nextInt(300)));
+        };
+  }
+
+  /// Runs the history of a seed, if it has one.
+  ///
+  /// @param reader receives each line of the trace; null for no trace
+  static void runIfSelected(
+      long seed, SchedulerFactory schedulers, @Nullable Consumer<String> reader) {
+    if (seed % EVERY_NTH_SEED != 1) {
+      return;
+    }
+    SimulationTrace trace = new SimulationTrace(reader);
+    try (HeldCallsHistory history = new HeldCallsHistory(seed, schedulers, trace)) {
+      try {
+        history.play();
+      } catch (RuntimeException | AssertionError failure) {
+        throw new FailedHistoryException(seed, history.cluster.now(), failure, trace.last());
+      }
+    }
+  }
+
+  private void play() {
+    startHolding();
+    NodeFaults faults = new NodeFaults(cluster);
+    for (int i = 0; i < STEPS; i++) {
+      createJob(HELD);
+      createJob(NamespaceName.DEFAULT);
+      if (heldByMissingKey) {
+        cluster.someNode().cipher().setHasKey(random.nextInt(4) == 0);
+      }
+      faults.step();
+      cluster.advance(Duration.ofMillis(random.nextInt(3_000)));
+    }
+    cluster.nodes().forEach(node -> node.cipher().setHasKey(!heldByMissingKey));
+    cluster.trouble().end();
+    cluster.nodes().forEach(SimulatedNode::heal);
+    cluster.advance(DRAIN_TIME);
+    promise.checkOtherNamespaces(leader().reader());
+
+    cluster.nodes().forEach(node -> node.cipher().setHasKey(true));
+    var _ = leader().submit(new Command.PutNamespace(HELD, Quota.NONE));
+    cluster.advance(DRAIN_TIME);
+    promise.checkAllNamespaces(leader().reader());
+  }
+
+  /// Creates the namespace and its secret. Background faults can reject either command.
+  private void startHolding() {
+    Queue.Rate hourly = new Queue.Rate(1, Duration.ofHours(1));
+    Quota quota = heldByMissingKey ? Quota.NONE : new Quota(0, null, hourly, 0);
+    String name = HELD.qualify(SECRET);
+    String sealed = new SimulatedCipher().seal(name, "value");
+    SimulatedNode node = cluster.nodes().getFirst();
+    while (node.reader().secrets().secret(name) == null) {
+      var _ = node.submit(new Command.PutNamespace(HELD, quota));
+      cluster.advance(Duration.ofSeconds(1));
+      var _ = node.submit(new Command.PutSecret(name, sealed, Instant.EPOCH));
+      cluster.advance(Duration.ofSeconds(1));
+    }
+  }
+
+  /// Creates a job that is due now, or one that is overdue and goes through the catch-up queue.
+  private void createJob(NamespaceName namespace) {
+    Instant due = cluster.now().minusSeconds(random.nextBoolean() ? 0 : 60);
+    JobValues job = new JobValues();
+    job.set(JobSchema.ID, namespace.qualify("job-" + jobs++));
+    job.set(JobSchema.TIMESTAMP, due.truncatedTo(ChronoUnit.SECONDS));
+    job.set(JobSchema.WEBHOOK_URL, "http://host-" + random.nextInt(2) + ".test/");
+    job.set(JobSchema.MAX_ATTEMPTS, 20L);
+    job.set(JobSchema.SIGNING_SECRET, namespace.equals(HELD) ? SECRET : null);
+    JobDraft draft = new JobDraft(job, null, null, namespace);
+    SimulatedNode node = cluster.someNode();
+    if (node.isUp() && !node.isFrozen()) {
+      trace.note(cluster.now(), "create", String.valueOf(draft.id()), node);
+      node.ask(services -> services.jobs().create(draft));
+    }
+  }
+
+  private SimulatedNode leader() {
+    return Objects.requireNonNull(cluster.leader());
+  }
+
+  @Override
+  public void close() {
+    cluster.close();
+  }
+}
