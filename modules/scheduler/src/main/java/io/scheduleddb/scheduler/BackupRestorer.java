@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Prepares the content of a backup as the initial state of a new cluster.
 ///
-/// Since the backup, the old cluster may have delivered anything that is due by now, and there is
-/// no record of what it did. Therefore:
+/// The old cluster kept running after the backup was made, so it may have delivered anything that
+/// is due by now. The backup has no record of that. Therefore:
 ///
 /// - All grants of the old cluster are revoked. Every entry that is due by now is *uncertain*, as
 ///   after a crash ([io.scheduleddb.api.delivery.Grant#uncertainUntil]).
@@ -57,9 +57,10 @@ public final class BackupRestorer {
 
   /// Creates a restorer.
   ///
-  /// @param first the first log position to use: after everything that the old cluster has logged,
-  ///   in a term that it hadn't reached at the time of the backup
-  /// @param now in whole milliseconds, and not before any time in the backup
+  /// @param first the first log position to use. Its index must be higher than any that the old
+  ///   cluster has logged, and its term higher than the backup's
+  /// @param now the current time in whole milliseconds, which must not be before any time in the
+  ///   backup
   public BackupRestorer(SchedulerOptions options, JobStore store, LogPosition first, Instant now) {
     this.options = options;
     this.store = store;
@@ -74,8 +75,8 @@ public final class BackupRestorer {
     makeUncertain();
     boolean more = true;
     while (more) {
-      // Settling an entry can store an overdue successor or release a waiting occurrence, so repeat
-      // until nothing changes.
+      // Recording an outcome can store the job's next occurrence, which may be overdue too, or
+      // release a waiting occurrence. Repeat until nothing changes.
       boolean past = settles(() -> forEachSlot(this::settle));
       more = past || settles(() -> settle(options.slots().of(FarFuture.PARKED)));
     }
@@ -136,15 +137,18 @@ public final class BackupRestorer {
     }
   }
 
-  /// An occurrence that was waiting at the time of the backup may have been released since. If the
-  /// restore releases it, it starts just after now instead of at its scheduled time.
+  /// Returns whether the old cluster may have started an entry since the backup. That includes
+  /// every entry that was waiting, because it may have been released since. It also includes
+  /// entries that this restore has just released, which start slightly after now instead of at
+  /// their scheduled time.
   private boolean mayHaveStarted(SlotEntry entry, Job job) {
     boolean soon = !entry.at().isAfter(now.plus(QueuePromoter.AHEAD));
     boolean planned = entry.at().equals(job.spec().startOf(entry.due()));
     return !entry.at().isAfter(now) || (soon && !planned) || entry.isParked() || entry.isInLine();
   }
 
-  /// Returns the command that ends an entry and up to 1,000 instants that have passed since.
+  /// Returns the command that records `unknown` for an entry, and for up to 1,000 later due times
+  /// of its job that have already passed.
   private Command.SkipOccurrences unknown(SlotEntry entry, Job job) {
     List<Instant> passed =
         entry.due().equals(job.nextDue()) ? dueTimes.passed(job, now) : List.<Instant>of();

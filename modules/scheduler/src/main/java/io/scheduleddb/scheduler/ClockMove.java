@@ -10,7 +10,8 @@ import java.util.concurrent.CompletableFuture;
 
 /// A move of the test clock that is in progress. Confined to one thread.
 final class ClockMove {
-  /// Later instants are placeholders for parked and queued entries.
+  /// The latest time to which the clock can move. Later instants are reserved as placeholders for
+  /// the start times of parked and queued entries.
   static final Instant LATEST = Instant.parse("9999-01-01T00:00:00Z");
 
   private final Instant to;
@@ -63,7 +64,8 @@ final class ClockMove {
     if (!now.isBefore(to)) {
       end.complete(new Moved(now, made));
     } else if (Math.max(made, stops) >= wanted.mostCalls()) {
-      // Stops count too, because jobs without a receiver make no calls.
+      // The limit also applies to the number of clock stops. Otherwise it wouldn't bound the work
+      // for jobs without a URL, which make no calls.
       end.completeExceptionally(tooFar(now));
     }
     return end.isDone();
@@ -82,7 +84,7 @@ final class ClockMove {
                 + ". Advance it again, or raise max_calls"));
   }
 
-  /// Returns the refusal of another move while this one is in progress.
+  /// Returns the error for a request to move the clock while this move is in progress.
   ProblemException busy() {
     return new ProblemException(
         Problem.of(

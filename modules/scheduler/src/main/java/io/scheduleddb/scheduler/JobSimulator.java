@@ -58,8 +58,8 @@ record JobSimulator(
     });
   }
 
-  /// Copies the job's namespace, calendars and queue. Calendars can be large, so each is passed on
-  /// before the next is read.
+  /// Passes to `setup` the commands that copy the job's namespace, calendars and queue into the
+  /// simulation. Calendars can be large, so only one is held in memory at a time.
   private void prepare(JobDraft draft, JobSimulation.Script script, Consumer<Command> setup) {
     if (!draft.namespace().isDefault()) {
       setup.accept(new Command.PutNamespace(draft.namespace(), Quota.NONE));

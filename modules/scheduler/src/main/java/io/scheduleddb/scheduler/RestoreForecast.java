@@ -47,7 +47,8 @@ public final class RestoreForecast {
 
   /// The overdue entries of one [Kind].
   ///
-  /// @param count the number of executions that are delivered, or of entries that are not
+  /// @param count the number of executions for the kinds that are delivered, and the number of
+  ///   entries for the other kinds
   /// @param capped whether a job has more executions than were counted
   /// @param examples the first few jobs
   public record Group(long count, boolean capped, List<JobId> examples) {

@@ -303,9 +303,9 @@ public final class Scheduler {
       return dispatcher.isSettled();
     }
 
-    /// Immediately stops starting deliveries. Later steps complete the future once all calls in
-    /// flight are recorded and the grants are released, or once this node isn't the leader and so
-    /// can't record anything.
+    /// Immediately stops starting calls. The caller must keep calling [#step]. The future completes
+    /// once all calls in flight are recorded and the grants are released, or once this node is no
+    /// longer the leader and so can't record anything.
     public CompletableFuture<Void> stop() {
       fence.shut();
       inbox.put(new Inbox.Message.Stop());
@@ -314,8 +314,8 @@ public final class Scheduler {
 
     /// Releases the grants after [#stop] without waiting for calls in flight, which become
     /// uncertain. Call this before transferring leadership, so that the successor doesn't have to
-    /// wait. The future completes like that of `stop`. Calls that end while this node is still the
-    /// leader are recorded, and the successor repeats the others.
+    /// wait. Returns the same future as `stop`. Calls that end while this node is still the leader
+    /// are recorded, and the successor repeats the others.
     public CompletableFuture<Void> giveBack() {
       inbox.put(new Inbox.Message.GiveBack());
       return dispatcher.stopped();

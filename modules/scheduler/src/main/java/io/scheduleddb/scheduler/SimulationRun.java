@@ -36,13 +36,15 @@ import java.util.function.Consumer;
 /// Runs a real [Scheduler] with a clock that jumps from event to event, a private log and a
 /// scripted receiver. Confined to one thread.
 final class SimulationRun {
-  /// Each occurrence costs a few milliseconds, and up to a kilobyte of the response.
+  /// The maximum number of simulated occurrences. Each one takes a few milliseconds and adds up to
+  /// a kilobyte to the response.
   static final int MAX_OCCURRENCES = 1_000;
 
   static final int MAX_CALLS = 3_000;
 
-  /// The clock stops this long before a slot begins, so that its grant is requested, and before an
-  /// entry starts, so that it is read.
+  /// When the clock skips idle time, it stops [#BEFORE_SLOT] before a slot begins, so that the
+  /// scheduler can request the grant. It stops again [#BEFORE_START] before an entry starts, so
+  /// that the scheduler can read the entry.
   private static final Duration BEFORE_SLOT = Duration.ofSeconds(4);
 
   private static final Duration BEFORE_START = Duration.ofSeconds(2);
@@ -84,8 +86,8 @@ final class SimulationRun {
     return new Scheduler(options, store, Telemetry.Deliveries.NONE, () -> now, random);
   }
 
-  private Scheduler.Running connected(Scheduler whole) {
-    return whole.connect(log, courier, () -> null, Tracing.NONE);
+  private Scheduler.Running connected(Scheduler created) {
+    return created.connect(log, courier, () -> null, Tracing.NONE);
   }
 
   /// Creates the job and plays the script.

@@ -40,10 +40,10 @@ import org.jspecify.annotations.Nullable;
 ///
 /// # The internal clock
 ///
-/// Queued and triggered attempts start a millisecond or more after they are due, so that no two
-/// entries share a key. A user who advances the clock to the due instant expects them to run. So
-/// the scheduler uses an internal clock that, for such attempts only, may be up to [#AHEAD] later
-/// than the visible one.
+/// Queued and triggered attempts get a start time that is a millisecond or more after their due
+/// time, so that no two entries have the same sort key. But a user who advances the clock exactly
+/// to the due time expects them to run. The scheduler therefore uses an internal clock, which
+/// advances up to [#AHEAD] beyond the visible clock to start such attempts.
 ///
 /// All work happens in [#work], on one thread. Requests may come from any thread.
 public final class SteppedScheduler implements InstantSource, AutoCloseable {
@@ -92,11 +92,11 @@ public final class SteppedScheduler implements InstantSource, AutoCloseable {
     this.calls = new TimedCourier(parts.courier, () -> now, wake);
     // A fixed seed makes test failures reproducible.
     Random random = new Random(1);
-    Scheduler whole =
+    Scheduler created =
         new Scheduler(parts.options, store, parts.telemetry, this, random, parts.temporaryStores);
-    this.node = whole.stateMachine();
+    this.node = created.stateMachine();
     this.scheduler =
-        whole.connect(log, calls, () -> null, Tracing.NONE, parts.cipher, CallExchange.NONE);
+        created.connect(log, calls, () -> null, Tracing.NONE, parts.cipher, CallExchange.NONE);
     scheduler.onWork(wake);
     log.elect(node);
   }
@@ -163,7 +163,8 @@ public final class SteppedScheduler implements InstantSource, AutoCloseable {
   /// Does all work at this instant; returns false if calls are still in flight.
   private boolean settle() {
     while (true) {
-      // Check before the step, so that, if no call is in flight, the step sees all their results.
+      // Read this before the step. If no call is in flight now, the step sees the results of all
+      // calls.
       boolean busy = calls.isBusy();
       long before = calls.count();
       boolean answered = calls.answer();

@@ -13,9 +13,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Delegates calls to another courier, and reports each with a configured duration: zero, unless
-/// [#take] sets another. A response that arrives early by the test clock is held until [#answer] is
-/// called at its end time. Thread-safe.
+/// Makes calls through another courier, but reports their duration by the test clock. The duration
+/// is zero unless [#take] has configured one for the URL. If the real response arrives before that
+/// duration has passed on the test clock, it is held until [#answer] is called at its end time.
+/// Thread-safe.
 final class TimedCourier implements Courier {
   private final Courier courier;
   private final InstantSource clock;

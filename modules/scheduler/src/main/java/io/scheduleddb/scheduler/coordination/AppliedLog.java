@@ -4,11 +4,12 @@ import io.scheduleddb.api.log.LogEntry;
 import io.scheduleddb.api.log.LogFormat;
 import java.util.List;
 
-/// This node's position in the committed log. The applier writes it, and the dispatcher reads it.
+/// This node's position in the committed log. The thread that applies the log writes it, and the
+/// dispatcher reads it.
 ///
-/// It advances before the entries are applied, so it is never older than a row that the dispatcher
-/// has read from the store. A leader applies its own grant before it starts a call, so the index
-/// and the format are current by then, even after a restart.
+/// The position advances before the entries are applied, so it is never older than a row that the
+/// dispatcher has read from the store. A leader applies its own grant before it starts a call, so
+/// the index and the log format are up to date by then, even after a restart.
 public final class AppliedLog {
   private volatile long index;
   private volatile int format = LogFormat.FIRST;

@@ -19,22 +19,25 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// The calendars of this node's store, prepared for lookups and bounded in size. One compact copy
-/// serves all time zones. Thread-safe.
+/// Caches the calendars of this node's store in a compact form that is fast to search. The cache is
+/// bounded in size, and jobs in all time zones share one copy of a calendar. Thread-safe.
 ///
-/// Every committed change raises the *version*. A calendar that was read before its latest change
-/// isn't cached. A change affects no other calendar, so one namespace can't empty the cache.
+/// Every committed change increments the cache's *version*. If a calendar changes while it is being
+/// read, the stale result isn't cached. A change evicts only the changed calendar, so one namespace
+/// can't empty the cache by changing its calendars.
 public final class CalendarCache {
-  /// Room for the largest calendars that one job can name.
+  /// The size of the cache, which is enough for the largest set of calendars that one job can use.
   private static final long MAX_BYTES = 16L << 20;
 
-  /// With more changed calendars than this, all calendars count as changed.
+  /// The maximum number of changed calendars to track by name. Beyond it, the whole cache is
+  /// cleared.
   private static final int MAX_TRACKED_CHANGES = 10_000;
 
   private final LongSupplier applied;
   private final Function<String, @Nullable Calendar> stored;
 
-  /// Parsing takes many times the memory of its result, so a namespace reads one at a time.
+  /// Lets each namespace load only one calendar at a time, because parsing a calendar takes many
+  /// times the memory of the result.
   private final NamespacePermits reading = new NamespacePermits(1);
 
   // Guarded by this.
@@ -151,14 +154,15 @@ public final class CalendarCache {
       if (times != null) {
         return times;
       }
-      // The caller's meter may block, so it is charged after the permit has been returned.
+      // Charging the caller's meter may block, so load without it and charge it after releasing the
+      // permit.
       times = WorkMeter.NONE.<@Nullable ExcludedTimes>measure(() -> load(name));
     } finally {
       reading.release(namespace);
     }
     if (times != null) {
       meter.loaded(times.bytes());
-      // Reading costs about one step per prepared byte.
+      // Loading a calendar costs about one unit of work per byte of the result.
       meter.charge((int) times.bytes());
     }
     return times;

@@ -12,8 +12,9 @@ import java.util.function.BooleanSupplier;
 /// leader may have made the call or responded `cancelled` for it. A call may therefore start only
 /// in the epoch in which it was dispatched.
 public final class DeliveryFence {
-  /// The maximum clock skew between two successive leaders. Each may differ from most members by
-  /// 500 ms, in opposite directions, and measuring that adds an error of half a round trip.
+  /// The maximum clock skew between two successive leaders. Each leader's clock may differ from the
+  /// majority's by 500 ms, possibly in opposite directions, and measuring the difference adds an
+  /// error of half a round trip.
   public static final Duration CLOCKS_APART = Duration.ofMillis(1_250);
 
   /// The epoch while this node isn't the leader.
@@ -49,8 +50,11 @@ public final class DeliveryFence {
     shut = true;
   }
 
-  /// Returns whether a call of `epoch` may start now. The confirmation is checked first, because
-  /// the log confirms an epoch only after [#leading] was called for it. Thread-safe.
+  /// Returns whether a call of `epoch` may start now. Thread-safe.
+  ///
+  /// The order of the checks matters. A majority confirms a new epoch only after [#leading] was
+  /// called for it, so reading the epoch last ensures that the confirmation isn't for a newer
+  /// epoch.
   public boolean isOpen(long epoch) {
     return !shut && confirmed.getAsBoolean() && this.epoch == epoch;
   }

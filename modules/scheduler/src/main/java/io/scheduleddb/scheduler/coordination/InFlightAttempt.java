@@ -9,10 +9,12 @@ import java.time.Duration;
 /// @param host the key for the per-host limit
 /// @param bytes the size of the payload
 /// @param fence the value of the `Scheduled-Fence` header
-/// @param recordedFence the value in the attempt's record; it differs only before log format 18
+/// @param recordedFence the fence to store in the ledger, which differs from `fence` only before
+///   log format 18
 /// @param epoch the epoch in which it started; a result that arrives in a later epoch is discarded
 /// @param waited how long it waited in its queue
-/// @param paced whether its queue has a rate limit, so that the time of its request matters
+/// @param paced whether its queue has a rate limit, which requires the exact time at which the
+///   request is sent
 public record InFlightAttempt(
     SlotEntry entry,
     Job job,

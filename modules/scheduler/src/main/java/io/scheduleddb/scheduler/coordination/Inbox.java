@@ -36,25 +36,27 @@ public final class Inbox {
     /// @param job the entry's job, or null if it must be read again. Large jobs are omitted,
     ///   because one transaction can advance thousands of them
     record Added(SlotEntry entry, @Nullable Job job) implements Message {
-      private static final int MOST_CHARACTERS = 4_096;
+      private static final int MAX_JOB_CHARACTERS = 4_096;
 
       public static Added of(SlotEntry entry, Job job) {
-        return new Added(entry, job.spec().length() > MOST_CHARACTERS ? null : job);
+        return new Added(entry, job.spec().length() > MAX_JOB_CHARACTERS ? null : job);
       }
     }
 
-    /// A slot entry was removed: its attempt is settled, or no longer wanted.
+    /// A slot entry was removed, because its result was recorded or its attempt is no longer
+    /// needed.
     record Removed(SlotEntry entry) implements Message {}
 
     /// The state or spec of an entry's job has changed, and the entry remains.
     record Changed(SlotEntry entry) implements Message {}
 
-    /// A command that took a lock was applied or never will be, so the lock can be released. This
-    /// follows the command's effects, so that an entry that it removed can't start in between.
+    /// A command that locked a job was applied or never will be, so the lock can be released. This
+    /// message comes after those for the command's effects. Otherwise an entry that the command
+    /// removed could start between the two messages.
     record Settled(Command command) implements Message {}
 
-    /// The log has applied the command that was sent for an entry instead of a call. This follows
-    /// the command's effects.
+    /// The log has applied a command that skips, defers or queues an entry. This message comes
+    /// after those for the command's effects.
     record Decided(SlotEntry entry) implements Message {}
 
     /// A dispatcher command that was sent in `term` could not be logged.
@@ -93,7 +95,8 @@ public final class Inbox {
     /// Notifications are waiting to be sent.
     record NoticesWait() implements Message {}
 
-    /// The job has advanced past an occurrence that started, or has no further occurrence.
+    /// The job's next due time has moved past `due`, whose call has started, or the job has no
+    /// further occurrence.
     record Advanced(long job, Instant due) implements Message {}
 
     /// A call ended.
@@ -103,7 +106,8 @@ public final class Inbox {
     record Ended(InFlightAttempt flight, Attempt.Result result, boolean sent, @Nullable String node)
         implements Message {}
 
-    /// The delegate of a call was lost. It may have made the call, but can no longer start it.
+    /// The leader lost contact with the delegate of a call. The delegate may have made the call,
+    /// but can no longer start it.
     record Lost(InFlightAttempt flight) implements Message {}
 
     /// The request of a call was written at `at`. Only calls of rate-limited queues report this.

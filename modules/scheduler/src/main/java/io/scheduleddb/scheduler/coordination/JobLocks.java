@@ -26,12 +26,12 @@ import org.jspecify.annotations.Nullable;
 /// One monitor guards all state, and is held only for a few map operations. The proposer's thread
 /// locks jobs, the dispatcher's thread starts and ends attempts, and any thread may query.
 public final class JobLocks {
-  /// The subject of a lock on all jobs.
+  /// The key under which a lock on all jobs is stored.
   private static final Object ALL_JOBS = new Object();
 
   /// The holders of the lock on a job (by ID) or a queue (by name). Holders are compared by
-  /// identity, so a command that is settled twice (abandoned, then applied after all) can't release
-  /// the lock of an equal command.
+  /// identity, because a command can be released twice: once when it is abandoned, and again if it
+  /// is applied after all. The second release must not free the lock of another, equal command.
   private final Map<Object, Set<Object>> held = new HashMap<>();
 
   private final Map<JobId, List<Instant>> inFlight = new HashMap<>();
@@ -62,8 +62,8 @@ public final class JobLocks {
       case Command.Audited(AuditedRequest request, Command inner) ->
           new Command.Audited(request, withInFlight(inner));
       case Command.Conditional(JobId id, Precondition expected, Command.Client inner) ->
-          new Command.Conditional(id, expected, filled(inner));
-      case Command.Client client -> filled(client);
+          new Command.Conditional(id, expected, clientWithInFlight(inner));
+      case Command.Client client -> clientWithInFlight(client);
       case Command.ReplaceOccurrences replace ->
           new Command.ReplaceOccurrences(
               replace.id(),
@@ -75,7 +75,7 @@ public final class JobLocks {
     };
   }
 
-  private Command.Client filled(Command.Client command) {
+  private Command.Client clientWithInFlight(Command.Client command) {
     return switch (command) {
       case Command.CancelJob cancel ->
           new Command.CancelJob(

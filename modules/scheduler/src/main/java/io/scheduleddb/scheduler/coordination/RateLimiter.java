@@ -22,11 +22,12 @@ import java.util.Map;
 /// margin for the network, after the Nth previous call was sent. A call's send time is noted when
 /// it starts and corrected when its request is written, because connecting can be slow.
 public final class RateLimiter {
-  /// How much the log lengthens a period, but at most a tenth of it. Half covers variation in
-  /// network delay, and half is the time that a call may lose on its node without delaying others.
+  /// The extra time that the log adds to each period when it assigns start times, limited to a
+  /// tenth of the period. Half of it absorbs variation in network delay. The other half is how late
+  /// a call can be sent without delaying later calls.
   private static final Duration MARGIN = Duration.ofMillis(80);
 
-  private static final int SHARE = 10;
+  private static final int MARGIN_DIVISOR = 10;
 
   /// The maximum number of calls remembered per queue. A higher rate is enforced in parts: 5,000
   /// per minute becomes 1,000 per 12 seconds.
@@ -52,8 +53,8 @@ public final class RateLimiter {
   private static final class CallWindow {
     private final Queue.Rate rate;
 
-    /// At most this many calls fit into a period. Calls that many positions apart must be separated
-    /// by `apart`.
+    /// The maximum number of calls in one period. A call must be sent at least `apart` after the
+    /// call that is `maxCalls` positions before it.
     private final int maxCalls;
 
     private final Duration apart;
@@ -91,7 +92,7 @@ public final class RateLimiter {
   }
 
   private static Duration margin(Duration period) {
-    Duration share = period.dividedBy(SHARE);
+    Duration share = period.dividedBy(MARGIN_DIVISOR);
     return share.compareTo(MARGIN) < 0 ? share : MARGIN;
   }
 

@@ -39,7 +39,8 @@ public final class RecentDeliveries {
     private int calls;
     private int failed;
 
-    /// A histogram of lateness, indexed by the bit length of the milliseconds.
+    /// A histogram of lateness with power-of-two buckets: bucket `n` counts the calls that were at
+    /// least 2^(n-1) and less than 2^n milliseconds late.
     private final int[] late = new int[Long.SIZE + 1];
 
     private final Map<String, HostCount> hosts = new HashMap<>();

@@ -34,7 +34,8 @@ public record AttemptEvaluator(String node, RetryRules retries, Telemetry.Delive
     return attempt;
   }
 
-  /// Returns the verdict that applies unless a newer occurrence has aborted the call.
+  /// Returns whether the attempt is retried or final. [CallTracker#verdict] overrides the result if
+  /// a newer occurrence has aborted the call.
   Verdict verdict(Inbox.Message.Ended call) {
     InFlightAttempt flight = call.flight();
     return retries.verdict(flight.job().spec(), flight.entry(), call.result(), call.sent());

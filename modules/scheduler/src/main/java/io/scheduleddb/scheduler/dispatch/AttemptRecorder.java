@@ -20,8 +20,8 @@ import java.util.Set;
 /// Sends the log commands for a call: `AdvanceJob` when an occurrence of a recurring job starts,
 /// and `RecordAttempt` when an attempt ends.
 ///
-/// An attempt is recorded only after the log has applied the advance. Otherwise a refused advance
-/// followed by a crash would leave the job without a next occurrence.
+/// `RecordAttempt` is sent only after the log has applied `AdvanceJob`. Otherwise, if `AdvanceJob`
+/// failed and the leader then crashed, the job would be left without a next occurrence.
 public final class AttemptRecorder {
   private final CommandSender commandSender;
   private final JobLocks jobLocks;
@@ -48,7 +48,8 @@ public final class AttemptRecorder {
     Job job = flight.job();
     Instant due = flight.entry().due();
     boolean newest = job.spec().schedule().recurring() && due.equals(job.nextDue());
-    // A call that was withheld starts again, and the first advance may still be in flight.
+    // A withheld call starts a second time, and the `AdvanceJob` from its first start may still be
+    // in flight.
     if (!newest || advancing.containsKey(new Occurrence(job.number(), due))) {
       return List.of();
     }
@@ -79,8 +80,8 @@ public final class AttemptRecorder {
     }
   }
 
-  /// Records the end of a call. If the record may pause the job, no other call of the job starts
-  /// until it is applied: the pause removes the next entry on the assumption that it hasn't
+  /// Records the end of a call. If the result may pause the job, locks the job until the command is
+  /// applied, because a pause removes the job's next entry on the assumption that its call hasn't
   /// started.
   void ended(InFlightAttempt flight, Command.RecordAttempt attempt) {
     if (mayPause(flight.job(), attempt) && lockedForPause.add(flight.entry())) {

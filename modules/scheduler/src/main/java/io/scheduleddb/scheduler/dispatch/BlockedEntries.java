@@ -21,8 +21,8 @@ final class BlockedEntries {
     byJob.computeIfAbsent(entry.job(), _ -> new TreeSet<>(ORDER)).add(entry);
   }
 
-  /// Drops `over`, then removes and returns the next waiting entry of its job, or null if there is
-  /// none.
+  /// Forgets the finished entry `over`. Then removes and returns the next waiting entry of the same
+  /// job, or null if there is none.
   @Nullable SlotEntry next(SlotEntry over) {
     TreeSet<SlotEntry> waiting = byJob.get(over.job());
     if (waiting == null) {

@@ -39,7 +39,8 @@ final class CallLimiter {
     return maxInFlight - inFlight;
   }
 
-  /// Returns the number of free global permits. They don't constrain a namespace.
+  /// Returns the number of free global permits if `scope` is a host. A namespace isn't limited by
+  /// that number.
   private int free(String scope) {
     return NamespaceLimiter.isNamespace(scope) ? Integer.MAX_VALUE : free();
   }
@@ -94,9 +95,9 @@ final class CallLimiter {
     return namespaces.leave(flight);
   }
 
-  /// Offers a free permit to the longest-waiting entry that is still `wanted`, and returns that
-  /// entry, or null if there is none. If the entry then makes no call, the caller must offer the
-  /// permit again (see [#admitted]), so that no entry waits for an idle host.
+  /// Offers a free permit to the longest-waiting entry that is still `wanted`. Returns that entry,
+  /// or null if there is none. If the entry then makes no call, the caller must offer the permit to
+  /// the next entry (see [#admitted]). Otherwise entries would keep waiting for an idle host.
   @Nullable SlotEntry offer(String scope, Predicate<SlotEntry> wanted) {
     SlotEntry next = limiterFor(scope).unpark(scope, free(scope));
     while (next != null && !wanted.test(next)) {

@@ -75,7 +75,7 @@ public final class CallTracker {
   boolean start(InFlightAttempt flight, Grant grant, @Nullable TraceContext trace) {
     Job job = flight.job();
     SlotEntry entry = flight.entry();
-    // This comes first because it can throw SearchDeferredException.
+    // Do this before changing any state, because it can throw SearchDeferredException.
     List<Command> advance = recorder.advance(flight);
     jobLocks.aboutToStart(entry.at());
     if (!jobLocks.start(job.id(), job.spec().placement().queue(), entry.due())) {
@@ -123,8 +123,8 @@ public final class CallTracker {
     return courier.canDeliver(job);
   }
 
-  /// Returns whether a call of another occurrence of the job is in flight. A lost call of this
-  /// occurrence is ignored: it still counts as in flight, but it is the call to be repeated.
+  /// Returns whether a call of another occurrence of the job is in flight. A lost call of the
+  /// entry's own occurrence doesn't count, because the entry is about to repeat that call.
   boolean hasOtherCallInFlight(SlotEntry entry, Job job) {
     return jobLocks.hasOtherInFlight(job.id(), entry.due());
   }
@@ -175,8 +175,8 @@ public final class CallTracker {
     }
   }
 
-  /// Records the result of a call. Drops its payload right away, because other calls use that
-  /// memory while the record is being logged.
+  /// Records the result of a call. Drops the reference to its payload immediately, because new
+  /// calls need that memory while the result is being logged.
   void record(InFlightAttempt flight, Command.RecordAttempt attempt) {
     Started started = unsettled.get(flight.entry());
     if (started != null) {

@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 /// *suspended*: it gives up its permit and counts only against its lane. A waiting entry uses about
 /// 100 bytes.
 final class CatchUpQueue {
-  /// How long unused rate accumulates. Without this limit, a quiet minute would allow a flood.
+  /// The longest time for which unused catch-up capacity is saved up. Without this limit, a quiet
+  /// minute would allow a minute's worth of calls to start at once.
   private static final Duration MAX_ACCUMULATION = Duration.ofMillis(20);
 
   private final double perMilli;
@@ -221,8 +222,9 @@ final class CatchUpQueue {
     }
   }
 
-  /// Returns when the next entry of `host` was due, if it is late because of a burst; null if none
-  /// waits, or if it is backlog from an outage, which is paced on purpose.
+  /// Returns the due time of the next waiting entry of `host`, if a burst made it late. Returns
+  /// null if no entry is waiting, or if the entry is backlog from an outage, which is delayed on
+  /// purpose.
   @Nullable Instant oldestUnpaced(String host) {
     Host at = hosts.get(host);
     Map.Entry<SlotEntry, Boolean> first = at == null || at.readyLanes.isEmpty() ? null : at.next();

@@ -33,7 +33,8 @@ final class DispatchEntries {
   /// How long before their start time entries are read from the store.
   private static final Duration READ_AHEAD = Duration.ofSeconds(1);
 
-  /// How far reading may lag before later entries are read ahead, and how often to look for them.
+  /// If reading lags by more than [#MAX_READ_LAG] because of a burst, the entries that are due now
+  /// are read ahead of the burst, once per [#READ_AHEAD_INTERVAL].
   private static final Duration MAX_READ_LAG = Duration.ofMillis(20);
 
   private static final Duration READ_AHEAD_INTERVAL = Duration.ofMillis(5);
@@ -80,7 +81,7 @@ final class DispatchEntries {
     aheadAt = Instant.MIN;
   }
 
-  /// Adds an entry that was stored behind the read cursor of its slot.
+  /// Adds a newly stored entry that the read cursor of its slot has already passed.
   void take(SlotEntry entry, @Nullable Job job) {
     take(EntryState.SCHEDULED, scheduled.inOrder(), entry, job);
   }
@@ -141,8 +142,8 @@ final class DispatchEntries {
     }
   }
 
-  /// Schedules an entry if it is still in the state `from`. An index can be stale: the entry may
-  /// have been removed since, or even added again.
+  /// Schedules an entry if it is still in the state `from`. The check is needed because an index
+  /// can be stale: the entry may have been removed in the meantime, or even added again.
   private void wake(SlotEntry entry, EntryState from) {
     if (states.get(entry) == from) {
       schedule(entry);
@@ -333,8 +334,8 @@ final class DispatchEntries {
     return slotReader.read(first, last, options.maxInFlightBytes());
   }
 
-  /// Returns the time up to which slots are read. If a full page is already in memory, only slots
-  /// before its first entry are read.
+  /// Returns the time up to which slots should be read. If a full page of entries is already in
+  /// memory, only the slots before that page's first entry are read.
   private Instant readUntil(Instant now) {
     Instant first = scheduled.inOrder().first();
     return first == null || scheduled.inOrder().size() < SlotReader.PAGE

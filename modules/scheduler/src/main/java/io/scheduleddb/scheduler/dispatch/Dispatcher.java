@@ -38,7 +38,8 @@ public final class Dispatcher {
   private static final Duration PURGE_EVERY = Duration.ofMinutes(1);
   private static final int PURGE_LIMIT = 1_000;
 
-  /// The log refuses this command until all members support it, so it is sent periodically.
+  /// Records the version of this node's time zone data. The log rejects this command until all
+  /// members support it, so the leader sends it periodically.
   private static final Command ZONE_DATA = new Command.NoteZoneData(ZoneData.VERSION);
 
   /// How long an idempotency key is honored.
@@ -136,7 +137,8 @@ public final class Dispatcher {
         null);
   }
 
-  /// An entry that a delivery pause has held back isn't reported as late.
+  /// Returns the start time of the oldest entry that is ready, or null if there is none. Returns
+  /// null, too, if a delivery pause held that entry back, so that it isn't reported as late.
   private @Nullable Instant oldestDue() {
     Instant first = processor.firstReady();
     return first == null || deliveryPause.state().heldBack(first) ? null : first;
@@ -179,14 +181,15 @@ public final class Dispatcher {
     return earlier(earlier(slots, next), purge(now));
   }
 
-  /// Starts with the backlog in the store, after a takeover or a delivery pause.
+  /// Starts working through the entries in the store, after a failover or a delivery pause.
   private void begin(Instant now) {
     granter.begin(now);
     queues.begin(now);
     processor.begin(now);
   }
 
-  /// No new slot is granted, so entries that become due can't be made uncertain by a failover.
+  /// Does the work that continues during a delivery pause. No new slot is granted, so a failover
+  /// can't make the entries that become due uncertain.
   private Instant whilePaused(Instant now) {
     next = earlier(next, pauseEnds.step(now));
     next = earlier(next, notices.step(now));
@@ -279,7 +282,8 @@ public final class Dispatcher {
         && DispatchEntries.mayOvertake(added.job());
   }
 
-  /// Logs that a job was paused. Every node applies the command, but only the leader logs it.
+  /// Writes a log message for a paused job. Every node applies the pause, but only the leader
+  /// reports it.
   private void paused(JobId job, @Nullable String reason, Instant now) {
     if (leading) {
       failures.paused(job, reason, now);
@@ -337,7 +341,8 @@ public final class Dispatcher {
     return purgeAt;
   }
 
-  /// Logs a purge once, when it is complete, however many commands it took.
+  /// Handles the result of a purge command. A purge can take several commands, and writes one log
+  /// message when it is complete.
   private void purged(int rows, boolean all, Instant now) {
     purgeAt = all ? now : now.plus(PURGE_EVERY);
     purgedRows += rows;

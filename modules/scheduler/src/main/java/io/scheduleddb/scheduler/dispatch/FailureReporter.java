@@ -56,7 +56,8 @@ final class FailureReporter {
     return outcome != Outcome.COMPLETED && outcome != Outcome.CANCELLED;
   }
 
-  /// Returns whether this is the last quick attempt of a job that keeps retrying for longer.
+  /// Returns whether this is the last of the first few attempts, after which a job with the default
+  /// retry policy continues with long delays.
   private static boolean isLastQuickAttempt(InFlightAttempt flight) {
     SlotEntry entry = flight.entry();
     return flight.job().spec().retry().isPatient()

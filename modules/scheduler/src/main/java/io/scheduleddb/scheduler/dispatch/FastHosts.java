@@ -10,11 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedSet;
 
-/// Finds the hosts whose receivers aren't the bottleneck. Entries that wait for a permit at such a
-/// host are late because of the cluster, so they count as lateness.
+/// Finds the hosts whose receivers aren't the bottleneck. If entries wait for a permit of such a
+/// host, the cluster is too slow, so their wait counts toward the cluster's lateness.
 ///
-/// The response time alone can't decide that, because a throttled node measures long responses from
-/// any receiver. A host is fast if, over the last few seconds, either
+/// The response time alone doesn't identify these hosts, because a node that is short of CPU
+/// measures long response times for every receiver. A host is fast if, over the last few seconds,
+/// either
 ///
 /// - a permit was held for at most [#FAST_MILLIS] per completed call, or
 /// - permits spent at least [#NODE_SHARE] of their time inside the cluster: before the call began,
@@ -26,10 +27,11 @@ final class FastHosts {
   private static final double FAST_MILLIS = 100;
   private static final double NODE_SHARE = 0.2;
 
-  /// The time constant with which measurements fade.
+  /// The time constant of the exponential decay of the measurements.
   private static final double DECAY_MILLIS = 2_000;
 
-  /// Only the hosts that completed a call most recently are candidates, which bounds a step's work.
+  /// The number of hosts that are evaluated, which bounds the work of a step. They are the hosts
+  /// that most recently completed a call.
   private static final int MAX_RECENT_HOSTS = 16;
 
   /// The hosts that are recent or have calls in flight.
@@ -73,7 +75,8 @@ final class FastHosts {
       updatedAtMillis = now.toEpochMilli();
     }
 
-    /// Adds a call that has just ended, decayed as much as its permit time already has.
+    /// Adds a call that has just ended. Its weight is reduced by the same decay that has already
+    /// been applied to the time for which it held its permit.
     void add(long heldMillis, long responseMillis) {
       double weight =
           heldMillis <= 0
@@ -114,7 +117,8 @@ final class FastHosts {
     }
   }
 
-  /// Sets the time, at which the calls that completed since the last step released their permits.
+  /// Sets the current time, and counts the calls that completed since the last step as having
+  /// released their permits now.
   void step(Instant now) {
     this.now = now;
     for (Call call : ended) {

@@ -8,16 +8,18 @@ import io.scheduleddb.scheduler.leader.CommandSender;
 
 /// Issues the value of the `Scheduled-Fence` header: the leader's log index when it starts a call.
 ///
-/// The index never decreases, and a new leader starts calls only after its grant, which follows
-/// everything that its predecessor has seen. A retry, the job's next execution and the next holder
-/// of a concurrency key all start after a log entry that ends the previous call, so their values
-/// are strictly higher. Release 1.0 sends the index of the slot's grant, which is on the same
-/// scale, so values don't decrease when leaders of the two versions alternate.
+/// The index never decreases. A new leader starts calls only after logging its grant, which comes
+/// after every entry that its predecessor has seen. A retry, the job's next execution and the next
+/// holder of a concurrency key all start after a log entry that ends the previous call, so their
+/// values are strictly higher. Release 1.0 sends the log index of the slot's grant instead, so
+/// values don't decrease when leaders of the two versions alternate.
 ///
-/// Only the repetition of a call whose delegate was lost needs no log entry. If the log was idle
-/// since that call, calls wait for an entry that is written for this purpose.
+/// There is one case without such a log entry: repeating a call whose delegate was lost. If nothing
+/// has been logged since that call, this class logs a command that has no effect, and calls wait
+/// until it is applied.
 final class FenceTokens {
-  /// Closing a slot that was never granted has no effect, and every log format can express it.
+  /// A slot that is never granted. Closing it is a command without effect that every log format
+  /// supports.
   private static final long NO_SLOT = -1;
 
   private final AppliedLog log;
@@ -38,8 +40,8 @@ final class FenceTokens {
     return Math.max(grant.fence(), log.index());
   }
 
-  /// Returns the value to record with an attempt. Before format 18, the log accepts only the
-  /// grant's.
+  /// Returns the fence to store with an attempt. Before format 18, the log accepts only the grant's
+  /// fence.
   long recorded(long token, Grant grant) {
     return log.isSince(18) ? token : grant.fence();
   }

@@ -13,15 +13,16 @@ import java.util.SequencedSet;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
-/// Limits the calls in flight to each host, and queues the entries that wait for it. Only their
-/// keys are kept, so a receiver that hangs uses no threads and little memory, and delays no other
-/// host.
+/// Limits the calls in flight to each host, and queues the entries that wait for it. A waiting
+/// entry holds no job data, so a receiver that hangs uses no threads and little memory, and delays
+/// no other host.
 ///
 /// Slow hosts can never take all permits. With many active hosts, no host may have more calls in
-/// flight than there are free permits (the dynamic threshold of Choudhury and Hahne, 1998). A few
-/// hosts can together use four fifths of the permits, and many hosts can use more.
+/// flight than there are free permits (the dynamic threshold of Choudhury and Hahne, 1998). One to
+/// four hosts can together use about four fifths of the permits, and more hosts can use more.
 final class HostLimiter {
-  /// With fewer active hosts than this, each gets a multiple of the free permits.
+  /// With fewer active hosts than this, each host may have a multiple of the number of free permits
+  /// in flight.
   private static final int MANY_HOSTS = 4;
 
   /// How many hosts [#next] checks for a free permit.

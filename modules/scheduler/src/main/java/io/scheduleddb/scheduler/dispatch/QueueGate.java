@@ -20,8 +20,8 @@ final class QueueGate {
     this.queues = queues;
   }
 
-  /// Returns the queue position of an occurrence, or null if its job has no queue or key to wait
-  /// for.
+  /// Returns the state of an occurrence in its queue, or null if its job has no queue or
+  /// concurrency key to wait for.
   @Nullable Standing standing(SlotEntry entry, Job job) {
     QueuePlacement placement = job.spec().placement();
     return placement.waits() ? queues.standing(placement, job.number(), entry.due()) : null;

@@ -98,7 +98,7 @@ public record SecretCourier(
 
   private static Target filled(Target target, UnaryOperator<String> secrets) {
     return new Target(
-        // A # would begin the fragment, which is never sent.
+        // Encode #, because it would start the URL's fragment, which is never sent.
         SecretText.filled(target.url(), name -> secrets.apply(name).replace("#", "%23")),
         target.method(),
         target.headers().stream()
@@ -111,7 +111,7 @@ public record SecretCourier(
         target.proof());
   }
 
-  /// Returns the values that sign calls now, newest first.
+  /// Returns the currently valid values of a secret, newest first.
   private List<String> values(String name) {
     Secret secret = store.secrets().secret(name);
     if (secret == null) {
@@ -125,8 +125,9 @@ public record SecretCourier(
         .toList();
   }
 
-  /// Reports on the calling thread, which keeps simulations deterministic. The dispatcher's
-  /// callback only enqueues a message.
+  /// Fails a call without making it. The result is reported on the calling thread, which keeps
+  /// simulations deterministic. That is safe, because the dispatcher's callback only enqueues a
+  /// message.
   private void fail(Caller caller, String why) {
     Instant now = clock.instant();
     caller.ended(new Attempt.Result(now, now, 0, null, ErrorType.UNKNOWN, why, null));

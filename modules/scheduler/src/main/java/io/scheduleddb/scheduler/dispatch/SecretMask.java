@@ -10,7 +10,8 @@ import java.util.List;
 final class SecretMask {
   private static final String HIDDEN = "***";
 
-  /// Masking shorter matches would garble responses, and they reveal too little to guess a secret.
+  /// The shortest match that is masked. Masking shorter ones would garble responses, and they
+  /// reveal too little to help guess a secret.
   private static final int MIN_MATCH_LENGTH = 4;
 
   private static final HexFormat PERCENT_ENCODED = HexFormat.of().withPrefix("%");

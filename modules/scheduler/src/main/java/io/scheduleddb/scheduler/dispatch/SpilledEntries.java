@@ -27,7 +27,8 @@ final class SpilledEntries {
   /// scanning takes at most half of the time.
   private static final Duration MIN_SCAN_DELAY = Duration.ofMillis(100);
 
-  /// Entries that wait for a background search are limited per namespace, like those of a host.
+  /// The prefix of a pseudo-host for each namespace. Entries that wait for a background search are
+  /// limited as if they were waiting for this host.
   private static final String SEARCHES = "searches ";
 
   private final DeferredSearches searches;
@@ -36,7 +37,7 @@ final class SpilledEntries {
   private final DispatchEntries entries;
   private final CallLimiter callLimiter;
 
-  /// The first spilled entry of each host. Any later entry may have been spilled, too.
+  /// The first spilled entry of each host. The host's later entries may have been spilled, too.
   private final Map<String, SlotEntry> first = new HashMap<>();
 
   /// The hosts whose entries are being read, and how many more entries each may have.
@@ -90,7 +91,8 @@ final class SpilledEntries {
     return callLimiter.waiting(host) + entries.catchUp().waiting(host);
   }
 
-  /// Takes back a spilled entry whose job has changed, because it may have a different host now.
+  /// Loads a spilled entry back into memory after its job has changed, because the job may now have
+  /// a different host.
   void changed(SlotEntry entry) {
     if (!first.isEmpty() && !entries.isHeld(entry) && slotReader.passed(entry)) {
       entries.take(entry, null);
@@ -120,7 +122,8 @@ final class SpilledEntries {
     for (String host : first.keySet()) {
       int room = room(host);
       if (room > waiting(host)) {
-        // Each new entry both reduces the free room and adds to the waiting entries.
+        // Take only half of the room, because each entry counts twice: it reduces the free room,
+        // and it adds to the host's waiting entries.
         wanted.put(host, Math.max(1, room / 2));
       }
     }

@@ -27,9 +27,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Moves jobs whose calendars have changed to their new due instants, while this node leads.
 ///
-/// The store has the pending changes and their progress. A change is processed one page of jobs at
-/// a time, and the next page begins when the log has applied all of this one. A new leader
-/// therefore continues where the old one stopped, and repeating a page does nothing.
+/// The store records which calendar changes are pending and how far each has been processed. A
+/// change is processed one page of jobs at a time, and the next page begins when the log has
+/// applied all of this one. A new leader therefore continues where the old one stopped, and
+/// repeating a page does nothing.
 ///
 /// Each namespace has its own page, so slow searches in one don't delay another. Deliveries come
 /// first: only a few jobs are checked per step.
@@ -40,7 +41,8 @@ public final class CalendarRescheduler {
   private static final int CHANGES_PER_STEP = 256;
   private static final int MAX_SINGLES = 4_096;
 
-  /// When to check single jobs again that couldn't be moved, usually because a call is starting.
+  /// The delay before rechecking individual jobs that couldn't be moved, usually because one of
+  /// their calls was starting.
   private static final Duration RECHECK_DELAY = Duration.ofMillis(100);
 
   private final JobStore.Reader reader;
@@ -50,20 +52,21 @@ public final class CalendarRescheduler {
   private final Queue<Check> ready = new ArrayDeque<>();
   private final Map<NamespaceName, Page> pages = new LinkedHashMap<>();
 
-  /// The jobs that the store lists individually and that are being checked.
+  /// The jobs being checked that the store has marked individually as needing a new due time.
   private final Set<Long> singles = new HashSet<>();
 
   /// Moves in flight, with the checks to repeat if the log refuses them.
   private final Map<Command, List<Check>> sent = new HashMap<>();
 
-  /// The calendar after which to continue looking for changes; null: there is no need to look.
+  /// The name of the calendar after which the scan for changes continues, or null if no scan is in
+  /// progress.
   private @Nullable String scanAfter;
 
   private boolean scanAgain;
   private @Nullable Instant singlesAt;
   private Instant singlesReadAt = Instant.MIN;
 
-  /// Some of the jobs that use a changed calendar.
+  /// One page of the jobs that use a changed calendar.
   private static final class Page {
     private final Command.FollowCalendar progress;
     private int open;
@@ -76,7 +79,8 @@ public final class CalendarRescheduler {
 
   /// A job whose next due instant must be recomputed.
   ///
-  /// @param page null for a job that the store lists individually until the log confirms it
+  /// @param page the page that contains the job, or null if the store has marked the job
+  ///   individually. Such a mark remains until a command confirms the job's due time
   private record Check(long job, @Nullable Page page) {}
 
   public CalendarRescheduler(
@@ -90,7 +94,7 @@ public final class CalendarRescheduler {
     this.commandSender = commandSender;
   }
 
-  /// Forgets all work in progress: a new epoch begins with what the store has.
+  /// Forgets all work in progress. A new epoch starts from the progress recorded in the store.
   public void begin() {
     ready.clear();
     pages.clear();
@@ -106,7 +110,8 @@ public final class CalendarRescheduler {
     singlesAt = Instant.MIN;
   }
 
-  /// Handles the log's reply to a command. It refuses to move a job that has changed since.
+  /// Handles the log's reply to a command. The log refuses to move a job that changed after it was
+  /// checked, and such a job is checked again.
   public void replied(Command command, Reply reply) {
     if (command instanceof Command.FollowCalendar) {
       scanAgain |= pages.values().removeIf(page -> page.open == 0 && page.progress.equals(command));
@@ -121,7 +126,8 @@ public final class CalendarRescheduler {
     }
   }
 
-  /// Does a little work. Returns when to call again, or null if only an event brings more work.
+  /// Does a bounded amount of work. Returns when to call again, or null if there is no work until
+  /// the next [#requestScan] or reply.
   public @Nullable Instant step(Instant now) {
     searches.poll(now);
     for (int i = 0; i < JOBS_PER_STEP && !ready.isEmpty(); i++) {
@@ -221,15 +227,15 @@ public final class CalendarRescheduler {
     }
   }
 
-  /// Returns the instant that replaces a job's pending one, or the pending one if it is already
-  /// due.
+  /// Returns the job's next due time under the current calendars. A due time that has already
+  /// arrived is left unchanged.
   private @Nullable Instant next(Job job, Instant now) {
     Instant pending = job.nextDue();
     boolean over = job.status().isFinal() && job.status() != JobStatus.COMPLETED;
     long max = job.spec().bounds().maxOccurrences();
     boolean used = pending == null && max > 0 && job.occurrences() >= max;
-    boolean comes = pending != null && !pending.isAfter(now);
-    if (over || used || comes || !job.spec().schedule().recurring()) {
+    boolean alreadyDue = pending != null && !pending.isAfter(now);
+    if (over || used || alreadyDue || !job.spec().schedule().recurring()) {
       return pending;
     }
     try {

@@ -25,7 +25,8 @@ public final class CommandSender {
   /// The minimum time between two warnings about resent commands.
   private static final Duration WARNING_INTERVAL = Duration.ofSeconds(10);
 
-  /// Roughly the number of commands in one log entry.
+  /// The number of commands in flight at which the log counts as busy. It is roughly the number
+  /// that fit into one log entry.
   private static final int BUSY_THRESHOLD = 1_024;
 
   private final Replicator replicator;
@@ -108,8 +109,8 @@ public final class CommandSender {
     }
   }
 
-  /// Queues a command for resending, unless it is from an earlier term. The current term finds that
-  /// work in the store and decides again.
+  /// Queues a command for resending, unless it is from an earlier term. In that case, the
+  /// dispatcher finds the entry in the store again and makes a new decision.
   public void unsent(Command command, long sentIn, Instant now) {
     if (sentIn == term && (granting || !(command instanceof Command.GrantSlot))) {
       unsent.add(command);

@@ -15,7 +15,8 @@ public final class DeliveryPauseWatch {
     this.reader = reader;
   }
 
-  /// Reads the state for a new term. Every new leader logs a pause that is in effect.
+  /// Reads the state at the start of a term. If deliveries are paused, each new leader writes a log
+  /// message about it.
   public void lead(Instant now) {
     state = DeliveryState.initial();
     refresh(now);

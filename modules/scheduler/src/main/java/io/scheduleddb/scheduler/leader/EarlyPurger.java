@@ -24,24 +24,26 @@ import org.jspecify.annotations.Nullable;
 /// largest namespace, and in any namespace that is close to its byte quota. Runs on the
 /// dispatcher's thread while this node leads.
 ///
-/// No index orders history by namespace and age, so a cursor per namespace moves through the
-/// history of all, a bounded window per step. The command names the executions, which bounds the
-/// work of applying it, too.
+/// No index orders history by namespace and age. Instead, each namespace has its own cursor into
+/// the history of all namespaces, and each step scans a bounded window from there. The purge
+/// command lists the executions to remove, so the work of applying it is bounded, too.
 public final class EarlyPurger {
-  /// Younger history stays, so that a client can still read the result of its job.
+  /// History is kept for at least this long, so that a client can still read the result of its job.
   public static final Duration MIN_AGE = Duration.ofMinutes(1);
 
   private static final int WINDOW_EXECUTIONS = 500;
   private static final int MAX_NAMESPACES = 10_000;
 
-  /// The pace is at most 5,000 executions per second, because disk usage is measured with a delay.
+  /// The delay after each purge command. It limits purging to 5,000 executions per second, so that
+  /// it doesn't remove far too much before the next measurement of disk usage.
   private static final Duration AFTER_COMMAND = Duration.ofMillis(100);
 
   private static final Duration AFTER_EMPTY_WINDOW = Duration.ofMillis(10);
   private static final Duration IDLE = Duration.ofSeconds(5);
   private static final Duration REPORT_EVERY = Duration.ofMinutes(1);
 
-  /// How often cursors restart, to find executions that could not be purged when they passed.
+  /// How often the cursors restart from the beginning, to find executions that couldn't be purged
+  /// during the previous scan.
   private static final Duration RESCAN_EVERY = Duration.ofHours(1);
 
   /// The fraction of `max_bytes` from which a namespace is purged.
@@ -92,7 +94,8 @@ public final class EarlyPurger {
     inFlight = null;
     if (batch.reply.isCompletedExceptionally()
         || !(batch.reply.join() instanceof Reply.Done done)) {
-      // For example during a rolling upgrade. The cursor stays, so the same window is retried.
+      // The command failed, for example during a rolling upgrade. Leave the cursor where it is, so
+      // that the same window is retried.
       return IDLE;
     }
     cursors.put(batch.namespace, batch.last);

@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Resumes jobs when their timed pauses end.
 ///
-/// The end times are kept only in the store. This class knows only when to read them again: at the
-/// earliest end, or sooner if a job is paused for a shorter time. A pause whose `EndPause` isn't
-/// applied yet is read again but not sent again. The command names the end time that was read, so
-/// neither a late command nor a second leader can end a different pause.
+/// The end times are kept only in the store. This class remembers the earliest one, and reads the
+/// store again at that time. Until a pause's `EndPause` command is applied, each read finds the
+/// pause again, but the command is sent only once. The command includes the pause's end time, so
+/// neither a late command nor a second leader can end a different pause of the same job.
 public final class PauseTimer {
   private static final int BATCH_SIZE = 1_000;
 

@@ -37,7 +37,8 @@ public final class QueueReleaser {
     this.commandSender = commandSender;
   }
 
-  /// Checks each queue once, because this node hasn't seen the messages to earlier leaders.
+  /// Schedules a check of every queue with waiting occurrences, because only earlier leaders were
+  /// notified of them.
   public void begin(Instant now) {
     next.clear();
     reader.queues().waiting().forEach(queue -> next.put(queue, now));
@@ -55,7 +56,8 @@ public final class QueueReleaser {
     boolean asks = result.httpStatus() == TOO_MANY_REQUESTS || result.httpStatus() == UNAVAILABLE;
     if (queue != null && asked != null && asked.isPositive() && asks) {
       Duration hold = asked.compareTo(LONGEST_HOLD) < 0 ? asked : LONGEST_HOLD;
-      // The log refuses this until all nodes support it. Then only the attempt is postponed.
+      // The log rejects this command until all nodes support it. Until then, `Retry-After` delays
+      // only this attempt's retry.
       commandSender.sendOnce(new Command.HoldQueue(queue, result.endedAt().plus(hold)));
     }
   }

@@ -73,8 +73,9 @@ public final class SlotGranter {
     readBehind(now);
   }
 
-  /// Takes over the slots that earlier leaders hold, and no others. Called during a delivery pause,
-  /// while the log still knows that they started nothing after it began.
+  /// Requests the slots that earlier leaders still hold, and no others. This is called during a
+  /// delivery pause, because the log can then still conclude that those leaders started no call
+  /// after the pause began.
   public void takeOver() {
     reader.grants().stream()
         .filter(grant -> !grant.owners().isEmpty())

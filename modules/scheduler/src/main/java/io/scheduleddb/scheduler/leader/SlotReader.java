@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Reads the granted slots from the store in due order, one page at a time.
 ///
-/// A slot's `cursor` is the last entry that was read. Entries that are stored later are announced
-/// through the inbox. An entry after the cursor appears in a later page; the caller must take an
-/// entry before the cursor from its announcement.
+/// A slot's `cursor` is the last entry that was read. When a new entry is stored, the dispatcher
+/// gets an inbox message. If the entry sorts after the cursor, a later page will contain it. If it
+/// sorts before the cursor, no page will, so the caller must take it from the message.
 public final class SlotReader {
   /// The page size: large enough to make reading cheap, and small enough that a page takes only a
   /// few milliseconds.
@@ -128,9 +128,9 @@ public final class SlotReader {
     return List.of();
   }
 
-  /// Returns a page of the entries after a burst, if the burst has kept the cursor from reaching
-  /// `since`. Returns an empty list if the cursor has reached it, or if nothing more is due by
-  /// `until`. These entries are read again when the cursor reaches them.
+  /// Returns a page of the entries that follow a burst, so that they don't have to wait for it.
+  /// Returns an empty list if the cursor has already reached `since`, or if nothing more is due by
+  /// `until`. The returned entries are read again when the cursor reaches them.
   public List<DueJob> readAhead(long slot, Instant since, Instant until, long maxBytes) {
     Stream stream = streams.get(slot);
     if (stream == null) {

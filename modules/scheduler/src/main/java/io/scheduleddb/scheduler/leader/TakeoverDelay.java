@@ -15,19 +15,19 @@ import java.util.List;
 /// successor's election. A new grant marks entries as uncertain by time alone
 /// ([Grant#uncertainUntil]), so the time of the grant must be later than the old leader's last
 /// start. That start was timed by the old leader's clock, which may be ahead of this node's. The
-/// delay is therefore the fence window plus the maximum clock skew. Treating the near future as
-/// uncertain instead would drop at-most-once calls that were never made.
+/// delay is therefore the fence window plus the maximum clock skew. The alternative, marking the
+/// entries of the near future as uncertain, would drop at-most-once calls that were never made.
 ///
-/// Released grants need no delay. Neither do grants that this node held alone: their process is
-/// either dead or this one, in which [DeliveryFence] blocks the calls of earlier epochs. If this
-/// process delegated calls, it knows how long the delegates may still start them. After a restart
-/// that is unknown, and the full delay applies.
+/// Released grants need no delay. Neither do grants that this node held alone: either the process
+/// that held them is dead, or it is this process, and [DeliveryFence] blocks the calls of its
+/// earlier epochs. If this process delegated calls, it knows how long the delegates may still start
+/// them. After a restart that is unknown, and the full delay applies.
 ///
 /// # A clock that was set back
 ///
 /// If the clock was set back, calls that this process started in an earlier epoch can appear to be
-/// in the future. After the main delay, it therefore waits until the clock passes its latest start,
-/// but no longer than the maximum clock skew.
+/// in the future. After the main delay, the leader therefore also waits until the clock passes the
+/// start of its latest call, but no longer than the maximum clock skew.
 ///
 /// # Measuring the delay
 ///

@@ -13,7 +13,8 @@ public final class Backoff {
   /// `max_backoff` is longer.
   static final Duration MAX_RETRY_AFTER = Duration.ofHours(1);
 
-  /// A delay is never divided by more than this. Otherwise the delays would keep getting shorter.
+  /// The largest factor by which [#shortened] reduces a delay. Without a limit, retries would come
+  /// faster and faster as the deadline approaches.
   private static final int MAX_SHORTENING_FACTOR = 16;
 
   private final RandomGenerator random;
@@ -41,15 +42,16 @@ public final class Backoff {
     return Duration.ofMillis(Math.max(millis, Math.min(asked.toMillis(), max)));
   }
 
-  /// Applies jitter. A patient policy keeps at least half of each delay, so that a few short delays
-  /// can't use up the attempts while the receiver is still down.
+  /// Applies jitter. A long-running policy ([RetryPolicy#isPatient]) keeps at least half of each
+  /// delay, so that a few short delays can't use up the attempts while the receiver is still down.
   private long jittered(RetryPolicy policy, long millis) {
     long min = policy.isPatient() ? millis / 2 : 0;
     return policy.jitter() ? min + random.nextLong(millis - min + 1) : millis;
   }
 
-  /// Returns a time for one more attempt in the last quarter of the period up to `latest`, to
-  /// replace a delay that would end later. Returns null if too little of that delay would remain.
+  /// Returns a time for one more attempt when the regular `delay` would end after `latest`. The
+  /// time is random, within the last quarter of the period from `now` to `latest`. Returns null if
+  /// that period is too small a fraction of `delay`.
   @Nullable Instant shortened(Duration delay, Instant now, Instant latest) {
     long left = Duration.between(now, latest).toMillis();
     return left * MAX_SHORTENING_FACTOR < delay.toMillis()

@@ -21,7 +21,8 @@ public sealed interface DispatchDecision {
     }
   }
 
-  /// Make the call after the previous occurrence has ended, and schedule no occurrence until then.
+  /// Make the call after the previous occurrence has ended. The job's next occurrence isn't
+  /// scheduled until then.
   record Wait() implements DispatchDecision {}
 
   /// Evaluate the entry again at `at`, for example when a call of an earlier leader has timed out.

@@ -47,8 +47,9 @@ public final class DispatchRules {
     this.oneTimeOverlaps = new OneTimeOverlapRules(reader, jobLocks, log);
   }
 
-  /// Starts a new epoch. Earlier leaders never saw a job that was created after `since`, so its
-  /// entries are certain even if they were due before their slot was granted again.
+  /// Starts a new epoch. Earlier leaders never saw a job that was created after `since`, so they
+  /// can't have called it. Its entries are therefore never uncertain, even if they were due before
+  /// this leader got the grant for their slot.
   public void lead(Instant since) {
     this.since = since;
     lost.clear();
@@ -60,8 +61,8 @@ public final class DispatchRules {
     lost.put(entry, now);
   }
 
-  /// Notes that a call was not made. Its job advances anyway, so the misfire policy no longer
-  /// applies to this occurrence.
+  /// Notes that a call was started but not made. The job has already advanced to its next due time,
+  /// so the misfire policy no longer applies to this occurrence.
   public void withheld(SlotEntry entry) {
     withheld.add(entry);
   }
@@ -109,7 +110,7 @@ public final class DispatchRules {
       SlotEntry entry, Job job, Grant grant, @Nullable QueueTicket ticket, Instant now) {
     boolean isUp = ticket != null && ticket.stage() == QueueTicket.Stage.UP;
     boolean uncertain = isUncertain(entry, job, grant);
-    // An occurrence without a call is safe to repeat.
+    // A job without a URL makes no call, so its occurrence is normally safe to repeat.
     if (uncertain && (job.spec().target().isCalled() || mayBeCalledTwice(job))) {
       boolean hasKey = isUp && job.spec().placement().key() != null;
       Instant over = hasKey ? callIsOver(entry, job) : now;
@@ -144,7 +145,8 @@ public final class DispatchRules {
         && entry.cause().origin() == Origin.TRIGGERED
         && decision instanceof DispatchDecision.Skip(_, var outcome, _, _)
         && outcome == Outcome.SKIPPED) {
-      // It may have been delivered before an earlier occurrence was resumed, so don't skip it.
+      // An earlier leader may have delivered this triggered occurrence before the job was resumed
+      // and produced the earlier occurrence that now overlaps it. Wait instead of skipping it.
       return oneTimeOverlaps.applyTo(job)
           ? new DispatchDecision.Defer(OverlapRules.STILL_OPEN, null)
           : new DispatchDecision.Wait();
@@ -157,17 +159,19 @@ public final class DispatchRules {
         : decision;
   }
 
-  /// Returns whether an uncertain occurrence must end as unknown even though its job has no URL.
-  /// The job may have had a URL before, and may get one again while the occurrence waits in the
-  /// log, which doesn't remember the uncertainty.
+  /// Returns whether an uncertain occurrence must end as unknown even though its job currently has
+  /// no URL. The job may have had a URL when an earlier leader called it, and may get one again
+  /// while the occurrence is queued. The log doesn't record that a queued occurrence was uncertain,
+  /// so it would then be called a second time.
   private static boolean mayBeCalledTwice(Job job) {
     Policies policies = job.spec().policies();
     return policies.delivery() == Guarantee.AT_MOST_ONCE
         && (job.spec().placement().waits() || policies.overlap() == Policies.Overlap.QUEUE);
   }
 
-  /// Returns what excludes a scheduled occurrence, or null if nothing does. This happens when a
-  /// calendar has changed and the job wasn't rescheduled in time.
+  /// Returns a description of what excludes a scheduled occurrence, or null if nothing does. A
+  /// scheduled occurrence can be excluded if a calendar has changed and the job wasn't rescheduled
+  /// in time.
   private @Nullable String exclusion(SlotEntry entry, Job job) {
     boolean planned = entry.isFirst() && entry.cause().origin() == Origin.SCHEDULED;
     if (!planned || job.spec().exclude().isNothing()) {
@@ -194,7 +198,8 @@ public final class DispatchRules {
     if (entry.cause().origin() == Origin.TRIGGERED
         && !oneTimeOverlaps.applyTo(job)
         && !(overlaps.evaluate(entry, job, now) instanceof DispatchDecision.Deliver)) {
-      // A resumed job has produced an earlier occurrence in the meantime.
+      // While this triggered occurrence was queued, the job was resumed and now has an open
+      // occurrence with an earlier due time.
       return new DispatchDecision.Wait();
     }
     Duration late = Duration.between(job.spec().startOf(entry.due()), now);
@@ -246,8 +251,9 @@ public final class DispatchRules {
         .toList();
   }
 
-  /// Returns the recorded outcome of an occurrence, or null. An occurrence that was cancelled
-  /// before it was due has one, and a replacement of the job can produce the same instant again.
+  /// Returns the recorded outcome of an occurrence, or null if it has none. A due entry can already
+  /// have an outcome: if an occurrence was cancelled before it was due, a replacement of the job
+  /// can schedule the same instant again.
   private @Nullable Outcome outcome(SlotEntry entry, Job job) {
     return job.spec().schedule().recurring() ? reader.outcome(job.number(), entry.due()) : null;
   }

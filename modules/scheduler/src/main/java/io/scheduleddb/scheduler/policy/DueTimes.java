@@ -77,7 +77,7 @@ public final class DueTimes {
         && !matchesSchedule(spec, at);
   }
 
-  /// Returns what excludes an instant, in words for the user, or null if nothing does.
+  /// Returns a user-facing description of what excludes an instant, or null if nothing does.
   public @Nullable String exclusion(JobSpec spec, Instant at) {
     return source.exclusion(spec, at);
   }
@@ -100,9 +100,9 @@ public final class DueTimes {
     return spec.exclude().calendars().isEmpty() ? command : new Command.Reckoned(index, command);
   }
 
-  /// Returns the command that moves a job's pending occurrence to `next`. It applies only to the
-  /// revision that `next` was computed from, because another schedule could have the same pending
-  /// instant but a different successor.
+  /// Returns the command that moves a job's pending occurrence to `next`. The command applies only
+  /// to the job revision that `next` was computed from. Comparing the pending instant wouldn't be
+  /// enough, because a new schedule could have the same pending instant but a different successor.
   ///
   /// @param index see [#withCalendarCheck]
   public Command move(long index, Job job, @Nullable Instant next) {

@@ -38,8 +38,8 @@ public record MisfireRules(DueTimes dueTimes) {
   DispatchDecision evaluate(SlotEntry entry, Job job, Instant now) {
     boolean recurring = job.spec().schedule().recurring();
     if (recurring && !entry.due().equals(job.nextDue())) {
-      // The job has already advanced: this occurrence had started before the outage, or has waited
-      // for an earlier one.
+      // The job has already advanced past this occurrence, so it isn't a misfire: it had started
+      // before the outage, or it was waiting for an earlier occurrence.
       return new DispatchDecision.Deliver();
     }
     if (isTooOld(job.spec().policies(), Duration.between(entry.due(), now))) {
@@ -57,7 +57,8 @@ public record MisfireRules(DueTimes dueTimes) {
         : missed(entry, job, misfire, Objects.requireNonNull(job.pause()).until(), Pause.REASON);
   }
 
-  /// Ends all occurrences that are too old at once. The policy decides on the others later.
+  /// Records all occurrences that exceed `misfire_max_age` as missed, in one decision. The misfire
+  /// policy is applied to the remaining ones later.
   private DispatchDecision tooOld(SlotEntry entry, Job job, Instant now) {
     Policies policies = job.spec().policies();
     String reason = "older than misfire_max_age " + policies.misfireMaxAge();
@@ -145,7 +146,7 @@ public record MisfireRules(DueTimes dueTimes) {
             .toList();
   }
 
-  /// Returns how many of the `paused` instants that fell into a pause the policy drops.
+  /// Returns how many occurrences the policy drops, given that `paused` of them fell into a pause.
   private static int dropped(Misfire misfire, int paused) {
     return switch (misfire) {
       case SKIP -> paused;

@@ -19,8 +19,9 @@ import java.util.List;
 /// another one will follow, and they assume that a later scheduled time means a newer execution. A
 /// replacement can have any timestamp, and it may be the job's last chance to run.
 ///
-/// So any number of executions can wait. They wait in the log (`OneTimeOverlapTransitions`), where
-/// neither a failover nor a misfire policy can drop them. `skip`, the default, has no effect.
+/// Any number of executions of a one-time job can therefore wait. They are parked in the replicated
+/// state (`OneTimeOverlapTransitions`), where neither a failover nor a misfire policy can drop
+/// them. `skip`, the default, has no effect.
 public record OneTimeOverlapRules(JobStore.Reader reader, JobLocks jobLocks, AppliedLog log) {
   /// How often a retry or a redelivery checks whether the job's other call has ended.
   private static final Duration POLL = Duration.ofMillis(100);
@@ -40,7 +41,8 @@ public record OneTimeOverlapRules(JobStore.Reader reader, JobLocks jobLocks, App
         && (other.due().isBefore(entry.due()) || (current && other.due().isAfter(entry.due())));
   }
 
-  /// Older nodes would never start an execution that waits in the log.
+  /// Returns whether these rules apply to `job`. They require log format 18, because older nodes
+  /// would never start a parked execution of a one-time job.
   boolean applyTo(Job job) {
     return isExclusive(job) && log.isSince(18);
   }
@@ -69,10 +71,11 @@ public record OneTimeOverlapRules(JobStore.Reader reader, JobLocks jobLocks, App
         : new DispatchDecision.Defer(OverlapRules.STILL_OPEN, null);
   }
 
-  /// Returns the executions that `entry` ends. The log doesn't end the job's current execution, so
-  /// that one is included only if it has a call to abort.
+  /// Returns the executions that `entry` replaces. The state machine never ends the job's current
+  /// execution in this way, so that execution is included only if it has a call to abort.
   List<SlotEntry> replacedBy(SlotEntry entry) {
-    // A trigger changes the current execution without refreshing the dispatcher's copy of the job.
+    // Read the job again, because a trigger changes its current execution without refreshing the
+    // dispatcher's copy.
     Job job = reader.job(entry.job());
     if (job == null) {
       return List.of();

@@ -24,22 +24,23 @@ import java.time.Instant;
 ///
 /// # Long-running retries
 ///
-/// Under a patient policy ([RetryPolicy#isPatient]), an occurrence that is waiting for one of its
-/// later attempts blocks nothing. It ends when another occurrence is due, whether scheduled or
-/// triggered.
+/// Under a long-running retry policy ([RetryPolicy#isPatient]), an occurrence that has used its
+/// first few attempts and is waiting for a retry doesn't block other occurrences. It ends when
+/// another occurrence is due, whether scheduled or triggered.
 ///
 /// # Backlog
 ///
 /// After an outage, many occurrences are due at once. Under `fire_all`, each waits for the previous
-/// one instead of being skipped, queued or replaced. Under `replace`, only misfires count as
-/// backlog, so that a call that hangs across a failover is still replaced. Under the other
-/// policies, an occurrence counts as backlog as soon as the scheduler itself is clearly late.
-/// Occurrences that fell into a pause wait in the same way.
+/// one instead of being skipped, queued or replaced. Which occurrences count as backlog depends on
+/// the overlap policy. Under `replace`, only misfires do, so that a call that hangs across a
+/// failover is still replaced. Under the other overlap policies, any occurrence does that the
+/// scheduler evaluates more than a second late. Occurrences that fell into a pause wait in the same
+/// way.
 public final class OverlapRules {
   public static final String STILL_OPEN = "an earlier occurrence was still open";
 
-  /// An occurrence that is evaluated later than this was delayed by the scheduler, not by its
-  /// predecessor.
+  /// If an occurrence is evaluated more than this long after its due time, the scheduler is behind,
+  /// and the occurrence counts as backlog instead of as an overlap.
   private static final Duration ON_TIME_TOLERANCE = Duration.ofSeconds(1);
 
   private final JobStore.Reader reader;
@@ -79,7 +80,8 @@ public final class OverlapRules {
     if (job.spec().retry().isPatient() && areInLongBackoff(entry, job, now)) {
       return new DispatchDecision.Replace(replacedBy(entry.due()));
     }
-    // A trigger that asks for `queue` waits in memory, because it doesn't hold up the schedule.
+    // A trigger that requests `queue` waits in memory instead of being parked, because its waiting
+    // doesn't keep the job from advancing.
     boolean waits = overlap == Overlap.QUEUE && entry.cause().requestedOverlap() != null;
     boolean all = job.spec().policies().misfire() == Misfire.FIRE_ALL;
     boolean paused =
@@ -112,11 +114,11 @@ public final class OverlapRules {
 
   private static boolean isInLongBackoff(SlotEntry open, Instant now) {
     boolean soon = open.isInLine() || !open.at().isAfter(now.plus(MisfireRules.GRACE));
-    return !open.isFirst() && !open.isParked() && (isLate(open) || !soon);
+    return !open.isFirst() && !open.isParked() && (hasUsedQuickAttempts(open) || !soon);
   }
 
-  /// Returns whether the quick attempts are used up.
-  private static boolean isLate(SlotEntry entry) {
+  /// Returns whether the occurrence has used up its first few attempts, which have short delays.
+  private static boolean hasUsedQuickAttempts(SlotEntry entry) {
     return entry.attempt() - entry.cause().before() > RetryPolicy.DEFAULT.maxAttempts();
   }
 
@@ -145,7 +147,8 @@ public final class OverlapRules {
     boolean keepsRetrying =
         overlap == Overlap.ALLOW
             || (overlap == Overlap.QUEUE && !job.spec().schedule().recurring());
-    boolean inLongBackoff = job.spec().retry().isPatient() && !keepsRetrying && isLate(entry);
+    boolean inLongBackoff =
+        job.spec().retry().isPatient() && !keepsRetrying && hasUsedQuickAttempts(entry);
     return !entry.cause().origin().isRepair()
         && (overlap == Overlap.REPLACE || inLongBackoff)
         && job.status() != JobStatus.PAUSED

@@ -10,12 +10,12 @@ import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// Schedules the retries of recurring jobs under a patient policy ([RetryPolicy#isPatient]).
+/// Schedules the retries of recurring jobs under a long-running policy ([RetryPolicy#isPatient]).
 /// Retries can continue for hours or days, but are timed to end before the next occurrence starts,
 /// so that it isn't skipped.
 ///
-/// The policy is recognized by its values and needs no log format. An older leader treats it as an
-/// ordinary policy.
+/// The policy is recognized by its field values, so it needs no new log format. A leader of an
+/// older release treats it as an ordinary policy.
 record RecurringRetryRules(Backoff backoff, FollowingOccurrences followers) {
   /// The decision after a failed attempt.
   ///
@@ -33,7 +33,8 @@ record RecurringRetryRules(Backoff backoff, FollowingOccurrences followers) {
     try {
       following = followers.start(entry, now);
     } catch (SearchDeferredException e) {
-      // The job hasn't advanced past now yet, so the next occurrence may be due at any moment.
+      // The next due time isn't known without an expensive search, and the job hasn't advanced past
+      // the present yet. Assume that the next occurrence may be due at any moment.
       return quickRetry(entry, result);
     }
     Instant at = backoff.next(spec.retry(), failures, result);
@@ -45,7 +46,8 @@ record RecurringRetryRules(Backoff backoff, FollowingOccurrences followers) {
     return new Next(chosen, "not tried again, because the next occurrence starts at " + following);
   }
 
-  /// Keeps other occurrences waiting for at most five attempts, whatever their results.
+  /// Applies the short default policy of five attempts, counting every attempt, even a throttled
+  /// one. This bounds how long other occurrences wait for this one.
   private Next quickRetry(SlotEntry entry, Attempt.Result result) {
     int made = entry.attempt() - entry.cause().before();
     return new Next(backoff.next(RetryPolicy.DEFAULT, made, result), null);
@@ -66,7 +68,9 @@ record RecurringRetryRules(Backoff backoff, FollowingOccurrences followers) {
         : null;
   }
 
-  /// Returns the time for one of the first five attempts, which may run past `following`.
+  /// Returns the time of the next attempt if it is one of the first five, or null otherwise. Such
+  /// an attempt must start before `following` unless overlap is allowed, but it may still be
+  /// running then.
   private @Nullable Instant soon(
       Instant following, int failures, JobSpec spec, Attempt.Result result) {
     Instant at = backoff.next(RetryPolicy.DEFAULT, failures, result);

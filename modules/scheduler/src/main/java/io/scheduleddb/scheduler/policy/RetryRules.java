@@ -58,7 +58,8 @@ public final class RetryRules {
   }
 
   /// Returns whether an attempt at `at` exceeds the policy's maximum age. Backfills and
-  /// redeliveries are exempt, because they would be too old from the start.
+  /// redeliveries are exempt, because the age is measured from the scheduled time, which for them
+  /// is already long past.
   private static boolean isTooOld(Instant at, RetryPolicy policy, SlotEntry entry) {
     return policy.maxAge() != null
         && !entry.cause().origin().isRepair()

@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Only the time at which a result is available depends on the budget, never the result.
 public final class DeferredSearches implements DueSource {
-  /// How long a finished search may wait for the dispatcher without falling behind the present.
+  /// Extra time that a background search covers beyond the present, so that its result is still
+  /// sufficient when the dispatcher gets to it.
   private static final Duration MARGIN = Duration.ofSeconds(1);
 
   private final JobStore.Reader reader;
@@ -39,10 +40,10 @@ public final class DeferredSearches implements DueSource {
   private final Map<JobId, Shared> jobs = new HashMap<>();
   private Instant now = Instant.EPOCH;
 
-  /// @param task its latest search, which may have finished
+  /// @param task the caller's latest search, which may have finished
   private record Caller(JobId job, SearchLanes.Task task) {}
 
-  /// What the callers of one job share.
+  /// The search results of one job, and the number of callers that are using them.
   private static final class Shared {
     private int callers;
     private @Nullable SearchResults results;
@@ -151,7 +152,8 @@ public final class DeferredSearches implements DueSource {
           : meter.<@Nullable Instant>measure(() -> inline.next(after));
     }
 
-    /// Includes the instants found inline, so that the repeated decision needs no budget for them.
+    /// Returns the query to run in the background. It also covers the instants that were already
+    /// found inline, so that the repeated decision spends no budget on them.
     private Query query() {
       return until == null
           ? new Query.Next(latest)
@@ -159,7 +161,8 @@ public final class DeferredSearches implements DueSource {
     }
   }
 
-  /// Reads its job only when it runs, so a queued search takes little memory.
+  /// A background search. It reads its job only when it runs, so a queued search takes little
+  /// memory.
   private final class Background extends SearchLanes.Task {
     private final JobId id;
     private final Query query;

@@ -13,7 +13,8 @@ public record DirectSearches(CalendarCache calendars) implements DueSource {
   @Override
   public Search search(JobSpec spec, @Nullable Instant until) {
     return new Search() {
-      // Created on first use, where callers expect an unknown time zone to be reported.
+      // Created on first use, because callers handle an unknown time zone in `next`, not in
+      // `search`.
       private @Nullable DueSearch search;
 
       @Override

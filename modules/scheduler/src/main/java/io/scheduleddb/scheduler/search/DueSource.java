@@ -4,7 +4,8 @@ import io.scheduleddb.api.job.JobSpec;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// The two questions about a schedule whose cost depends on user input.
+/// Finds due times and exclusions. These are the two schedule operations whose cost depends on user
+/// input.
 public interface DueSource {
   /// Finds consecutive due instants of one job.
   @FunctionalInterface
@@ -18,6 +19,6 @@ public interface DueSource {
   /// @param until how far the caller will follow the schedule, or null if it needs one instant
   Search search(JobSpec spec, @Nullable Instant until);
 
-  /// Returns what excludes `at`, in words for the user, or null if nothing does.
+  /// Returns a user-facing description of what excludes `at`, or null if nothing does.
   @Nullable String exclusion(JobSpec spec, Instant at);
 }

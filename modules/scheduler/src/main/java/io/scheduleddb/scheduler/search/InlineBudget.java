@@ -15,10 +15,11 @@ import java.util.function.Supplier;
 /// allowance of the job's namespace, so many moderately expensive jobs cost the dispatcher no more
 /// than one very expensive job. A calendar is never read from the store on this thread.
 final class InlineBudget {
-  /// About as much as the rest of starting a call costs.
+  /// The steps that every search may take. They cost about as much time as the rest of starting a
+  /// call.
   static final int FREE_STEPS = 1_000;
 
-  /// A few milliseconds per window.
+  /// The allowance of each namespace, which amounts to a few milliseconds of work per window.
   static final int STEPS_PER_WINDOW = 100_000;
 
   private static final Duration WINDOW = Duration.ofMillis(100);

@@ -13,8 +13,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Runs background searches: one at a time per namespace, in order, and namespaces independently of
-/// each other. All methods are for the dispatcher's thread.
+/// Runs background searches. Each namespace has a *lane*, in which its searches run one at a time
+/// and in order. Lanes run concurrently. Dispatcher thread only.
 final class SearchLanes {
   private final Map<NamespaceName, SequencedSet<Task>> lanes = new HashMap<>();
   private final Queue<Task> finished = new ConcurrentLinkedQueue<>();

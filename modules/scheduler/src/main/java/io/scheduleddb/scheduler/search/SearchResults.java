@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// The results of background searches for one job. Valid until its schedule or one of its calendars
 /// changes. Immutable once [#of] has returned it.
 final class SearchResults {
-  /// As many instants as one decision of the dispatcher needs.
+  /// The maximum length of a series, which is the most that one decision of the dispatcher needs.
   private static final int MAX_SERIES = 1_000;
 
   /// Earlier results beyond this number aren't carried over to the next search.

@@ -19,10 +19,12 @@ record ExclusionsValidator(String pointer, int limit) {
   /// The limit for a job's own exclusions, which are read for each of its occurrences.
   static final int MAX_PER_JOB = 100;
 
-  /// Dates in the `except` of all rules of a job, which are parsed whenever the job is read.
+  /// The maximum total number of `except` dates in a job's rules. They are parsed whenever the job
+  /// is read.
   private static final int MAX_EXCEPTIONS_PER_JOB = 1_000;
 
-  /// Every rule is evaluated for every occurrence of every job that uses it.
+  /// The maximum number of rules. Each rule is evaluated for every occurrence of every job that
+  /// uses it.
   private static final int MAX_RULES = 200;
 
   /// Returns the normalized exclusions.

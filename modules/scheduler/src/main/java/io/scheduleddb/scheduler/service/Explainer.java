@@ -42,7 +42,8 @@ public final class Explainer {
   private record DueStatus(@Nullable Boolean due, List<Reason> reasons) {}
 
   Explanation explain(Job job, Instant at, Instant now) {
-    // Read the entry first: if it is already gone, its outcome is in the ledger.
+    // Read the entry before the ledger. If the entry is removed in between, the ledger has its
+    // outcome.
     SlotEntry entry = entry(job, at);
     Execution execution = reader.execution(job.number(), at);
     DueStatus dueStatus = dueStatus(job.spec(), at);

@@ -190,8 +190,9 @@ public final class JobAdmission {
     refuseIf(own != null && own.size() > 0, JobSchema.EXCLUDE);
   }
 
-  /// Validates the job's exclusions. An exact interval has no zone, so the job's zone is stored
-  /// with its exclusions: the dates in its calendars may depend on it.
+  /// Validates the job's exclusions. A schedule with a fixed interval has no time zone, but the
+  /// dates in its calendars may need one. In that case, the job's `time_zone` is stored with its
+  /// exclusions.
   private void completeExclusions(Schedule schedule, JobValues all) {
     List<String> calendars = all.get(JobSchema.EXCLUDE_CALENDARS, List.of());
     if (calendars.isEmpty() && all.get(JobSchema.EXCLUDE) == null) {

@@ -22,7 +22,7 @@ public final class ActivityChecker {
   private static <T> void require(
       List<T> all, Predicate<T> counts, String done, List<Violation> violations) {
     if (all.stream().noneMatch(counts)) {
-      String what = "no job was " + done + " in " + all.size() + " attempts";
+      String what = "no job was " + done + "; attempts: " + all.size();
       violations.add(new Violation(Violation.Kind.IDLE, "", what));
     }
   }

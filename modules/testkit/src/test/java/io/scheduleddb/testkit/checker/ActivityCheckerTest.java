@@ -35,9 +35,9 @@ class ActivityCheckerTest {
   }
 
   @Test
-  void findsTriesThatCameToNothing() {
-    assertEquals(List.of("no job was acknowledged, of 1 tries"), found(Kind.INFO, "pending", 200));
-    assertEquals(List.of("no job was seen by a read, of 1 tries"), found(Kind.OK, null, 200));
-    assertEquals(List.of("no job was delivered, of 1 tries"), found(Kind.OK, "pending", 503));
+  void reportsAHistoryInWhichEveryAttemptFailed() {
+    assertEquals(List.of("no job was acknowledged; attempts: 1"), found(Kind.INFO, "pending", 200));
+    assertEquals(List.of("no job was seen by a read; attempts: 1"), found(Kind.OK, null, 200));
+    assertEquals(List.of("no job was delivered; attempts: 1"), found(Kind.OK, "pending", 503));
   }
 }
