@@ -2248,6 +2248,12 @@ components:
             and `webhook_headers` sets a `Content-Type` other than JSON, it is sent without quotes,
             for example as a form, XML or plain text. Default: `envelope`
         payload: {description: 'The data to send to the receiver, at most 262144 bytes of compact JSON'}
+        payload_base64:
+          type: string
+          description: |
+            A request body that is sent byte for byte, in base64. It replaces `payload` and implies
+            `webhook_body: raw`. The `Content-Type` is `application/octet-stream` unless
+            `webhook_headers` sets another
         signing_secret:
           type: string
           pattern: '^[A-Za-z0-9._~-]{1,128}$'
@@ -2467,6 +2473,7 @@ components:
         webhook_headers: {type: object, additionalProperties: {type: string}}
         webhook_body: {type: string}
         payload: {}
+        payload_base64: {type: string}
         signing_secret: {type: string}
         oidc_audience: {type: string}
         timeout: {type: string, example: PT30S}

@@ -17,7 +17,7 @@ import { instantOf, invalidTimeMessage, timeValue } from './time-input.js';
  */
 
 export const KINDS = [['timestamp', 'Once'], ['cron_expression', 'Cron'], ['interval', 'Interval'], ['rrule', 'Rule']];
-const TEXT_FIELDS = ['id', 'name', 'webhook_url', 'webhook_method', 'queue', 'description'];
+const TEXT_FIELDS = ['id', 'name', 'webhook_url', 'webhook_method', 'queue', 'description', 'payload_base64'];
 export const FORM_FIELDS = [
   ...TEXT_FIELDS, ...KINDS.map(([kind]) => kind), 'time_zone', 'exclude_calendars', 'payload', 'labels',
 ];
@@ -27,7 +27,7 @@ const SCHEDULE_DETAILS = ['anchor', 'cron_dialect', 'dst_gap', 'dst_overlap'];
 const RECURRING_ONLY = [
   'time_zone', 'start_date', 'last_date', 'max_occurrences', 'exclude_calendars', 'exclude', 'pause_after_failures',
 ];
-const NEEDS_URL = ['webhook_method', 'webhook_headers', 'webhook_body'];
+const NEEDS_URL = ['webhook_method', 'webhook_headers', 'webhook_body', 'payload_base64'];
 
 /** @type {() => Date} ten minutes from now, in whole seconds */
 export const defaultTime = () => new Date((Math.floor(Date.now() / 1_000) + 600) * 1_000);

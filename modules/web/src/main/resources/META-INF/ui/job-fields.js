@@ -41,6 +41,13 @@ export function JobFields({ draft, errors, isNew, onChange }) {
     </label>
     ${text('time_zone', 'Time zone')}
     ${text('exclude_calendars', 'Exclusion calendars', { placeholder: 'holidays maintenance' })}`;
+  const jsonPayload = () => html`
+    <label class="field wide">Payload (JSON)<textarea rows="5" ...${bind('payload')} />${error('payload')}</label>`;
+  const binaryPayload = () => html`
+    <label class="field wide">Payload (base64)
+      <textarea rows="5" ...${bind('payload_base64')} />${error('payload_base64')}
+      <span class="hint">The decoded bytes are sent unchanged. Clear this field to enter JSON instead.</span>
+    </label>`;
 
   return html`
     <div class="wide">
@@ -61,7 +68,7 @@ export function JobFields({ draft, errors, isNew, onChange }) {
       ${error('webhook_method')}
     </label>
     ${text('queue', 'Queue')}
-    <label class="field wide">Payload (JSON)<textarea rows="5" ...${bind('payload')} />${error('payload')}</label>
+    ${draft.payload_base64 ? binaryPayload() : jsonPayload()}
     ${text('name', 'Name')}
     ${isNew && text('id', 'Id', { placeholder: 'Generated if empty' })}
     <label class="field wide">Description

@@ -156,5 +156,6 @@ function Settings({ job, payload, zone }) {
     <dl class="facts">
       ${rows.filter(([, value]) => value).map(([name, value]) => html`<dt>${name}</dt><dd>${value}</dd>`)}
     </dl>
-    ${payload !== undefined && html`<p class="muted">Payload</p><pre tabindex="0">${indent(payload)}</pre>`}`;
+    ${payload !== undefined && html`<p class="muted">Payload</p><pre tabindex="0">${indent(payload)}</pre>`}
+    ${job.payload_base64 && html`<p class="muted">Payload (base64)</p><pre tabindex="0">${job.payload_base64}</pre>`}`;
 }

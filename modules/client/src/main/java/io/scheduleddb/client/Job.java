@@ -2,6 +2,7 @@ package io.scheduleddb.client;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -98,6 +99,11 @@ public final class Job extends ApiObject {
    */
   public @Nullable Object payload() {
     return json().value("payload");
+  }
+
+  /** Returns the body that is sent byte for byte, or empty if the job has no such payload. */
+  public Optional<byte[]> payloadBytes() {
+    return json().string("payload_base64").map(Base64.getDecoder()::decode);
   }
 
   /** Returns the job's labels. */

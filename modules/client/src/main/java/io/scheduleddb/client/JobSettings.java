@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -103,6 +104,16 @@ public abstract class JobSettings<T extends JobSettings<T>> {
    */
   public T payloadJson(String json) {
     return payload(JsonReader.read(json));
+  }
+
+  /**
+   * Sets a request body that is sent byte for byte, instead of a JSON payload. Its content type is
+   * {@code application/octet-stream} unless {@link #webhookHeader} sets another.
+   *
+   * @param body at most 262,144 bytes
+   */
+  public T payloadBytes(byte[] body) {
+    return set("payload_base64", Base64.getEncoder().encodeToString(body));
   }
 
   /** Sets the name of the stored secret that signs the calls. */

@@ -257,6 +257,7 @@ public final class Commands {
   private JobSpec spec() {
     SortedMap<String, String> labels = new TreeMap<>();
     list(this::text, 4).forEach(name -> labels.put(name, text()));
+    Target.Body body = any(Target.Body.values());
     return new JobSpec(
         id(),
         schedule(),
@@ -270,11 +271,12 @@ public final class Commands {
             maybe(this::span),
             random.nextInt(3)),
         new Target(
-            text(),
+            // Only a job that makes calls can have a binary payload.
+            body == Target.Body.BASE64 ? "h" + text() : text(),
             text(),
             list(() -> new Target.Header(text(), text()), 3),
-            maybe(this::text),
-            any(Target.Body.values()),
+            body == Target.Body.BASE64 ? text() : maybe(this::text),
+            body,
             span().plusMillis(1)),
         new RetryPolicy(
             1 + random.nextInt(100),

@@ -95,6 +95,13 @@ public final class LogSamples {
         null);
   }
 
+  private static JobSpec binary() {
+    return full()
+        .with(
+            new Target(
+                TARGET.url(), "PUT", List.of(), "AP8NCg==", Target.Body.BASE64, TARGET.timeout()));
+  }
+
   private static JobSpec named() {
     JobSpec spec = full();
     return new JobSpec(
@@ -129,6 +136,7 @@ public final class LogSamples {
     all.put("create-job-retry-on-nothing", new Command.CreateJob(retrying(), TIME, null, null));
     all.put("create-job-uncalled", new Command.CreateJob(uncalled(), TIME, null, null));
     all.put("create-job-signed", new Command.CreateJob(signed(), TIME, null, null));
+    all.put("create-job-binary", new Command.CreateJob(binary(), TIME, null, null));
     all.put("create-job-name", new Command.CreateJob(named(), TIME, null, null));
     all.put("create-job-line", new Command.CreateJob(inLine(), TIME, null, null));
     all.put(

@@ -6,6 +6,7 @@ import io.scheduleddb.api.delivery.Courier.Delivery;
 import io.scheduleddb.api.job.Target;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.Locale;
 import java.util.Set;
 
@@ -28,6 +29,7 @@ final class RequestBody {
     }
     return switch (delivery.target().body()) {
       case RAW -> payload == null ? NO_BODY : raw(delivery.target(), payload);
+      case BASE64 -> payload == null ? NO_BODY : Base64.getDecoder().decode(payload);
       case ENVELOPE -> envelope(delivery, payload == null ? "null" : payload, now);
     };
   }

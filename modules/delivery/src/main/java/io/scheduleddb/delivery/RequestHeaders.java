@@ -32,6 +32,7 @@ final class RequestHeaders {
 
   private static final String CONTENT_TYPE = "Content-Type";
   private static final String JSON = "application/json";
+  private static final String BINARY = "application/octet-stream";
 
   private RequestHeaders() {}
 
@@ -47,7 +48,7 @@ final class RequestHeaders {
       }
     }
     if (body.length > 0) {
-      addIfAbsent(headers, CONTENT_TYPE, JSON);
+      addIfAbsent(headers, CONTENT_TYPE, contentType(delivery.target()));
     }
     addIfAbsent(headers, "User-Agent", userAgent);
     addIfAbsent(headers, "Idempotency-Key", '"' + delivery.webhookId() + '"');
@@ -69,7 +70,7 @@ final class RequestHeaders {
         return header.value();
       }
     }
-    return JSON;
+    return target.isBinary() ? BINARY : JSON;
   }
 
   /// Returns the Standard Webhooks 1.0 headers that the signature covers.

@@ -11,6 +11,7 @@ import io.scheduleddb.api.job.Target.Header;
 import io.scheduleddb.delivery.egress.EgressProxies;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
+import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -94,6 +95,18 @@ class RequestTest {
         "<ü a=\"\\\"/>\n\t€", sentRaw("text/xml", "\"<ü a=\\\"\\\\\\\"\\/>\\n\\t\\u20ac\""));
     assertEquals("{}\n{}", sentRaw("application/x-ndjson", "\"{}\\n{}\""));
     assertEquals("{\"a\":1}", sentRaw(form, "{\"a\":1}"));
+  }
+
+  @Test
+  void sendsABinaryPayloadByteForByte() throws Exception {
+    String json = "{ \"a\" : 1.0,\r\n\"a\": \"\\u0041\" }\0";
+    String base64 = Base64.getEncoder().encodeToString(json.getBytes(StandardCharsets.UTF_8));
+    String request =
+        sent(
+            new Target(
+                receiver.url("/"), "PUT", List.of(), base64, Target.Body.BASE64, Calls.LONG));
+    assertEquals(json, body(request));
+    assertEquals(List.of("application/octet-stream"), values(request, "Content-Type"));
   }
 
   @Test

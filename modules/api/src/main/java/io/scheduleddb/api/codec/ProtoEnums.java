@@ -23,7 +23,8 @@ public record ProtoEnums<E extends Enum<E>>(List<E> constants) {
       new ProtoEnums<>(List.of(Overlap.SKIP, Overlap.ALLOW, Overlap.QUEUE, Overlap.REPLACE));
   public static final ProtoEnums<Guarantee> GUARANTEE =
       new ProtoEnums<>(List.of(Guarantee.AT_LEAST_ONCE, Guarantee.AT_MOST_ONCE));
-  public static final ProtoEnums<Body> BODY = new ProtoEnums<>(List.of(Body.ENVELOPE, Body.RAW));
+  public static final ProtoEnums<Body> BODY =
+      new ProtoEnums<>(List.of(Body.ENVELOPE, Body.RAW, Body.BASE64));
   public static final ProtoEnums<Dialect> DIALECT =
       new ProtoEnums<>(List.of(Dialect.UNIX, Dialect.QUARTZ, Dialect.SPRING));
   public static final ProtoEnums<DstRules.Gap> DST_GAP =

@@ -136,7 +136,7 @@ public record JobSpec(
   }
 
   /// Returns the approximate size of the variable-length fields, in characters: a few hundred for
-  /// most jobs, and at most half a million. Used to bound collections of jobs.
+  /// most jobs, and at most about 600,000. Used to bound collections of jobs.
   public int length() {
     String payload = target.payload();
     int length = target.url().length();

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param url an absolute `http` or `https` URL with a host; empty if no call is made
 /// @param headers sent unchanged and in order; names and values never contain CR, LF or NUL
-/// @param payload JSON text, or null
+/// @param payload JSON text, or base64 if `body` is [Body#BASE64]; null if there is none
 /// @param timeout the limit for one attempt, from connecting to the end of the response; 1 ms to 1
 ///   h
 /// @param proof how the receiver authenticates the call
@@ -73,12 +73,20 @@ public record Target(
     /// The payload in an envelope with the job ID, scheduled time and attempt number.
     ENVELOPE,
     /// Only the payload.
-    RAW
+    RAW,
+    /// The bytes that the payload encodes. The API and the log have no such value: they represent
+    /// it as `raw` with the field `payload_base64`.
+    BASE64
   }
 
   public Target {
     headers = List.copyOf(headers);
     Invariant.check(timeout.toMillis() >= 1, "timeout below one millisecond", timeout);
+  }
+
+  /// Returns whether the payload is base64 instead of JSON.
+  public boolean isBinary() {
+    return body == Body.BASE64;
   }
 
   /// Returns whether the job makes a call.

@@ -34,7 +34,7 @@ import io.scheduleddb.api.secret.SecretText;
 /// | 15 | a replaced job continues even if its next occurrence was already waiting; `max_occurrences` doesn't count a missed occurrence, even if the job had advanced past it |
 /// | 16 | a conditionally rescheduled job is recomputed if one of its calendars changed in the meantime; a paused job without a next occurrence gets one when its schedule allows it again; cancelling ends a waiting redelivery, even right after the preceding call |
 /// | 17 | a reopened occurrence gets no outcome when the schedule skips over it |
-/// | 18 | release 1.1: retrying now; the cluster-wide delivery pause; a rotation keeps all earlier secrets and tokens that are still valid; byte quotas, per-namespace counts and notices at a quota; early purging; commands tied to the job that was read; a fence per call; overlap policies for one-time jobs |
+/// | 18 | release 1.1: retrying now; the cluster-wide delivery pause; a rotation keeps all earlier secrets and tokens that are still valid; byte quotas, per-namespace counts and notices at a quota; early purging; commands tied to the job that was read; a fence per call; overlap policies for one-time jobs; `payload_base64` |
 ///
 /// Every addition to `log.proto`, and every change to the effect of a command, needs a format. A
 /// release closes the newest format; until then, all changes share it. The number appears here and
@@ -107,7 +107,8 @@ public final class LogFormat {
           Command.NoteAudit _,
           Command.DeleteSecret _ ->
           11;
-      case Command.SendNotices send -> send.overflow() ? 18 : 12;
+      case Command.SendNotices send ->
+          send.jobs().stream().mapToInt(LogFormat::of).reduce(send.overflow() ? 18 : 12, Math::max);
       case Command.PutSecret put -> put.unchanged() == null ? 11 : 18;
       case Command.SetDefaultNotices _ -> 12;
     };

@@ -65,6 +65,9 @@ public sealed interface FieldType<T> {
   /// Any JSON value, as compact text.
   record Json() implements FieldType<String> {}
 
+  /// At most `max` bytes, as padded base64 in the standard alphabet.
+  record Bytes(int max) implements FieldType<String> {}
+
   /// A notification rule.
   ///
   /// @param counts whether the rule can have a failure threshold

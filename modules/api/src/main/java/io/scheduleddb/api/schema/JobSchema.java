@@ -350,8 +350,11 @@ public final class JobSchema {
 
   public static final JobField<Target.Body> WEBHOOK_BODY =
       add(
-          row("webhook_body", new FieldType.Choice<>(ProtoEnums.BODY))
-              .from(spec -> spec.target().body())
+          row(
+                  "webhook_body",
+                  new FieldType.Choice<>(
+                      ProtoEnums.BODY, List.of(Target.Body.ENVELOPE, Target.Body.RAW)))
+              .from(spec -> spec.target().isBinary() ? Target.Body.RAW : spec.target().body())
               .shownWhen((spec, _) -> spec.target().isCalled())
               .required(TARGET, 5, 1)
               .standard("envelope"),
@@ -365,9 +368,20 @@ public final class JobSchema {
   public static final JobField<String> PAYLOAD =
       add(
           row("payload", new FieldType.Json())
-              .from(spec -> spec.target().payload())
+              .from(spec -> spec.target().isBinary() ? null : spec.target().payload())
               .optional(TARGET, 4, 1),
           "The data to send to the receiver, at most 262144 bytes of compact JSON");
+
+  public static final JobField<String> PAYLOAD_BASE64 =
+      add(
+          row("payload_base64", new FieldType.Bytes(256 << 10))
+              .from(spec -> spec.target().isBinary() ? spec.target().payload() : null)
+              .optional(TARGET, 10, 18),
+          """
+          A request body that is sent byte for byte, in base64. It replaces `payload` and implies
+          `webhook_body: raw`. The `Content-Type` is `application/octet-stream` unless
+          `webhook_headers` sets another\
+          """);
 
   public static final JobField<String> SIGNING_SECRET =
       add(

@@ -111,6 +111,7 @@ public final class JobSpecCodec {
           FieldType.Name _,
           FieldType.Address _,
           FieldType.Method _,
+          FieldType.Bytes _,
           FieldType.Json _ -> {
         if (place.required()) {
           out.text(number, (String) value);
@@ -217,6 +218,7 @@ public final class JobSpecCodec {
               FieldType.Name _,
               FieldType.Address _,
               FieldType.Method _,
+              FieldType.Bytes _,
               FieldType.Json _ ->
               in.text();
           case FieldType.Choice<?> choice -> choice.numbers().read(in);

@@ -74,6 +74,7 @@ public final class JobValues {
   /// Builds the spec from these values, which must include all required fields. The caller supplies
   /// the schedule, because building it needs time zone data.
   public JobSpec spec(Schedule schedule) {
+    String base64 = get(JobSchema.PAYLOAD_BASE64);
     return new JobSpec(
         new JobId(required(JobSchema.ID)),
         schedule,
@@ -88,8 +89,8 @@ public final class JobValues {
             get(JobSchema.WEBHOOK_URL, ""),
             required(JobSchema.WEBHOOK_METHOD),
             get(JobSchema.WEBHOOK_HEADERS, List.of()),
-            get(JobSchema.PAYLOAD),
-            required(JobSchema.WEBHOOK_BODY),
+            base64 == null ? get(JobSchema.PAYLOAD) : base64,
+            base64 == null ? required(JobSchema.WEBHOOK_BODY) : Target.Body.BASE64,
             required(JobSchema.TIMEOUT),
             proof()),
         retry(),
@@ -163,7 +164,8 @@ public final class JobValues {
   /// Returns the approximate size of the variable-length fields, in characters.
   int length() {
     int length = length(get(JobSchema.WEBHOOK_URL));
-    length += length(get(JobSchema.PAYLOAD)) + length(get(JobSchema.DESCRIPTION));
+    length += length(get(JobSchema.PAYLOAD)) + length(get(JobSchema.PAYLOAD_BASE64));
+    length += length(get(JobSchema.DESCRIPTION));
     for (Target.Header header : get(JobSchema.WEBHOOK_HEADERS, List.of())) {
       length += header.name().length() + header.value().length();
     }

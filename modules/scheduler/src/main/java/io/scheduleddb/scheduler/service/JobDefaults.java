@@ -43,6 +43,9 @@ record JobDefaults(SchedulerOptions.Defaults options) {
       if (!NULL.equals(all.get(JobSchema.PAYLOAD, NULL))) {
         throw JobAdmission.bad("/payload", "a " + method + " request can't have a payload");
       }
+      if (all.get(JobSchema.PAYLOAD_BASE64) != null) {
+        throw JobAdmission.bad("/payload_base64", "a " + method + " request can't have a payload");
+      }
       all.set(JobSchema.PAYLOAD, null);
     }
   }

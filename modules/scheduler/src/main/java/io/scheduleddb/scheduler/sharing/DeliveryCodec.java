@@ -72,6 +72,7 @@ final class DeliveryCodec {
     out.number(13, delivery.fence());
     out.maybeText(14, trace == null ? null : trace.traceparent());
     delivery.signing().forEach(secret -> out.maybeText(15, secret));
+    out.flag(16, target.isBinary());
   }
 
   private static Delivery read(ProtoReader in) {
@@ -81,7 +82,7 @@ final class DeliveryCodec {
     String method = "";
     List<Target.Header> headers = new ArrayList<>();
     @Nullable String payload = null;
-    boolean raw = false;
+    Target.Body body = Target.Body.ENVELOPE;
     Duration timeout = Duration.ZERO;
     @Nullable String audience = null;
     Instant due = Instant.EPOCH;
@@ -101,7 +102,7 @@ final class DeliveryCodec {
           headers.add(new Target.Header(header.name(), header.text()));
         }
         case 6 -> payload = in.text();
-        case 7 -> raw = in.flag();
+        case 7 -> body = in.flag() ? Target.Body.RAW : body;
         case 8 -> timeout = in.span();
         case 9 -> audience = in.text();
         case 10 -> due = in.time();
@@ -110,18 +111,12 @@ final class DeliveryCodec {
         case 13 -> fence = in.number();
         case 14 -> trace = in.text();
         case 15 -> signing.add(in.text());
+        case 16 -> body = in.flag() ? Target.Body.BASE64 : body;
         default -> in.skip();
       }
     }
     Target target =
-        new Target(
-            url,
-            method,
-            headers,
-            payload,
-            raw ? Target.Body.RAW : Target.Body.ENVELOPE,
-            timeout,
-            new Target.Proof(null, audience));
+        new Target(url, method, headers, payload, body, timeout, new Target.Proof(null, audience));
     return new Delivery(
         new JobId(job),
         recurring,

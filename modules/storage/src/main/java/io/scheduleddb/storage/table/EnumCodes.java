@@ -193,6 +193,7 @@ final class EnumCodes<E extends Enum<E>> {
               switch (body) {
                 case ENVELOPE -> 0;
                 case RAW -> 1;
+                case BASE64 -> 2;
               });
 
   private final EnumMap<E, Integer> codes;

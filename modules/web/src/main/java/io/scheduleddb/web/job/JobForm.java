@@ -1,5 +1,6 @@
 package io.scheduleddb.web.job;
 
+import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.schema.FieldType;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobField;
@@ -102,6 +103,7 @@ public final class JobForm {
       deferredErrors.forEach(errors::add);
     }
     checkCall(errors);
+    checkBinaryPayload(errors);
     if (times.get(JobSchema.TIMESTAMP) instanceof TimeValue.Day) {
       errors.add("/timestamp", "is a date without a time; add one, such as T09:00");
     }
@@ -150,6 +152,20 @@ public final class JobForm {
     }
   }
 
+  private void checkBinaryPayload(FieldErrors errors) {
+    if (!isSet(JobSchema.PAYLOAD_BASE64)) {
+      return;
+    }
+    // Generated clients send `payload: null` for a payload that isn't set.
+    if (!values.get(JobSchema.PAYLOAD, JobPatch.JSON_NULL).equals(JobPatch.JSON_NULL)) {
+      errors.add("/payload_base64", "can't be combined with payload; set only one of them");
+    }
+    if (values.get(JobSchema.WEBHOOK_BODY) == Target.Body.ENVELOPE) {
+      errors.add(
+          "/webhook_body", "must be raw or omitted, because payload_base64 is the whole body");
+    }
+  }
+
   /// A job without a URL makes no calls. Other call settings would then have no effect, so the URL
   /// was most likely forgotten.
   private void checkCall(FieldErrors errors) {
@@ -158,6 +174,8 @@ public final class JobForm {
     }
     if (isSet(JobSchema.QUEUE)) {
       errors.add("/webhook_url", "is required for a job in a queue");
+    } else if (isSet(JobSchema.PAYLOAD_BASE64)) {
+      errors.add("/webhook_url", "is required with payload_base64");
     } else if (isSet(JobSchema.WEBHOOK_METHOD)
         || isSet(JobSchema.WEBHOOK_BODY)
         || !values.get(JobSchema.WEBHOOK_HEADERS, List.of()).isEmpty()) {

@@ -34,10 +34,23 @@ public final class JobPatch {
     if (JSON_NULL.equals(changes.get("webhook_url"))) {
       // Removing the URL also removes the other call settings.
       job.keySet().removeIf(name -> name.startsWith("webhook_"));
+      job.remove("payload_base64");
     }
+    removeReplacedPayload(job, changes);
     StringBuilder merged = new StringBuilder();
     write(merge(job, changes), merged);
     return merged.toString();
+  }
+
+  /// A job has one payload, so setting either kind removes the other.
+  private static void removeReplacedPayload(Map<String, Object> job, Map<String, Object> changes) {
+    if (!JSON_NULL.equals(changes.getOrDefault("payload", JSON_NULL))) {
+      job.remove("payload_base64");
+    }
+    if (!JSON_NULL.equals(changes.getOrDefault("payload_base64", JSON_NULL))) {
+      job.remove("payload");
+      job.remove("webhook_body");
+    }
   }
 
   /// Parses an object's members. A nested object becomes a map, and any other value its compact

@@ -46,6 +46,7 @@ final class JobValueReader {
       case FieldType.Headers _ -> CallFields.headers(in);
       case FieldType.Labels _ -> LabelFields.read(in);
       case FieldType.Json _ -> CallFields.payload(in);
+      case FieldType.Bytes(int max) -> Base64Field.read(in, max);
       case FieldType.Causes _ -> RetryOnParser.read(in);
       case FieldType.Notice(boolean counts) -> NoticeFields.read(in, counts);
     };

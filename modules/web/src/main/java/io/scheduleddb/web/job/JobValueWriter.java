@@ -59,6 +59,7 @@ final class JobValueWriter {
           FieldType.Name _,
           FieldType.Address _,
           FieldType.Method _,
+          FieldType.Bytes _,
           FieldType.Span _,
           FieldType.Interval _ ->
           out.name(name).text(value.toString());

@@ -94,6 +94,7 @@ class JobSchemaTest {
       case FieldType.Headers _ -> "an object, at most 64 strings";
       case FieldType.Labels _ -> "an object, at most 32 strings";
       case FieldType.Json _ -> "any JSON";
+      case FieldType.Bytes(int max) -> "base64, at most " + max + " bytes after decoding";
       case FieldType.Causes _ -> "a list";
       case FieldType.Notice _ -> "URL, see [notifications](notices.md)";
     };

@@ -79,7 +79,7 @@ final class OpenApiFields {
       case FieldType.Address _ -> type("string", "maxLength", "2048");
       case FieldType.Times _ -> reference("Exclusions");
       case FieldType.Notice _ -> reference("NoticeRule");
-      case FieldType.Span _, FieldType.Method _ -> type("string");
+      case FieldType.Span _, FieldType.Method _, FieldType.Bytes _ -> type("string");
       case FieldType.Headers _ -> texts(CallFields.MAX_HEADERS, CallFields.MAX_HEADER_VALUE);
       case FieldType.Labels _ -> texts(LabelFields.MAX_LABELS, LabelFields.MAX_VALUE);
       case FieldType.Json _ -> new LinkedHashMap<>();
@@ -171,6 +171,7 @@ final class OpenApiFields {
       case FieldType.Json _ -> new LinkedHashMap<>();
       case FieldType.Text _,
           FieldType.Name _,
+          FieldType.Bytes _,
           FieldType.Choice<?> _,
           FieldType.Address _,
           FieldType.Method _ ->
