@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class QueueReleaser {
   /// The maximum number of due entries, or of entries released from one queue, that may wait for
   /// their calls. Releasing more would gain nothing, and would lose their order in the queue.
-  public static final int MAX_WAITING = 2 * QueuePromoter.MOST;
+  public static final int MAX_WAITING = 2 * QueuePromoter.MAX_RELEASED;
 
   private static final Duration RECHECK_DELAY = Duration.ofMillis(50);
 

@@ -40,7 +40,8 @@ public final class OccurrenceExplainer {
     this.queueExplainer = new QueueExplainer(reader.queues());
   }
 
-  /// Explains an occurrence that has an outcome. A cancelled one may have it before it is due.
+  /// Explains an occurrence that has an outcome. An occurrence that was cancelled can have one
+  /// before it is due.
   Verdict settled(
       Job job, Execution execution, Outcome outcome, Instant now, List<Reason> reasons) {
     queueExplainer.addPastWait(job, execution, reasons);
@@ -99,7 +100,8 @@ public final class OccurrenceExplainer {
     return policy.name().toLowerCase(Locale.ROOT);
   }
 
-  /// Describes only the last attempt; the others are in the ledger.
+  /// Adds a reason that describes the last attempt, if there is one. Earlier attempts aren't
+  /// described.
   private static void attempted(@Nullable Execution execution, List<Reason> reasons) {
     if (execution == null || execution.attempts().isEmpty()) {
       return;
@@ -261,7 +263,8 @@ public final class OccurrenceExplainer {
     return Reason.of(Code.RECKONED_OTHERWISE, text).with("next_due", next);
   }
 
-  /// Returns why a paused or finished job doesn't reach `at`, or null if it may reach it.
+  /// Returns the reason why a paused or finished job doesn't run at `at`, or null if its status
+  /// doesn't prevent that.
   private static @Nullable Reason stopped(Job job, Instant at) {
     Instant since = job.updatedAt();
     if (job.status() == JobStatus.PAUSED && job.nextDue() != null && !at.isBefore(job.nextDue())) {

@@ -10,14 +10,14 @@ import java.util.Queue;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Builds a page from the result of a query for one item more than the page size. A page that is
-/// too large for memory is read in parts.
+/// Builds a page of a listing. The query must ask for one item more than the page size, which shows
+/// whether another page follows. A page that is too large for memory is read in parts.
 ///
 /// @param <T> the item type
 /// @param <K> the key type
 /// @param key returns the key of an item
-/// @param read takes a non-empty list of keys and reads a prefix of it; returns the items that
-///   still belong to the listing, and the remaining keys
+/// @param read reads the items for the first few of a non-empty list of keys. It returns those
+///   items that still belong in the listing, and the keys that it didn't read
 record PageBuilder<T, K>(Function<T, K> key, Function<List<K>, PartialPage<T, K>> read) {
   /// The approximate limit for the first read of a page, in bytes: about 1,000 typical jobs.
   static final long FIRST_READ_BYTES = 512 << 10;
@@ -43,19 +43,19 @@ record PageBuilder<T, K>(Function<T, K> key, Function<List<K>, PartialPage<T, K>
       List<T> items = more ? found.items().subList(0, limit) : found.items();
       return new ResultPage<>(items, more ? key.apply(items.getLast()) : null);
     }
-    // The extra item is the last of the unread keys.
+    // Drop the extra item that was requested to detect a next page. It is the last unread key.
     List<K> left = found.left().subList(0, found.left().size() - (more ? 1 : 0));
     K last = left.isEmpty() ? key.apply(found.items().getLast()) : left.getLast();
     return new ResultPage<>(items(found.items(), left), false, more ? last : null);
   }
 
-  /// Iterates over `found`, and then reads the remaining items lazily, because a slow client may
-  /// take minutes.
+  /// Iterates over `found`, and then reads the items in `left` as they are needed. A slow client
+  /// may take minutes to receive a page, which must not stay in memory for that long.
   Iterator<T> items(List<T> found, List<K> left) {
     return new Parts(new ArrayDeque<>(found), left);
   }
 
-  /// Releases each item as it is returned.
+  /// An iterator that drops its reference to each item when it returns it.
   private final class Parts implements Iterator<T> {
     private final Queue<T> found;
     private List<K> left;

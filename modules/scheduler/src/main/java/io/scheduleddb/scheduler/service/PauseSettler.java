@@ -48,13 +48,13 @@ record PauseSettler(CommandClient commandClient, DueTimes dueTimes) {
     if (span.next() != null && span.next().isAfter(last)) {
       return new Command.PassPause(job.id(), span.dues(), span.next());
     }
-    // There is no later instant, so the job stays at the last one.
+    // The schedule has no later instant. Leave the last one unrecorded, as the job's next due time.
     List<Instant> before = span.dues().subList(0, span.dues().size() - 1);
     return before.isEmpty() ? null : new Command.PassPause(job.id(), before, last);
   }
 
-  /// Submits a command and returns whether it was applied. During a rolling upgrade, the missed
-  /// occurrences aren't recorded.
+  /// Submits a command and returns whether it was applied. Returns false during a rolling upgrade,
+  /// while older nodes don't support the command; the missed occurrences then aren't recorded.
   private boolean submit(JobId id, Precondition expected, Command.PassPause pass) {
     try {
       return commandClient.submit(id, expected, pass) instanceof Reply.Done;

@@ -22,7 +22,8 @@ final class PendingRetries {
     return new PendingRetry(backoffEnd(job, entry, reader), made, limit);
   }
 
-  /// An entry that waits for its queue has a placeholder as its time.
+  /// Returns when the backoff of a retry ends. The start time of a queued or parked entry is only a
+  /// placeholder, so its time comes from its queue ticket.
   private static Instant backoffEnd(Job job, SlotEntry entry, JobStore.Reader reader) {
     if (!entry.isInLine() && !entry.isParked()) {
       return entry.at();

@@ -78,7 +78,7 @@ record QueueExplainer(QueueStore.Reader queues) {
     }
   }
 
-  /// Reports how long an attempt waited that has been released from its queue.
+  /// Adds a reason that reports how long an attempt waited, if its queue has released it.
   void addPastWait(Job job, SlotEntry entry, List<Reason> reasons) {
     QueuePlacement placement = job.spec().placement();
     QueueTicket ticket =
@@ -97,7 +97,8 @@ record QueueExplainer(QueueStore.Reader queues) {
     }
   }
 
-  /// The ledger records how long an attempt waited, but not whether for the queue or for the key.
+  /// Adds a reason for a past wait. It names both the queue and the key if the job has both,
+  /// because the ledger doesn't record which of them caused the wait.
   private static void waited(
       QueuePlacement placement, int attempt, Duration waited, List<Reason> reasons) {
     if (waited.isZero()) {

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 /// Briefly caches that a namespace has reached a limit, so that further requests are rejected
 /// without a log entry and don't slow down other namespaces.
 final class RecentRefusals {
-  /// Short, because capacity may become available earlier than the refusal predicts.
+  /// The longest time for which a refusal is cached. It is short, because capacity may become
+  /// available earlier than the refusal's `Retry-After` predicts.
   private static final Duration MAX_AGE = Duration.ofMillis(200);
 
   private final InstantSource clock;
@@ -48,7 +49,7 @@ final class RecentRefusals {
     if (refusal instanceof ProblemException known
         && known.problem().kind() == Problem.Kind.LIMITED
         && known.problem().retryAfter() != null
-        // A smaller job may still fit.
+        // Don't cache a `max_bytes` refusal, because a smaller job may still fit.
         && !known.problem().detail().startsWith("max_bytes")) {
       Duration wait = known.problem().retryAfter();
       Duration age = wait.compareTo(MAX_AGE) < 0 ? wait : MAX_AGE;

@@ -50,15 +50,17 @@ record ReplaceCommandFactory(JobAdmission admission, DueTimes dueTimes) {
         overdue.missed());
   }
 
-  /// Returns the first due instant for an unchanged schedule. For a recurring job it is a
-  /// placeholder, because the job may never be due again. For a one-time job it may be in the past.
+  /// Returns the value for the command's first due instant when the schedule is unchanged. For a
+  /// recurring job, this is a placeholder, because the job keeps its current due time and may have
+  /// none. For a one-time job, it is the job's timestamp, which may be in the past.
   private static Instant asBefore(JobSpec spec, Instant from) {
     return spec.schedule() instanceof Schedule.Once once ? once.due() : from;
   }
 
-  /// Returns `spec` with the stored schedule if the draft requests an equivalent one. Omitted
-  /// values keep their stored defaults: the DST rules, which clients see in responses, and the
-  /// anchor of an interval, which would otherwise move whenever the request is repeated.
+  /// Returns `spec` with the stored schedule if the draft requests an equivalent one. Fields that
+  /// the draft omits thus keep the defaults that were stored earlier. This matters for the DST
+  /// rules, which clients see in responses, and for the anchor of an interval, which would
+  /// otherwise move each time the request is repeated.
   private static JobSpec keepStoredSchedule(JobDraft draft, JobSpec spec, @Nullable Job stored) {
     if (stored == null) {
       return spec;
@@ -105,7 +107,7 @@ record ReplaceCommandFactory(JobAdmission admission, DueTimes dueTimes) {
           "/max_occurrences",
           limit + " must be greater than the number of executions so far (" + scheduled + ")");
     }
-    // The first run of an existing job may be long past.
+    // Ignore the explicit first run of an existing job if it is in the past.
     Instant run = spec.bounds().start();
     return stored == null || (run != null && run.isAfter(from))
         ? admission.firstDue(draft, spec, from)

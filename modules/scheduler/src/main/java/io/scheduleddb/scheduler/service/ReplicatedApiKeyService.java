@@ -117,7 +117,8 @@ public final class ReplicatedApiKeyService implements ApiKeyService {
     return key != null && key.accepts(token, clock.instant()) ? key : null;
   }
 
-  /// Records the use of a key asynchronously. After a failure, the next try is an hour later.
+  /// Records the use of a key asynchronously, at most once per hour. A failure isn't retried until
+  /// the next hour.
   private void recordUse(ApiKey key) {
     Instant now = now();
     Instant before = now.minus(USE_RECORD_INTERVAL);

@@ -162,7 +162,7 @@ public final class ReplicatedJobService implements JobService {
   @Override
   public Preview preview(JobDraft draft, int count) {
     JobAdmission.Admitted admitted = admission.admit(draft, clock.instant());
-    List<Instant> next = coming(admitted.spec(), admitted.firstDue(), 1, count);
+    List<Instant> next = upcoming(admitted.spec(), admitted.firstDue(), 1, count);
     return new Preview(admitted.spec(), outlook(admitted.spec(), next));
   }
 
@@ -183,8 +183,8 @@ public final class ReplicatedJobService implements JobService {
     boolean over = stored.nextDue() == null;
     List<Instant> next =
         job.spec().isDueAs(stored.spec())
-            ? coming(stored, count)
-            : coming(job.spec(), job.firstDue(), stored.occurrences() + (over ? 1 : 0), count);
+            ? upcoming(stored, count)
+            : upcoming(job.spec(), job.firstDue(), stored.occurrences() + (over ? 1 : 0), count);
     return new Preview(job.spec(), outlook(job.spec(), next));
   }
 
@@ -202,14 +202,17 @@ public final class ReplicatedJobService implements JobService {
         if (replace(draft, stored, from, expected) instanceof Reply.Stored reply) {
           return reply;
         }
-        // Stale: the leader's clock is ahead of this node's, or a deposed leader's may be.
+        // The command was stale: an occurrence after `from` may already have started, because the
+        // clock of the leader or of a deposed leader is ahead of this node's. Retry with a later
+        // time.
         from = from.plus(DeliveryFence.CLOCKS_APART);
       } catch (ProblemException refusal) {
         boolean deleted =
             refusal.problem().kind() == Problem.Kind.NOT_FOUND
                 && stored != null
                 && reader.job(stored.number()) == null;
-        // Retry as a creation, unless the caller required that specific job.
+        // If the job was deleted in the meantime, retry, which creates it. Don't if the caller's
+        // precondition requires the deleted job.
         if (!deleted || expected instanceof Precondition.SameJob) {
           throw refusal;
         }
@@ -238,7 +241,7 @@ public final class ReplicatedJobService implements JobService {
     commandClient.catchUp(Consistency.LINEARIZABLE);
     Precondition pinned = expected.pinnedTo(commandClient.job(id));
     pauseSettler.settle(id, pinned, clock.instant());
-    // Read the job again: it may have passed more instants since this request began.
+    // Read the job again, because recording its missed occurrences may have advanced it.
     List<Instant> passed =
         new MisfireRules(dueTimes).passed(commandClient.job(id), clock.instant());
     Command.CancelJob cancel = new Command.CancelJob(id, reason, List.of(), passed);
@@ -324,7 +327,8 @@ public final class ReplicatedJobService implements JobService {
         .page(reader.executions(job, before, limit + 1, PageBuilder.FIRST_READ_BYTES), limit);
   }
 
-  /// Reads the executions at these instants, skipping any that were added between them.
+  /// Reads the executions at the given instants, which are sorted newest first. Ignores executions
+  /// that were recorded between those instants after the page was listed.
   private PartialPage<Execution, Instant> executions(long job, List<Instant> times) {
     Instant end = times.getFirst().plusMillis(1);
     List<Execution> found =
@@ -342,12 +346,12 @@ public final class ReplicatedJobService implements JobService {
   @Override
   public List<Instant> next(JobId id, int count, Consistency consistency) {
     commandClient.catchUp(consistency);
-    return coming(commandClient.job(id), count);
+    return upcoming(commandClient.job(id), count);
   }
 
   @Override
   public Outlook outlook(Job job, int count) {
-    return outlook(job.spec(), count == 0 ? List.of() : coming(job, count));
+    return outlook(job.spec(), count == 0 ? List.of() : upcoming(job, count));
   }
 
   private static Outlook outlook(JobSpec spec, List<Instant> next) {
@@ -358,22 +362,22 @@ public final class ReplicatedJobService implements JobService {
     return new Outlook(normalized, ScheduleCalculator.dst(spec), next);
   }
 
-  private List<Instant> coming(Job job, int count) {
+  private List<Instant> upcoming(Job job, int count) {
     Instant next = job.nextDue();
     return next == null || job.status() == JobStatus.PAUSED
         ? List.of()
-        : coming(job.spec(), next, job.occurrences(), count);
+        : upcoming(job.spec(), next, job.occurrences(), count);
   }
 
-  private List<Instant> coming(JobSpec spec, Instant first, long occurrences, int count) {
+  private List<Instant> upcoming(JobSpec spec, Instant first, long occurrences, int count) {
     long limit = spec.bounds().maxOccurrences();
     int wanted = limit == 0 ? count : (int) Math.min(count, limit - occurrences + 1);
-    List<Instant> coming = new ArrayList<>(wanted);
-    coming.add(first);
+    List<Instant> upcoming = new ArrayList<>(wanted);
+    upcoming.add(first);
     if (spec.schedule().recurring() && wanted > 1) {
-      coming.addAll(UnknownZones.asked(spec, () -> dueTimes.next(spec, first, wanted - 1)));
+      upcoming.addAll(UnknownZones.asked(spec, () -> dueTimes.next(spec, first, wanted - 1)));
     }
-    return coming;
+    return upcoming;
   }
 
   @Override

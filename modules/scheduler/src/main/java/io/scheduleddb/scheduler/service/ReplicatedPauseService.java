@@ -42,7 +42,7 @@ public record ReplicatedPauseService(
         commandClient.submit(id, expected, new Command.PauseJob(id, reason, List.of(), pause)));
   }
 
-  /// Returns the changed job, with the spec that the reply omits.
+  /// Returns the changed job. The reply omits the job's spec, so this reads it from the store.
   private Job changed(Reply reply) {
     Job changed = ((Reply.Changed) reply).job();
     Job stored = commandClient.reader().job(changed.number());

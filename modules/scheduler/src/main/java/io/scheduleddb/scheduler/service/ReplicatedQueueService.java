@@ -19,7 +19,8 @@ public final class ReplicatedQueueService implements QueueService {
   /// The maximum number of queues with metrics. Each adds a few time series per node.
   static final int MAX_WATCHED = 100;
 
-  /// Waiting occurrences are counted row by row; with 60,000 of them, a scrape takes up to 35 ms.
+  /// How long the metrics of queues are cached. Counting the waiting occurrences scans their rows,
+  /// which takes up to 35 ms for 60,000 of them.
   static final Duration WATCH_INTERVAL = Duration.ofSeconds(5);
 
   private final CommandClient commandClient;

@@ -45,7 +45,8 @@ public record ReplicatedRedeliveryService(
       Precondition expected) {
     Command.Client redeliver = new Command.RedeliverOccurrence(id, due, reason, key);
     commandClient.catchUp(Consistency.LINEARIZABLE);
-    // If the job is gone, the state machine decides: it may know the idempotency key.
+    // Submit the command even if the job is gone, because this may be a repeated request whose
+    // idempotency key the state machine knows.
     Job job = commandClient.reader().job(id);
     Precondition pinned = job == null ? expected : expected.pinnedTo(job);
     return (Reply.Placed) commandClient.submit(id, pinned, redeliver);
@@ -94,7 +95,7 @@ public record ReplicatedRedeliveryService(
       LedgerEntry.@Nullable Place after,
       int limit,
       @Nullable String reason) {
-    // Earlier attempts aren't needed, so read none.
+    // Pass a size limit of 0, because the executions' attempts aren't needed here.
     LedgerEntry.Page found = settled(filter, after, limit, 0, Consistency.LINEARIZABLE);
     List<Command.Recorded> all =
         Stream.concat(found.page().items().stream(), found.page().left().stream())
@@ -130,7 +131,8 @@ public record ReplicatedRedeliveryService(
               backfill.overlap(),
               backfill.again(),
               backfill.reason());
-      // The first part may change the revision that the client expects.
+      // Check the client's precondition only for the first command, which may itself change the
+      // job's revision.
       Precondition condition = from == 0 ? expected : Precondition.none();
       taken += taken(commandClient.submit(id, condition.pinnedTo(span.job), part));
     }

@@ -63,7 +63,9 @@ public record ReplicatedSecretService(
       if (e.problem().kind() != Problem.Kind.NOT_UPGRADED) {
         throw e;
       }
-      // Older nodes can only rotate, which would drop the previous value.
+      // Until all nodes are upgraded, the only way to store the value again is a rotation, which
+      // would drop the older values that are still valid. If there are any, leave the secret
+      // unchanged.
       return previous.isEmpty()
           ? submit(new Command.PutSecret(name, sealed, now))
           : new Reply.SecretStored(stored, false);
@@ -76,7 +78,8 @@ public record ReplicatedSecretService(
     return plain == null ? value : new Sealed(shared.seal(name, plain), value.until());
   }
 
-  /// Returns null if the value's key is lost: overwriting the secret is how that is repaired.
+  /// Decrypts a value. Returns null instead of failing if its key is lost, because the user repairs
+  /// such a secret by overwriting it.
   private @Nullable String openOrNull(String name, Sealed value) {
     try {
       return cipher.open(name, value.text());

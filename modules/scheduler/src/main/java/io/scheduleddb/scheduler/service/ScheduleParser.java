@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 record ScheduleParser(JobDraft draft, Instant now) {
   private static final Duration MIN_INTERVAL = Duration.ofSeconds(1);
 
-  /// A longer interval is assumed to be a typo.
+  /// The longest interval. A longer one is assumed to be a typo.
   private static final Duration MAX_INTERVAL = Duration.ofDays(366L * 10);
 
   /// The last due instant that can be stored and written as RFC 3339.

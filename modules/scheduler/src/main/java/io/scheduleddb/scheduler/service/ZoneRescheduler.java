@@ -58,14 +58,16 @@ public record ZoneRescheduler(CommandClient commandClient, DueTimes dueTimes, In
       List<Job> next = commandClient.reader().jobs(JobFilter.ALL, reached, 1);
       more = !next.isEmpty();
       if (more) {
-        // Job numbers have gaps: between namespaces, and where jobs were deleted.
+        // Skip to the next existing job, because job numbers have gaps between namespaces and where
+        // jobs were deleted.
         reached = next.getFirst().number() - 1;
       }
     }
     return new ZoneImpact(found, reached, more);
   }
 
-  /// Returns null if this node computes the same next occurrence, or if that is already due.
+  /// Returns how this node's time zone data affects a job. Returns null if it gives the same next
+  /// occurrence, or if that occurrence is already due.
   private @Nullable Affected affected(ZonedJob zoned, Instant now) {
     Job job = zoned.job();
     try {

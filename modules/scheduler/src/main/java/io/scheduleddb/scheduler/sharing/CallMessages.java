@@ -21,16 +21,17 @@ final class CallMessages {
   ///
   /// @param node the delegate's name
   /// @param process a random number that the delegate generates at startup
-  /// @param places how many calls it can make concurrently
-  /// @param soon whether to respond immediately instead of waiting until there is work
+  /// @param capacity how many calls the delegate can make concurrently
+  /// @param immediate whether the leader should respond immediately instead of waiting until there
+  ///   is work
   /// @param round increases whenever a response is lost; responses to earlier rounds are ignored
-  /// @param kept in the first request of a round, the numbers of all calls that the delegate has;
-  ///   otherwise null
+  /// @param kept in the first request of a round, the numbers of all calls that the delegate has
+  ///   received and not yet reported; otherwise null
   record Ask(
       String node,
       long process,
-      int places,
-      boolean soon,
+      int capacity,
+      boolean immediate,
       long round,
       @Nullable Set<Long> kept,
       List<Report> reports) {}
@@ -60,8 +61,8 @@ final class CallMessages {
     ProtoWriter out = new ProtoWriter();
     out.text(1, ask.node);
     out.number(2, ask.process);
-    out.number(3, ask.places);
-    out.flag(4, ask.soon);
+    out.number(3, ask.capacity);
+    out.flag(4, ask.immediate);
     out.flag(5, ask.kept != null);
     if (ask.kept != null) {
       ask.kept.forEach(number -> out.maybeNumber(6, number));
@@ -83,8 +84,8 @@ final class CallMessages {
     ProtoReader in = new ProtoReader(bytes);
     String node = "";
     long process = 0;
-    int places = 0;
-    boolean soon = false;
+    int capacity = 0;
+    boolean immediate = false;
     boolean counted = false;
     long round = 0;
     Set<Long> kept = new HashSet<>();
@@ -93,8 +94,8 @@ final class CallMessages {
       switch (in.field()) {
         case 1 -> node = in.text();
         case 2 -> process = in.number();
-        case 3 -> places = in.small();
-        case 4 -> soon = in.flag();
+        case 3 -> capacity = in.small();
+        case 4 -> immediate = in.flag();
         case 5 -> counted = in.flag();
         case 6 -> kept.add(in.number());
         case 7 -> reports.add(in.message(CallMessages::report));
@@ -102,7 +103,7 @@ final class CallMessages {
         default -> in.skip();
       }
     }
-    return new Ask(node, process, places, soon, round, counted ? kept : null, reports);
+    return new Ask(node, process, capacity, immediate, round, counted ? kept : null, reports);
   }
 
   private static Report report(ProtoReader in) {

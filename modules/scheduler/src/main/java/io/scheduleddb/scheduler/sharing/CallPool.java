@@ -29,8 +29,8 @@ final class CallPool {
   /// How long a call waits for a delegate before the leader makes it.
   private static final long MAX_WAIT_NANOS = 250_000_000;
 
-  /// The smallest share of the waiting calls that a delegate gets, however many delegates there
-  /// are.
+  /// A delegate may always take this many of the waiting calls in one response, even if an even
+  /// split among all delegates would give it fewer.
   private static final int MIN_SHARE = 8;
 
   /// The maximum payload size of one response, unless a single call is larger.
@@ -94,8 +94,9 @@ final class CallPool {
     next.run();
   }
 
-  /// Offers a call to the delegates. Returns null if none has capacity for it, or if fewer than
-  /// `busy` calls are shared.
+  /// Offers a call to the delegates. Returns null if no delegate has capacity for it, or if the
+  /// leader isn't busy enough to delegate: fewer than `busy` calls are waiting here or in flight at
+  /// delegates.
   synchronized @Nullable SharedCall offer(Delivery delivery, Caller caller, int busy) {
     if (epoch == CallExchange.NOBODY || stopping || delivery.others().isEmpty()) {
       return null;
@@ -154,16 +155,16 @@ final class CallPool {
       }
       ask.reports().forEach(report -> take(report, delegate, next));
       if (ask.kept() != null) {
-        recount(delegate, ask.kept(), next);
+        withdrawMissingCalls(delegate, ask.kept(), next);
       }
-      if (ask.soon()) {
+      if (ask.immediate()) {
         byte[] message = message(delegate, next);
         next.add(() -> answer.complete(message));
       } else {
         release(delegate, next);
         delegate.hold(answer, now);
       }
-      if (isWorthAnswering(delegate, now)) {
+      if (hasCallFor(delegate, now)) {
         release(delegate, next);
       }
     }
@@ -173,7 +174,7 @@ final class CallPool {
 
   /// Returns whether a waiting call can go to this delegate now. An empty response would only make
   /// it poll again immediately.
-  private boolean isWorthAnswering(DelegateNode delegate, long now) {
+  private boolean hasCallFor(DelegateNode delegate, long now) {
     return !waiting.isEmpty()
         && !stopping
         && delegate.free(now) > 0
@@ -192,8 +193,9 @@ final class CallPool {
     }
   }
 
-  /// Withdraws the calls that a delegate doesn't have, which were in a response that was lost.
-  private static void recount(DelegateNode delegate, Set<Long> kept, FollowUps next) {
+  /// Takes back the calls that were assigned to a delegate but aren't in its list. The response
+  /// that contained them was lost.
+  private static void withdrawMissingCalls(DelegateNode delegate, Set<Long> kept, FollowUps next) {
     dismiss(delegate, next);
     List<SharedCall> missing =
         delegate.calls.values().stream().filter(call -> !kept.contains(call.number())).toList();
@@ -203,7 +205,8 @@ final class CallPool {
     }
   }
 
-  /// Fails the delegate's pending request, if any, because it no longer waits for the response.
+  /// Fails the delegate's pending long poll, if it has one. The delegate is no longer waiting for
+  /// that response.
   private static void dismiss(DelegateNode delegate, FollowUps next) {
     CompletableFuture<byte[]> held = delegate.release();
     if (held != null) {
@@ -270,8 +273,7 @@ final class CallPool {
       long now = exchange.nanos();
       delegates.removeGone(now).forEach(delegate -> lose(delegate, next));
       for (DelegateNode delegate : delegates.asking()) {
-        if (delegate.isHeld()
-            && (isWorthAnswering(delegate, now) || now - delegate.heldUntil() >= 0)) {
+        if (delegate.isHeld() && (hasCallFor(delegate, now) || now - delegate.heldUntil() >= 0)) {
           release(delegate, next);
         }
       }

@@ -18,7 +18,8 @@ import java.util.random.RandomGenerator;
 /// Distributes calls across the nodes of a cluster. The leader decides when each call starts and
 /// records its result, but any node can make it.
 public final class CallSharing {
-  /// The leader starts delegating when its calls in flight reach the maximum divided by this.
+  /// The leader starts delegating when the number of calls in flight reaches `maxInFlight` divided
+  /// by this value.
   private static final int LOCAL_SHARE_DIVISOR = 64;
 
   private final CallExchange exchange;

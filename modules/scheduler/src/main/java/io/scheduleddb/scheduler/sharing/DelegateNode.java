@@ -10,10 +10,11 @@ import org.jspecify.annotations.Nullable;
 
 /// The leader's view of a node that makes calls for it. Times are in nanoseconds. Not thread-safe.
 final class DelegateNode {
-  /// How long the request of an idle delegate waits for a response.
+  /// How long the leader holds the long poll of an idle delegate.
   private static final long IDLE = 10_000_000_000L;
 
-  /// How long a request waits if the delegate has calls and needs its lease renewed.
+  /// How long the leader holds the long poll of a delegate that has calls. The response renews the
+  /// delegate's lease.
   static final long RENEWAL = 500_000_000L;
 
   /// A delegate that has been silent for this long gets no new calls.
@@ -27,15 +28,15 @@ final class DelegateNode {
   final long process;
   final DelegationSession session;
 
-  /// Its calls, by number.
+  /// The calls assigned to the delegate, by number.
   final Map<Long, SharedCall> calls = new HashMap<>();
 
   private List<Long> aborted = new ArrayList<>();
   private long round;
-  private int places;
+  private int capacity;
   private long heard;
 
-  /// The end of its lease.
+  /// The end of the delegate's lease.
   private long leased;
 
   /// The response to a request that is waiting for work.
@@ -56,17 +57,17 @@ final class DelegateNode {
       return false;
     }
     round = ask.round();
-    places = ask.places();
+    capacity = ask.capacity();
     heard = now;
     return true;
   }
 
-  /// Returns how many more calls it can take.
+  /// Returns how many more calls the delegate can take.
   int free(long now) {
-    return held != null || now - heard < SILENCE ? places - calls.size() : 0;
+    return held != null || now - heard < SILENCE ? capacity - calls.size() : 0;
   }
 
-  /// Extends its lease when a response is sent.
+  /// Extends the delegate's lease. Called when a response is sent.
   void leased(long until) {
     leased = Math.max(leased, until);
   }
@@ -76,17 +77,17 @@ final class DelegateNode {
     return node.equals(ask.node()) && process == ask.process();
   }
 
-  /// Returns whether it may still start one of its calls.
+  /// Returns whether the delegate may still start one of its calls.
   boolean mayStart(long now) {
     return !calls.isEmpty() && now - leased < 0;
   }
 
-  /// Returns until when it may start one of its calls, or 0 if it has none.
+  /// Returns until when the delegate may start one of its calls, or 0 if it has none.
   long startsUntil() {
     return calls.isEmpty() ? 0 : leased;
   }
 
-  /// Returns whether its lease has expired and it has been silent for too long.
+  /// Returns whether the delegate's lease has expired and it has been silent for too long.
   boolean isGone(long now) {
     return held == null && now - leased >= 0 && now - heard >= GONE;
   }
@@ -117,7 +118,7 @@ final class DelegateNode {
     aborted.add(number);
   }
 
-  /// Removes and returns the numbers of the calls that it has yet to abort.
+  /// Removes and returns the numbers of the calls that the delegate must be told to abort.
   List<Long> takeAborted() {
     List<Long> all = aborted;
     aborted = new ArrayList<>();

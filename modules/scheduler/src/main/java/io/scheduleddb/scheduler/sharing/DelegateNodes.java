@@ -56,8 +56,8 @@ final class DelegateNodes {
     return Stream.concat(asking.values().stream(), replaced.stream());
   }
 
-  /// Returns whether any delegate has a call. Like [#removeGone], this runs in every dispatcher
-  /// step, where a stream would cost more than the work itself.
+  /// Returns whether any delegate has a call. This method and [#removeGone] use loops instead of
+  /// streams, because they run in every dispatcher step.
   boolean haveCalls() {
     return haveCalls(asking.values()) || haveCalls(replaced);
   }

@@ -12,8 +12,9 @@ final class DelegatedCall implements Courier.Caller {
   private final DelegationSession session;
   private final Order order;
 
-  /// How far the leader's clock is ahead. This is a lower bound, because the response took time to
-  /// arrive. Even so, no call appears to start before it was delegated.
+  /// How far the leader's clock is ahead of this node's. It is added to the times in the result.
+  /// The value is a lower bound, because the leader's response took time to arrive, but it ensures
+  /// that no call appears to start before it was delegated.
   private final Duration ahead;
 
   private final EarlyAbort early = new EarlyAbort();

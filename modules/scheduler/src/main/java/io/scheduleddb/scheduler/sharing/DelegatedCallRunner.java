@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /// gets an immediate response, carries the results collected since the last one. Results therefore
 /// travel in batches that grow with the load.
 final class DelegatedCallRunner {
-  /// Longer than the leader holds a long poll.
+  /// The timeout of a long poll, which is longer than the leader holds one.
   private static final Duration LONG_POLL_TIMEOUT = Duration.ofSeconds(15);
 
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(2);
@@ -62,14 +62,15 @@ final class DelegatedCallRunner {
   private long leader = CallExchange.NOBODY;
   private DelegationSession session = new DelegationSession(CallExchange.NOBODY, 0);
   private long mayStartUntil;
-  private boolean idleAsked;
-  private boolean soonAsked;
+  private boolean longPollInFlight;
+  private boolean immediateInFlight;
 
-  /// Increases after each lost response.
+  /// The current round. It increases after each lost response, so that late responses can be
+  /// recognized.
   private long round;
 
   /// Whether the list of this node's calls still has to be sent in this round.
-  private boolean uncounted;
+  private boolean mustListCalls;
 
   private long pausedUntil;
   private boolean stopping;
@@ -78,12 +79,12 @@ final class DelegatedCallRunner {
   /// The identity of this delegate.
   ///
   /// @param process a number that is unique among the processes of this node
-  /// @param places how many calls it can make concurrently
-  record Self(String node, long process, int places) {}
+  /// @param capacity how many calls this node can make concurrently
+  record Self(String node, long process, int capacity) {}
 
   private record Request(long leader, long asked, Ask ask) {
     Duration timeout() {
-      return ask.soon() ? REQUEST_TIMEOUT : LONG_POLL_TIMEOUT;
+      return ask.immediate() ? REQUEST_TIMEOUT : LONG_POLL_TIMEOUT;
     }
   }
 
@@ -96,7 +97,7 @@ final class DelegatedCallRunner {
     this.self = self;
   }
 
-  /// Stops accepting calls, and starts none of those that it already has.
+  /// Stops accepting calls. Calls that were received but haven't started are not started.
   synchronized void stop() {
     stopping = true;
   }
@@ -146,7 +147,9 @@ final class DelegatedCallRunner {
       leader = term;
       pausedUntil = now;
       if (term != CallExchange.NOBODY && session.epoch() != term) {
-        // Keep the session if the same leader is back, or if its response announced the term first.
+        // Start a new session only for a new term. The session is already in this term if the same
+        // leader has become reachable again, or if the new leader's response arrived before this
+        // node learned of the election.
         begin(new DelegationSession(CallExchange.NOBODY, 0), now);
       }
       endRound();
@@ -154,19 +157,19 @@ final class DelegatedCallRunner {
     if (leader == CallExchange.NOBODY || now < pausedUntil) {
       return null;
     }
-    if (!soonAsked && isUrgent()) {
-      soonAsked = true;
+    if (!immediateInFlight && isUrgent()) {
+      immediateInFlight = true;
       return new Request(leader, now, ask(true));
     }
-    if (!idleAsked && !uncounted && !stopping) {
-      idleAsked = true;
+    if (!longPollInFlight && !mustListCalls && !stopping) {
+      longPollInFlight = true;
       return new Request(leader, now, ask(false));
     }
     return null;
   }
 
   private boolean isUrgent() {
-    return !unreported.isEmpty() || !unstarted.isEmpty() || uncounted;
+    return !unreported.isEmpty() || !unstarted.isEmpty() || mustListCalls;
   }
 
   /// Starts a new session. The leader no longer waits for the calls of the previous one.
@@ -182,28 +185,29 @@ final class DelegatedCallRunner {
   /// Starts a new round, in which outstanding responses are ignored.
   private void endRound() {
     round++;
-    uncounted = true;
-    idleAsked = false;
-    soonAsked = false;
+    mustListCalls = true;
+    longPollInFlight = false;
+    immediateInFlight = false;
     unreported.addAll(0, reporting);
     reporting.clear();
   }
 
-  private Ask ask(boolean soon) {
-    if (soon) {
+  private Ask ask(boolean immediate) {
+    if (immediate) {
       List<Report> now = unreported.subList(0, Math.min(unreported.size(), MAX_REPORTS));
       reporting.addAll(now);
       now.clear();
     }
     Set<Long> kept = null;
-    if (uncounted) {
+    if (mustListCalls) {
       kept = new HashSet<>(calls.keySet());
       for (Report report : unreported) {
         kept.add(report.number());
       }
     }
-    List<Report> reports = soon ? List.copyOf(reporting) : List.of();
-    return new Ask(self.node, self.process, stopping ? 0 : self.places, soon, round, kept, reports);
+    List<Report> reports = immediate ? List.copyOf(reporting) : List.of();
+    return new Ask(
+        self.node, self.process, stopping ? 0 : self.capacity, immediate, round, kept, reports);
   }
 
   private void answered(Request request, byte @Nullable [] bytes, @Nullable Throwable failure) {
@@ -247,12 +251,12 @@ final class DelegatedCallRunner {
   }
 
   private void close(Request request) {
-    if (request.ask.soon()) {
-      soonAsked = false;
-      uncounted = false;
+    if (request.ask.immediate()) {
+      immediateInFlight = false;
+      mustListCalls = false;
       reporting.clear();
     } else {
-      idleAsked = false;
+      longPollInFlight = false;
     }
   }
 
@@ -266,7 +270,8 @@ final class DelegatedCallRunner {
     return exchange.nanos() + pause;
   }
 
-  /// Returns the delay after a failure. A 404 means that the leader's version has no delegation.
+  /// Returns the delay after a failure. A 404 means that the leader runs a release that doesn't
+  /// support delegation.
   private static long pause(@Nullable Throwable failure) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     boolean older =

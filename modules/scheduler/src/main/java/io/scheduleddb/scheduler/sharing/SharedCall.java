@@ -15,7 +15,7 @@ record SharedCall(
     EarlyAbort here)
     implements Courier.Ongoing {
 
-  /// Returns its approximate size in bytes.
+  /// Returns the approximate size of the call in bytes.
   int length() {
     String payload = delivery.target().payload();
     return payload == null ? 0 : payload.length();

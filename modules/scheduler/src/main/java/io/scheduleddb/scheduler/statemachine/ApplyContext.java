@@ -60,8 +60,8 @@ record ApplyContext(
     put(job, new SlotEntry(slots.of(at), at, job.number(), due, 1));
   }
 
-  /// Stores the successor of the removed entry `before`: the next attempt, or the same attempt at
-  /// another time.
+  /// Stores a new entry to replace the removed entry `before`. It is either the next attempt, or
+  /// the same attempt with a new start time.
   void move(Job job, SlotEntry before, Instant at, int attempt) {
     put(job, slots.entry(at, job.number(), before.due(), attempt, before.cause()));
   }
@@ -121,8 +121,9 @@ record ApplyContext(
   }
 
   /// Records the outcome of a scheduled occurrence that never had an entry, unless it already has
-  /// one. An occurrence that was cancelled before it was due and is now being redelivered is left
-  /// alone: its own entry ends it.
+  /// one. If the occurrence has an entry after all, nothing is recorded, because that entry will
+  /// record the outcome. This happens when an occurrence was cancelled before it was due and is now
+  /// being redelivered.
   void settle(long job, Instant due, Outcome outcome, @Nullable String reason) {
     boolean open = isSince(17) && writer.entry(job, due) != null;
     if (!open && writer.record(job, due, outcome, now(), reason)) {

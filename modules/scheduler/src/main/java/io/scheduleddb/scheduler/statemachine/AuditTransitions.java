@@ -26,7 +26,7 @@ final class AuditTransitions {
       case Reply.Repaired(int count) when count == 0 -> {}
       case Reply.Repaired(int count) -> add(audited, subject(audited.command()), count, context);
       default -> {
-        if (!isPart(unwrap(audited.command()), reply)) {
+        if (!needsNoRecord(unwrap(audited.command()), reply)) {
           add(audited, subject(audited.command()), 1, context);
         }
       }
@@ -35,7 +35,7 @@ final class AuditTransitions {
 
   /// Returns whether a command needs no record: it is a preparatory step of its request, or it
   /// changed nothing.
-  private static boolean isPart(Command command, Reply reply) {
+  private static boolean needsNoRecord(Command command, Reply reply) {
     return switch (command) {
       case Command.UseKey _, Command.PassPause _ -> true;
       case Command.RescheduleJob _ -> reply instanceof Reply.Done(int moved) && moved == 0;

@@ -40,8 +40,8 @@ final class BatchTransitions {
   }
 
   private static Reply.Stored store(Command.CreateJob create, ApplyContext context) {
-    Reply answered = JobTransitions.repeatedRequestReply(create, context);
-    return (Reply.Stored) (answered != null ? answered : JobTransitions.store(create, context));
+    Reply repeated = JobTransitions.repeatedRequestReply(create, context);
+    return (Reply.Stored) (repeated != null ? repeated : JobTransitions.store(create, context));
   }
 
   /// Returns a refusal if the new jobs together exceed a namespace's limit, or null.

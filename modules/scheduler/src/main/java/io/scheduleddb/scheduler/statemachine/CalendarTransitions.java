@@ -18,11 +18,13 @@ import org.jspecify.annotations.Nullable;
 /// Applies commands to calendars, and tracks which jobs must be rescheduled.
 ///
 /// Changing a calendar doesn't touch its jobs, of which there may be a million. It only records the
-/// change, and `CalendarRescheduler` then reschedules them. A command that was computed from an
-/// older calendar can be logged after the change. It carries the log index that it was computed at
-/// ([Command.Reckoned]), so its job is marked for rescheduling individually.
+/// change, and `CalendarRescheduler` then reschedules them. A command whose due time was computed
+/// from the old calendar can still be logged after the change. Such a command carries the log index
+/// at which it was computed ([Command.Reckoned]). If a calendar has changed since that index, the
+/// command's job is marked for rescheduling individually.
 public final class CalendarTransitions {
-  /// How many jobs are counted, and how many are named, in the refusal to delete a calendar.
+  /// When a calendar can't be deleted because jobs use it, the error counts up to [#MAX_COUNTED] of
+  /// those jobs and names up to [#MAX_NAMED].
   private static final int MAX_COUNTED = 1_000;
 
   private static final int MAX_NAMED = 5;

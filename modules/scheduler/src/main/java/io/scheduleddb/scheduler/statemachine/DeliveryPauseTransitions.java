@@ -10,7 +10,8 @@ import io.scheduleddb.scheduler.coordination.Inbox;
 final class DeliveryPauseTransitions {
   private DeliveryPauseTransitions() {}
 
-  /// Pausing again changes only the reason, and only if the command has one.
+  /// Pauses deliveries. If they are already paused, only the reason changes, and only if the
+  /// command has one.
   static Reply pause(Command.PauseDeliveries pause, ApplyContext context) {
     DeliveryState.Paused paused =
         context.writer().deliveryState() instanceof DeliveryState.Paused before

@@ -11,11 +11,12 @@ import io.scheduleddb.api.store.EarlyPurgeStore;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// Purges successful executions early, and keeps that from causing a repeated call.
+/// Purges successful executions early, and ensures that purging never causes a repeated call.
 ///
-/// Three requests rely on history to avoid a second call: creating a job whose id exists, replacing
-/// a job with a time that it has already run at, and a backfill. Each of them consults the job's
-/// purge mark, which lasts until the purged history would have expired.
+/// Three requests use the history to avoid a second call: creating a job with an existing ID,
+/// replacing a job with a time at which it has already run, and a backfill. Purging therefore
+/// leaves a *purge mark* for the job: the time up to which its successes may have been removed.
+/// These requests check the mark, which is kept until the purged history would have expired anyway.
 public final class EarlyPurgeTransitions {
   private EarlyPurgeTransitions() {}
 
@@ -32,8 +33,9 @@ public final class EarlyPurgeTransitions {
     return new Reply.Done(executions);
   }
 
-  /// The execution may have been redelivered since the leader chose it. An execution that the
-  /// schedule hasn't reached yet is kept, because its outcome is what makes the schedule skip it.
+  /// Returns whether an execution that the leader selected can still be purged. It can't if it was
+  /// redelivered in the meantime. Nor can it if the job's schedule hasn't reached its time yet,
+  /// because the recorded outcome is what prevents a second run at that time.
   private static boolean isPurgeable(Job job, Command.Recorded execution, ApplyContext context) {
     Instant due = execution.due();
     Instant next = job.status().isFinal() ? null : job.nextDue();
@@ -73,7 +75,8 @@ public final class EarlyPurgeTransitions {
     return isPurged(due, context.writer().earlyPurge().purgedThrough(id));
   }
 
-  /// Returns the refusal to create a job under the id of a purged one; null for other ids.
+  /// Returns the refusal to create a job with the ID of a purged job, or null if the ID has no
+  /// purge mark.
   static @Nullable Reply rejectionReason(JobId id, ApplyContext context) {
     Instant through = context.writer().earlyPurge().purgedThrough(id);
     return through == null

@@ -31,7 +31,8 @@ final class GrantTransitions {
     Grant earlier = context.writer().grant(command.slot());
     if (earlier != null && earlier.epoch() >= command.epoch()) {
       if (earlier.epoch() == command.epoch()) {
-        // The holder considered the slot finished, but a late entry kept it from being closed.
+        // The holder tried to close the slot and forgot it, but a late entry kept it open. Send the
+        // existing grant to the dispatcher again.
         context.effects().add(new Inbox.Message.Granted(earlier));
       }
       return new Reply.Stale();
@@ -48,8 +49,9 @@ final class GrantTransitions {
     return new Reply.Done(0);
   }
 
-  /// During a delivery pause, the bound is what the earlier holder may have started before the
-  /// pause. Otherwise a failover would end at-most-once executions that no node has called.
+  /// Returns the time up to which a new grant marks entries as uncertain. During a delivery pause,
+  /// this covers only what the earlier holder may have started before the pause. Otherwise a
+  /// failover would record `unknown` for at-most-once executions that no node has called.
   private static @Nullable Instant uncertainUntil(@Nullable Grant earlier, ApplyContext context) {
     if (earlier == null
         || earlier.owners().isEmpty()
@@ -57,7 +59,8 @@ final class GrantTransitions {
       return uncertainUntil(earlier, context.now());
     }
     if (earlier.epoch() < pause.term()) {
-      // The holder was deposed before the pause, and may not have known of either event.
+      // The holder was deposed before the pause began. It may have kept starting calls without
+      // knowing of the election or the pause.
       Instant reach = pause.since().plus(DEPOSED_HOLDER_WINDOW);
       return uncertainUntil(earlier, reach.isBefore(context.now()) ? reach : context.now());
     }
@@ -65,10 +68,11 @@ final class GrantTransitions {
     return (started == null ? earlier : uncertain(earlier, started)).uncertainUntil();
   }
 
-  /// Returns the time up to which the previous holder may have started entries. The current
-  /// millisecond is excluded: entries may be stored together with the grant, and no leader starts a
-  /// call and is replaced within a millisecond. `TakeoverDelay` handles a previous holder whose
-  /// clock is ahead. A holder that released the slot has reported its own bound.
+  /// Returns the time up to which the previous holder may have started entries, which is normally
+  /// the millisecond before `now`. The current millisecond is excluded because entries can be
+  /// stored in the same log entry as the grant, and no leader can start a call and be replaced
+  /// within one millisecond. A previous holder whose clock is ahead is handled by `TakeoverDelay`.
+  /// If the holder released the slot, the bound that it reported applies.
   private static @Nullable Instant uncertainUntil(@Nullable Grant earlier, Instant now) {
     if (earlier == null) {
       return null;
@@ -83,8 +87,9 @@ final class GrantTransitions {
   }
 
   /// Returns whether a holder of an earlier epoch may have started an entry's attempt without
-  /// reporting it. Either the slot was taken from that holder, or it still has the slot, may not
-  /// know that it is deposed, and may start entries that are due soon.
+  /// reporting it. There are two cases. If the slot has been granted again, the new grant specifies
+  /// which entries are uncertain. If the old holder still has the slot, it may not know that it is
+  /// deposed, and may start any entry that is due soon.
   static boolean mayHaveStarted(SlotEntry entry, ApplyContext context) {
     Grant grant = context.writer().grant(entry.slot());
     if (grant == null) {

@@ -60,7 +60,8 @@ final class IdempotencyTransitions {
     context.writer().putIdempotencyKey(key, use, context.now());
   }
 
-  /// Reserves a key for a request that consists of parts, each with its own key.
+  /// Reserves the key of a request that is split into several commands, each of which has its own
+  /// key.
   static Reply use(IdempotencyKey key, ApplyContext context) {
     Reply.Refused rejectionReason = rejectionReason(key, context);
     if (rejectionReason != null) {

@@ -19,9 +19,9 @@ final class JobTransitions {
   private JobTransitions() {}
 
   static Reply create(Command.CreateJob create, ApplyContext context) {
-    Reply answered = repeatedRequestReply(create, context);
-    if (answered != null) {
-      return answered;
+    Reply repeated = repeatedRequestReply(create, context);
+    if (repeated != null) {
+      return repeated;
     }
     Reply rejectionReason =
         NamespaceTransitions.rejectionReason(create.spec().id().namespace(), 1, context);
@@ -56,13 +56,13 @@ final class JobTransitions {
   /// new.
   static @Nullable Reply repeatedRequestReply(Command.CreateJob create, ApplyContext context) {
     String key = create.idempotencyKey();
-    Reply answered =
+    Reply repeated =
         key == null
             ? null
             : IdempotencyTransitions.repeatedRequestReply(
                 key, create.fingerprint(), context, (job, _) -> new Reply.Stored(job, false));
-    if (answered != null) {
-      return answered;
+    if (repeated != null) {
+      return repeated;
     }
     Job job = context.writer().job(create.spec().id());
     if (job == null) {
@@ -123,7 +123,8 @@ final class JobTransitions {
       Job job, List<Instant> inFlight, @Nullable String reason, ApplyContext context) {
     boolean open = false;
     for (SlotEntry entry : context.writer().entries(job.number())) {
-      // The call that was in flight has since ended, and its occurrence was reopened.
+      // A parked redelivery can't be in flight. If its due time is listed, that call has since
+      // ended and the occurrence was reopened.
       boolean waits = context.isSince(16) && entry.isParked() && entry.cause().origin().isRepair();
       boolean underWay = inFlight.contains(entry.due()) && !waits;
       if (underWay || GrantTransitions.mayHaveStarted(entry, context)) {

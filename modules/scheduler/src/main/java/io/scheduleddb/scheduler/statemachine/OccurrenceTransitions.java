@@ -35,7 +35,8 @@ final class OccurrenceTransitions {
     if (!current || job.status().isFinal() || UnknownZones.stays(due, next)) {
       return job;
     }
-    // Count occurrences without an entry even at the end: a calendar change may revive the job.
+    // Count the passed occurrences even if the job has no next one, because a calendar change may
+    // make it active again.
     long count = job.occurrences() + (context.isSince(8) ? passed : 0);
     Job after =
         next == null
@@ -52,8 +53,8 @@ final class OccurrenceTransitions {
     return after;
   }
 
-  /// Returns whether `max_occurrences` allows another occurrence after the presumed last one,
-  /// because an occurrence that was counted has since been missed.
+  /// Returns whether a job that appears to have no next occurrence is still below
+  /// `max_occurrences`. That happens if an occurrence that was counted has since been missed.
   private static boolean mayFollow(Job job, ApplyContext context) {
     return context.isSince(10) && job.occurrences() < job.spec().bounds().maxOccurrences();
   }
@@ -105,7 +106,7 @@ final class OccurrenceTransitions {
   }
 
   private static void retry(Job job, SlotEntry entry, Verdict.Retry retry, ApplyContext context) {
-    // Start later than the previous entry, so that the two never share a key.
+    // Start later than the previous entry, so that the two entries never have the same sort key.
     Instant least = entry.at().plusMillis(1);
     Instant at = retry.at().isBefore(least) ? least : retry.at();
     QueueTicketTransitions.suspendForRetry(entry, context);
@@ -116,8 +117,9 @@ final class OccurrenceTransitions {
     }
   }
 
-  /// Returns whether an attempt started under the slot's current grant. Since format 18 it carries
-  /// the log index at its start, which is lower than the index of any later grant.
+  /// Returns whether an attempt started under the slot's current grant. Since format 18, an
+  /// attempt's fence is the log index at its start. An attempt that started under an earlier grant
+  /// therefore has a lower fence than the current grant.
   private static boolean isCurrent(Attempt attempt, SlotEntry entry, ApplyContext context) {
     if (!context.isSince(18)) {
       return isUnder(attempt.fence(), entry, context);
@@ -142,14 +144,15 @@ final class OccurrenceTransitions {
     if (job == null || !grantIsCurrent || !context.unschedule(entry)) {
       return new Reply.Stale();
     }
-    // A missed occurrence isn't counted: the pending one replaces it. Before format 10, this
-    // applies only to pauses.
+    // A missed occurrence doesn't count toward `max_occurrences`, so the count stays the same when
+    // the job advances. Before format 10, this applies only to occurrences missed during a pause.
     boolean uncounted =
         skip.outcome() == Outcome.MISSED
             && (context.isSince(10) || job.missedAt(entry.due()) != null);
     int passed = uncounted ? -1 : skip.others().size();
     Job moved = advance(job, entry.due(), passed, skip.nextDue(), context);
-    // If the job had already advanced, the first of the others has an entry, so none is skipped.
+    // Record the other occurrences only if this command advanced the job. If the job had already
+    // advanced, the first of them has its own entry and is decided separately.
     if (moved.revision() != job.revision()) {
       skip.others()
           .forEach(due -> context.settle(job.number(), due, skip.outcome(), skip.reason()));
@@ -166,8 +169,8 @@ final class OccurrenceTransitions {
         && !entry.due().equals(job.nextDue());
   }
 
-  /// Stops counting an occurrence that the job has advanced past and that is now missed. If it was
-  /// to be the job's last, another one may follow.
+  /// Removes a missed occurrence from the job's count after the job has already advanced past it.
+  /// If `max_occurrences` had made it the last occurrence, the job may now get another one.
   static Job uncount(Job job, ApplyContext context) {
     if (!job.spec().schedule().recurring()) {
       return job;
@@ -223,8 +226,8 @@ final class OccurrenceTransitions {
     };
   }
 
-  /// Pauses the job of an occurrence that has just ended. An occurrence that may have started is
-  /// kept.
+  /// Pauses the job of an occurrence that has just ended. Removes the entry of the job's next
+  /// occurrence, unless that may have started.
   private static void pause(SlotEntry ended, String reason, ApplyContext context) {
     long number = ended.job();
     Job job = context.writer().job(number);
@@ -235,7 +238,8 @@ final class OccurrenceTransitions {
     SlotEntry entry = next == null ? null : context.writer().entry(number, next);
     if (entry != null
         && !entry.cause().origin().isRepair()
-        // A next occurrence that is waiting to retry belongs to a replaced one-time job.
+        // Keep an entry that is waiting for a retry. It is the job's next occurrence only if a
+        // one-time job was replaced.
         && (entry.attempt() == 1 || !context.isSince(14))
         && entry.at().isAfter(context.now())
         && !GrantTransitions.mayHaveStarted(entry, context)) {

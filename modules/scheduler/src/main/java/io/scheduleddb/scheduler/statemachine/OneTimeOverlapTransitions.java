@@ -63,8 +63,8 @@ final class OneTimeOverlapTransitions {
     startNext(job, context);
   }
 
-  /// An execution is active from the moment it is due by any leader's clock until it ends. A
-  /// redelivery isn't active while it waits for a retry.
+  /// Returns whether an execution is active, which it is from the moment it is due by any leader's
+  /// clock until it ends. A redelivery isn't active while it waits for a retry.
   private static boolean isActive(SlotEntry entry, ApplyContext context) {
     return entry.isInLine()
         || !entry.at().isAfter(context.now().plus(DeliveryFence.CLOCKS_APART))

@@ -36,8 +36,8 @@ final class OverlapTransitions {
     List<SlotEntry> earlier = earlier(entry, context);
     if (earlier.isEmpty() || (context.isSince(18) && !queues(job))) {
       // The earlier occurrence has ended, or the policy has changed, so the dispatcher decides
-      // again.
-      // The new entry is later than the old one, so that the two never share a key.
+      // again. The new entry is later than the old one, so that the two never have the same sort
+      // key.
       Instant least = entry.at().plusMillis(1);
       Instant at = context.now().isBefore(least) ? least : context.now();
       context.move(moved, entry, at, entry.attempt());
@@ -67,7 +67,8 @@ final class OverlapTransitions {
     }
     boolean once = job.spec().policies().delivery() == Guarantee.AT_MOST_ONCE;
     for (SlotEntry open : replacedBy(entry, job, context)) {
-      // Skip the occurrence that the job hasn't advanced past: ending it would end the schedule.
+      // Leave the job's newest occurrence alone. The job hasn't advanced past it, so ending it here
+      // would leave the job without a next occurrence.
       boolean newest = open.due().equals(job.nextDue());
       if (!newest && !replace.inFlight().contains(open.due())) {
         boolean unknown = once && GrantTransitions.mayHaveStarted(open, context);
@@ -97,9 +98,9 @@ final class OverlapTransitions {
     }
   }
 
-  /// Starts a parked entry just after now, so that it never gets the key that it had before it was
-  /// parked. Otherwise, a duplicate deferral in the log would park it again while its call is in
-  /// flight.
+  /// Schedules a parked entry for just after now. The new start time ensures that the entry differs
+  /// from the one that was parked. Otherwise a duplicate `DeferOccurrence` in the log would match
+  /// it and park it again while its call is in flight.
   static void start(Job job, SlotEntry parked, ApplyContext context) {
     context.unschedule(parked);
     context.move(job, parked, context.now().plusMillis(1), parked.attempt());

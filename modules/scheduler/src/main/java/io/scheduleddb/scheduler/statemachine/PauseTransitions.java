@@ -17,10 +17,11 @@ import org.jspecify.annotations.Nullable;
 
 /// Pauses and resumes jobs.
 ///
-/// A paused job stays at the first occurrence that it didn't reach, which has no entry. On resume,
-/// that occurrence gets its entry. `MisfireRules` then handle it and all that became due since, as
-/// after an outage, but with the policy that the user chose for the pause. Each of them thus gets
-/// an outcome, up to 1,000 per log entry, and none has to be computed when the pause ends.
+/// A paused job keeps its next due time, but that occurrence has no entry. Resuming the job stores
+/// the entry again. The dispatcher then applies `MisfireRules` to that occurrence and to all that
+/// became due during the pause, as it does after an outage, but with the policy that the user chose
+/// for the pause. Every occurrence thus gets an outcome, up to 1,000 per log entry, and the resume
+/// command doesn't have to list them.
 final class PauseTransitions {
   private PauseTransitions() {}
 
@@ -81,10 +82,12 @@ final class PauseTransitions {
     }
     Instant next = job.nextDue();
     boolean open = next != null && context.writer().entry(job.number(), next) != null;
-    // Subtract the job's offset: an occurrence whose delayed start is still ahead isn't missed.
+    // Subtract the job's jitter offset, so that an occurrence whose delayed start is still in the
+    // future doesn't count as missed.
     Instant until = context.now().minus(job.spec().offset());
     boolean missed = next != null && !open && !next.isAfter(until);
-    // The job's last occurrence may have been waiting, and was then skipped by the pause.
+    // The job is finished if its last occurrence was waiting when the pause began, because the
+    // pause skipped it.
     boolean over = next == null && context.writer().entries(job.number()).isEmpty();
     Job after =
         job.moved(over ? JobStatus.COMPLETED : JobStatus.PENDING, next, context.now())
@@ -96,7 +99,8 @@ final class PauseTransitions {
     }
     OneTimeOverlapTransitions.startNext(after, context);
     RedeliveryTransitions.fill(after, context);
-    // Its calendars may have changed during the pause, which can move or remove the occurrence.
+    // The job's calendars may have changed during the pause, which can move or remove its next
+    // occurrence.
     CalendarTransitions.behind(after, context);
     return new Reply.Changed(after);
   }
@@ -146,9 +150,10 @@ final class PauseTransitions {
     return new Reply.Changed(after);
   }
 
-  /// Returns the occurrence at which a job resumes. Regardless of the proposer's clock, that is
-  /// never earlier than the occurrence that the job has reached, and it is that occurrence while it
-  /// is open. Returns null if the job's last occurrence is open.
+  /// Returns the due time at which a job resumes: the later of `proposed` and the job's current due
+  /// time, so that a proposer with a slow clock can't move the job back. If the current occurrence
+  /// is still open, returns its due time. Returns null if the job has already reached its last
+  /// occurrence.
   private static @Nullable Instant next(Job job, Instant proposed, ApplyContext context) {
     Instant reached = job.nextDue();
     boolean open = reached != null && context.writer().entry(job.number(), reached) != null;

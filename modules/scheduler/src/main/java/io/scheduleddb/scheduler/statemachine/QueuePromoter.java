@@ -18,38 +18,38 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Promotes waiting occurrences as capacity becomes available: first from waiting for their key to
-/// waiting for their queue, and then to a start time.
+/// Promotes waiting occurrences as capacity becomes available. An occurrence first waits for its
+/// concurrency key, then for its queue, and is then *released*: it gets a start time.
 ///
-/// One command releases a bounded number. If more can start, now or when the rate allows, the
-/// dispatcher is notified and proposes [io.scheduleddb.api.log.Command.Proceed] when it has room.
+/// One command releases a bounded number of occurrences. If more can start, either now or when the
+/// rate limit allows, the dispatcher is notified. It proposes
+/// [io.scheduleddb.api.log.Command.Proceed] when it has room for them.
 public final class QueuePromoter {
   /// The maximum number of occurrences that one command releases.
-  public static final int MOST = 256;
+  public static final int MAX_RELEASED = 256;
 
   /// How far ahead a rate limit assigns start times, so that an entry reaches its slot in time.
   public static final Duration AHEAD = Duration.ofMillis(500);
 
-  /// How many occurrences are checked that have the same key, are due earlier and aren't queued
-  /// yet.
+  /// The maximum number of earlier occurrences with the same key that [#isBehind] checks.
   private static final int MAX_EARLIER_CHECKED = 16;
 
-  /// How many keys are promoted when a queue changes. Any others benefit from a higher limit when
-  /// their next occurrence ends.
+  /// The maximum number of keys whose occurrences are promoted when a queue's settings change. For
+  /// any further key, a higher limit takes effect when its next occurrence ends.
   private static final int MAX_KEYS = 1_000;
 
   private static final long MICROS = 1_000;
 
   private final ApplyContext context;
   private final QueueStore.Writer queues;
-  private int left = MOST;
+  private int left = MAX_RELEASED;
 
   QueuePromoter(ApplyContext context) {
     this.context = context;
     this.queues = context.writer().queues();
   }
 
-  /// Fills the capacity that was released.
+  /// Promotes occurrences into the capacity that the current command has released.
   void run() {
     var lines = context.freed().lines();
     for (QueuePlacement free = lines.poll(); free != null; free = lines.poll()) {
@@ -73,8 +73,8 @@ public final class QueuePromoter {
 
   /// Gives the key to as many waiting occurrences as its limit allows; returns their number.
   private int promote(String queue, String key) {
-    int most = settings(queue).keyConcurrency();
-    int room = most - holders(queue, key, most);
+    int limit = settings(queue).keyConcurrency();
+    int room = limit - holders(queue, key, limit);
     int moved = 0;
     while (moved < room) {
       QueueTicket next = first(queue, key);
@@ -92,10 +92,10 @@ public final class QueuePromoter {
     return waiting.isEmpty() ? null : waiting.getFirst();
   }
 
-  private int holders(String queue, String key, int most) {
+  private int holders(String queue, String key, int limit) {
     int holders = 0;
     for (Stage stage : Stage.values()) {
-      holders += stage.hasKey() ? queues.count(queue, key, stage, most) : 0;
+      holders += stage.hasKey() ? queues.count(queue, key, stage, limit) : 0;
     }
     return holders;
   }
@@ -123,8 +123,8 @@ public final class QueuePromoter {
         && !open.getFirst().at().isAfter(context.now());
   }
 
-  /// Releases up to `most` occurrences from the front of a queue.
-  void proceed(String name, int most) {
+  /// Releases up to `limit` occurrences from the front of a queue.
+  void proceed(String name, int limit) {
     Queue queue = settings(name);
     int done = 0;
     while (!isFull(queue)) {
@@ -134,7 +134,7 @@ public final class QueuePromoter {
       }
       Instant start = start(queue);
       Instant allowed = inMillis(start).minus(AHEAD);
-      if (allowed.isAfter(context.now()) || done == most || left == 0) {
+      if (allowed.isAfter(context.now()) || done == limit || left == 0) {
         context.effects().add(new Inbox.Message.Waiting(name, allowed));
         return;
       }
@@ -149,8 +149,8 @@ public final class QueuePromoter {
   }
 
   private boolean isFull(Queue queue) {
-    int most = queue.concurrency();
-    return queue.paused() || (most > 0 && queues.count(queue.name(), Stage.UP, most) >= most);
+    int limit = queue.concurrency();
+    return queue.paused() || (limit > 0 && queues.count(queue.name(), Stage.UP, limit) >= limit);
   }
 
   /// Returns the earliest start that the rate limit and any `Retry-After` allow.
@@ -198,16 +198,17 @@ public final class QueuePromoter {
     context.move(job, entry, at.isBefore(least) ? least : at, entry.attempt());
   }
 
-  /// Returns a start later than that of the previous entry, so that the two never share a key. If
-  /// the clock was set back since the occurrence was queued, its requested time may be in the
-  /// future.
+  /// Returns the earliest start time for a released occurrence. It is later than the start time of
+  /// the previous entry, so that the two never have the same sort key. That previous time can be in
+  /// the future if the clock was set back while the occurrence was queued.
   private Instant earliest(QueueTicket ticket) {
     Instant asked = context.isSince(10) ? ticket.asked() : Instant.EPOCH;
     return (asked.isAfter(context.now()) ? asked : context.now()).plusMillis(1);
   }
 
-  /// Returns whether a queued occurrence has exceeded `misfire_max_age`. Two kinds are exempt: one
-  /// that the job hasn't advanced past, which was only just queued, and one from a pause.
+  /// Returns whether a queued occurrence has exceeded `misfire_max_age`. Occurrences that fell into
+  /// a pause are exempt. So is a recurring job's newest occurrence, which has only just been
+  /// queued.
   private boolean isTooOld(Job job, SlotEntry entry) {
     Instant nominal = context.now().minus(job.spec().offset());
     return entry.isFirst()

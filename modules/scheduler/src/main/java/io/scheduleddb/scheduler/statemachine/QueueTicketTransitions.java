@@ -22,13 +22,13 @@ import org.jspecify.annotations.Nullable;
 ///
 /// # Releasing tickets
 ///
-/// A transition that removes or parks an entry can ignore its ticket. After each command,
-/// [#releaseTickets] removes such tickets and promotes the occurrences that are waiting.
+/// A transition that removes or parks an entry doesn't have to remove its ticket. After each
+/// command, [#releaseTickets] removes such tickets and promotes the occurrences that are waiting.
 final class QueueTicketTransitions {
   private QueueTicketTransitions() {}
 
-  /// Called when the entry for a first attempt is stored. Once it is due, later occurrences with
-  /// the same key wait for it.
+  /// Stores a ticket when the entry for a first attempt is stored. Once that entry is due, the
+  /// ticket makes later occurrences with the same concurrency key wait for it.
   static void expect(Job job, SlotEntry entry, ApplyContext context) {
     expect(job, entry, false, context);
   }
@@ -78,7 +78,8 @@ final class QueueTicketTransitions {
     releaseTickets(context);
     SlotEntry after = context.writer().entry(entry.job(), entry.due());
     if (after != null && after.isInLine()) {
-      // Reread the job: another of its occurrences may have been released and found too old.
+      // Read the job again, because releasing tickets may have ended another of its occurrences as
+      // too old.
       Job current = context.isSince(15) ? context.writer().job(entry.job()) : job;
       OccurrenceTransitions.advance(
           Objects.requireNonNull(current), entry.due(), 0, lineUp.nextDue(), context);
@@ -95,8 +96,8 @@ final class QueueTicketTransitions {
         : before.stage() == Stage.UP;
   }
 
-  /// Returns the ticket for an attempt. Its position follows from when the occurrence was due,
-  /// regardless of earlier attempts.
+  /// Returns the ticket for an attempt. The position in the queue depends on when the occurrence
+  /// was first due, so a retry doesn't go to the back.
   private static QueueTicket ticketFor(
       Job job, SlotEntry entry, @Nullable QueueTicket before, boolean tried) {
     QueuePlacement placement = job.spec().placement();
@@ -206,7 +207,7 @@ final class QueueTicketTransitions {
       expect(after, moved, tried, context);
       context.put(after, moved);
     } else {
-      // It needed no key until now, so it may be in flight.
+      // The occurrence wasn't queued before, so its call may already be in flight.
       boolean begun = context.isSince(10) && GrantTransitions.mayHaveBegun(open, context);
       expect(after, open, tried || (begun && after.spec().placement().key() != null), context);
     }
@@ -221,7 +222,7 @@ final class QueueTicketTransitions {
   }
 
   static Reply proceed(Command.Proceed proceed, ApplyContext context) {
-    new QueuePromoter(context).proceed(proceed.queue(), QueuePromoter.MOST);
+    new QueuePromoter(context).proceed(proceed.queue(), QueuePromoter.MAX_RELEASED);
     return new Reply.Done(0);
   }
 

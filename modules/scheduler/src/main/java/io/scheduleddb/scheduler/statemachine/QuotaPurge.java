@@ -20,10 +20,12 @@ import java.util.Set;
 /// every new job until the retention ends. Executions are purged oldest first, while the namespace
 /// uses more than 90% of its quota and its history more than 10%.
 ///
-/// No index orders one namespace's history by age, so each command merges the histories of a sample
-/// of jobs. The sample depends on the log index alone, and is therefore the same on every replica.
+/// No index orders one namespace's history by age, so each command takes a sample of jobs and
+/// purges the oldest executions among them. The sample depends on the log index alone, and is
+/// therefore the same on every replica.
 final class QuotaPurge {
-  /// Recent executions stay: commands in flight and a new leader rely on their outcomes.
+  /// Executions are kept for at least this long, because commands in flight and a new leader rely
+  /// on their outcomes.
   private static final Duration MIN_AGE = Duration.ofMinutes(10);
 
   private static final int SAMPLED_JOBS = 1_000;
@@ -77,7 +79,8 @@ final class QuotaPurge {
     return rows;
   }
 
-  /// Returns the first execution of each sampled job: of all jobs, unless there are too many.
+  /// Returns the oldest execution of each job in the sample. The sample contains all jobs of the
+  /// namespace, unless there are more than [#SAMPLED_JOBS].
   private static PriorityQueue<Command.Recorded> sample(NamespaceName name, ApplyContext context) {
     NamespaceStore.Writer store = context.writer().namespaces();
     PriorityQueue<Command.Recorded> sample =

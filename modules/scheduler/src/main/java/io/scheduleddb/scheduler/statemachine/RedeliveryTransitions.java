@@ -25,22 +25,22 @@ import org.jspecify.annotations.Nullable;
 /// [OverlapTransitions]. Every transition that ends one or resumes the job calls [#fill]. None
 /// starts while the job is paused.
 public final class RedeliveryTransitions {
-  /// The maximum number that can be open per job, because a cancellation ends all of them in one
-  /// transaction.
+  /// The maximum number of open redeliveries and backfills per job. It is limited because
+  /// cancelling the job ends all of them in one transaction.
   static final int MAX_OPEN = RedeliveryService.Backfill.MOST;
 
-  /// The number that run concurrently if they may overlap.
+  /// How many of a job's redeliveries and backfills run concurrently if overlap is allowed.
   private static final int MAX_CONCURRENT = 100;
 
   private RedeliveryTransitions() {}
 
   static Reply redeliver(Command.RedeliverOccurrence wanted, ApplyContext context) {
     Instant due = wanted.due();
-    Reply answered =
+    Reply repeated =
         IdempotencyTransitions.repeatedRequestReply(
             wanted.key(), context, (job, _) -> new Reply.Placed(job, due, Origin.REDELIVERED));
-    if (answered != null) {
-      return answered;
+    if (repeated != null) {
+      return repeated;
     }
     Job job = context.writer().job(wanted.id());
     if (job == null) {
@@ -172,7 +172,8 @@ public final class RedeliveryTransitions {
     SlotEntry next = context.writer().redeliveries().waiting(job.number());
     while (next != null && started < concurrency(job, next)) {
       context.unschedule(next);
-      // Start after now, so that no earlier decision about the occurrence matches the new entry.
+      // Use a new start time, so that a late command about the occurrence's earlier entry doesn't
+      // match the new one.
       context.move(job, next, context.now().plusMillis(1), next.attempt());
       started++;
       next = context.writer().redeliveries().waiting(job.number());

@@ -7,7 +7,8 @@ import java.util.Deque;
 
 /// The queue capacity that a command has released.
 ///
-/// @param gone the entries that were removed; some have since been replaced
+/// @param gone the entries that were removed, some of which may have been stored again with a new
+///   start time
 /// @param lines the queues and keys in which an occurrence may be promoted
 record ReleasedCapacity(Deque<SlotEntry> gone, Deque<QueuePlacement> lines) {
   ReleasedCapacity() {

@@ -24,10 +24,10 @@ import org.jspecify.annotations.Nullable;
 /// instant belongs to exactly one. An old occurrence that is due by then keeps its entry and is
 /// delivered according to the new spec. So does one that may have started. Later ones are removed.
 ///
-/// The new schedule must begin after every occurrence that may have started in the meantime, under
-/// a leader whose clock is ahead of the proposer's or under a deposed leader; otherwise it could
-/// produce the same instant again. A command that violates this is stale, and the proposer
-/// recomputes it with a later `from`.
+/// An old occurrence that is due after `from` may already have started, under a deposed leader or
+/// under a leader whose clock is ahead of the proposer's. The new schedule must begin after every
+/// such occurrence, or it could produce the same instant again. A command that violates this rule
+/// is stale, and the proposer recomputes it with a later `from`.
 final class ReplacementTransitions {
   private ReplacementTransitions() {}
 
@@ -116,9 +116,10 @@ final class ReplacementTransitions {
         .anyMatch(entry -> !entry.due().isBefore(first) && isKept(entry, replace, context));
   }
 
-  /// Returns the start of the first attempt. It must not give the entry the key of the one that it
-  /// replaces, because a dispatcher's decision about that one may still arrive. A parked or queued
-  /// entry had a key at some time up to now.
+  /// Returns the start time for the new schedule's first attempt. If the attempt replaces the entry
+  /// `before`, its start time must differ from that entry's, because a late command about the old
+  /// entry would otherwise match the new one. If `before` is parked or queued, its original start
+  /// time is unknown but not after now.
   private static Instant startOf(Instant start, @Nullable SlotEntry before, ApplyContext context) {
     if (before == null) {
       return start;
@@ -182,8 +183,8 @@ final class ReplacementTransitions {
     return isRunning(job) && due.isAfter(job.nextDue()) && !due.isAfter(replace.from());
   }
 
-  /// Records the instant at which a paused job stopped as missed. The proposer has handled the
-  /// earlier ones.
+  /// Records the paused job's next due time as missed, if it has passed. The proposer has already
+  /// recorded the earlier due times of the pause.
   private static void settlePaused(Job job, Command.ReplaceJob replace, ApplyContext context) {
     Instant next = job.nextDue();
     if (next != null
@@ -209,7 +210,8 @@ final class ReplacementTransitions {
     }
     replace.due().stream()
         .filter(due -> isAhead(job, due, replace))
-        // It may already be open, as a redelivery of an occurrence cancelled before it was due.
+        // Skip an instant that already has an entry. That happens if its occurrence was cancelled
+        // before it was due and is now being redelivered.
         .filter(due -> context.writer().entry(job.number(), due) == null)
         .forEach(due -> context.schedule(after, due));
   }

@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
 /// Moves a job's next occurrence after its due instant was recomputed.
 ///
 /// The occurrence is moved, not ended: it gets no outcome and counts once. Both its old and its new
-/// instant must be safely in the future by the log's time. A past instant may already have been an
-/// occurrence, and an entry that is due belongs to the delivering node. Otherwise the command is
-/// stale, and the job stays marked so that the proposer computes it again.
+/// instant must be safely in the future by the log's time. A new instant in the past might already
+/// have had an occurrence, and an old entry that is due might be starting. In either case the
+/// command is stale, and the job is marked so that the leader computes its due time again.
 ///
-/// A job that completed because nothing more was due becomes active again if something is. A paused
-/// job moves without getting an entry.
+/// A job that completed because it had no further due time becomes active again if it now has one.
+/// A paused job moves without getting an entry.
 final class ReschedulingTransitions {
   private ReschedulingTransitions() {}
 
@@ -29,7 +29,7 @@ final class ReschedulingTransitions {
       return new Reply.Stale();
     }
     Instant next = command.nextDue();
-    boolean moves = !Objects.equals(job.nextDue(), next) && follows(job, next, context);
+    boolean moves = !Objects.equals(job.nextDue(), next) && canMove(job, next, context);
     if (moves && !(isAhead(job, command, context) && isFree(job, next, context))) {
       CalendarTransitions.behind(job, context);
       return new Reply.Stale();
@@ -41,20 +41,22 @@ final class ReschedulingTransitions {
     return new Reply.Done(moves ? 1 : 0);
   }
 
-  /// Returns whether a job in its current state can be moved. A paused job keeps an instant that is
-  /// past, may have started or has no successor; its next instant is computed when it resumes.
-  private static boolean follows(Job job, @Nullable Instant next, ApplyContext context) {
+  /// Returns whether a job in its current state can be moved. A paused job isn't moved if its due
+  /// time is in the past, if that occurrence may have started, or if there is no new due time. Its
+  /// due time is recomputed when it resumes.
+  private static boolean canMove(Job job, @Nullable Instant next, ApplyContext context) {
     return switch (job.status()) {
       case PENDING, IN_PROGRESS -> true;
       case COMPLETED -> job.spec().schedule().recurring();
-      case PAUSED -> next != null && followsWhilePaused(job, context);
+      case PAUSED -> next != null && canMoveWhilePaused(job, context);
       case FAILED, CANCELLED, TIMEOUT -> false;
     };
   }
 
-  private static boolean followsWhilePaused(Job job, ApplyContext context) {
+  private static boolean canMoveWhilePaused(Job job, ApplyContext context) {
     Instant due = job.nextDue();
-    // Without a next instant, the job would complete as soon as it has no open occurrence.
+    // A paused job without a due time must accept a new one, because it would otherwise complete as
+    // soon as it has no open occurrence.
     return due == null
         ? context.isSince(16) && job.spec().schedule().recurring()
         : due.isAfter(context.now()) && context.writer().entry(job.number(), due) == null;

@@ -13,8 +13,9 @@ import java.util.List;
 
 /// "Retry now": ends the backoff of a job's pending retries.
 ///
-/// Only the start time of an entry changes. Its scheduled time, and thus its `webhook-id`, and its
-/// attempt number stay, and the dispatcher applies queues, keys and limits to it as to any retry.
+/// Only the start time of an entry changes. The entry keeps its attempt number and its scheduled
+/// time, and therefore its `webhook-id`. Queues, concurrency keys and limits apply to it as they do
+/// to any retry.
 final class RetryTransitions {
   private RetryTransitions() {}
 
@@ -76,14 +77,17 @@ final class RetryTransitions {
         && !GrantTransitions.mayHaveStarted(entry, context);
   }
 
-  /// An entry in a slot that a deposed leader still holds becomes uncertain with the next grant,
-  /// which would end an at-most-once execution as unknown.
+  /// Returns whether moving the retry would end an at-most-once execution as unknown. That happens
+  /// if it moves into a slot that a deposed leader still holds, because the next grant marks the
+  /// entries there as uncertain.
   private static boolean wouldBeLost(Job job, SlotEntry entry, ApplyContext context) {
     return job.spec().policies().delivery() == Guarantee.AT_MOST_ONCE
         && GrantTransitions.mayHaveStarted(moved(entry, context), context);
   }
 
-  /// The log's time may lag behind the clock that started the previous attempt.
+  /// Returns the entry with a start time just after now. It is never before the scheduled time,
+  /// which can be later than the log's time if the log lags behind the clock that started the
+  /// previous attempt.
   private static SlotEntry moved(SlotEntry entry, ApplyContext context) {
     Instant at = (entry.due().isAfter(context.now()) ? entry.due() : context.now()).plusMillis(1);
     return context.slots().entry(at, entry.job(), entry.due(), entry.attempt(), entry.cause());

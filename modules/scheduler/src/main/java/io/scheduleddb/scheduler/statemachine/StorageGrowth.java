@@ -15,15 +15,16 @@ import org.jspecify.annotations.Nullable;
 /// Computes how many bytes a client's command adds to the store. Byte quotas and the storage limit
 /// refuse only commands that add some, so deleting and shrinking always work.
 ///
-/// What an operator needs in an emergency counts as no growth: pausing a queue, rotating a key or a
-/// secret, and creating keys outside of team namespaces.
+/// Operations that may be needed in an emergency count as no growth: pausing a queue, rotating a
+/// key or a secret, and creating keys outside of team namespaces.
 record StorageGrowth(
     Function<JobId, @Nullable Job> jobs,
     Function<String, @Nullable Calendar> calendars,
     Function<String, @Nullable Secret> secrets,
     Function<String, @Nullable Queue> queues) {
 
-  /// A secret can always be rotated to a value of this length, in characters after encryption.
+  /// A secret can always be rotated to a value of up to this many characters, measured after
+  /// encryption.
   private static final int ORDINARY_SECRET_LENGTH = 512;
 
   static StorageGrowth in(JobStore.Writer writer) {

@@ -38,11 +38,11 @@ final class StorageQuotas {
     if (!context.isSince(SINCE)) {
       return null;
     }
-    Reply.Refused tooMany = countObjection(command, context);
-    return tooMany != null ? tooMany : byteObjection(command, context);
+    Reply.Refused tooMany = checkCounts(command, context);
+    return tooMany != null ? tooMany : checkBytes(command, context);
   }
 
-  private static Reply.@Nullable Refused countObjection(Command command, ApplyContext context) {
+  private static Reply.@Nullable Refused checkCounts(Command command, ApplyContext context) {
     JobStore.Writer writer = context.writer();
     return switch (command) {
       case Command.PutCalendar put when !writer.calendars().has(put.name()) ->
@@ -72,7 +72,7 @@ final class StorageQuotas {
     return new Reply.Refused(Problem.of(Problem.Kind.CAPACITY, detail));
   }
 
-  private static Reply.@Nullable Refused byteObjection(Command command, ApplyContext context) {
+  private static Reply.@Nullable Refused checkBytes(Command command, ApplyContext context) {
     return switch (command) {
       case Command.CreateJob create -> newJobs(List.of(create), context);
       case Command.CreateJobs create -> newJobs(create.jobs(), context);

@@ -24,15 +24,15 @@ final class TriggerTransitions {
   private TriggerTransitions() {}
 
   static Reply trigger(Command.TriggerJob trigger, ApplyContext context) {
-    Reply answered =
+    Reply repeated =
         IdempotencyTransitions.repeatedRequestReply(
             trigger.key(),
             context,
             (job, use) ->
                 new Reply.Placed(
                     job, use.due() == null ? trigger.at() : use.due(), Origin.TRIGGERED));
-    if (answered != null) {
-      return answered;
+    if (repeated != null) {
+      return repeated;
     }
     Job job = context.writer().job(trigger.id());
     if (job == null) {
@@ -48,7 +48,8 @@ final class TriggerTransitions {
     SlotEntry pending = pending(job, context);
     if (pending != null && isMovable(pending, trigger, context)) {
       if (!pending.due().isAfter(context.now()) && !endsWait(pending, trigger, context)) {
-        // It is already due, and starts as soon as it can.
+        // The pending occurrence is already due and will start as soon as it can, so leave it as it
+        // is.
         IdempotencyTransitions.note(trigger.key(), job, pending.due(), context);
         return new Reply.Placed(job, pending.due(), pending.cause().origin());
       }
@@ -78,7 +79,7 @@ final class TriggerTransitions {
   }
 
   /// Returns whether the request asks to be skipped because another execution is open. Such a
-  /// trigger must not take the place of `pending`: the job would never run again.
+  /// trigger must not replace `pending`, because the job would then never run.
   private static boolean isSkipped(
       SlotEntry pending, Command.TriggerJob trigger, ApplyContext context) {
     return context.isSince(18)

@@ -83,12 +83,12 @@ class CallPoolTest {
     }
   }
 
-  private static Ask ask(long process, boolean soon) {
-    return ask("n2", process, soon);
+  private static Ask ask(long process, boolean immediate) {
+    return ask("n2", process, immediate);
   }
 
-  private static Ask ask(String node, long process, boolean soon) {
-    return new Ask(node, process, 8, soon, 1, null, List.of());
+  private static Ask ask(String node, long process, boolean immediate) {
+    return new Ask(node, process, 8, immediate, 1, null, List.of());
   }
 
   /// Otherwise the node would poll again immediately, in a busy loop.

@@ -97,19 +97,19 @@ public final class DeliveryChecker {
   }
 
   private void checkNotAfter(Cancel cancel, List<Received> received) {
-    for (Received one : received) {
-      if (one.at().isAfter(cancel.answered())) {
-        String when = Duration.between(cancel.answered(), one.at()) + " after the cancel response";
+    for (Received call : received) {
+      if (call.at().isAfter(cancel.answered())) {
+        String when = Duration.between(cancel.answered(), call.at()) + " after the cancel response";
         report(
-            Violation.Kind.AFTER_CANCEL, cancel.job(), "due " + one.due() + ", delivered " + when);
+            Violation.Kind.AFTER_CANCEL, cancel.job(), "due " + call.due() + ", delivered " + when);
       }
     }
   }
 
   private void checkDoubles(String job, List<Received> received) {
     Map<Instant, List<Received>> byDue = new TreeMap<>();
-    for (Received one : received) {
-      byDue.computeIfAbsent(one.due(), due -> new ArrayList<>()).add(one);
+    for (Received call : received) {
+      byDue.computeIfAbsent(call.due(), due -> new ArrayList<>()).add(call);
     }
     for (List<Received> same : byDue.values()) {
       same.sort(Comparator.comparing(Received::at));
@@ -155,7 +155,7 @@ public final class DeliveryChecker {
         String state = " is still open, and the job is " + found.status();
         report(Violation.Kind.UNSETTLED, job, "due " + due + state);
       }
-      boolean arrived = received.stream().anyMatch(one -> one.due().equals(due));
+      boolean arrived = received.stream().anyMatch(call -> call.due().equals(due));
       if ("completed".equals(occurrence.outcome()) && !arrived) {
         report(Violation.Kind.NEVER_DELIVERED, job, "due " + due);
       }

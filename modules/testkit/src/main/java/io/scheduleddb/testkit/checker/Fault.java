@@ -45,12 +45,12 @@ public record Fault(
     Instant from = asked.minus(unrecorded);
     Instant until = kind == Kind.KILL ? ended : ended.plus(fenceWindow);
     boolean arrived = delivery.at().isAfter(from) && !delivery.at().isAfter(until);
-    return arrived || wasOnItsWay(delivery);
+    return arrived || wasBeingSent(delivery);
   }
 
   /// Returns whether a call was sent within about a second before a suspension. Such a call can
   /// arrive arbitrarily late, because the process finishes sending it when it resumes.
-  boolean wasOnItsWay(Received delivery) {
+  boolean wasBeingSent(Received delivery) {
     return kind == Kind.PAUSE
         && delivery.sentSecond() <= asked.getEpochSecond()
         && delivery.sentSecond() >= asked.getEpochSecond() - 1;

@@ -10,13 +10,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Uses the fences in a [History] to check that each slot has one owner:
+/// Uses the fences in a [History] to check that only one leader at a time delivers each slot:
 ///
 /// - A call doesn't arrive long after a call of the same slot with a higher fence.
 /// - A suspended or partitioned leader makes no call under its old grants after the fence window.
 ///
-/// Both rules apply only to first attempts, because retries belong to a later slot. So does an
-/// entry that was stored after it became due, such as a job's next occurrence after an outage.
+/// Both rules apply only to first attempts, because a retry belongs to a later slot than its due
+/// time. The same is true of an entry that was stored after it became due, such as a job's next
+/// occurrence after an outage, so the first rule ignores those entries, too.
 public final class FenceChecker {
   private final History history;
   private final Tolerance tolerance;
@@ -33,15 +34,15 @@ public final class FenceChecker {
         .forEach(each -> ofJob.computeIfAbsent(each.job(), any -> new ArrayList<>()).add(each));
   }
 
-  /// Returns the calls that deposed leaders made. Every leader that was suspended or partitioned
-  /// must have been replaced.
+  /// Returns a violation for each call that a deposed leader made. Assumes that the cluster
+  /// replaced every leader that was suspended or partitioned.
   public static List<Violation> check(History history, Tolerance tolerance) {
     FenceChecker checker = new FenceChecker(history, tolerance);
     Map<Long, List<Received>> slots = new TreeMap<>();
-    for (Received one : checker.firstAttempts()) {
-      if (!checker.mayHaveBeenStoredLate(one)) {
-        long slot = Math.floorDiv(one.due().toEpochMilli(), tolerance.slotGap().toMillis());
-        slots.computeIfAbsent(slot, any -> new ArrayList<>()).add(one);
+    for (Received call : checker.firstAttempts()) {
+      if (!checker.mayHaveBeenStoredLate(call)) {
+        long slot = Math.floorDiv(call.due().toEpochMilli(), tolerance.slotGap().toMillis());
+        slots.computeIfAbsent(slot, any -> new ArrayList<>()).add(call);
       }
     }
     slots.values().forEach(checker::checkSlot);
@@ -52,48 +53,50 @@ public final class FenceChecker {
   }
 
   private List<Received> firstAttempts() {
-    return history.deliveries().stream().filter(one -> one.attempt() == 1).toList();
+    return history.deliveries().stream().filter(call -> call.attempt() == 1).toList();
   }
 
-  /// A job's next occurrence is stored when the previous one's outcome is recorded.
-  private boolean mayHaveBeenStoredLate(Received one) {
-    Instant created = createdAt.getOrDefault(one.job(), Instant.MIN);
-    Instant before = one.due().minus(tolerance.travel());
+  /// Returns whether the call's entry may have been stored after its due time. That happens if the
+  /// job was created late, or if its previous occurrence ran late, because the next occurrence is
+  /// stored when the previous outcome is recorded.
+  private boolean mayHaveBeenStoredLate(Received call) {
+    Instant created = createdAt.getOrDefault(call.job(), Instant.MIN);
+    Instant before = call.due().minus(tolerance.travel());
     return created.isAfter(before)
-        || ofJob.getOrDefault(one.job(), List.of()).stream()
-            .anyMatch(other -> other.due().isBefore(one.due()) && other.at().isAfter(before));
+        || ofJob.getOrDefault(call.job(), List.of()).stream()
+            .anyMatch(other -> other.due().isBefore(call.due()) && other.at().isAfter(before));
   }
 
   private void checkSlot(List<Received> slot) {
     slot.sort(Comparator.comparing(Received::at));
     TreeMap<Long, Received> firstOf = new TreeMap<>();
-    for (Received one : slot) {
-      for (Received newer : firstOf.tailMap(one.fence(), false).values()) {
-        Duration later = Duration.between(newer.at(), one.at());
-        if (later.compareTo(tolerance.fenceWindow()) > 0 && !wasOnItsWay(one)) {
-          report(one, later + " after the first one of its slot under a newer one, " + newer);
+    for (Received call : slot) {
+      for (Received newer : firstOf.tailMap(call.fence(), false).values()) {
+        Duration later = Duration.between(newer.at(), call.at());
+        if (later.compareTo(tolerance.fenceWindow()) > 0 && !wasBeingSent(call)) {
+          report(call, later + " after a call of the same slot with a higher fence: " + newer);
           break;
         }
       }
-      firstOf.putIfAbsent(one.fence(), one);
+      firstOf.putIfAbsent(call.fence(), call);
     }
   }
 
   private void checkDeposed(Fault fault) {
     Instant last = fault.ended().plus(tolerance.fenceWindow()).plus(tolerance.travel());
-    for (Received one : firstAttempts()) {
-      if (one.fence() <= fault.index() && one.at().isAfter(last) && !fault.wasOnItsWay(one)) {
-        report(one, Duration.between(fault.ended(), one.at()) + " after " + fault);
+    for (Received call : firstAttempts()) {
+      if (call.fence() <= fault.index() && call.at().isAfter(last) && !fault.wasBeingSent(call)) {
+        report(call, Duration.between(fault.ended(), call.at()) + " after " + fault);
       }
     }
   }
 
-  private boolean wasOnItsWay(Received one) {
-    return history.faults().stream().anyMatch(fault -> fault.leader() && fault.wasOnItsWay(one));
+  private boolean wasBeingSent(Received call) {
+    return history.faults().stream().anyMatch(fault -> fault.leader() && fault.wasBeingSent(call));
   }
 
-  private void report(Received one, String when) {
-    String what = "due " + one.due() + " under fence " + one.fence() + ", " + when;
-    violations.add(new Violation(Violation.Kind.DEPOSED, one.job(), what));
+  private void report(Received call, String when) {
+    String what = "due " + call.due() + " under fence " + call.fence() + ", " + when;
+    violations.add(new Violation(Violation.Kind.DEPOSED, call.job(), what));
   }
 }

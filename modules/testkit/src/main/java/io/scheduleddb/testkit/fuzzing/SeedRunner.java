@@ -36,7 +36,7 @@ public final class SeedRunner {
   public static List<FailedHistoryException> play(
       SchedulerFactory schedulers, long from, long to, int enough) {
     Level before = LOG.getLevel();
-    boolean told = LOG.getUseParentHandlers();
+    boolean usedParentHandlers = LOG.getUseParentHandlers();
     BugEvents bugs = new BugEvents();
     LOG.setLevel(Level.WARNING);
     LOG.setUseParentHandlers(false);
@@ -45,7 +45,7 @@ public final class SeedRunner {
       return List.copyOf(new SeedRunner(schedulers, from, to, enough).play());
     } finally {
       LOG.removeHandler(bugs);
-      LOG.setUseParentHandlers(told);
+      LOG.setUseParentHandlers(usedParentHandlers);
       LOG.setLevel(before);
     }
   }
@@ -61,7 +61,7 @@ public final class SeedRunner {
         each.get();
       }
     } catch (ExecutionException e) {
-      throw new IllegalStateException("a history couldn't be played", e.getCause());
+      throw new IllegalStateException("a history couldn't be run", e.getCause());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted", e);

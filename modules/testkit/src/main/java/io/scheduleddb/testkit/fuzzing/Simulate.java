@@ -66,13 +66,13 @@ public final class Simulate {
       System.out.println("seed " + from + ": every promise was kept");
       return List.of();
     } catch (FailedHistoryException failure) {
-      tell(failure);
+      print(failure);
       return List.of(failure);
     }
   }
 
   /// Prints a failure, with its stack trace if the product itself detected it.
-  private static void tell(FailedHistoryException failure) {
+  private static void print(FailedHistoryException failure) {
     System.out.println(failure.getMessage());
     Throwable cause = failure.getCause();
     if (cause != null && !(cause instanceof BrokenPromiseException)) {
@@ -84,7 +84,7 @@ public final class Simulate {
     long begin = System.nanoTime();
     List<FailedHistoryException> failed = SeedRunner.play(schedulers, from, to, enough);
     Duration taken = Duration.ofNanos(System.nanoTime() - begin);
-    failed.stream().limit(1).forEach(Simulate::tell);
+    failed.stream().limit(1).forEach(Simulate::print);
     long last = failed.size() < enough ? to : failed.getLast().seed();
     long seeds = last - from + 1;
     System.out.printf(

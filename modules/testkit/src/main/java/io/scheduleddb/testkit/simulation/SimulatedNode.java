@@ -96,18 +96,18 @@ public final class SimulatedNode implements AutoCloseable {
     }
   }
 
-  /// Installs a snapshot of another node, as a node does that lags too far.
+  /// Installs a snapshot of another node, as a node does when it lags too far behind.
   public void install(SimulatedNode other) {
     Path copy = Path.of(other.id());
     other.store.copyTo(copy);
     stateMachine.replaceWith(copy);
-    replica.passOver();
+    replica.failCoveredCommands();
     cluster.observer.setBack(this);
   }
 
   /// Suspends the process for `span`.
   public void freeze(Duration span) {
-    cluster.observer.happened(this, "stands still");
+    cluster.observer.happened(this, "is suspended");
     replica.confirm();
     frozenUntil = cluster.now().plus(span);
   }
@@ -249,8 +249,8 @@ public final class SimulatedNode implements AutoCloseable {
     return any || replica.propose() || replica.apply() || courier.work();
   }
 
-  /// Returns the latest time at which the node has work. The end of a freeze counts, because other
-  /// nodes may be waiting for it.
+  /// Returns the time by which [#work] must be called again. For a suspended node this is the end
+  /// of the suspension, because other nodes may be waiting for it.
   Instant next() {
     if (!up) {
       return Instant.MAX;

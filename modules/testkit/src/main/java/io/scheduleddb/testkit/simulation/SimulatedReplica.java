@@ -56,7 +56,7 @@ final class SimulatedReplica {
 
   /// Fails the pending commands that an installed snapshot covers, because their replies are
   /// unknown.
-  void passOver() {
+  void failCoveredCommands() {
     List<LogPosition> passed =
         expected.keySet().stream().filter(each -> each.index() <= node.applied()).toList();
     passed.forEach(each -> {

@@ -32,18 +32,18 @@ public record TrialReport(History history, List<Violation> violations, ClientFai
     Map<String, Create> creates = new HashMap<>();
     history.creates().forEach(create -> creates.put(create.job(), create));
     Duration latest = Duration.ZERO;
-    for (Received one : history.deliveries()) {
-      Create create = creates.get(one.job());
-      if (create != null && lateness(one, create).compareTo(latest) > 0) {
-        latest = lateness(one, create);
+    for (Received call : history.deliveries()) {
+      Create create = creates.get(call.job());
+      if (create != null && lateness(call, create).compareTo(latest) > 0) {
+        latest = lateness(call, create);
       }
     }
     return latest;
   }
 
-  private static Duration lateness(Received one, Create create) {
-    boolean known = create.answered().isBefore(one.due());
-    return Duration.between(known ? one.due() : create.answered(), one.at());
+  private static Duration lateness(Received call, Create create) {
+    boolean known = create.answered().isBefore(call.due());
+    return Duration.between(known ? call.due() : create.answered(), call.at());
   }
 
   /// Formats the counts, followed by one line per fault, client error and violation.
