@@ -36,7 +36,7 @@ class FullDiskIT {
   }
 
   @Test
-  void aNodeStartsOnAFullDiskAndDeletingJobsFreesIt() throws Exception {
+  void aNodeStartsOnAFullDiskAndCanBeBackedUpAndEmptied() throws Exception {
     try (SmallDisk disk = SmallDisk.mount(folder.resolve("data"), 160);
         NodeUnderTest test = new NodeUnderTest(folder)) {
       ServerProcess node = test.node;
@@ -47,6 +47,10 @@ class FullDiskIT {
 
       test.restart();
       assertTrue(node.output().contains("disk-reserve-released"), node.lastOutput());
+      String backup = folder.resolve("backup.db").toString();
+      assertEquals(0, node.run(PATIENCE, "backup", "--output", backup), node::lastOutput);
+      assertEquals(0, node.run(PATIENCE, "restore", "--check", backup), node::lastOutput);
+      assertTrue(node.lastOutput().contains("jobs: " + jobs + ","), node::lastOutput);
       for (int i = 0; i < jobs; i++) {
         test.api.delete("/jobs/job-" + i);
       }

@@ -177,6 +177,7 @@ public final class SqliteSnapshots implements Snapshots {
   }
 
   private PinnedImage pin() {
+    requireRoomForCheckpoint();
     for (long left = PIN_TIMEOUT.dividedBy(PIN_INTERVAL); left > 0; left--) {
       PinnedImage image = store.tryPin();
       if (image != null) {
@@ -188,6 +189,20 @@ public final class SqliteSnapshots implements Snapshots {
         Problem.Kind.UNAVAILABLE,
         "another download or a content check is in progress, and the disk has no room for a second"
             + " copy of the store; retry when it has finished");
+  }
+
+  /// Pinning first moves the write-ahead log into the database file. If that filled the disk, the
+  /// node would stop.
+  private void requireRoomForCheckpoint() {
+    PageUsage usage = store.usage();
+    long growthBytes = usage.usedBytes() + usage.freeBytes() - store.reader().size().database();
+    long availableBytes = freeBytes.getAsLong();
+    if (growthBytes > availableBytes) {
+      throw new ProblemException(
+          Problem.Kind.CAPACITY,
+          "copying the store needs %d bytes of disk space, but only %d are free; free some space or use another node"
+              .formatted(growthBytes, availableBytes));
+    }
   }
 
   private static String hash(StoreImage image) {

@@ -5,9 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.log.FrozenState;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.store.BackupLabel;
@@ -32,12 +35,14 @@ class StreamedCopyTest {
   @TempDir Path directory;
   private SqliteJobStore store;
   private SqliteSnapshots snapshots;
+  private long freeBytes = 1 << 20;
 
   @BeforeEach
   void fill() {
     store = open("a.db");
     add(200, "kept");
-    snapshots = new SqliteSnapshots(store, directory.resolve("copies"), () -> at(0), () -> 0);
+    snapshots =
+        new SqliteSnapshots(store, directory.resolve("copies"), () -> at(0), () -> freeBytes);
   }
 
   @AfterEach
@@ -97,6 +102,21 @@ class StreamedCopyTest {
     try (SqliteJobStore member = open("b.db")) {
       member.replaceWith(received);
       assertEquals(before, hash(member));
+    }
+  }
+
+  @Test
+  void aCopyIsRefusedIfItsCheckpointWouldFillTheDisk() {
+    store.checkpoint();
+    add(5, "not checkpointed");
+    freeBytes = 4_096;
+    ProblemException refusal = assertThrows(ProblemException.class, snapshots::open);
+    assertEquals(Problem.Kind.CAPACITY, refusal.problem().kind());
+
+    store.checkpoint();
+    freeBytes = 0;
+    try (Snapshots.Copy copy = snapshots.open()) {
+      assertEquals(new LogPosition(1, 205), copy.position());
     }
   }
 
