@@ -1,0 +1,55 @@
+package io.scheduleddb.web;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Test;
+
+/// One namespace can use at most half of a node's request slots.
+final class RequestShareTest {
+  private static final String JOB = "/namespaces/busy/jobs/a";
+
+  @Test
+  void aNamespaceThatUsesItsShareLeavesSlotsForOthers() throws Exception {
+    try (RunningServer server = RunningServer.withRequests(4)) {
+      createNamespace(server, "busy");
+      createNamespace(server, "other");
+      CountDownLatch release = new CountDownLatch(1);
+      server.scheduling.holding = release;
+      List<CompletableFuture<HttpResponse<String>>> held =
+          List.of(
+              server.client.sendAsync(server.request(JOB).build(), BodyHandlers.ofString()),
+              server.client.sendAsync(server.request(JOB).build(), BodyHandlers.ofString()));
+      server.scheduling.held.acquire(2);
+      server.scheduling.holding = null;
+      try {
+        HttpResponse<String> rejected = server.get(JOB);
+        assertEquals(503, rejected.statusCode());
+        assertTrue(rejected.body().contains("the limit is 2"), rejected.body());
+        assertEquals(200, server.get("/namespaces/other/jobs").statusCode());
+        assertEquals(200, server.get("/jobs").statusCode());
+      } finally {
+        release.countDown();
+      }
+      held.forEach(CompletableFuture::join);
+      assertEquals(404, server.get(JOB).statusCode());
+    }
+  }
+
+  private static void createNamespace(RunningServer server, String name) {
+    HttpResponse<String> created =
+        server.send(
+            server
+                .request("/namespaces/" + name)
+                .header("Content-Type", "application/json")
+                .header("Authorization", "Bearer " + RunningServer.TOKEN)
+                .PUT(BodyPublishers.ofString("{}")));
+    assertEquals(201, created.statusCode(), created.body());
+  }
+}
