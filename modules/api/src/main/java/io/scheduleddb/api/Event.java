@@ -34,7 +34,7 @@ public record Event(String name, Map<String, Object> fields) {
 
   /// Runs `work` with event logging suppressed on this thread. Used for simulations, whose events
   /// don't really happen on this node.
-  public static <R> R untold(Supplier<R> work) {
+  public static <R> R withoutLogging(Supplier<R> work) {
     return ScopedValue.where(SUPPRESSED, true).call(work::get);
   }
 

@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 /// Parses the host of a URL into a lowercase ASCII name or an IP address without brackets. An IPv6
 /// address may have a zone (`fe80::1%eth0`).
 final class HostName {
-  /// Characters that IDNA2003 replaces or drops (`ß` becomes `ss`) but IDNA2008 keeps, so that one
-  /// name can refer to two different hosts.
+  /// Matches characters that IDNA2003 replaces or drops (`ß` becomes `ss`) but IDNA2008 keeps. A
+  /// name that contains one can refer to two different hosts, depending on the standard.
   private static final Pattern AMBIGUOUS = Pattern.compile("[ßẞς\u200c\u200d]");
 
   private HostName() {}

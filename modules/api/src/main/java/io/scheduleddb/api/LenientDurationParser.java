@@ -33,7 +33,8 @@ final class LenientDurationParser {
       Pattern.compile(
           "()(?:(\\d{1,7})(?:\\.| days?, ))?(\\d{1,2}):([0-5]\\d):([0-5]\\d(?:\\.\\d{1,9})?)");
 
-  /// An uppercase `M` could mean minutes or months.
+  /// Matches a number with an uppercase `M`, which is rejected because it could mean minutes or
+  /// months.
   private static final Pattern AMBIGUOUS = Pattern.compile("\\d+ *M");
 
   private static final List<BigDecimal> SECONDS =

@@ -24,7 +24,8 @@ public final class ResourceName {
     return true;
   }
 
-  /// Avoids a regex or stream, either of which would noticeably slow down reading a job.
+  /// Returns whether a character is allowed in a name. A regex or a stream would noticeably slow
+  /// down reading a job.
   private static boolean isAllowed(char c) {
     return (c >= 'a' && c <= 'z')
         || (c >= '0' && c <= '9')

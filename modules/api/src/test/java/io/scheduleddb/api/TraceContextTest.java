@@ -63,7 +63,7 @@ class TraceContextTest {
   void disabledTracingReturnsASingleObject() {
     Tracing none = Tracing.NONE;
     assertFalse(none.isOn());
-    assertSame(Tracing.UNTOLD, none.granting(1, 2));
+    assertSame(Tracing.UNTRACED, none.granting(1, 2));
     assertNull(none.granting(1, 2).context());
   }
 }

@@ -120,7 +120,7 @@ public final class Commands {
       case 23 -> new Command.PutCalendar(text(), calendar(), maybe(this::text));
       case 24 -> new Command.DeleteCalendar(text());
       case 25 -> new Command.FollowCalendar(text(), number(), maybe(this::number));
-      case 26 -> new Command.Reckoned(number(), replace());
+      case 26 -> new Command.CalendarChecked(number(), replace());
       case 28 -> new Command.PutQueue(queue(), random.nextBoolean());
       case 29 -> new Command.DeleteQueue(text());
       case 30 -> new Command.PauseQueue(text(), random.nextBoolean(), maybe(this::text));

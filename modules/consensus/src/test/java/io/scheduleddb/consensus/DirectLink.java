@@ -65,9 +65,9 @@ public final class DirectLink implements PeerLink {
   }
 
   private byte[] asked(Topic topic, byte[] message) {
-    boolean untold =
+    boolean withoutLogging =
         topic == Topic.PULSE && old.contains(PeerMessages.readPulse(message).address());
-    return untold ? without(message, 12, 13) : message;
+    return withoutLogging ? without(message, 12, 13) : message;
   }
 
   private byte[] answered(String address, Topic topic, byte[] answer) {

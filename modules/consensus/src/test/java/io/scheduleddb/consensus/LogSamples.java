@@ -297,7 +297,7 @@ public final class LogSamples {
             new JobExclusions(List.of("holidays", "strikes"), full),
             QueuePlacement.NONE);
     Command create = new Command.CreateJob(excluding, TIME, null, null);
-    all.put("reckoned", new Command.Reckoned(4_711, create));
+    all.put("reckoned", new Command.CalendarChecked(4_711, create));
   }
 
   /// Returns one exclusion of each kind.
@@ -562,7 +562,7 @@ public final class LogSamples {
         full.bounds(),
         POLICIES,
         TARGET,
-        RetryPolicy.PATIENT.with(new RetryOn(List.of(causes))),
+        RetryPolicy.LONG_RUNNING.with(new RetryOn(List.of(causes))),
         full.labels(),
         null);
   }

@@ -136,7 +136,7 @@ class TrioTest {
                   Instant.EPOCH,
                   Instant.EPOCH,
                   committed,
-                  PeerMessages.Formats.UNTOLD));
+                  PeerMessages.Formats.UNTRACED));
       follower.linkHandler().answer(PeerLink.Topic.PULSE, pulse).join();
       assertEquals(committed, follower.view().commitIndex());
       assertTrue(follower.view().appliedIndex() < committed);

@@ -46,7 +46,7 @@ record JobSimulator(
       SimulationDeadline deadline = new SimulationDeadline(clock, request);
       try {
         return deadline.measure(() ->
-            Event.untold(() ->
+            Event.withoutLogging(() ->
                 new SimulationRun(options.keepingAll(), lent, script, deadline::isExceeded)
                     .play(draft, setup -> prepare(draft, script, setup))));
       } catch (SimulationDeadline.ExceededException e) {

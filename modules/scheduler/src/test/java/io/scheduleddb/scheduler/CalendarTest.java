@@ -241,7 +241,7 @@ class CalendarTest {
     JobSpec spec = simulation.job("a").spec();
     Command.CreateJob late =
         new Command.CreateJob(like(spec, "b", spec.policies()), in(10), null, null);
-    simulation.apply(new Command.Reckoned(0, late));
+    simulation.apply(new Command.CalendarChecked(0, late));
     assertEquals(in(10), simulation.job("b").nextDue());
     simulation.advance(Duration.ofSeconds(2));
     assertEquals(in(30), simulation.job("b").nextDue());
@@ -254,7 +254,7 @@ class CalendarTest {
     create("a", 0);
     put(closed(3, 35));
     // This is logged after the calendar change, but before the job is rescheduled.
-    simulation.post(new Command.Reckoned(0, replace(every(7, 3))));
+    simulation.post(new Command.CalendarChecked(0, replace(every(7, 3))));
     assertEquals(List.of(in(38), in(45)), arrivalsAfter(46));
   }
 

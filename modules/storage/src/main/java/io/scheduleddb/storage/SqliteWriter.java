@@ -186,7 +186,7 @@ final class SqliteWriter implements JobStore.Writer {
   }
 
   @Override
-  public void reckonedBy(String zoneData) {
+  public void setZoneData(String zoneData) {
     zones.use(zoneData);
   }
 

@@ -142,11 +142,11 @@ class JobStoreTest extends StoreContract {
     Job job = StoreSamples.job(1, StoreSamples.spec("b", cron("Europe/Berlin"), Map.of()));
     insert(job);
     assertEquals(List.of(new ZonedJob(job.bare(), null)), store.reader().zoned(0, 1, 1));
-    write(writer -> writer.reckonedBy("2026a"));
+    write(writer -> writer.setZoneData("2026a"));
     Job moved = job.scheduled(at(120), 0, T0);
     write(writer -> writer.update(job, moved));
     assertEquals(List.of(new ZonedJob(moved.bare(), "2026a")), store.reader().zoned(0, 1, 1));
-    write(writer -> writer.reckonedBy("2026b"));
+    write(writer -> writer.setZoneData("2026b"));
     Job paused = moved.moved(JobStatus.PAUSED, moved.nextDue(), T0);
     write(writer -> writer.update(moved, paused));
     Job replaced = paused.replaced(paused.spec(), paused.nextDue(), 2, T0);

@@ -133,9 +133,9 @@ public final class SpecSamples {
             new RetryPolicy(
                 100, Duration.ofMillis(7), 1.75, Duration.ofDays(2), true, Duration.ofHours(1)),
             new RetryPolicy(5, Duration.ofSeconds(1), 2.0, Duration.ofMinutes(5), true, null),
-            RetryPolicy.PATIENT,
+            RetryPolicy.LONG_RUNNING,
             RetryPolicy.DEFAULT.with(new RetryOn(List.of())),
-            RetryPolicy.PATIENT.with(new RetryOn(List.of("default", "404"))));
+            RetryPolicy.LONG_RUNNING.with(new RetryOn(List.of("default", "404"))));
     List<JobSpec> specs = new ArrayList<>();
     for (RetryPolicy retry : policies) {
       specs.add(with("retry-" + specs.size(), StoreSamples.TARGET, retry));

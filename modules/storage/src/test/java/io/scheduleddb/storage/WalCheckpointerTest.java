@@ -105,9 +105,10 @@ final class WalCheckpointerTest {
     try (Session writer = opening.writer()) {
       Session closed = opening.reader();
       closed.close();
-      Stopwatch untold = new Stopwatch(took -> {});
+      Stopwatch withoutLogging = new Stopwatch(took -> {});
       WalCheckpointer mover =
-          new WalCheckpointer(LOG_PAGES, closed, (what, cause) -> reported.add(what), untold);
+          new WalCheckpointer(
+              LOG_PAGES, closed, (what, cause) -> reported.add(what), withoutLogging);
       writer.enter();
       JobTable jobs = new JobTable(writer);
       assertThrows(

@@ -102,10 +102,16 @@ public final class OtlpTracing implements Tracing {
         tracer
             .spanBuilder("propose")
             .setParent(TraceContexts.parent(REQUEST.get()))
-            .setAttribute(
-                SpanAttributes.COMMAND, PinnedCommands.unpinned(command).getClass().getSimpleName())
+            .setAttribute(SpanAttributes.COMMAND, commandName(command))
             .startSpan();
     return new ProposalSpan(span, tracer, clock);
+  }
+
+  /// Returns the name of a command in `log.proto`, which users see in traces.
+  private static String commandName(Command command) {
+    return command instanceof Command.CalendarChecked
+        ? "Reckoned"
+        : PinnedCommands.unpinned(command).getClass().getSimpleName();
   }
 
   @Override

@@ -29,7 +29,8 @@ public record AuditRecord(long number, Instant at, AuditEntry entry, String hash
     return hash.equals(hash(previous, number, at, entry));
   }
 
-  /// Hashes plain lines of text, so that anyone can recompute the hash from an API response.
+  /// Hashes a record as plain lines of text, so that users can recompute the hash from an API
+  /// response.
   private static String hash(String previous, long number, Instant at, AuditEntry entry) {
     AuditedRequest request = entry.request();
     String text =

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 /// @param cluster the ID of the cluster that it belongs to or has founded; null if there is none
 ///   yet
 /// @param slotGap `SLOT_GAP`, which is the same on all nodes of a cluster
-/// @param endorses the peer ID of the founder that it has chosen, or null
+/// @param endorses the peer ID of the node that it supports as the founder of a new cluster, or
+///   null
 /// @param leader the HTTP address of the leader, which may be this node; null if unknown
 /// @param members the peer IDs of the members that it knows
 /// @param time the current time on its clock

@@ -42,7 +42,8 @@ public final class ApiKeyCodec {
     key.binding().namespaces().forEach(namespace -> out.maybeText(10, namespace));
   }
 
-  /// Uses explicit values, because the order of the enum constants may change.
+  /// Returns the bit that encodes a scope. The values are explicit, because the order of the enum
+  /// constants may change.
   private static int bit(Scope scope) {
     return switch (scope) {
       case READ -> 1;

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Most methods omit a field that has its default value; the `maybe` methods omit only null.
 /// Instants and durations that aren't whole milliseconds, and strings that aren't valid Unicode,
-/// are rejected. They would not survive encoding, and the leader applies the original command while
-/// followers apply the decoded one. Not thread-safe.
+/// are rejected. Encoding would change such values. The replicas would then diverge, because the
+/// leader applies the original command and followers apply the decoded one. Not thread-safe.
 public final class ProtoWriter {
   private static final int VARINT = 0;
   private static final int FIXED64 = 1;

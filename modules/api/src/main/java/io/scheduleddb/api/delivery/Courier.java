@@ -17,14 +17,16 @@ public interface Courier extends AutoCloseable {
   /// response. The caller is responsible for limiting concurrency.
   Ongoing deliver(Delivery delivery, Caller caller);
 
-  /// Returns the reason why `url` can't be called, as the predicate of a sentence about the URL.
-  /// Returns null if it can be called, or if that can't be determined yet. May block briefly.
+  /// Returns the reason why `url` can't be called, phrased without a subject so that it can follow
+  /// a field name. Returns null if it can be called, or if that can't be determined yet. May block
+  /// briefly.
   default @Nullable String rejectionReason(String url) {
     return null;
   }
 
-  /// Returns whether this node can make the calls of `job` at present. If it can't, the fault is
-  /// the node's, and the call must wait rather than use up an attempt.
+  /// Returns whether this node is currently able to make the calls of `job`. If it isn't, the
+  /// problem lies with the node and not with the job, so the call must wait instead of using up an
+  /// attempt.
   default boolean canDeliver(Job job) {
     return true;
   }

@@ -10,8 +10,8 @@ public sealed interface DeliveryState {
     return new Active(null);
   }
 
-  /// Returns whether an attempt planned for `at` is, or was, held back by the latest pause. Its
-  /// lateness says nothing about the health of the cluster.
+  /// Returns whether an attempt planned for `at` is, or was, held back by the latest pause. Such an
+  /// attempt is late on purpose, so it doesn't indicate a slow cluster.
   default boolean heldBack(Instant at) {
     return switch (this) {
       case Paused _ -> true;
@@ -27,8 +27,8 @@ public sealed interface DeliveryState {
   /// No attempt is started.
   ///
   /// @param term the Raft term in which the pause was logged
-  /// @param startedUntil the leader of `term` had no unrecorded attempt planned for a later time;
-  ///   null if it had none at all
+  /// @param startedUntil an upper bound on the planned start times of the attempts that the leader
+  ///   had in flight when the pause began; null if it had none
   record Paused(Instant since, @Nullable String reason, long term, @Nullable Instant startedUntil)
       implements DeliveryState {}
 }

@@ -10,8 +10,9 @@ import org.jspecify.annotations.Nullable;
 /// @param owners the nodes that deliver the entries; empty if the slot was released
 /// @param fence the log index of the grant: every call under it carries at least this number, and
 ///   every call under an earlier grant of the slot carries a lower one
-/// @param uncertainUntil entries planned up to this instant may have been started under an earlier
-///   grant whose holder didn't report; null if there was no such grant
+/// @param uncertainUntil entries planned up to this instant are *uncertain*: the holder of an
+///   earlier grant may have started their calls without recording a result. Null if there was no
+///   such holder
 public record Grant(
     long slot, long epoch, List<String> owners, long fence, @Nullable Instant uncertainUntil) {
   public Grant {

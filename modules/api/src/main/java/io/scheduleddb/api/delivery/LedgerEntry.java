@@ -68,7 +68,7 @@ public record LedgerEntry(long job, JobId id, Execution execution) {
   }
 
   /// A cursor into the list. The list is ordered from newest to oldest, so entries that are
-  /// recorded during pagination don't appear in it.
+  /// recorded during pagination don't appear on later pages.
   public record Place(Instant recordedAt, long job, Instant due) {}
 
   /// One page of the list.

@@ -27,7 +27,8 @@ public record QueueTicket(
 
   /// An occurrence's progress through its queue.
   public enum Stage {
-    /// Not yet due, or not yet examined. Once it is due, others with the same key wait for it.
+    /// Not queued yet, because it isn't due or the dispatcher hasn't reached it. Once it is due,
+    /// later occurrences with the same key wait for it.
     AHEAD,
     /// Waiting for other occurrences with the same key.
     KEY,

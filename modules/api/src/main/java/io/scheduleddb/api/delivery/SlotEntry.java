@@ -54,8 +54,8 @@ public record SlotEntry(long slot, Instant at, long job, Instant due, int attemp
     /// The cause of a regular scheduled occurrence.
     public static final Cause SCHEDULE = new Cause(Origin.SCHEDULED, null, 0, null);
 
-    /// The schedule of a one-time job, after the execution has waited for another one. It is late
-    /// because of its overlap policy, so the misfire policy doesn't apply.
+    /// The cause of a one-time job's scheduled execution after it has waited for another execution.
+    /// It is late only because of the overlap policy, so the misfire policy doesn't apply to it.
     public static final Cause DEFERRED = new Cause(Origin.SCHEDULED, Overlap.QUEUE, 0, null);
 
     public Cause {
@@ -83,7 +83,7 @@ public record SlotEntry(long slot, Instant at, long job, Instant due, int attemp
     Invariant.check(at.getNano() % 1_000_000 == 0, "instant not in whole milliseconds", at);
   }
 
-  /// Hashes only the occurrence's identity, because the dispatcher looks up each entry about a
+  /// Hashes only the job and the due time, for speed. The dispatcher looks up each entry about a
   /// dozen times.
   @Override
   public int hashCode() {

@@ -159,7 +159,8 @@ public record Job(
         streak);
   }
 
-  /// Returns a copy without the data that only calls and API responses need.
+  /// Returns a copy without the payload, headers and metadata, which only calls and API responses
+  /// need.
   public Job bare() {
     return withSpec(spec.bare());
   }

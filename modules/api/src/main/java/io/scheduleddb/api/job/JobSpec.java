@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 /// spec is only ever replaced as a whole, by `Command.ReplaceJob`. Components that cache a [Job]
 /// are then notified and reload it.
 ///
-/// @param jitter the maximum start delay; every occurrence is delayed by the same fraction of it.
-///   Null for no delay.
+/// @param jitter the upper bound of the start delay, or null for no delay. Every occurrence of the
+///   job has the same delay; see [#offset]
 /// @param exclude the times excluded from the schedule; none for a one-time job
 /// @param placement the job's queue, priority and concurrency key
 /// @param notices the job's notification rules
@@ -149,8 +149,8 @@ public record JobSpec(
     return length + (own == null ? 0 : own.length());
   }
 
-  /// Returns a copy without the data that only calls and API responses need. It still suffices to
-  /// compute scheduled times.
+  /// Returns a copy without the payload, headers and metadata, which only calls and API responses
+  /// need. The copy is still sufficient for computing scheduled times.
   public JobSpec bare() {
     Target call =
         new Target(

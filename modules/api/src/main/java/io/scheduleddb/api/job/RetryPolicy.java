@@ -28,8 +28,8 @@ public record RetryPolicy(
       new RetryPolicy(5, Duration.ofSeconds(1), 2.0, Duration.ofMinutes(5), true, null);
 
   /// The policy for jobs that set no retry fields: 14 attempts over up to three days, with a
-  /// backoff of 1 s, 3 s, 9 s and so on, up to one day. See [#isPatient].
-  public static final RetryPolicy PATIENT =
+  /// backoff of 1 s, 3 s, 9 s and so on, up to one day. See [#isLongRunning].
+  public static final RetryPolicy LONG_RUNNING =
       new RetryPolicy(14, Duration.ofSeconds(1), 3.0, Duration.ofDays(1), true, null);
 
   /// Creates a policy that retries the default failures.
@@ -55,16 +55,16 @@ public record RetryPolicy(
     return new RetryPolicy(maxAttempts, initialBackoff, multiplier, maxBackoff, jitter, maxAge, on);
   }
 
-  /// Returns whether this policy equals [#PATIENT], ignoring `on`. That policy has two special
+  /// Returns whether this policy equals [#LONG_RUNNING], ignoring `on`. That policy has two special
   /// rules. Jitter shortens each backoff by at most half, so the attempts span at least a day and a
   /// half. And a recurring job stops retrying when its next occurrence is due.
-  public boolean isPatient() {
+  public boolean isLongRunning() {
     // This runs before every call, so compare the fields instead of allocating a copy.
-    return maxAttempts == PATIENT.maxAttempts
-        && multiplier == PATIENT.multiplier
-        && jitter == PATIENT.jitter
+    return maxAttempts == LONG_RUNNING.maxAttempts
+        && multiplier == LONG_RUNNING.multiplier
+        && jitter == LONG_RUNNING.jitter
         && maxAge == null
-        && initialBackoff.equals(PATIENT.initialBackoff)
-        && maxBackoff.equals(PATIENT.maxBackoff);
+        && initialBackoff.equals(LONG_RUNNING.initialBackoff)
+        && maxBackoff.equals(LONG_RUNNING.maxBackoff);
   }
 }

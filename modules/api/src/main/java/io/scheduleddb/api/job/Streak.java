@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 /// The recent outcomes of a recurring job. It ignores occurrences that were skipped, cancelled, or
 /// missed in favor of a newer one.
 ///
-/// @param last the latest relevant outcome; null if there has been none since streaks were
-///   introduced
+/// @param last the latest outcome that wasn't ignored; null if there has been none since the
+///   cluster reached log format 12
 /// @param failures the number of consecutive failures
 /// @param told whether a notification was sent; only one is sent per run of failures
 public record Streak(@Nullable Outcome last, int failures, boolean told) {
@@ -14,8 +14,8 @@ public record Streak(@Nullable Outcome last, int failures, boolean told) {
 
   /// Returns the streak after an occurrence with the given outcome.
   ///
-  /// @param again whether the occurrence had already ended once, in which case a repeated failure
-  ///   isn't counted twice
+  /// @param again whether this is a redelivery or backfill, whose failure doesn't lengthen an
+  ///   existing streak
   public Streak then(Outcome outcome, boolean again) {
     return switch (outcome) {
       case COMPLETED -> new Streak(outcome, 0, false);

@@ -32,12 +32,12 @@ public sealed interface Command {
   /// commands, and an entry must stay below 4 MB.
   int MAX_BYTES = (3 << 20) - (64 << 10);
 
-  /// A command that a client requested. It is rejected if too many are pending, unlike the
-  /// scheduler's own commands.
+  /// A command that a client requested. Unlike the scheduler's own commands, it is rejected if too
+  /// many commands are pending.
   sealed interface Client extends Command {}
 
   /// Returns whether a client is waiting for this command.
-  default boolean isClients() {
+  default boolean isFromClient() {
     return this instanceof Client;
   }
 
@@ -47,7 +47,7 @@ public sealed interface Command {
   /// @param fingerprint a digest of the request, if the client can repeat it safely because it has
   ///   an ID or an idempotency key
   /// @param idempotencyKey the client's key, or null
-  /// @param trace the span of the client's request, or null; ignored by nodes of the first version
+  /// @param trace the span of the client's request, or null; ignored by nodes that predate tracing
   record CreateJob(
       JobSpec spec,
       Instant firstDue,
@@ -258,9 +258,8 @@ public sealed interface Command {
   /// Removes the grant of a slot that has ended and is empty.
   record CloseSlot(long slot, long epoch) implements Command {}
 
-  /// Releases the grants of `epoch`, under which the holder starts nothing more. All of its
-  /// attempts have been recorded, except those described by `underWay`, so only those are
-  /// uncertain.
+  /// Releases the grants of `epoch`. Their holder starts no further calls. It has recorded all of
+  /// its attempts except those described by `underWay`, so only those become uncertain.
   record ReleaseGrants(long epoch, List<UnderWay> underWay) implements Command {
     public ReleaseGrants {
       underWay = List.copyOf(underWay);
@@ -296,10 +295,9 @@ public sealed interface Command {
   /// permits another start.
   record Proceed(String queue) implements Command {}
 
-  /// Moves a job's next occurrence from `expected` to `nextDue`, because an input of the
-  /// calculation has changed. That is either a calendar, or the time zone data of the node that an
-  /// operator asked to apply it. Applies only if the job is still at `expected` and that occurrence
-  /// can't have started. `inFlight` is as in [CancelJob].
+  /// Moves a job's next occurrence from `expected` to `nextDue`, because one of its calendars has
+  /// changed or an operator has applied new time zone data. Applies only if the job is still at
+  /// `expected` and that occurrence can't have started. `inFlight` is as in [CancelJob].
   ///
   /// @param expected null if the job has no next occurrence
   /// @param nextDue null if it no longer has one
@@ -321,15 +319,16 @@ public sealed interface Command {
   record DeleteCalendar(String name) implements Client {}
 
   /// Applies `command`, whose scheduled times were computed from the calendars as of log index
-  /// `index`. If one of those calendars has changed since, the job is marked for rescheduling.
-  record Reckoned(long index, Command command) implements Command {
-    public Reckoned {
-      Invariant.check(!(command instanceof Reckoned), "reckoned twice", index);
+  /// `index`. If any calendar has changed since, the job is marked for rescheduling. In `log.proto`
+  /// and in traces, this command is named `CalendarChecked`.
+  record CalendarChecked(long index, Command command) implements Command {
+    public CalendarChecked {
+      Invariant.check(!(command instanceof CalendarChecked), "nested calendar check", index);
     }
 
     @Override
-    public boolean isClients() {
-      return command.isClients();
+    public boolean isFromClient() {
+      return command.isFromClient();
     }
   }
 
@@ -366,8 +365,8 @@ public sealed interface Command {
     }
 
     @Override
-    public boolean isClients() {
-      return command.isClients();
+    public boolean isFromClient() {
+      return command.isFromClient();
     }
   }
 
@@ -388,8 +387,9 @@ public sealed interface Command {
       this(name, sealed, until, null);
     }
 
-    /// Stores the same value again without rotating. The state machine cannot compare encrypted
-    /// values, so the node that received the request decides this.
+    /// Indicates that the value is unchanged, so that it is stored again without a rotation. The
+    /// node that received the request determines this, because the state machine can't compare
+    /// encrypted values.
     ///
     /// @param current the stored ciphertext that was compared; the command fails if it has changed
     /// @param previous the earlier values to keep, encrypted again with the newest key

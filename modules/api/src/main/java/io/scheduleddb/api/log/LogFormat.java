@@ -57,7 +57,8 @@ public final class LogFormat {
               ? Math.max(of(record.entry()), of(record.verdict()))
               : 6;
       case Command.SkipOccurrences skip -> of(skip.entry());
-      // The job doesn't advance; see `UnknownZones` in the scheduler.
+      // An unchanged due time marks a job with an unknown time zone; see `UnknownZones` in the
+      // scheduler.
       case Command.AdvanceJob advance -> advance.due().equals(advance.nextDue()) ? 3 : FIRST;
       case Command.CancelJob _,
           Command.DeleteJob _,
@@ -92,7 +93,7 @@ public final class LogFormat {
           4;
       case Command.PutCalendar put -> put.exclusions().isInJobZone() ? 10 : 5;
       case Command.DeleteCalendar _, Command.FollowCalendar _ -> 5;
-      case Command.Reckoned reckoned -> Math.max(5, of(reckoned.command()));
+      case Command.CalendarChecked checked -> Math.max(5, of(checked.command()));
       case Command.Audited audited -> of(audited.command());
       case Command.RetryJob _, Command.PauseDeliveries _, Command.ResumeDeliveries _ -> 18;
       case Command.NoteZoneData _ -> 7;

@@ -7,11 +7,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
-/// Submits commands that may be pinned to one job ([Precondition.SameJob]).
+/// Submits commands that may be *pinned* to one job by its number ([Precondition.SameJob]).
 ///
-/// An id can be reused after a delete, and a command can reach the log seconds after it was
-/// computed. The pin keeps it from being applied to the wrong job. Pins need log format 18, so
-/// during a rolling upgrade the command is submitted again without its pin.
+/// A command can reach the log seconds after it was computed. In that time, its job can be deleted
+/// and another job created with the same ID. The pin keeps the command from being applied to the
+/// new job. Pins need log format 18, so if the command is rejected during a rolling upgrade, it is
+/// submitted again without its pin.
 public final class PinnedCommands {
   private PinnedCommands() {}
 
@@ -42,8 +43,8 @@ public final class PinnedCommands {
     return switch (command) {
       case Command.Audited(var request, Command inner) ->
           new Command.Audited(request, unpinned(inner));
-      case Command.Reckoned(long index, Command inner) ->
-          new Command.Reckoned(index, unpinned(inner));
+      case Command.CalendarChecked(long index, Command inner) ->
+          new Command.CalendarChecked(index, unpinned(inner));
       case Command.Conditional(var id, Precondition.SameJob(_, var condition), var inner) ->
           condition instanceof Precondition.None
               ? inner
@@ -55,7 +56,7 @@ public final class PinnedCommands {
   private static boolean isPinned(Command command) {
     return switch (command) {
       case Command.Audited audited -> isPinned(audited.command());
-      case Command.Reckoned reckoned -> isPinned(reckoned.command());
+      case Command.CalendarChecked checked -> isPinned(checked.command());
       case Command.Conditional given -> given.expected() instanceof Precondition.SameJob;
       default -> false;
     };

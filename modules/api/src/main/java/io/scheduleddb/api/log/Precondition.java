@@ -21,9 +21,9 @@ public sealed interface Precondition {
   /// The job must exist with this revision.
   record Revision(long revision) implements Precondition {}
 
-  /// The job is the one with this [Job#number], not a later job with the same id, and it meets
-  /// `condition`. Services add it to a command that they computed from the job; see
-  /// [PinnedCommands].
+  /// The job must have this [Job#number], which rules out a later job with the same ID, and must
+  /// meet `condition`. Services add this precondition to a command that they computed from a stored
+  /// job; see [PinnedCommands].
   record SameJob(long number, Precondition condition) implements Precondition {
     public SameJob {
       Invariant.check(!(condition instanceof SameJob), "precondition pinned twice", number);

@@ -13,8 +13,9 @@ public interface StateMachine {
   /// the proposing thread, in log order. Must be quick and never throw.
   Command prepare(Command command);
 
-  /// Leader only, on the proposing thread: returns whether a command would store more than the
-  /// store holds now. May read the store, so it is called only while a disk is over its limit.
+  /// Returns whether a command would increase the amount of stored data. Called only on the leader,
+  /// on the proposing thread. It may read the store, so it is called only while a disk is over its
+  /// limit.
   default boolean grows(Command command) {
     return true;
   }
@@ -24,8 +25,9 @@ public interface StateMachine {
   void abandoned(Command command);
 
   /// Applies entries in order, in one transaction, and returns one reply per command. On return,
-  /// the store holds their effects and the last entry's position; a replay after a crash starts
-  /// there at the latest. Called by one thread at a time. An exception is fatal to the node.
+  /// the store holds their effects and the last entry's position; after a crash, the log is
+  /// replayed from that position or an earlier one. Called by one thread at a time. An exception is
+  /// fatal to the node.
   List<List<Reply>> apply(List<LogEntry> entries);
 
   /// Called when this node has become the leader in `term` and has applied all earlier terms.

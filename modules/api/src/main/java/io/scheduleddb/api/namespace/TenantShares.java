@@ -14,15 +14,16 @@ public final class TenantShares {
   private final int share;
   private final Map<String, Account> accounts = new ConcurrentHashMap<>();
 
-  /// @param uses the permits held, plus one for each waiting thread
+  /// @param uses the number of permits that the tenant holds, plus one for each of its waiting
+  ///   threads
   private record Account(Semaphore left, long uses) {}
 
-  /// @param share the permits of each tenant
+  /// @param share the number of permits that each tenant may hold
   public TenantShares(int share) {
     this.share = share;
   }
 
-  /// Returns the permits of each tenant.
+  /// Returns the number of permits that each tenant may hold.
   public int share() {
     return share;
   }

@@ -7,12 +7,14 @@ import java.util.concurrent.locks.LockSupport;
 
 /// Shares CPU time between long schedule calculations. Thread-safe.
 ///
-/// Virtual threads aren't preempted, so a long calculation on one would delay the calls and
-/// requests that share its carrier. Instead, a calculation pauses after each slice of steps. The
-/// pauses of all threads happen one after another, with namespaces taking turns. All calculations
-/// together therefore get at most one slice per pause, about half of a CPU, however many there are.
+/// Virtual threads aren't preempted, so a long calculation would delay the calls and requests that
+/// share its carrier thread. To prevent that, a calculation pauses after every [#SLICE_STEPS]
+/// steps, called a *slice*. The pauses of all threads happen one after another, with namespaces
+/// taking turns. All calculations together therefore get at most one slice per pause, about half of
+/// a CPU, however many there are.
 public final class WorkPacer {
-  /// About half a millisecond of work. Ordinary calculations end within their first slice.
+  /// The length of a slice, which is about half a millisecond of work. Ordinary calculations end
+  /// within their first slice.
   public static final int SLICE_STEPS = 20_000;
 
   private static final Duration PAUSE = Duration.ofMillis(1);
@@ -20,7 +22,7 @@ public final class WorkPacer {
   private final NamespacePermits nextInNamespace = new NamespacePermits(1);
   private final Semaphore turn = new Semaphore(1, true);
 
-  /// Creates a pacer whose meters share one turn.
+  /// Creates a pacer. All of its meters share one CPU budget.
   public WorkPacer() {}
 
   /// Returns a meter that paces one thread's calculations for `namespace`.

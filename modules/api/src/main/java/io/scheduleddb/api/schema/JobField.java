@@ -87,7 +87,8 @@ public final class JobField<T> {
     return place != null && place.required();
   }
 
-  /// Returns null for a field that isn't stored directly.
+  /// Returns the field's location in the protobuf encoding, or null if the field isn't stored
+  /// directly.
   @Nullable Place place() {
     return place;
   }

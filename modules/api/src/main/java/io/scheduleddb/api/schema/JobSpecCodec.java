@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 /// Encodes a job for the log and the store, as the `JobSpec` message of `log.proto`. Fields are
 /// written in numerical order, so equal jobs have equal bytes.
 public final class JobSpecCodec {
-  /// The number of `Target.uncalled`. It accompanies an empty URL, so that the log shows explicitly
-  /// which feature a node must support.
+  /// The field number of `Target.uncalled`. This flag is written whenever the URL is empty, so that
+  /// the log entry shows explicitly that it requires support for jobs without a URL.
   private static final int UNCALLED = 7;
 
   private static final Map<JobPart, Message> MESSAGES = new EnumMap<>(JobPart.class);

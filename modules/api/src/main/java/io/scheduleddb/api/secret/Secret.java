@@ -41,7 +41,8 @@ public record Secret(String name, List<Sealed> values, Instant createdAt, Instan
     return with(sealed, values.stream().map(value -> value.expiringBy(end)).toList(), now);
   }
 
-  /// Rotates as log formats before 18 do, keeping only the most recent value until `end`.
+  /// Rotates the secret as log formats before 18 do: only the most recent of the earlier values is
+  /// kept, and it expires at `end`.
   public Secret rotatedKeepingOne(String sealed, Instant end, Instant now) {
     return with(sealed, List.of(values.getFirst().expiringBy(end)), now);
   }

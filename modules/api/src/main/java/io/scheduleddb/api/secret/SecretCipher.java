@@ -42,7 +42,7 @@ public interface SecretCipher {
   /// Returns the cipher with which to store the secret `name`, so that the other nodes can decrypt
   /// it. May block.
   ///
-  /// @throws ProblemException if they couldn't
+  /// @throws ProblemException if another node would be unable to decrypt it
   default SecretCipher forStorage(String name) {
     return this;
   }

@@ -126,10 +126,11 @@ public interface JobService {
 
   /// The numbers of pending entries, each capped at [#MOST].
   ///
-  /// @param current in the current slot
-  /// @param next in the next slot
-  /// @param overdue in all earlier slots, except for `held`
-  /// @param held in the earlier slots that a delivery pause is holding back or has held back
+  /// @param current the entries in the current slot
+  /// @param next the entries in the next slot
+  /// @param overdue the entries in all earlier slots, except those counted in `held`
+  /// @param held the entries in earlier slots that a delivery pause is holding back or has held
+  ///   back
   record Backlog(long current, long next, long overdue, long held) {
     /// Creates a backlog without a delivery pause.
     public Backlog(long current, long next, long overdue) {

@@ -16,8 +16,9 @@ import java.util.function.Consumer;
 /// @param number the job's [Job#number]
 /// @param revision the revision at which the job matched `filter`
 public record SelectedJob(JobId id, long number, long revision, JobFilter filter) {
-  /// Every execution of a recurring job changes its revision, so a busy job could conflict forever.
-  /// After this many conflicts, the action relies on the last check of the filter.
+  /// The maximum number of revision conflicts. After that, the action runs without a revision check
+  /// and relies on the last check of the filter. Without this limit, a busy recurring job could
+  /// conflict forever, because each of its executions changes its revision.
   private static final int MAX_CONFLICTS = 3;
 
   public static SelectedJob of(Job job, JobFilter filter) {

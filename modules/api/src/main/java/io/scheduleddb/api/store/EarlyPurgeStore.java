@@ -10,13 +10,15 @@ import org.jspecify.annotations.Nullable;
 
 /// The part of a [JobStore] that purges successful history before its retention has ended.
 ///
-/// History is what keeps a job from being called twice for one scheduled time. A job whose history
-/// was purged early therefore keeps a small **purge mark** under its id, which outlives the job.
+/// The history normally prevents a job from being called twice for one scheduled time. When it is
+/// purged early, a *purge mark* takes over that role: the time up to which the job's executions
+/// were purged. The mark is stored under the job's ID and remains after the job itself is purged.
 public interface EarlyPurgeStore {
 
   /// Read operations. Thread-safe.
   interface Reader {
-    /// Returns whether the cluster had log format 18 or later before it stored its first job.
+    /// Returns whether the cluster was already using log format 18 or later when it stored its
+    /// first job.
     boolean isNewCluster();
 
     /// Returns the time up to which executions of a job were purged early; null if none were.

@@ -86,7 +86,7 @@ public interface JobStore extends AutoCloseable {
     void applied(LogPosition position);
 
     /// Sets the version of the time zone data to record with every next scheduled time from now on.
-    void reckonedBy(String zoneData);
+    void setZoneData(String zoneData);
 
     NamespaceStore.Writer namespaces();
 
@@ -260,8 +260,9 @@ public interface JobStore extends AutoCloseable {
     /// backfills ([SlotEntry.Origin#isRepair]) don't count.
     boolean hasOpenOccurrenceBefore(long job, Instant due);
 
-    /// Returns whether a redelivery or backfill must wait at `now`, either for an earlier one that
-    /// isn't itself waiting, or for a regular occurrence that is due.
+    /// Returns whether a redelivery or backfill must wait at `now`. It waits for any scheduled or
+    /// triggered occurrence that is due, and for any earlier redelivery or backfill that isn't
+    /// parked.
     boolean hasPrecedence(long job, Instant due, Instant now);
 
     QueueStore.Reader queues();

@@ -68,8 +68,8 @@ public interface NamespaceStore {
     /// Returns the namespaces that have a byte quota, in the order of their names.
     List<Namespace> withByteQuota();
 
-    /// Returns the namespace's first finished execution, in the order of job number and scheduled
-    /// time, from this job number on; null if there is none.
+    /// Returns the namespace's first finished execution whose job number is at least `fromJob`, or
+    /// null if there is none. Executions are ordered by job number and then by scheduled time.
     Command.@Nullable Recorded firstOutcome(NamespaceName name, long fromJob);
 
     /// Returns the highest number of the namespace's jobs that have a finished execution; 0 if

@@ -51,7 +51,8 @@ public final class StoredSize {
     return RESOURCE + (long) SecretCodec.toBytes(secret).length;
   }
 
-  /// Leaves out the pause and its reason, so that pausing a queue never needs room.
+  /// Returns the size of a queue. The pause and its reason aren't counted, so that a quota never
+  /// prevents pausing a queue.
   public static long of(Queue queue) {
     return RESOURCE
         + utf8(queue.name())

@@ -23,7 +23,8 @@ public record Telemetry(Deliveries deliveries, Log log, Store store, Link link) 
     /// An attempt ended. Its `lateness` is the time from its planned start to its actual start.
     default void attempted(Attempt attempt) {}
 
-    /// An attempt ended that a delivery pause had held back, so its lateness is intended.
+    /// An attempt ended that a delivery pause had held back. It is reported separately because it
+    /// was late on purpose.
     default void attemptedAfterPause(Attempt attempt) {}
 
     /// Occurrences of a job got an outcome.

@@ -24,7 +24,7 @@ public interface Tracing extends AutoCloseable {
   Tracing NONE = NoTracing.NOTHING;
 
   /// A request that isn't traced.
-  Request UNTOLD = NoTracing.NOTHING;
+  Request UNTRACED = NoTracing.NOTHING;
 
   /// Returns whether tracing is enabled.
   boolean isOn();

@@ -104,12 +104,12 @@ final class CalendarCommandCodec {
     return new Command.FollowCalendar(calendar, revision, through);
   }
 
-  static void writeReckoned(ProtoWriter out, Command.Reckoned reckoned) {
-    out.number(1, reckoned.index());
-    out.message(2, reckoned.command(), CommandCodec::write);
+  static void writeCalendarChecked(ProtoWriter out, Command.CalendarChecked checked) {
+    out.number(1, checked.index());
+    out.message(2, checked.command(), CommandCodec::write);
   }
 
-  static Command readReckoned(ProtoReader in) {
+  static Command readCalendarChecked(ProtoReader in) {
     long index = 0;
     @Nullable Command command = null;
     while (in.next()) {
@@ -119,6 +119,6 @@ final class CalendarCommandCodec {
         default -> in.skip();
       }
     }
-    return new Command.Reckoned(index, EntryCodec.required(command, "command"));
+    return new Command.CalendarChecked(index, EntryCodec.required(command, "command"));
   }
 }

@@ -56,8 +56,8 @@ public final class CommandCodec {
           out.message(41, delete, CalendarCommandCodec::writeDelete);
       case Command.FollowCalendar follow ->
           out.message(42, follow, CalendarCommandCodec::writeFollow);
-      case Command.Reckoned reckoned ->
-          out.message(43, reckoned, CalendarCommandCodec::writeReckoned);
+      case Command.CalendarChecked checked ->
+          out.message(43, checked, CalendarCommandCodec::writeCalendarChecked);
       case Command.PutQueue put -> out.message(50, put, QueueCommandCodec::writePut);
       case Command.DeleteQueue delete -> out.message(51, delete, QueueCommandCodec::writeDelete);
       case Command.PauseQueue pause -> out.message(52, pause, QueueCommandCodec::writePause);
@@ -159,7 +159,7 @@ public final class CommandCodec {
       case 40 -> in.message(CalendarCommandCodec::readPut);
       case 41 -> in.message(CalendarCommandCodec::readDelete);
       case 42 -> in.message(CalendarCommandCodec::readFollow);
-      case 43 -> in.message(CalendarCommandCodec::readReckoned);
+      case 43 -> in.message(CalendarCommandCodec::readCalendarChecked);
       case 50 -> in.message(QueueCommandCodec::readPut);
       case 51 -> in.message(QueueCommandCodec::readDelete);
       case 52 -> in.message(QueueCommandCodec::readPause);

@@ -43,7 +43,7 @@ public final class PeerMessages {
   /// @param used the current format of the log
   public record Formats(int reads, int used) {
     /// The formats assumed for a leader that doesn't report them.
-    public static final Formats UNTOLD = new Formats(LogFormat.FIRST, LogFormat.FIRST);
+    public static final Formats UNTRACED = new Formats(LogFormat.FIRST, LogFormat.FIRST);
   }
 
   /// @param time the member's system time
@@ -271,7 +271,7 @@ public final class PeerMessages {
     Instant stamp = Instant.EPOCH;
     Instant time = Instant.EPOCH;
     long committed = -1;
-    Formats formats = Formats.UNTOLD;
+    Formats formats = Formats.UNTRACED;
     while (in.next()) {
       switch (in.field()) {
         case 1 -> cluster = in.text();

@@ -37,7 +37,7 @@ public final class CommandAdmission {
     if (shortage != null && machine.grows(command)) {
       return Problem.of(Problem.Kind.CAPACITY, shortage);
     }
-    String held = command.isClients() ? holdsBack.get() : null;
+    String held = command.isFromClient() ? holdsBack.get() : null;
     return held == null ? null : Problem.of(Problem.Kind.UNAVAILABLE, held);
   }
 
@@ -53,7 +53,7 @@ public final class CommandAdmission {
           Command.CreateKey _ ->
           true;
       case Command.Conditional conditional -> storesData(conditional.command());
-      case Command.Reckoned reckoned -> storesData(reckoned.command());
+      case Command.CalendarChecked checked -> storesData(checked.command());
       case Command.Audited audited -> storesData(audited.command());
       default -> false;
     };

@@ -83,7 +83,7 @@ public final class CommandForwarder implements AutoCloseable {
     PendingRequest request = requests.add(command);
     if (closed) {
       requests.refuse(request, unavailable("this node is shutting down"));
-    } else if (leadership.term() != Leadership.NONE || !request.isClients()) {
+    } else if (leadership.term() != Leadership.NONE || !request.isFromClient()) {
       propose(request);
     } else if (routes.isLost()) {
       requests.refuse(request, unavailable(NO_LEADER_YET));
@@ -114,7 +114,7 @@ public final class CommandForwarder implements AutoCloseable {
   }
 
   private void retry(PendingRequest request, String why) {
-    if (closed || !request.isClients()) {
+    if (closed || !request.isFromClient()) {
       requests.refuse(request, unavailable(why));
     } else {
       queue.add(request);
@@ -308,7 +308,7 @@ public final class CommandForwarder implements AutoCloseable {
     @Override
     public void turnedAway(String why) {
       if (term == Leadership.NONE || request.unsent(term)) {
-        if (request.isClients() && !closed) {
+        if (request.isFromClient() && !closed) {
           retryLater(request, why);
         } else {
           requests.refuse(request, unavailable(why));
@@ -320,7 +320,7 @@ public final class CommandForwarder implements AutoCloseable {
     /// than waiting.
     @Override
     public void ended() {
-      if (!request.isClients() && !request.answer().isDone()) {
+      if (!request.isFromClient() && !request.answer().isDone()) {
         requests.refuse(request, unavailable("this node lost leadership; the outcome is unknown"));
       }
     }

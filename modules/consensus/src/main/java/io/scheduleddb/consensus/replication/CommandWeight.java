@@ -23,7 +23,7 @@ final class CommandWeight {
           BASE + create.jobs().stream().mapToInt(CommandWeight::of).sum();
       case Command.ReplaceJob replace -> BASE + of(replace.job());
       case Command.Conditional conditional -> of(conditional.command());
-      case Command.Reckoned reckoned -> of(reckoned.command());
+      case Command.CalendarChecked checked -> of(checked.command());
       case Command.Audited audited -> of(audited.command());
       case Command.PutCalendar put -> BASE + EXCLUSION * put.exclusions().size();
       default -> BASE;

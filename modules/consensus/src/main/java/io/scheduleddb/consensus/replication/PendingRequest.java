@@ -49,8 +49,8 @@ public final class PendingRequest {
   }
 
   /// Returns whether this is a client command. Only those are forwarded, or resent in a later term.
-  boolean isClients() {
-    return command.isClients();
+  boolean isFromClient() {
+    return command.isFromClient();
   }
 
   boolean isLate(long now) {

@@ -62,7 +62,7 @@ public final class Proposer implements AutoCloseable {
   void offer(Proposal proposal) {
     if (closed) {
       proposal.fate().turnedAway("this node is shutting down");
-    } else if (proposal.command().isClients() && !reserve(proposal.weight())) {
+    } else if (proposal.command().isFromClient() && !reserve(proposal.weight())) {
       proposal.fate().refused(unavailable("too many requests are waiting to be written"));
     } else {
       queue.add(proposal);
@@ -104,7 +104,7 @@ public final class Proposer implements AutoCloseable {
   private ProposalBatch collect(Proposal first, ProposalBatch.Builder batch) {
     @Nullable Proposal next = first;
     while (next != null) {
-      if (next.command().isClients()) {
+      if (next.command().isFromClient()) {
         unreserve(next.weight());
       }
       add(batch, next);

@@ -57,8 +57,8 @@ public final class JobLocks {
 
   private Command withInFlight(Command command) {
     return switch (command) {
-      case Command.Reckoned(long index, Command inner) ->
-          new Command.Reckoned(index, withInFlight(inner));
+      case Command.CalendarChecked(long index, Command inner) ->
+          new Command.CalendarChecked(index, withInFlight(inner));
       case Command.Audited(AuditedRequest request, Command inner) ->
           new Command.Audited(request, withInFlight(inner));
       case Command.Conditional(JobId id, Precondition expected, Command.Client inner) ->
@@ -126,7 +126,7 @@ public final class JobLocks {
       case Command.PutQueue put -> put.queue().paused() ? put.queue().name() : null;
       case Command.HoldQueue hold -> hold.queue();
       case Command.Conditional conditional -> subject(conditional.command());
-      case Command.Reckoned reckoned -> subject(reckoned.command());
+      case Command.CalendarChecked checked -> subject(checked.command());
       case Command.Audited audited -> subject(audited.command());
       default -> null;
     };

@@ -60,7 +60,7 @@ final class FailureReporter {
   /// retry policy continues with long delays.
   private static boolean isLastQuickAttempt(InFlightAttempt flight) {
     SlotEntry entry = flight.entry();
-    return flight.job().spec().retry().isPatient()
+    return flight.job().spec().retry().isLongRunning()
         && entry.attempt() - entry.cause().before() == RetryPolicy.DEFAULT.maxAttempts();
   }
 

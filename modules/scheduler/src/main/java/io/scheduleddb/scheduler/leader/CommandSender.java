@@ -88,10 +88,11 @@ public final class CommandSender {
     switch (command) {
       case Command.PurgeHistory purge when reply instanceof Reply.Done done ->
           inbox.put(new Inbox.Message.Purged(done.count(), done.count() >= purge.limit()));
-      case Command.Reckoned reckoned when !(reckoned.command() instanceof Command.Conditional) ->
-          replied(reckoned.command(), reply);
+      case Command.CalendarChecked checked
+          when !(checked.command() instanceof Command.Conditional) ->
+          replied(checked.command(), reply);
       case Command.Conditional(_, _, Command.PauseJob pause) -> replied(pause, reply);
-      case Command.Reckoned _, Command.Conditional _, Command.FollowCalendar _ ->
+      case Command.CalendarChecked _, Command.Conditional _, Command.FollowCalendar _ ->
           inbox.put(new Inbox.Message.Rescheduled(command, reply));
       case Command.SkipOccurrences skip -> inbox.put(new Inbox.Message.Decided(skip.entry()));
       case Command.DeferOccurrence defer -> inbox.put(new Inbox.Message.Decided(defer.entry()));

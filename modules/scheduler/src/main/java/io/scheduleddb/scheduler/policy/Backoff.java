@@ -42,10 +42,11 @@ public final class Backoff {
     return Duration.ofMillis(Math.max(millis, Math.min(asked.toMillis(), max)));
   }
 
-  /// Applies jitter. A long-running policy ([RetryPolicy#isPatient]) keeps at least half of each
-  /// delay, so that a few short delays can't use up the attempts while the receiver is still down.
+  /// Applies jitter. A long-running policy ([RetryPolicy#isLongRunning]) keeps at least half of
+  /// each delay, so that a few short delays can't use up the attempts while the receiver is still
+  /// down.
   private long jittered(RetryPolicy policy, long millis) {
-    long min = policy.isPatient() ? millis / 2 : 0;
+    long min = policy.isLongRunning() ? millis / 2 : 0;
     return policy.jitter() ? min + random.nextLong(millis - min + 1) : millis;
   }
 

@@ -97,7 +97,9 @@ public final class DueTimes {
   ///
   /// @param index the value of [#index] before the instant was computed
   public Command withCalendarCheck(long index, JobSpec spec, Command command) {
-    return spec.exclude().calendars().isEmpty() ? command : new Command.Reckoned(index, command);
+    return spec.exclude().calendars().isEmpty()
+        ? command
+        : new Command.CalendarChecked(index, command);
   }
 
   /// Returns the command that moves a job's pending occurrence to `next`. The command applies only

@@ -24,7 +24,7 @@ import java.time.Instant;
 ///
 /// # Long-running retries
 ///
-/// Under a long-running retry policy ([RetryPolicy#isPatient]), an occurrence that has used its
+/// Under a long-running retry policy ([RetryPolicy#isLongRunning]), an occurrence that has used its
 /// first few attempts and is waiting for a retry doesn't block other occurrences. It ends when
 /// another occurrence is due, whether scheduled or triggered.
 ///
@@ -77,7 +77,7 @@ public final class OverlapRules {
     if (!reader.hasOpenOccurrenceBefore(job.number(), entry.due())) {
       return new DispatchDecision.Deliver();
     }
-    if (job.spec().retry().isPatient() && areInLongBackoff(entry, job, now)) {
+    if (job.spec().retry().isLongRunning() && areInLongBackoff(entry, job, now)) {
       return new DispatchDecision.Replace(replacedBy(entry.due()));
     }
     // A trigger that requests `queue` waits in memory instead of being parked, because its waiting
@@ -148,7 +148,7 @@ public final class OverlapRules {
         overlap == Overlap.ALLOW
             || (overlap == Overlap.QUEUE && !job.spec().schedule().recurring());
     boolean inLongBackoff =
-        job.spec().retry().isPatient() && !keepsRetrying && hasUsedQuickAttempts(entry);
+        job.spec().retry().isLongRunning() && !keepsRetrying && hasUsedQuickAttempts(entry);
     return !entry.cause().origin().isRepair()
         && (overlap == Overlap.REPLACE || inLongBackoff)
         && job.status() != JobStatus.PAUSED

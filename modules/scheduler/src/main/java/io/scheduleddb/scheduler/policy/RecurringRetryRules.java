@@ -10,9 +10,9 @@ import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// Schedules the retries of recurring jobs under a long-running policy ([RetryPolicy#isPatient]).
-/// Retries can continue for hours or days, but are timed to end before the next occurrence starts,
-/// so that it isn't skipped.
+/// Schedules the retries of recurring jobs under a long-running policy
+/// ([RetryPolicy#isLongRunning]). Retries can continue for hours or days, but are timed to end
+/// before the next occurrence starts, so that it isn't skipped.
 ///
 /// The policy is recognized by its field values, so it needs no new log format. A leader of an
 /// older release treats it as an ordinary policy.

@@ -47,7 +47,7 @@ public final class RetryRules {
       return end(error, null);
     }
     int failures = throttling.failures(entry, result);
-    if (spec.retry().isPatient() && spec.schedule().recurring()) {
+    if (spec.retry().isLongRunning() && spec.schedule().recurring()) {
       RecurringRetryRules.Next next = recurring.next(spec, entry, failures, result);
       return next.at() == null ? end(error, next.reason()) : new Verdict.Retry(next.at());
     }

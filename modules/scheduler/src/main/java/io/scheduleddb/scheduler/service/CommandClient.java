@@ -68,7 +68,7 @@ public record CommandClient(Replicator replicator, JobStore.Reader reader) {
   /// Submits a command without waiting; a refusal fails the future. It must be a client command,
   /// because followers forward no others to the leader.
   CompletableFuture<Reply> propose(Command command) {
-    Invariant.check(command.isClients(), "not a client command", command);
+    Invariant.check(command.isFromClient(), "not a client command", command);
     return PinnedCommands.submit(replicator, audited(command)).thenApply(CommandClient::accepted);
   }
 

@@ -66,7 +66,7 @@ record JobDefaults(SchedulerOptions.Defaults options) {
     Integer attempts = options.maxAttempts();
     boolean longRetries = attempts == null && all.get(JobSchema.CONCURRENCY_KEY) == null;
     if (longRetries && !setsRetryTiming(all)) {
-      all.complete(RetryPolicy.PATIENT);
+      all.complete(RetryPolicy.LONG_RUNNING);
       return;
     }
     RetryPolicy standard = RetryPolicy.DEFAULT;

@@ -132,7 +132,7 @@ public final class ReplicatedJobService implements JobService {
     Command all = new Command.CreateJobs(creates, key);
     for (Command.CreateJob create : creates) {
       all =
-          all instanceof Command.Reckoned
+          all instanceof Command.CalendarChecked
               ? all
               : dueTimes.withCalendarCheck(index, create.spec(), all);
     }

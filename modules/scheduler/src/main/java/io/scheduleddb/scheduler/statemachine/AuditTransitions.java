@@ -62,7 +62,7 @@ final class AuditTransitions {
   private static Command unwrap(Command command) {
     return switch (command) {
       case Command.Conditional conditional -> conditional.command();
-      case Command.Reckoned reckoned -> unwrap(reckoned.command());
+      case Command.CalendarChecked checked -> unwrap(checked.command());
       default -> command;
     };
   }

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 /// Changing a calendar doesn't touch its jobs, of which there may be a million. It only records the
 /// change, and `CalendarRescheduler` then reschedules them. A command whose due time was computed
 /// from the old calendar can still be logged after the change. Such a command carries the log index
-/// at which it was computed ([Command.Reckoned]). If a calendar has changed since that index, the
-/// command's job is marked for rescheduling individually.
+/// at which it was computed ([Command.CalendarChecked]). If a calendar has changed since that
+/// index, the command's job is marked for rescheduling individually.
 public final class CalendarTransitions {
   /// When a calendar can't be deleted because jobs use it, the error counts up to [#MAX_COUNTED] of
   /// those jobs and names up to [#MAX_NAMED].
@@ -105,12 +105,12 @@ public final class CalendarTransitions {
   }
 
   /// Applies a command whose due instants were computed from calendars.
-  static Reply reckoned(
-      Command.Reckoned reckoned,
+  static Reply applyChecked(
+      Command.CalendarChecked checked,
       ApplyContext context,
       BiFunction<Command, ApplyContext, Reply> apply) {
     String missing =
-        specs(reckoned.command())
+        specs(checked.command())
             .flatMap(spec -> spec.exclude().calendars().stream())
             .distinct()
             .filter(name -> !context.writer().calendars().has(name))
@@ -119,9 +119,9 @@ public final class CalendarTransitions {
     if (missing != null) {
       return JobTransitions.refused(Problem.Kind.CONFLICT, missing(missing));
     }
-    Reply reply = apply.apply(reckoned.command(), context);
-    if (context.writer().calendars().newest() > reckoned.index()) {
-      jobs(reckoned.command(), reply, context).forEach(job -> behind(job, context));
+    Reply reply = apply.apply(checked.command(), context);
+    if (context.writer().calendars().newest() > checked.index()) {
+      jobs(checked.command(), reply, context).forEach(job -> behind(job, context));
     }
     return reply;
   }

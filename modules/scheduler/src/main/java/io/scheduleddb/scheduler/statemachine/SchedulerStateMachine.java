@@ -189,8 +189,8 @@ public final class SchedulerStateMachine implements StateMachine {
       case Command.PutCalendar put -> CalendarTransitions.put(put, context);
       case Command.DeleteCalendar delete -> CalendarTransitions.delete(delete, context);
       case Command.FollowCalendar follow -> CalendarTransitions.follow(follow, context);
-      case Command.Reckoned reckoned ->
-          CalendarTransitions.reckoned(reckoned, context, this::apply);
+      case Command.CalendarChecked checked ->
+          CalendarTransitions.applyChecked(checked, context, this::apply);
       case Command.RecordAttempt attempt -> OccurrenceTransitions.attempt(attempt, context);
       case Command.SkipOccurrences skip -> OccurrenceTransitions.skip(skip, context);
       case Command.DeferOccurrence defer -> OverlapTransitions.defer(defer, context);
@@ -215,7 +215,7 @@ public final class SchedulerStateMachine implements StateMachine {
       case Command.SetDefaultNotices set -> NoticeTransitions.defaults(set, context);
       case Command.CheckContent _ -> new Reply.Done(0);
       case Command.NoteZoneData(String version) -> {
-        context.writer().reckonedBy(version);
+        context.writer().setZoneData(version);
         yield new Reply.Done(0);
       }
       case Command.PurgeSuccesses purge -> EarlyPurgeTransitions.purge(purge, context);

@@ -67,7 +67,7 @@ record StorageGrowth(
       case Command.CreateKey create ->
           create.key().binding().owner().isDefault() ? 0 : StoredSize.of(create.key());
       case Command.Conditional conditional -> of(conditional.command());
-      case Command.Reckoned reckoned -> of(reckoned.command());
+      case Command.CalendarChecked checked -> of(checked.command());
       case Command.Audited audited -> of(audited.command());
       default -> 0;
     };

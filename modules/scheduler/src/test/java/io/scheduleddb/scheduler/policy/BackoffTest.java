@@ -34,9 +34,9 @@ class BackoffTest {
   @Test
   void theLongRunningPolicyAlwaysLastsMoreThanADay() {
     Duration day = Duration.ofDays(1);
-    assertTrue(span(RetryPolicy.PATIENT, LEAST).compareTo(day) > 0);
+    assertTrue(span(RetryPolicy.LONG_RUNNING, LEAST).compareTo(day) > 0);
     for (long seed = 0; seed < 10_000; seed++) {
-      Duration span = span(RetryPolicy.PATIENT, new Random(seed));
+      Duration span = span(RetryPolicy.LONG_RUNNING, new Random(seed));
       assertTrue(span.compareTo(day) > 0 && span.compareTo(day.multipliedBy(4)) < 0, "" + seed);
     }
   }
@@ -54,6 +54,6 @@ class BackoffTest {
     Backoff backoff = new Backoff(LEAST);
     Attempt.Result later = refused(Duration.ofDays(9));
     assertEquals(Duration.ofHours(1), backoff.after(RetryPolicy.DEFAULT, 1, later));
-    assertEquals(Duration.ofDays(1), backoff.after(RetryPolicy.PATIENT, 1, later));
+    assertEquals(Duration.ofDays(1), backoff.after(RetryPolicy.LONG_RUNNING, 1, later));
   }
 }

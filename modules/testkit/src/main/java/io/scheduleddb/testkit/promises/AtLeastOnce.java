@@ -54,7 +54,7 @@ final class AtLeastOnce extends Promise {
       case CANCELLED ->
           policies.overlap() == Overlap.REPLACE
               || history.requests().disturbed()
-              || (history.spec().retry().isPatient() && !execution.attempts().isEmpty());
+              || (history.spec().retry().isLongRunning() && !execution.attempts().isEmpty());
     };
   }
 

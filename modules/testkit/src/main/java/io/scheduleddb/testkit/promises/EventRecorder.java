@@ -158,7 +158,7 @@ public final class EventRecorder implements SimulationObserver {
 
   private static Command unwrap(Command command) {
     return switch (command) {
-      case Command.Reckoned reckoned -> unwrap(reckoned.command());
+      case Command.CalendarChecked checked -> unwrap(checked.command());
       case Command.Audited audited -> unwrap(audited.command());
       case Command.Conditional given -> given.command();
       default -> command;

@@ -51,7 +51,7 @@ final class NeverEarly extends Promise {
     for (int i = 1; i < history.attempts().failures(record); i++) {
       delay = Duration.ofMillis((long) (delay.toMillis() * policy.multiplier()));
     }
-    boolean halved = policy.isPatient() && !history.recurring();
+    boolean halved = policy.isLongRunning() && !history.recurring();
     Duration least = halved ? delay.dividedBy(2) : policy.jitter() ? Duration.ZERO : delay;
     Duration backoff = shorter(least, policy.maxBackoff());
     Duration retryAfter = record.attempt().result().retryAfter();

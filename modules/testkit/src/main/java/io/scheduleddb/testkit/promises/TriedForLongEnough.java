@@ -55,7 +55,7 @@ final class TriedForLongEnough extends Promise {
             || history.spec().policies().delivery() == Guarantee.AT_MOST_ONCE;
     int failures = history.attempts().failures(record);
     int made = record.attempt().number() - record.entry().cause().before();
-    boolean mayEndEarly = policy.isPatient() && history.recurring();
+    boolean mayEndEarly = policy.isLongRunning() && history.recurring();
     return isFinal
         || failures >= policy.maxAttempts()
         || policy.maxAttempts() == 1
@@ -82,7 +82,7 @@ final class TriedForLongEnough extends Promise {
       return false;
     }
     Instant next = due.plus(history.jitterOffset());
-    return history.spec().retry().isPatient()
+    return history.spec().retry().isLongRunning()
         && history.recurring()
         && !history.requests().disturbed()
         && history.spec().bounds().maxOccurrences() == 0

@@ -119,7 +119,7 @@ final class MemoryReader implements JobStore.Reader {
         tables.jobs.subMap(after, false, last, true).values().stream()
             .filter(job -> !job.status().isFinal() && isZoned(job.spec().schedule().zone()))
             .limit(limit)
-            .map(job -> new JobStore.ZonedJob(job.bare(), tables.reckonedBy.get(job.number())))
+            .map(job -> new JobStore.ZonedJob(job.bare(), tables.jobZoneData.get(job.number())))
             .toList());
   }
 

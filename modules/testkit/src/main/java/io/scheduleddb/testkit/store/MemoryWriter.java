@@ -102,12 +102,12 @@ final class MemoryWriter implements JobStore.Writer {
   }
 
   @Override
-  public void reckonedBy(String zoneData) {
+  public void setZoneData(String zoneData) {
     set(tables().zoneData, Tables.ONLY, zoneData);
   }
 
-  private void reckoned(long job) {
-    set(tables.reckonedBy, job, tables.zoneData.get(Tables.ONLY));
+  private void stampZoneData(long job) {
+    set(tables.jobZoneData, job, tables.zoneData.get(Tables.ONLY));
   }
 
   @Override
@@ -140,7 +140,7 @@ final class MemoryWriter implements JobStore.Writer {
     set(tables.jobs, job.number(), job);
     set(tables.ids, job.id().value(), job.number());
     set(tables.prints, job.number(), fingerprint);
-    reckoned(job.number());
+    stampZoneData(job.number());
   }
 
   @Override
@@ -154,7 +154,7 @@ final class MemoryWriter implements JobStore.Writer {
         before.equals(tables().jobs.get(before.number())), "what the store holds now", before);
     set(tables.jobs, after.number(), after);
     if (!Objects.equals(before.nextDue(), after.nextDue())) {
-      reckoned(after.number());
+      stampZoneData(after.number());
     }
   }
 
@@ -180,7 +180,7 @@ final class MemoryWriter implements JobStore.Writer {
     set(tables.ids, job.id().value(), null);
     set(tables.prints, job.number(), null);
     set(tables.behind, job.number(), null);
-    set(tables.reckonedBy, job.number(), null);
+    set(tables.jobZoneData, job.number(), null);
   }
 
   @Override

@@ -67,7 +67,7 @@ final class Tables {
   final NavigableMap<String, Instant> purgeMarks = new TreeMap<>();
   final NavigableMap<String, String> zoneData = new TreeMap<>();
   final NavigableMap<String, DeliveryState> deliveryState = new TreeMap<>();
-  final NavigableMap<Long, String> reckonedBy = new TreeMap<>();
+  final NavigableMap<Long, String> jobZoneData = new TreeMap<>();
 
   /// Caches the size of each spec, because computing a size encodes the spec. The cache is not part
   /// of the store's content.
@@ -134,7 +134,7 @@ final class Tables {
         purgeMarks,
         zoneData,
         deliveryState,
-        reckonedBy);
+        jobZoneData);
   }
 
   long size(JobSpec spec) {

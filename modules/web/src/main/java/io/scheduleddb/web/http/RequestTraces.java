@@ -15,7 +15,7 @@ public record RequestTraces(Tracing tracing) {
   /// Starts a span, continuing the client's trace if it sent one.
   Tracing.Request begin(ServerRequest request, String path, @Nullable Endpoint endpoint) {
     if (!tracing.isOn() || endpoint == null || endpoint.access() != Endpoint.Access.CLIENT) {
-      return Tracing.UNTOLD;
+      return Tracing.UNTRACED;
     }
     return tracing.request(
         request.prologue().method().text(), endpoint.template(), path, caller(request));
