@@ -35,6 +35,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -214,6 +216,38 @@ class NamespaceTest {
     limit(BILLING, Quota.NONE);
     create(BILLING, "job-1", 600);
     assertEquals(List.of("job-1"), jobs(BILLING));
+  }
+
+  private void createKey(String... namespaces) {
+    var binding =
+        new KeyBinding(new TreeSet<>(), new TreeMap<>(), new TreeSet<>(List.of(namespaces)));
+    simulation.askServices(services ->
+        services.keys().create(new ApiKeyService.Draft("ci", Set.of(Scope.READ), binding, null)));
+  }
+
+  private List<String> namespacesOfKeysAfterDeleting(NamespaceName name) {
+    simulation.askServices(services -> services.namespaces().delete(name, true));
+    return simulation.store().reader().apiKeys().keys("", 9).stream()
+        .map(key -> String.join(",", key.binding().namespaces()))
+        .sorted()
+        .toList();
+  }
+
+  @Test
+  void aKeyForSeveralNamespacesLosesTheDeletedOne() {
+    createKey("billing", "shop");
+    createKey("billing", "default");
+    createKey("billing", "never-created");
+    createKey("*");
+    assertEquals(List.of("*", "default", "shop"), namespacesOfKeysAfterDeleting(BILLING));
+    assertEquals(List.of("*", "default"), namespacesOfKeysAfterDeleting(SHOP));
+  }
+
+  @Test
+  void aKeyKeepsADeletedNamespaceWhileOlderNodesApplyTheLog() {
+    createKey("billing", "shop");
+    simulation.format = 17;
+    assertEquals(List.of("billing,shop"), namespacesOfKeysAfterDeleting(BILLING));
   }
 
   @Test

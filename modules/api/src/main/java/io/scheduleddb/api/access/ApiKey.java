@@ -64,6 +64,11 @@ public record ApiKey(
     return new ApiKey(id, name, scopes, binding, both, createdAt, expiresAt, lastUsedAt);
   }
 
+  /// Returns a copy with a different binding.
+  public ApiKey with(KeyBinding other) {
+    return new ApiKey(id, name, scopes, other, secrets, createdAt, expiresAt, lastUsedAt);
+  }
+
   /// Returns a copy that was last used at `now`.
   public ApiKey used(Instant now) {
     return new ApiKey(id, name, scopes, binding, secrets, createdAt, expiresAt, now);

@@ -23,6 +23,9 @@ public interface ApiKeyStore {
   interface Writer {
     @Nullable ApiKey key(String id);
 
+    /// See [Reader#keys(NamespaceName, String, int)].
+    List<ApiKey> keys(NamespaceName owner, String after, int limit);
+
     /// Returns the number of keys.
     int count();
 

@@ -1,10 +1,14 @@
 package io.scheduleddb.scheduler.statemachine;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.access.ApiKey;
+import io.scheduleddb.api.access.KeyBinding;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.store.ApiKeyStore;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /// Applies commands to API keys.
 public final class ApiKeyTransitions {
@@ -47,6 +51,25 @@ public final class ApiKeyTransitions {
     }
     context.writer().apiKeys().remove(delete.id());
     return new Reply.Deleted();
+  }
+
+  /// Removes a deleted namespace from the keys that list it among others, so that they don't open a
+  /// new namespace of the same name. A key that is left without a namespace to belong to is
+  /// deleted.
+  static void withdraw(NamespaceName deleted, ApplyContext context) {
+    ApiKeyStore.Writer keys = context.writer().apiKeys();
+    // The number of keys per namespace is limited, and those for several belong to the default one.
+    for (ApiKey key : keys.keys(NamespaceName.DEFAULT, "", Integer.MAX_VALUE)) {
+      SortedSet<String> remaining = new TreeSet<>(key.binding().namespaces());
+      if (remaining.remove(deleted.value())) {
+        var binding = new KeyBinding(key.binding().queues(), key.binding().labels(), remaining);
+        if (NamespaceTransitions.exists(binding.owner(), context)) {
+          keys.put(key.with(binding));
+        } else {
+          keys.remove(key.id());
+        }
+      }
+    }
   }
 
   /// Records the use of a key. Nodes report uses independently, so a later one may already be

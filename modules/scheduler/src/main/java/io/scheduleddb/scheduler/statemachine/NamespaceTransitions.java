@@ -79,6 +79,9 @@ public final class NamespaceTransitions {
               .formatted(delete.name(), jobs, jobs == 1 ? "" : "s", jobs == 1 ? "it" : "them"));
     }
     namespaces.put(before.deleted(context.now()));
+    if (context.isSince(18)) {
+      ApiKeyTransitions.withdraw(delete.name(), context);
+    }
     context.effects().add(new Inbox.Message.NamespacesChanged());
     boolean more = purge(PURGE_BATCH, context) == PURGE_BATCH;
     if (more) {

@@ -37,6 +37,14 @@ record MemoryApiKeys(Tables tables, MemoryWriter writer) implements ApiKeyStore.
   }
 
   @Override
+  public List<ApiKey> keys(NamespaceName owner, String after, int limit) {
+    return tables.apiKeys.tailMap(after, false).values().stream()
+        .filter(key -> key.binding().owner().equals(owner))
+        .limit(limit)
+        .toList();
+  }
+
+  @Override
   public int count() {
     return tables.apiKeys.size();
   }
