@@ -14,12 +14,14 @@ import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
+import io.scheduleddb.api.secret.Secret;
 import io.scheduleddb.api.secret.SecretCipher;
 import io.scheduleddb.testkit.cluster.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -196,5 +198,18 @@ class SecretTest {
     simulation.post(new Command.PutSecret("signing", CIPHER.seal("signing", "other"), in(0)));
     put("signing", "old", HOUR);
     assertEquals(List.of("old", "other"), signaturesAt(20));
+  }
+
+  @Test
+  void onlyTheNewestValuesSignAfterManyRotations() {
+    int rotations = Secret.MAX_VALUES + 2;
+    for (int i = 1; i <= rotations; i++) {
+      put("signing", "value-" + i, HOUR);
+    }
+    assertEquals(
+        Secret.MAX_VALUES, put("signing", "value-" + rotations, HOUR).secret().values().size());
+    assertEquals(
+        IntStream.range(0, Secret.MAX_VALUES).mapToObj(i -> "value-" + (rotations - i)).toList(),
+        signaturesAt(20));
   }
 }

@@ -3,8 +3,10 @@ package io.scheduleddb.api.job;
 import io.scheduleddb.api.Invariant;
 import io.scheduleddb.api.secret.SecretText;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// The HTTP request that a job makes. If there is no URL, each occurrence completes at its
@@ -51,16 +53,42 @@ public record Target(
 
     /// Substrings of the names of headers that carry credentials.
     private static final List<String> SENSITIVE =
-        List.of("auth", "cookie", "token", "secret", "password", "key", "signature", "credential");
+        List.of(
+            "auth",
+            "cookie",
+            "token",
+            "secret",
+            "pass",
+            "pwd",
+            "key",
+            "signature",
+            "credential",
+            "jwt",
+            "session");
+
+    /// The start of a value that is a credential under any header name.
+    private static final Pattern SCHEME = Pattern.compile("(?i)(bearer|basic) +\\S");
+
+    /// A part of a value that contains no credential, once its secret is replaced with `{}`: the
+    /// secret alone, or after a scheme or a name.
+    private static final Pattern REFERENCE =
+        Pattern.compile(" *([A-Za-z-]+ +)?([\\w.-]+=)?\"?\\{}\"? *");
 
     public Header {
       Invariant.check(isClean(name) && isClean(value), "control character in header", name);
     }
 
-    /// Returns whether the value is likely to be a credential. A reference to a secret is not.
+    /// Returns whether the value is likely to contain a credential. References to secrets don't.
     public boolean isConfidential() {
       String lower = name.toLowerCase(Locale.ROOT);
-      return SENSITIVE.stream().anyMatch(lower::contains) && !SecretText.hasSecret(value);
+      return (SENSITIVE.stream().anyMatch(lower::contains) || SCHEME.matcher(value).lookingAt())
+          && !hasOnlyReferences();
+    }
+
+    private boolean hasOnlyReferences() {
+      return SecretText.hasSecret(value)
+          && Arrays.stream(SecretText.filled(value, _ -> "{}").split("[;,:]"))
+              .allMatch(REFERENCE.asMatchPredicate());
     }
 
     private static boolean isClean(String text) {

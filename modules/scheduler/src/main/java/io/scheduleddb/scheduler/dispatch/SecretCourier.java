@@ -38,8 +38,12 @@ public record SecretCourier(
     InstantSource clock)
     implements Courier {
   @Override
-  public Ongoing deliver(Delivery delivery, Caller caller) {
+  public Ongoing deliver(Delivery delivery, Caller unmasked) {
     Target target = delivery.target();
+    Caller caller =
+        CredentialMask.applies(target)
+            ? new MaskingCaller(unmasked, text -> CredentialMask.hide(text, target))
+            : unmasked;
     String signedBy = signedBy(delivery.job(), target, delivery.queue());
     if (signedBy == null && !hasSecrets(target)) {
       return courier.deliver(delivery, caller);
@@ -49,8 +53,10 @@ public record SecretCourier(
     try {
       Target filled = filled(target, secrets::take);
       List<String> keys = signedBy == null ? List.of() : values(signedBy);
+      List<String> sent = secrets.taken();
       return courier.deliver(
-          delivery.with(filled, keys), new MaskingCaller(caller, secrets.taken()));
+          delivery.with(filled, keys),
+          new MaskingCaller(caller, text -> SecretMask.hide(text, sent)));
     } catch (ProblemException refusal) {
       fail(caller, refusal.problem().detail());
       return () -> {};
@@ -133,8 +139,8 @@ public record SecretCourier(
     caller.ended(new Attempt.Result(now, now, 0, null, ErrorType.UNKNOWN, why, null));
   }
 
-  /// @param secrets the values that were sent
-  private record MaskingCaller(Caller caller, List<String> secrets) implements Caller {
+  /// @param mask hides the confidential values that were sent
+  private record MaskingCaller(Caller caller, UnaryOperator<String> mask) implements Caller {
     @Override
     public void ended(Attempt.Result result) {
       caller.ended(hidden(result));
@@ -162,7 +168,7 @@ public record SecretCourier(
     }
 
     private @Nullable String hidden(@Nullable String text) {
-      return text == null ? null : SecretMask.hide(text, secrets);
+      return text == null ? null : mask.apply(text);
     }
 
     @Override
