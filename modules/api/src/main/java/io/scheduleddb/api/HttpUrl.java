@@ -93,6 +93,11 @@ public record HttpUrl(boolean tls, String host, int port, String authority, Stri
     return c > ' ' && c < 0x7f;
   }
 
+  /// Returns whether both URLs have the same scheme, host and port.
+  public boolean hasOriginOf(HttpUrl other) {
+    return tls == other.tls && host.equals(other.host) && port == other.port;
+  }
+
   /// Returns the complete URL in ASCII.
   @Override
   public String toString() {

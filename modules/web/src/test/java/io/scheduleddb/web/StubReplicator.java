@@ -10,6 +10,7 @@ import io.scheduleddb.api.log.Reply;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /// A replicator that provides only its view and read barriers.
@@ -50,6 +51,9 @@ public final class StubReplicator implements Replicator {
   /// The consistency of the last read that wasn't local.
   volatile @Nullable Consistency asked;
 
+  /// A change that this node applies only when it next catches up, like a follower that lags.
+  final AtomicReference<Runnable> unapplied = new AtomicReference<>(() -> {});
+
   /// Whether reads that need the leader succeed.
   public volatile boolean readable = true;
 
@@ -57,6 +61,7 @@ public final class StubReplicator implements Replicator {
   public CompletableFuture<Long> readable(Consistency consistency) {
     if (consistency != Consistency.LOCAL) {
       asked = consistency;
+      unapplied.getAndSet(() -> {}).run();
     }
     if (!readable && consistency != Consistency.LOCAL) {
       return CompletableFuture.failedFuture(

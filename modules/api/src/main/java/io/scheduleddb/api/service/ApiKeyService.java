@@ -23,8 +23,8 @@ public interface ApiKeyService {
   /// @param overlap how long the previous token stays valid
   Issued rotate(String id, Duration overlap);
 
-  /// Deletes a key. This node rejects it once this method returns; other nodes follow within
-  /// milliseconds.
+  /// Deletes a key. Another node rejects it as soon as it has applied the deletion, so a request
+  /// must authenticate again after its node has caught up.
   void delete(String id);
 
   ApiKey key(String id, Consistency consistency);

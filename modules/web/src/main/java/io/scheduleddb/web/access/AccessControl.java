@@ -95,10 +95,15 @@ public final class AccessControl {
   /// Authenticates a request, checks its permission and returns the caller's rights.
   ///
   /// @param action the endpoint's method and path template, for the audit log
+  /// @param subject the requested resource, for the audit log
   /// @param namespace the request's namespace; null for all namespaces
   /// @throws ProblemException if the request is unauthorized or forbidden
   public AccessRights admit(
-      ServerRequest request, String action, Permission needed, @Nullable NamespaceName namespace) {
+      ServerRequest request,
+      String action,
+      @Nullable String subject,
+      Permission needed,
+      @Nullable NamespaceName namespace) {
     if (needed == Permission.NONE || (needed == Permission.METRICS && !guardsMetrics)) {
       return AccessRights.ANYONE;
     }
@@ -118,7 +123,7 @@ public final class AccessControl {
     if (known != null) {
       String rejectionReason = known.rejectionReason(needed, namespace);
       if (rejectionReason != null) {
-        audit.forbidden(known, request, action);
+        audit.forbidden(known, request, action, subject);
         throw new ProblemException(Problem.Kind.FORBIDDEN, rejectionReason);
       }
       return known;

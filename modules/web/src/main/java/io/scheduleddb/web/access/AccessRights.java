@@ -120,9 +120,15 @@ public record AccessRights(
             + "/…";
   }
 
-  /// Returns whether the caller may see confidential header values of jobs.
+  /// Returns whether the caller may see confidential header values of jobs, which takes both the
+  /// scopes `read` and `write`.
   public boolean seesHeaders() {
-    return scopes.contains(Scope.WRITE) || scopes.contains(Scope.ADMIN);
+    return (mayRead() && scopes.contains(Scope.WRITE)) || scopes.contains(Scope.ADMIN);
+  }
+
+  /// Returns whether the caller may read jobs.
+  public boolean mayRead() {
+    return scopes.contains(Scope.READ) || scopes.contains(Scope.ADMIN);
   }
 
   static AccessRights of(Identity person) {

@@ -21,6 +21,10 @@ public final class RequestAudit {
   /// minute, and combines the rest into one.
   private static final int MAX_RECORDS_PER_FLUSH = 50;
 
+  /// Beyond this many records, subjects are omitted, so that a caller who tries many names can't
+  /// crowd out the records of other callers.
+  private static final int MAX_RECORDS_WITH_SUBJECT = 25;
+
   private static final Duration FLUSH_INTERVAL = Duration.ofMinutes(1);
   private static final String OTHERS = "others";
 
@@ -37,8 +41,13 @@ public final class RequestAudit {
   /// Runs `answer`, attributing its changes to the caller with `rights`.
   ///
   /// @param action the endpoint's method and path template
+  /// @param subject the requested resource, which is recorded if the request is denied
   public <T> T of(
-      AccessRights rights, ServerRequest request, String action, Supplier<? extends T> answer) {
+      AccessRights rights,
+      ServerRequest request,
+      String action,
+      @Nullable String subject,
+      Supplier<? extends T> answer) {
     if (!enabled) {
       return answer.get();
     }
@@ -47,7 +56,7 @@ public final class RequestAudit {
           .call(answer::get);
     } catch (ProblemException refusal) {
       if (refusal.problem().kind() == Problem.Kind.FORBIDDEN) {
-        forbidden(rights, request, action);
+        forbidden(rights, request, action, subject);
       }
       throw refusal;
     }
@@ -58,8 +67,9 @@ public final class RequestAudit {
   }
 
   /// Records a request that was denied for lack of a permission.
-  void forbidden(AccessRights rights, ServerRequest request, String action) {
-    refused(audited(rights, request, action), AuditEntry.Result.FORBIDDEN);
+  void forbidden(
+      AccessRights rights, ServerRequest request, String action, @Nullable String subject) {
+    refused(audited(rights, request, action), subject, AuditEntry.Result.FORBIDDEN);
   }
 
   /// Records a request that was denied for lack of a valid key.
@@ -68,15 +78,18 @@ public final class RequestAudit {
   void unauthorized(@Nullable String key, ServerRequest request, String action) {
     AuditedRequest audited =
         new AuditedRequest(AccessRights.ANYONE.name(), key, ClientAddress.of(request), action);
-    refused(audited, AuditEntry.Result.UNAUTHORIZED);
+    refused(audited, null, AuditEntry.Result.UNAUTHORIZED);
   }
 
-  private void refused(AuditedRequest request, AuditEntry.Result result) {
+  private void refused(AuditedRequest request, @Nullable String subject, AuditEntry.Result result) {
     if (!enabled) {
       return;
     }
     synchronized (refused) {
-      AuditEntry kind = new AuditEntry(request, null, result, 1);
+      AuditEntry kind = new AuditEntry(request, subject, result, 1);
+      if (refused.size() >= MAX_RECORDS_WITH_SUBJECT && !refused.containsKey(kind)) {
+        kind = new AuditEntry(request, null, result, 1);
+      }
       if (refused.size() >= MAX_RECORDS_PER_FLUSH && !refused.containsKey(kind)) {
         kind = new AuditEntry(new AuditedRequest(OTHERS, null, OTHERS, OTHERS), null, result, 1);
       }
@@ -117,6 +130,6 @@ public final class RequestAudit {
   }
 
   private static AuditEntry counted(AuditEntry kind, int count) {
-    return new AuditEntry(kind.request(), null, kind.result(), count);
+    return new AuditEntry(kind.request(), kind.subject(), kind.result(), count);
   }
 }

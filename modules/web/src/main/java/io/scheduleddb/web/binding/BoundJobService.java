@@ -26,7 +26,9 @@ record BoundJobService(BoundJobs jobs) implements JobService {
   @Override
   public Reply.Stored create(JobDraft draft) {
     jobs.require(draft);
-    return jobs.all().create(draft);
+    Reply.Stored stored = jobs.all().create(draft);
+    // A repeated request returns the job as it is now, and others may have changed it since.
+    return stored.created() ? stored : new Reply.Stored(jobs.shown(stored.job()), false);
   }
 
   @Override

@@ -76,7 +76,7 @@ record BoundJobs(JobService all, KeyBinding binding, boolean masks) {
 
   /// Throws unless the key covers the job. Returns `expected`, pinned to the job that was checked.
   Precondition require(JobId id, Precondition expected) {
-    return expected.pinnedTo(job(id, Consistency.LEADER));
+    return binding.isBound() ? expected.pinnedTo(job(id, Consistency.LEADER)) : expected;
   }
 
   /// Throws unless the key may create the job.
@@ -118,6 +118,9 @@ record BoundJobs(JobService all, KeyBinding binding, boolean masks) {
   /// Throws if the draft would replace a job that the key doesn't cover. Returns `expected`,
   /// narrowed so that the replacement can't affect a job that is created after this check.
   Precondition requireReplaceable(JobDraft draft, Precondition expected) {
+    if (!binding.isBound()) {
+      return expected;
+    }
     require(draft);
     JobId id = draft.id();
     Job before = id == null ? null : found(id);
@@ -127,8 +130,7 @@ record BoundJobs(JobService all, KeyBinding binding, boolean masks) {
     if (before != null) {
       return expected.pinnedTo(before);
     }
-    boolean creates = binding.isBound() && expected instanceof Precondition.None;
-    return creates ? new Precondition.Absent() : expected;
+    return expected instanceof Precondition.None ? new Precondition.Absent() : expected;
   }
 
   private @Nullable Job found(JobId id) {

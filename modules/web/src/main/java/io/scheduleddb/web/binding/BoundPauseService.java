@@ -8,7 +8,7 @@ import io.scheduleddb.api.service.PauseService;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// A [PauseService] for a key that is restricted to some jobs.
+/// A [PauseService] for a key that is restricted to some jobs or must not see their headers.
 record BoundPauseService(BoundJobs jobs, PauseService all) implements PauseService {
   @Override
   public Job pause(
@@ -17,12 +17,12 @@ record BoundPauseService(BoundJobs jobs, PauseService all) implements PauseServi
       @Nullable Misfire misfire,
       @Nullable String reason,
       Precondition expected) {
-    return all.pause(id, until, misfire, reason, jobs.require(id, expected));
+    return jobs.shown(all.pause(id, until, misfire, reason, jobs.require(id, expected)));
   }
 
   @Override
   public Job resume(
       JobId id, @Nullable Misfire misfire, @Nullable String reason, Precondition expected) {
-    return all.resume(id, misfire, reason, jobs.require(id, expected));
+    return jobs.shown(all.resume(id, misfire, reason, jobs.require(id, expected)));
   }
 }

@@ -1,6 +1,8 @@
 package io.scheduleddb.web.binding;
 
 import io.scheduleddb.api.access.KeyBinding;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.api.service.Services;
 import io.scheduleddb.web.access.AccessRights;
 import java.util.SortedSet;
@@ -14,6 +16,19 @@ public final class BoundServices {
 
   private BoundServices() {}
 
+  /// Returns the job service, restricted to the caller's jobs but without masking. A patch needs it
+  /// to keep the values that the caller may not see.
+  public static JobService unmaskedJobs(Services services, AccessRights rights) {
+    return rights.binding().isBound()
+        ? new BoundJobService(new BoundJobs(services.jobs(), rights.binding(), false))
+        : services.jobs();
+  }
+
+  /// Returns the job as the caller may see it.
+  public static Job shown(Job job, AccessRights rights) {
+    return rights.seesHeaders() ? job : HeaderMask.masked(job);
+  }
+
   /// Returns `services`, restricted to the caller's rights.
   public static Services of(Services services, AccessRights rights) {
     KeyBinding binding = rights.binding();
@@ -23,7 +38,7 @@ public final class BoundServices {
           ? new Services(
               new BoundJobService(jobs),
               services.insight(),
-              services.pauses(),
+              new BoundPauseService(jobs, services.pauses()),
               services.redeliveries(),
               services.calendars(),
               services.queues(),

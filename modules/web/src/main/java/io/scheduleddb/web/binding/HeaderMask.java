@@ -4,8 +4,8 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.Target;
 
-/// Masks credentials in job headers for read-only callers. Stored secrets need no masking, because
-/// headers contain only references to them.
+/// Masks credentials in job headers for callers that lack the scope `read` or `write`. Stored
+/// secrets need no masking, because headers contain only references to them.
 final class HeaderMask {
   private HeaderMask() {}
 

@@ -38,6 +38,7 @@ public final class BackupEndpoints {
   public static ApiResponse backup(ApiRequest exchange) {
     Consistency consistency = exchange.query().consistency();
     await(exchange.parts().replicator(), consistency);
+    exchange.confirmKey();
     if (exchange.isHead()) {
       return ApiResponse.ok(new JsonBuffer()).typed(SQLITE);
     }

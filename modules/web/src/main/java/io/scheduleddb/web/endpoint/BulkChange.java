@@ -12,6 +12,7 @@ import io.scheduleddb.api.service.DeliveryService;
 import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.api.service.PauseService;
 import io.scheduleddb.api.service.SelectedJob;
+import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.job.BulkForm;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// Applies a bulk action to one job, or predicts the result for a dry run. Both throw a
 /// [ProblemException] if the job's state doesn't allow the action.
 record BulkChange(
+    ApiRequest request,
     BulkForm form,
     JobService jobs,
     PauseService pauses,
@@ -46,7 +48,7 @@ record BulkChange(
       case RETRY -> deliveries.retryNow(id, null, expected);
       case CANCEL -> jobs.cancel(id, form.reason(), expected);
       case DELETE -> jobs.delete(id, expected);
-      case MOVE -> JobReplaceEndpoints.patched(jobs, id, expected, this::movePatch);
+      case MOVE -> JobReplaceEndpoints.patched(request, id, expected, this::movePatch);
     }
   }
 

@@ -65,7 +65,12 @@ public final class BulkEndpoints {
     NodeServices node = request.parts();
     BulkChange change =
         new BulkChange(
-            form, node.scheduling(), node.pauses(), node.services().deliveries(), node.clock());
+            request,
+            form,
+            node.scheduling(),
+            node.pauses(),
+            node.services().deliveries(),
+            node.clock());
     Map<JobId, String> refusals = new ConcurrentHashMap<>();
     if (dryRun) {
       selection.ids.forEach(id -> attempt(id, change::check, refusals));

@@ -15,6 +15,7 @@ import io.scheduleddb.web.http.RequestMemory;
 import io.scheduleddb.web.job.JobFields;
 import io.scheduleddb.web.job.JobForm;
 import io.scheduleddb.web.job.JobPatch;
+import io.scheduleddb.web.job.MaskedPatchCheck;
 import io.scheduleddb.web.json.ObjectReader;
 import java.util.function.Function;
 
@@ -50,20 +51,26 @@ public final class JobReplaceEndpoints {
     exchange.memory().reserve(2 * RequestMemory.READING);
     Precondition expected = exchange.ifMatch();
     JobService scheduling = exchange.parts().scheduling();
-    return JobWriteEndpoints.job(scheduling, patched(scheduling, id, expected, _ -> patch));
+    Job job = patched(exchange, id, expected, _ -> patch);
+    return JobWriteEndpoints.job(scheduling, exchange.shown(job));
   }
 
-  /// Applies the merge patch that `patch` computes from the current job, and returns the result.
+  /// Applies the merge patch that `patch` computes from the current job, and returns the unmasked
+  /// result.
   static Job patched(
-      JobService scheduling, JobId id, Precondition expected, Function<Job, String> patch) {
+      ApiRequest exchange, JobId id, Precondition expected, Function<Job, String> patch) {
+    JobService scheduling = exchange.unmaskedJobs();
     for (int tries = 1; ; tries++) {
       Job job = scheduling.job(id, Consistency.LINEARIZABLE);
       Problem violation = expected.violation(id, job);
       if (violation != null) {
         throw new ProblemException(violation);
       }
-      String changed = JobPatch.apply(patch.apply(job), job.spec());
-      JobDraft draft = draft(changed, id, JobFields.READER);
+      String changes = patch.apply(job);
+      JobDraft draft = draft(JobPatch.apply(changes, job.spec()), id, JobFields.READER);
+      if (!exchange.rights().seesHeaders()) {
+        MaskedPatchCheck.require(job.spec(), changes, draft);
+      }
       try {
         Precondition unchanged = new Precondition.Revision(job.revision()).pinnedTo(job);
         return scheduling.replace(draft, unchanged).job();

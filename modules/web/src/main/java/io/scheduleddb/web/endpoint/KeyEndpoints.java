@@ -11,6 +11,7 @@ import io.scheduleddb.api.access.Scope;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.service.ApiKeyService;
 import io.scheduleddb.api.service.JobService.Page;
+import io.scheduleddb.web.access.KeyIssuingRules;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.http.Cursor;
@@ -29,14 +30,16 @@ public final class KeyEndpoints {
             exchange.content().requiredText(),
             exchange.parts().clock().instant(),
             exchange.namespace());
-    ApiKeyService.Issued issued = keys(exchange).create(draft);
+    ApiKeyService.Issued issued = keys(exchange).create(rules(exchange).limited(draft));
     return ApiResponse.json(Status.CREATED_201, write(issued))
         .with(exchange.location("/keys/" + issued.key().id()));
   }
 
   public static ApiResponse rotate(ApiRequest exchange) {
     var overlap = KeyForm.readOverlap(exchange.content().text());
-    return ApiResponse.ok(write(keys(exchange).rotate(id(exchange), overlap)));
+    ApiKey key = key(exchange, Consistency.LEADER);
+    rules(exchange).requireRotatable(key);
+    return ApiResponse.ok(write(keys(exchange).rotate(key.id(), overlap)));
   }
 
   public static ApiResponse delete(ApiRequest exchange) {
@@ -82,6 +85,10 @@ public final class KeyEndpoints {
     return exchange.namespace().isDefault()
         ? exchange.rawId()
         : key(exchange, Consistency.LEADER).id();
+  }
+
+  private static KeyIssuingRules rules(ApiRequest exchange) {
+    return KeyIssuingRules.of(exchange.rights(), keys(exchange));
   }
 
   private static ApiKeyService keys(ApiRequest exchange) {

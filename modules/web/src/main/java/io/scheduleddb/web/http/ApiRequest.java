@@ -18,6 +18,7 @@ import io.scheduleddb.api.log.IdempotencyKey;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.schema.JobDraft;
+import io.scheduleddb.api.service.JobService;
 import io.scheduleddb.api.service.NodeServices;
 import io.scheduleddb.api.service.Services;
 import io.scheduleddb.web.access.AccessRights;
@@ -51,7 +52,8 @@ public record ApiRequest(
     RequestHandler handler,
     MemoryPool.Part memory,
     AccessRights rights,
-    @Nullable NamespaceName in) {
+    @Nullable NamespaceName in,
+    Endpoint endpoint) {
   /// A job's entity tag, which contains its revision. Proxies that compress responses turn it into
   /// a weak tag, which identifies the same state.
   private static final Pattern ETAG =
@@ -74,6 +76,18 @@ public record ApiRequest(
     Services all = node.services();
     Services seen = BoundServices.of(all, rights.qualified(queue -> qualified(queue, all)));
     return seen.equals(all) ? node : node.with(seen);
+  }
+
+  /// Returns the job service restricted to the caller's jobs, but without masking. Pass its jobs
+  /// through [#shown] before they go into a response.
+  public JobService unmaskedJobs() {
+    Services all = Objects.requireNonNull(node(), "a node that is serving").services();
+    return BoundServices.unmaskedJobs(all, rights.qualified(queue -> qualified(queue, all)));
+  }
+
+  /// Returns the job as the caller may see it.
+  public Job shown(Job job) {
+    return BoundServices.shown(job, rights);
   }
 
   /// Returns the node's unrestricted services, or null until it is serving.
@@ -265,14 +279,27 @@ public record ApiRequest(
   /// Waits until this node has caught up to the requested consistency, then reserves memory for the
   /// read and its response. Returns [Consistency#LOCAL], which now suffices.
   public Consistency awaitConsistency() {
-    Consistency wanted = query.consistency();
+    catchUp(query.consistency());
+    memory.reserve(RequestMemory.READING);
+    return Consistency.LOCAL;
+  }
+
+  /// Waits until this node has caught up to `wanted`, and then checks the caller's key again.
+  public void catchUp(Consistency wanted) {
     try {
       parts().replicator().readable(wanted).join();
     } catch (CompletionException e) {
       throw e.getCause() instanceof ProblemException refusal ? refusal : e;
     }
-    memory.reserve(RequestMemory.READING);
-    return Consistency.LOCAL;
+    confirmKey();
+  }
+
+  /// Authorizes a stored API key again. The first check used this node's store, which may not yet
+  /// have contained the key's deletion or rotation.
+  public void confirmKey() {
+    if (rights.key() != null) {
+      var _ = handler.control().admit(request, endpoint.route(), null, endpoint.permission(), in);
+    }
   }
 
   /// Returns `Idempotency-Key`, qualified with the namespace, or null if it is absent.

@@ -91,6 +91,11 @@ public record Endpoint(
     return of(method, template, query, Access.CLUSTER, action);
   }
 
+  /// Returns whether a request can change stored data.
+  boolean isWrite() {
+    return !method.equals("GET") && permission != Permission.READ;
+  }
+
   /// Returns whether the endpoint is available under `/namespaces/{name}`. Only lists are available
   /// across all namespaces.
   ///

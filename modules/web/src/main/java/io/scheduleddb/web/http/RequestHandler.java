@@ -10,8 +10,10 @@ import io.helidon.webserver.CloseConnectionException;
 import io.helidon.webserver.http.Handler;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.ResourceName;
 import io.scheduleddb.api.TraceContext;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.namespace.TenantShares;
@@ -134,14 +136,20 @@ public record RequestHandler(
         return wrongMethod(match, path);
       }
       String action = endpoint.route();
+      String subject = subject(match);
       AccessRights rights =
-          control.admit(request, action, endpoint.permission(), match.namespace());
+          control.admit(request, action, subject, endpoint.permission(), match.namespace());
       String tenant = rights.tenant(match.namespace());
       part.chargeTo(tenant);
       sending.chargeTo(tenant);
       return control
           .audit()
-          .of(rights, request, action, () -> admitted(request, match, endpoint, rights, part));
+          .of(
+              rights,
+              request,
+              action,
+              subject,
+              () -> admitted(request, match, endpoint, rights, part));
     } catch (ProblemException refusal) {
       return ProblemWriter.answer(refusal.problem(), path);
     } catch (DataReader.InsufficientDataAvailableException e) {
@@ -155,6 +163,16 @@ public record RequestHandler(
       return ProblemWriter.answer(
           Problem.of(Problem.Kind.INTERNAL, "see this node's log for details"), path);
     }
+  }
+
+  /// Returns what a denied request asked for: the qualified name in its path, or else only the
+  /// prefix of its namespace. Returns null if there is neither.
+  private static @Nullable String subject(Match match) {
+    String first = match.names().isEmpty() ? "" : match.names().getFirst();
+    String name = ResourceName.isValid(first) ? first : "";
+    NamespaceName namespace = match.namespace();
+    String subject = namespace == null ? name : namespace.qualify(name);
+    return subject.isEmpty() ? null : subject;
   }
 
   private ApiResponse admitted(
@@ -198,9 +216,23 @@ public record RequestHandler(
     query.require(endpoint.query(), endpoint.method().equals("GET"));
     ApiRequest exchange =
         new ApiRequest(
-            request, match.names(), lifecycle, query, this, part, rights, match.namespace());
+            request,
+            match.names(),
+            lifecycle,
+            query,
+            this,
+            part,
+            rights,
+            match.namespace(),
+            endpoint);
     if (endpoint.access() != Endpoint.Access.FREE) {
       ReadYourWrites.await(request, exchange.parts().replicator());
+    }
+    if (rights.key() != null && endpoint.isWrite()) {
+      // The leader applies a forwarded write without knowing its key.
+      exchange.catchUp(Consistency.LINEARIZABLE);
+    } else if (request.headers().contains(ReadYourWrites.INDEX)) {
+      exchange.confirmKey();
     }
     exchange.requireNamespace();
     return work.run(match.namespace(), () -> endpoint.action().answer(exchange));

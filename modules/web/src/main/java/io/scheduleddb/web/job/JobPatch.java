@@ -53,6 +53,11 @@ public final class JobPatch {
     }
   }
 
+  /// Returns whether a patch sets or removes `member` of the object `field`.
+  static boolean sets(String patch, String field, String member) {
+    return read(patch).get(field) instanceof Map<?, ?> members && members.containsKey(member);
+  }
+
   /// Parses an object's members. A nested object becomes a map, and any other value its compact
   /// text.
   private static Map<String, Object> read(String json) {

@@ -1,0 +1,68 @@
+package io.scheduleddb.web;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// A key without the scope `read` can't obtain the credentials in a job's headers.
+final class WriteOnlyKeyTest {
+  private static final String JOB =
+      "{'id':'j','delay':'1h','labels':{'team':'a'},'webhook_url':'http://a.test/hook'}";
+  private static final String PASSWORD = "{'webhook_headers':{'Authorization':'Basic cGFzcw=='}}";
+
+  private final KeyedClient admin = KeyedClient.administrator();
+
+  @AfterEach
+  void stop() {
+    admin.close();
+  }
+
+  /// Returns a write-only key whose job has a password that the administrator added.
+  private KeyedClient writer(String binding) {
+    KeyedClient writer = admin.issue("'scopes':['write']" + binding);
+    writer.expect(201, "POST", "/jobs", JOB);
+    admin.expect(200, "PATCH", "/jobs/j", PASSWORD, "cGFzcw");
+    return writer;
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", ",'labels':{'team':'a'}"})
+  void noResponseContainsThePasswordAndAPatchKeepsIt(String binding) {
+    KeyedClient writer = writer(binding);
+    String masked = "'Authorization':'********'";
+    writer.expect(200, "PATCH", "/jobs/j", "{}", masked);
+    writer.expect(200, "POST", "/jobs", JOB, masked);
+    writer.expect(200, "POST", "/jobs/bulk", "{'action':'move','by':'1h','ids':['j']}", "'done':1");
+    writer.expect(200, "POST", "/jobs/j/pause", "", masked);
+    writer.expect(200, "POST", "/jobs/j/resume", "", masked);
+    assertFalse(writer.expect(200, "POST", "/jobs/j/cancel", "").body().contains("cGFzcw"));
+    admin.expect(200, "GET", "/jobs/j", "", "cGFzcw");
+  }
+
+  @Test
+  void aPatchCannotSendThePasswordToAnotherOrigin() {
+    KeyedClient writer = writer("");
+    writer.expect(403, "PATCH", "/jobs/j", "{'webhook_url':'http://b.test/hook'}", "Authorization");
+    writer.expect(
+        403, "PATCH", "/jobs/j", "{'webhook_url':'http://a.test:81/','webhook_headers':{'X':'1'}}");
+    writer.expect(200, "PATCH", "/jobs/j", "{'webhook_url':'http://a.test/other'}");
+    writer.expect(
+        200,
+        "PATCH",
+        "/jobs/j",
+        "{'webhook_url':'http://b.test/','webhook_headers':{'Authorization':'own'}}");
+    writer.expect(
+        200, "PATCH", "/jobs/j", "{'webhook_url':'http://c.test/','webhook_headers':null}");
+  }
+
+  @Test
+  void aKeyThatCanAlsoReadIsNotRestricted() {
+    var _ = writer("");
+    admin
+        .issue("'scopes':['read','write']")
+        .expect(200, "PATCH", "/jobs/j", "{'webhook_url':'http://b.test/'}", "cGFzcw");
+  }
+}
