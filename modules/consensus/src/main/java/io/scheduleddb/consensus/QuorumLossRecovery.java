@@ -89,7 +89,8 @@ public final class QuorumLossRecovery {
     return new Found(storeIsAhead ? applied : LogVerifier.endOf(from.current()), members);
   }
 
-  /// Locates the log. A crash between the two moves leaves it in `raft-abandoned`.
+  /// Returns the directory that currently holds the log. If an earlier recovery crashed between its
+  /// two moves, the log is in `raft-abandoned`.
   private GroupDirectory newest() {
     if (Files.exists(old.root())) {
       return old;
@@ -127,7 +128,7 @@ public final class QuorumLossRecovery {
     }
   }
 
-  /// Checks the lock file that Ratis holds while it runs.
+  /// Throws if the node is running, by checking the lock file that Ratis holds.
   private void requireStopped() throws IOException {
     Path file = old.root().resolve("in_use.lock");
     if (!Files.exists(file)) {

@@ -177,7 +177,7 @@ public final class RatisReplicator implements Replicator {
             raft.division(),
             handover,
             () -> appendEmptyEntry(stamper),
-            new SuccessorSelector(options, raft.division(), routes, link)::fittest,
+            new SuccessorSelector(options, raft.division(), routes, link)::best,
             (peer, change) -> formats.admit(peer.id(), newestFormat(link, peer), change));
     MemberAnswers answers = new MemberAnswers(raft.division(), formats);
     PollQuestion question =
@@ -236,7 +236,8 @@ public final class RatisReplicator implements Replicator {
                 poll::ask,
                 contact::look,
                 requests::expire,
-                new LeaderClockWatch(leadership, gate, () -> transferLeadership(clocks.steadiest()))
+                new LeaderClockWatch(
+                        leadership, gate, () -> transferLeadership(clocks.closestToMedian()))
                     ::look,
                 new ReplicaCheckTimer(options.pace().check(), this)::look),
             fatalErrors);
@@ -285,7 +286,8 @@ public final class RatisReplicator implements Replicator {
     }
   }
 
-  /// Returns whether the member itself responds at its HTTP address, rather than a replacement.
+  /// Returns whether the member responds at its HTTP address. Returns false if another node
+  /// responds there.
   private static boolean responds(PeerLink link, MemberRoutes routes, ClusterView.Member member) {
     String address = routes.address(RaftPeerId.valueOf(member.id()));
     try {
@@ -319,7 +321,7 @@ public final class RatisReplicator implements Replicator {
   }
 
   private void appendEmptyEntry(EntryStamper stamper) {
-    // The result is observed through the followers' match indexes.
+    // The result isn't needed: the caller watches the followers' match indexes instead.
     var _ = raft.append(stamper.empty());
   }
 
@@ -369,8 +371,8 @@ public final class RatisReplicator implements Replicator {
     return raft.division();
   }
 
-  /// Sets the check that all calls started by this node are recorded. A leadership transfer waits
-  /// for it for a limited time.
+  /// Sets the check for whether all calls that this node started are recorded. Before transferring
+  /// leadership, the node waits a limited time for that check to pass.
   public void handOverWhen(BooleanSupplier allRecorded) {
     handover.onlyWhen(allRecorded);
   }

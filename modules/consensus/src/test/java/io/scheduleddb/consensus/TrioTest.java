@@ -136,7 +136,7 @@ class TrioTest {
                   Instant.EPOCH,
                   Instant.EPOCH,
                   committed,
-                  PeerMessages.Formats.UNTRACED));
+                  PeerMessages.Formats.UNREPORTED));
       follower.linkHandler().answer(PeerLink.Topic.PULSE, pulse).join();
       assertEquals(committed, follower.view().commitIndex());
       assertTrue(follower.view().appliedIndex() < committed);

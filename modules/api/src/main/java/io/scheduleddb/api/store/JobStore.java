@@ -262,7 +262,7 @@ public interface JobStore extends AutoCloseable {
 
     /// Returns whether a redelivery or backfill must wait at `now`. It waits for any scheduled or
     /// triggered occurrence that is due, and for any earlier redelivery or backfill that isn't
-    /// parked.
+    /// parked or queued.
     boolean hasPrecedence(long job, Instant due, Instant now);
 
     QueueStore.Reader queues();

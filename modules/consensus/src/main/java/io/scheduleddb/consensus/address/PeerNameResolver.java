@@ -72,7 +72,8 @@ final class PeerNameResolver extends NameResolver {
     args.getSynchronizationContext()
         .execute(() -> {
           if (!closed) {
-            // The status is irrelevant: the channel is notified again after the next change.
+            // Ignore the returned status, because the channel is notified again after the next
+            // change.
             var _ = listener.onResult2(result);
           }
         });

@@ -22,10 +22,12 @@ import org.apache.ratis.thirdparty.io.grpc.NameResolverRegistry;
 /// for half a minute. The address that the node announces therefore takes precedence, for
 /// [#ANNOUNCEMENT_TTL] or until it proves stale ([StaleAddressCheck]). Ratis connects through gRPC,
 /// which resolves names here ([PeerNameResolver]); gRPC's own resolver would repeat a lookup only
-/// after 30 s or after a connection failure. This class is a singleton because gRPC has one
-/// registry per process. Thread-safe.
+/// after 30 s or after a connection failure.
+///
+/// This class is a singleton because gRPC has one registry per process. Thread-safe.
 public final class PeerNames extends NameResolverProvider {
-  /// Longer than DNS servers and the JVM cache an address.
+  /// How long an announced address takes precedence. It is longer than DNS servers and the JVM
+  /// cache an address.
   private static final Duration ANNOUNCEMENT_TTL = Duration.ofMinutes(2);
 
   /// Higher than the priority of gRPC's own provider, so that this one is the default.
@@ -100,8 +102,8 @@ public final class PeerNames extends NameResolverProvider {
     return resolver;
   }
 
-  /// Contains a character that is invalid in host names, so that no host is mistaken for the
-  /// scheme.
+  /// Returns a scheme with a character that is invalid in host names, so that gRPC never mistakes a
+  /// host for the scheme.
   @Override
   public String getDefaultScheme() {
     return "peer+name";

@@ -9,16 +9,17 @@ import java.net.UnknownHostException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Decides whether the IP address that a member announced is now older than its DNS record.
+/// Decides whether the IP address that a member announced has become stale, so that DNS should be
+/// used instead.
 ///
-/// A node that restarts with an empty volume isn't a member, so it can't announce its address; only
-/// DNS has it. A failed connection proves nothing, because the DNS record may be the stale one.
-/// Neither does a successful connection, because another pod may have the old address by now. The
-/// check therefore requests the peer ID at both addresses. It sends nothing while DNS agrees with
-/// the announcement.
+/// A node that restarts with an empty volume isn't a member, so it can't announce its new address;
+/// only DNS has it. When DNS and the announcement disagree, connecting doesn't show which is right.
+/// The announced address may fail while DNS is still the stale one, and it may succeed because
+/// another pod now has it. The check therefore asks for the peer ID at both addresses. It sends
+/// nothing while DNS agrees with the announcement.
 public record StaleAddressCheck(PeerLink link) {
-  /// Returns whether `peer` is gone from `announced`, and DNS leads to a node of its host name. May
-  /// block.
+  /// Returns whether `peer` no longer responds at `announced`, and a node with its host name
+  /// responds at the address in DNS. May block.
   ///
   /// @param address the member's HTTP address, with a host name
   public boolean isStale(String peer, NodeAddress address, InetAddress announced) {

@@ -28,7 +28,8 @@ public final class EntryCodec {
       origins = List.copyOf(origins);
     }
 
-    /// Returns this content, without its commands if it was proposed in a term other than `logged`.
+    /// Returns this content if it was logged in the term in which it was proposed. Otherwise the
+    /// entry is void, and the result has no commands.
     public Content in(long logged) {
       return term == 0 || term == logged
           ? this

@@ -43,7 +43,7 @@ public final class PeerMessages {
   /// @param used the current format of the log
   public record Formats(int reads, int used) {
     /// The formats assumed for a leader that doesn't report them.
-    public static final Formats UNTRACED = new Formats(LogFormat.FIRST, LogFormat.FIRST);
+    public static final Formats UNREPORTED = new Formats(LogFormat.FIRST, LogFormat.FIRST);
   }
 
   /// @param time the member's system time
@@ -57,11 +57,12 @@ public final class PeerMessages {
       int reads,
       boolean diskPressure) {}
 
-  /// A digest of the content at an index of the log; comparable with those of the same schema.
+  /// A digest of the store's content at a log index. Only digests with the same index and schema
+  /// can be compared.
   ///
   /// @param schema the version of the store's schema
-  /// @param provisional from a member: its store is a copy that no check has confirmed yet; from
-  ///   the leader: not every voter has this digest
+  /// @param provisional in a member's message, whether its store is a copy that no check has
+  ///   confirmed yet; in the leader's message, whether some voter doesn't have this digest
   public record Content(long index, int schema, String hash, boolean provisional) {
     public static final Content NONE = new Content(0, 0, "");
 
@@ -271,7 +272,7 @@ public final class PeerMessages {
     Instant stamp = Instant.EPOCH;
     Instant time = Instant.EPOCH;
     long committed = -1;
-    Formats formats = Formats.UNTRACED;
+    Formats formats = Formats.UNREPORTED;
     while (in.next()) {
       switch (in.field()) {
         case 1 -> cluster = in.text();

@@ -15,14 +15,15 @@ import org.jspecify.annotations.Nullable;
 /// or until this node turns out to be the only voter. Gradual corrections, such as NTP slewing, are
 /// followed immediately.
 ///
-/// Members report their system time, not this clock's time. Otherwise they would all wait for each
-/// other after a shared jump, such as the suspension of a host that runs all of them. The leader
-/// determines the majority's time ([#compare]), and the followers adopt the leader's ([#told]).
+/// Members report their system time, not this clock's time. Otherwise a jump that affects all of
+/// them, for example when their shared host is suspended, would never be accepted, because each
+/// would wait for the others to follow it. The leader determines the majority's time ([#compare]),
+/// and the followers adopt the leader's ([#told]).
 ///
-/// A leader's clock counts as the median unless more than half of the voters are ahead of it, or
-/// more than half are behind it, beyond the tolerance. Some node always meets that condition. A
-/// leader that doesn't is [Standing#ASTRAY], and it appends no commands and starts no calls
-/// (`ClockGate`).
+/// A leader's clock is [Standing#SKEWED] if more than half of the voters are ahead of it by more
+/// than the tolerance, or more than half are behind it. Such a leader appends no commands and
+/// starts no calls (`ClockGate`). The node with the median time is never in that state, so some
+/// node can always lead.
 ///
 /// Thread-safe.
 public final class ClusterClock implements InstantSource {
@@ -31,8 +32,9 @@ public final class ClusterClock implements InstantSource {
 
   private static final Duration NEGATIVE_TOLERANCE = TOLERANCE.negated();
 
-  /// How many consecutive times the leader must report a different time before this node follows a
-  /// jump, and before it reports skew. A single delayed message looks the same as skew.
+  /// The number of consecutive mismatches with the leader's time after which this node follows a
+  /// jump, and the number after which it reports skew. One mismatch isn't enough, because a delayed
+  /// message looks the same as skew.
   private static final int MISMATCHES_TO_FOLLOW = 2;
 
   private static final int MISMATCHES_TO_REPORT = 3;
@@ -50,7 +52,7 @@ public final class ClusterClock implements InstantSource {
     /// A majority has the same time, or all voters have reported and this time is the median.
     AGREES,
     /// A majority is ahead of this clock, or a majority is behind it.
-    ASTRAY
+    SKEWED
   }
 
   /// A reference point: this clock's time and the monotonic time at the same moment.
@@ -129,7 +131,7 @@ public final class ClusterClock implements InstantSource {
     long behind = offsets.size() - near - ahead;
     if (2 * Math.max(ahead, behind) > voters) {
       trouble = "this node's clock differs from the majority's by more than 500 ms";
-      return Standing.ASTRAY;
+      return Standing.SKEWED;
     }
     trouble = describeJump(ignored);
     boolean all = offsets.size() + 1 >= voters;
@@ -177,7 +179,8 @@ public final class ClusterClock implements InstantSource {
     return trouble;
   }
 
-  /// Avoids `Duration.abs`, which uses `BigDecimal`, because this is on the hot path.
+  /// Returns whether a difference is within the tolerance. This is on the hot path, so it avoids
+  /// `Duration.abs`, which uses `BigDecimal`.
   private static boolean isWithinTolerance(Duration difference) {
     return difference.compareTo(TOLERANCE) <= 0 && difference.compareTo(NEGATIVE_TOLERANCE) >= 0;
   }

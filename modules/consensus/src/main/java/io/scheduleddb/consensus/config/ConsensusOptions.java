@@ -107,8 +107,8 @@ public record ConsensusOptions(
 
   /// Limits on queues, batches and the size of the log.
   ///
-  /// @param waitingCommands the maximum number of client commands waiting to be proposed. About a
-  ///   second of work, so that clients get a response before they time out
+  /// @param waitingCommands the maximum number of client commands waiting to be proposed. It
+  ///   amounts to about a second of work, so that clients get a response before they time out
   /// @param waitingBytes the maximum memory that those commands may use
   /// @param batchCommands the maximum number of commands in an entry
   /// @param batchBytes the size at which an entry accepts no further command. With one more command

@@ -7,11 +7,11 @@ import java.util.function.BooleanSupplier;
 
 /// Decides whether a leader may use its clock to timestamp entries and to start due calls.
 ///
-/// Log time never goes back, so a timestamp that is too far ahead would bind every later leader. A
-/// new leader therefore stamps nothing until it has compared its clock with those of the members,
-/// which takes one round trip. If too few members report their time, it proceeds after a second. A
-/// clock that was found skewed, however, is trusted again only after a successful comparison.
-/// Results don't carry over to the next term.
+/// Timestamps in the log never decrease, so one that is too far in the future would force every
+/// later leader to use it, too. A new leader therefore timestamps no entry until it has compared
+/// its clock with those of the members, which takes one round trip. If too few members report their
+/// time, it proceeds after a second. A clock that was found skewed, however, is trusted again only
+/// after a successful comparison. Results don't carry over to the next term.
 ///
 /// Thread-safe.
 public final class ClockGate {
@@ -53,7 +53,7 @@ public final class ClockGate {
       case AGREES -> true;
       case UNSURE ->
           alone.getAsBoolean() || System.nanoTime() - since > COMPARISON_TIMEOUT.toNanos();
-      case ASTRAY -> alone.getAsBoolean();
+      case SKEWED -> alone.getAsBoolean();
     };
   }
 
@@ -63,8 +63,8 @@ public final class ClockGate {
   }
 
   /// Returns whether the last conclusive comparison in `term` found the clock skewed.
-  public synchronized boolean isAstray(long term) {
-    return this.term == term && last == Standing.ASTRAY;
+  public synchronized boolean isSkewed(long term) {
+    return this.term == term && last == Standing.SKEWED;
   }
 
   /// Waits until the gate is open for the term in which this node leads. Returns that term, or

@@ -17,8 +17,9 @@ import org.jspecify.annotations.Nullable;
 /// Determines the [LogFormat] to write: the newest that all members can read.
 ///
 /// Members report their newest format in their poll responses; one that reports none runs a version
-/// without format negotiation. The format rises when the last member has been upgraded. It never
-/// falls, because every entry records it, so a member that goes down later blocks nothing.
+/// without format negotiation. The format rises when the last member has been upgraded. The format
+/// never falls, because every entry records it. A member that goes down later therefore doesn't
+/// block new features.
 ///
 /// Thread-safe.
 public final class FormatNegotiation {
@@ -109,7 +110,7 @@ public final class FormatNegotiation {
 
   /// Returns why this leader can't log `command` in `format`, or null if it can.
   public @Nullable Problem rejectionReason(Command command, int format) {
-    // Every command fits the newest format, and computing the required format is slow.
+    // Every command fits the newest format, so skip computing the required format, which is slow.
     int needed = format >= LogFormat.NEWEST ? LogFormat.FIRST : LogFormat.of(command);
     return needed <= format ? null : rejectionReason(needed);
   }

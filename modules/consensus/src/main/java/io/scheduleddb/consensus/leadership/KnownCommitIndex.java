@@ -2,8 +2,9 @@ package io.scheduleddb.consensus.leadership;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/// The commit index that the leader last reported. Ratis caps a follower's commit index at the end
-/// of its own log, so by that index a lagging follower would appear to have caught up. Thread-safe.
+/// The commit index that the leader last reported. A follower can't use Ratis' commit index to see
+/// whether it is lagging, because Ratis caps that index at the end of the follower's own log.
+/// Thread-safe.
 public final class KnownCommitIndex {
   private final AtomicLong newest = new AtomicLong(-1);
   private volatile boolean reported;
@@ -14,7 +15,7 @@ public final class KnownCommitIndex {
   }
 
   /// Returns whether any leader, including this node, has reported an index since startup.
-  public boolean isTold() {
+  public boolean isReported() {
     return reported;
   }
 

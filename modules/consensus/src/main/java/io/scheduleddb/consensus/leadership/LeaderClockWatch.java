@@ -25,7 +25,7 @@ public final class LeaderClockWatch {
 
   public void look() {
     long now = System.nanoTime();
-    if (!gate.isAstray(leadership.term())) {
+    if (!gate.isSkewed(leadership.term())) {
       skewedSinceNanos = now;
     } else if (now - skewedSinceNanos > MAX_SKEW_DURATION.toNanos()
         && now - nextTransferNanos > 0) {

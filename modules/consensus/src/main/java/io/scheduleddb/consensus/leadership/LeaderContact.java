@@ -11,17 +11,19 @@ import org.jspecify.annotations.Nullable;
 
 /// Tracks whether this node can forward requests to a leader, for readiness.
 ///
-/// Knowing who leads isn't enough: the leader's messages can arrive while requests to it fail. So a
-/// follower probes the leader once a second, the way that it forwards requests. Contact is lost
-/// only when no probe has succeeded for the grace period, which outlasts an ordinary election;
-/// requests wait for the new leader meanwhile. A node that has just started has no contact.
+/// Knowing who leads isn't enough: the leader's messages can arrive while requests to it fail. A
+/// follower therefore probes the leader once a second, over the same link that it uses to forward
+/// requests. Contact counts as lost only when no probe has succeeded for the grace period. That
+/// period is longer than an ordinary election, during which requests simply wait for the new
+/// leader. A node that has just started has no contact.
 ///
 /// [#look] is called by one thread; the rest is thread-safe.
 public final class LeaderContact {
   private static final Duration PROBE_INTERVAL = Duration.ofSeconds(1);
   private static final Duration MIN_GRACE_PERIOD = Duration.ofSeconds(5);
 
-  /// Detecting the loss of the leader, a split vote and a second round, with one to spare.
+  /// The length of the grace period in election timeouts: one to detect the loss of the leader, one
+  /// for a split vote, one for a second round, and one to spare.
   private static final int ELECTION_TIMEOUTS = 4;
 
   private final Cluster cluster;

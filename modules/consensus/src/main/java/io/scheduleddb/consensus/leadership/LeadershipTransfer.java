@@ -8,7 +8,8 @@ import java.util.function.BooleanSupplier;
 /// finish and be recorded, because the successor repeats unrecorded calls. Transfers may overlap.
 /// Thread-safe.
 public final class LeadershipTransfer {
-  /// Long enough for responsive receivers. Calls that become due meanwhile are delayed by as much.
+  /// How long to wait for calls in flight. It is enough for responsive receivers. Calls that become
+  /// due during the wait are delayed by up to this long.
   private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(2);
 
   private static final Duration REGISTRATION_DELAY = Duration.ofMillis(20);
@@ -40,7 +41,8 @@ public final class LeadershipTransfer {
   /// Waits until all calls are recorded or the timeout expires.
   private void drain() {
     long deadline = System.nanoTime() + DRAIN_TIMEOUT.toNanos();
-    // A call that passed the lease check just before the suspension needs a moment to register.
+    // A call that passed the lease check just before the lease was suspended needs a moment to be
+    // registered as in flight.
     LockSupport.parkNanos(this, REGISTRATION_DELAY.toNanos());
     while (!allRecorded.getAsBoolean() && System.nanoTime() - deadline < 0) {
       LockSupport.parkNanos(this, POLL_INTERVAL.toNanos());

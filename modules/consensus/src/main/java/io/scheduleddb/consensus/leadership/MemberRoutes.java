@@ -34,7 +34,8 @@ public final class MemberRoutes {
   /// Returns the leader that this node follows, or null if none is known or this node leads.
   public @Nullable Leader leader() {
     DivisionInfo info = division.getInfo();
-    // Read the term first: if both change in between, the leader rejects the older term.
+    // Read the term before the leader. If both change in between, the new leader rejects the
+    // request because of its old term.
     long term = info.getCurrentTerm();
     RaftPeerId leader = info.getLeaderId();
     String address = leader == null || leader.equals(division.getId()) ? null : address(leader);

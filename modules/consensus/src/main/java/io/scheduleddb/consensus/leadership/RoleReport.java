@@ -21,7 +21,8 @@ public final class RoleReport {
     /// @param role `follower` or `listener`
     record Follows(String leader, long term, String role) implements State {}
 
-    /// Has no term, so that consecutive failed elections are logged once.
+    /// There is no leader. This state omits the term, so that consecutive failed elections are
+    /// logged only once.
     record Leaderless() implements State {}
   }
 

@@ -5,9 +5,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// Records durably that this node's store was copied from another node, until a content check finds
-/// all voters equal. Such a store agrees with its source whether or not the source is correct, so
-/// it must not help to outvote a third replica. Thread-safe.
+/// A durable marker that this node's store was copied from another node. It remains until a content
+/// check finds all voters equal. A copy agrees with its source even if the source is wrong, so
+/// until then it must not count toward a majority against a third replica.
 public final class CopyMark {
   private final Path directory;
   private final Path file;

@@ -14,12 +14,13 @@ import java.nio.file.StandardOpenOption;
 /// Durably records the position of the last installed snapshot, which is either a copy of another
 /// node's store or a checkpoint of this node's own.
 ///
-/// The mark is written before the store changes, which in turn precedes Ratis dropping the
-/// superseded log. A node whose log ends before its store can therefore distinguish a harmless
-/// crash between those steps from a lost log, which means lost acknowledged entries.
+/// An installation has three steps: the mark is written, the store is replaced, and Ratis drops the
+/// superseded log. At startup, the log may end before the store's position. The mark shows whether
+/// that is the harmless result of an installation, or whether the log has lost acknowledged
+/// entries.
 ///
 /// The mark remains until the next installation, because the log stays empty until something is
-/// written. It can't become wrong, since every later change reaches the store through the log.
+/// written. An old mark does no harm, because every later change reaches the store through the log.
 public final class InstallMark {
   private final Path file;
 

@@ -56,10 +56,11 @@ public final class LogVerifier {
     }
   }
 
-  /// Verifies what [#check] leaves to Ratis, which reports such damage like any other failure: the
-  /// header of each segment and the entries of the closed ones.
+  /// Verifies the parts that [#check] doesn't read: the header of each segment and the entries of
+  /// the closed segments. Ratis reads them too, but its error doesn't distinguish damage from other
+  /// failures.
   ///
-  /// @throws DamagedReplicaException if one is damaged
+  /// @throws DamagedReplicaException if a segment is damaged
   public static void checkEverySegment(Path directory) {
     try {
       for (Segment segment :

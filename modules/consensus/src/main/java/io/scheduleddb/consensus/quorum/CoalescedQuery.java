@@ -37,7 +37,7 @@ final class CoalescedQuery<T> {
       return;
     }
     CompletableFuture<T> round = next.getAndSet(new CompletableFuture<>());
-    // Completes the round either way.
+    // The callback completes the round, whether the query succeeds or fails.
     var _ =
         runQuery()
             .whenComplete((result, failure) -> {
@@ -47,7 +47,7 @@ final class CoalescedQuery<T> {
               } else {
                 round.completeExceptionally(failure);
               }
-              // Callers that arrived before `inFlight` was reset rely on this to start their query.
+              // Start the next query for callers that arrived while `inFlight` was still set.
               if (next.get().getNumberOfDependents() > 0) {
                 start();
               }

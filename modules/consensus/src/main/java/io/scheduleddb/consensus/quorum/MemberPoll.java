@@ -50,7 +50,7 @@ public final class MemberPoll {
       replicaCheck.forget();
     }
     if (term != Leadership.NONE) {
-      // The result is consumed through its side effects.
+      // The result isn't needed here: a successful poll extends the lease.
       var _ = confirmed(term);
     }
   }

@@ -136,7 +136,8 @@ public final class PeerRequestHandler implements PeerLink.Handler {
     return keys.get();
   }
 
-  /// Confirms the leadership last, so that the confirmation is recent however long the scan takes.
+  /// Verifies this node's store and then confirms its leadership. The confirmation comes last, so
+  /// that it is recent however long the scan takes.
   private CompletableFuture<byte[]> verify(String theirs) {
     requireCluster(theirs);
     return scan.get().thenCompose(_ -> readIndex.confirmed()).thenApply(PeerMessages::write);

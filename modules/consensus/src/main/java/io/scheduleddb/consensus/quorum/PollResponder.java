@@ -59,7 +59,8 @@ public final class PollResponder {
 
   private void learn(Pulse question) {
     replicaCheck.agreed(question.agreed());
-    // An installed snapshot doesn't contain the newest timestamp.
+    // A node that has installed a snapshot hasn't seen the newest entry's timestamp, so take it
+    // from the poll.
     stamps.saw(question.stamp());
     committed.saw(question.committed());
     formats.leads(question.term(), question.formats().reads());

@@ -43,7 +43,7 @@ public final class VoterClocks {
 
   /// Returns the other voter whose clock is closest to the median of the known clocks, or null if
   /// no voter has reported its time. That voter takes over if this node's clock is skewed.
-  public @Nullable String steadiest() {
+  public @Nullable String closestToMedian() {
     Map<RaftPeerId, Duration> ahead = new LinkedHashMap<>();
     answers.of(answers.voters()).forEach((peer, one) -> ahead.put(peer, one.ahead(clock)));
     List<Duration> sorted = new ArrayList<>(ahead.values());

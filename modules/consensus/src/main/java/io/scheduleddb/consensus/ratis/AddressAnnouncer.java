@@ -34,8 +34,8 @@ import org.slf4j.LoggerFactory;
 
 /// Announces this node's IP address to each member once after startup, and learns the other
 /// addresses from the responses. Without this, a node that restarts under the same name at a new
-/// address would be unreachable until DNS caches expire, and a follower would notice only after it
-/// was elected and failed to reach a majority.
+/// address would be unreachable until DNS caches expire. Other followers wouldn't notice until one
+/// of them was elected and failed to reach a majority.
 ///
 /// An announced address is used only if the node responds there with its peer ID, because some
 /// addresses are valid only inside a node's own network. The known addresses are stored for the
@@ -264,7 +264,7 @@ public final class AddressAnnouncer implements AutoCloseable {
             .filter(Objects::nonNull)
             .map(address -> link.send(address, PeerLink.Topic.PLACES, message, TIMEOUT))
             .toArray(CompletableFuture[]::new);
-    // A member that misses the announcement only logs more.
+    // Ignore failures. A member that misses the announcement only logs more warnings.
     CompletableFuture.allOf(sent).exceptionally(_ -> null).join();
   }
 

@@ -53,7 +53,8 @@ public final class ClusterViews {
 
   private ClusterView.@Nullable Content content() {
     PeerMessages.Content latest = replicaCheck.latest();
-    // Only the part that every release computes, so that a mixed cluster shows one value.
+    // Show only the part of the digest that every release computes, so that all nodes of a
+    // mixed-version cluster show the same value.
     String shown = latest.hash().split("-", 2)[0];
     return latest.index() == 0 ? null : new ClusterView.Content(latest.index(), shown);
   }

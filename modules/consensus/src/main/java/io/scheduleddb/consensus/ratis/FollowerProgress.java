@@ -16,7 +16,7 @@ final class FollowerProgress {
   record Known(long matchIndex, Duration lastContact) {
     private static final Duration RECENT = Duration.ofSeconds(2);
 
-    boolean isHeardOf() {
+    boolean isResponsive() {
       return lastContact.compareTo(RECENT) <= 0;
     }
   }

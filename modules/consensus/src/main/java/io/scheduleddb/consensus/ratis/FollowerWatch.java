@@ -106,7 +106,7 @@ public final class FollowerWatch {
         "{} responds at {} but not over Raft; transferring leadership",
         member.id(),
         member.httpAddress());
-    // At most once per term, because the next leader may not reach the follower either.
+    // Transfer at most once per term, because the next leader may not reach the follower either.
     handedOver = true;
     try {
       channels.handOver(TRANSFER_TIMEOUT);

@@ -19,10 +19,11 @@ import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 /// no later entry. If one of three nodes is down and a second restarts just as the third is
 /// elected, the cluster would stall permanently despite having a live leader.
 ///
-/// This filter responds to the third consecutive heartbeat that names the same uncommitted entry as
-/// if that entry were missing. The leader resends all uncommitted entries, and the log acknowledges
-/// them. If other nodes are the reason that nothing commits, this costs an occasional extra
-/// message. Thread-safe; the messages of one call arrive sequentially.
+/// This filter runs on the follower. When three consecutive heartbeats refer to the same
+/// uncommitted entry, it changes the response to claim that the entry is missing. The leader then
+/// resends all uncommitted entries, and the follower acknowledges them. If the commit is actually
+/// stalled by other nodes, the only cost is an occasional extra message. Thread-safe; the messages
+/// of one call arrive sequentially.
 final class LostReplyFilter implements ServerInterceptor {
   private static final int HEARTBEATS = 3;
 

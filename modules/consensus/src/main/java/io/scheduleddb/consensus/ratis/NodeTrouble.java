@@ -58,10 +58,10 @@ public final class NodeTrouble {
     if (noContact != null) {
       return noContact;
     }
-    if (installer.isUnderWay()) {
+    if (installer.isInProgress()) {
       return "this node is installing a snapshot from the leader";
     }
-    return committed.isTold() || info.isLeader()
+    return committed.isReported() || info.isLeader()
         ? clock.trouble()
         : "the leader has not reported its commit index yet";
   }

@@ -23,7 +23,8 @@ final class PromptLogAppender extends GrpcLogAppender {
   public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long call, boolean heartbeat)
       throws RaftLogIOException {
     AppendEntriesRequestProto request = super.newAppendEntriesRequest(call, heartbeat);
-    // While entries are in flight, a heartbeat carries no log position.
+    // Send a heartbeat with the new commit index, but only if no entries are in flight. While they
+    // are, a heartbeat carries no log position, so the follower couldn't use the index.
     if (request == null
         && getRaftLog().getLastCommittedIndex() > sentCommitIndex
         && !hasPendingDataRequests()) {

@@ -54,8 +54,8 @@ public final class RaftNode implements AutoCloseable {
   // The logger name appears in logs, so it is independent of the class name.
   private static final Logger LOG = LoggerFactory.getLogger("io.scheduleddb.consensus.RaftNode");
 
-  /// Ratis throws `ResourceUnavailableException` in two cases; this message marks the one that
-  /// occurs before the append.
+  /// Ratis throws `ResourceUnavailableException` both before and after appending an entry. This
+  /// message identifies the case in which nothing was appended.
   private static final String NO_PERMIT = "Failed to acquire a pending write request";
 
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
@@ -66,7 +66,8 @@ public final class RaftNode implements AutoCloseable {
   /// How far back to search for the newest entry with commands, past Ratis' own entries.
   private static final int LOOK_BACK = 1_000;
 
-  /// The most log that a leader retains for lagging members, further limited by free disk space.
+  /// The maximum size of the log that a leader retains for lagging members. Free disk space limits
+  /// it further.
   private static final long MAX_RETAINED_BYTES = 1L << 30;
 
   private final Path segments;
@@ -255,13 +256,13 @@ public final class RaftNode implements AutoCloseable {
         Math.max(
             division.getRaftLog().getNextIndex() - 1 - keptEntries,
             LogTail.excessThrough(segments, keptBytes));
-    // Ratis logs a failure, and the next compaction makes up for it.
+    // Ignore the result. Ratis logs a failure, and the next compaction drops these segments.
     var _ = division.getRaftLog().purge(Math.min(Math.min(index, old), needed));
   }
 
   private long neededByOthers() {
     return FollowerProgress.of(division.getInfo()).values().stream()
-        .filter(FollowerProgress.Known::isHeardOf)
+        .filter(FollowerProgress.Known::isResponsive)
         .mapToLong(FollowerProgress.Known::matchIndex)
         .min()
         .orElse(Long.MAX_VALUE);
@@ -303,13 +304,14 @@ public final class RaftNode implements AutoCloseable {
     }
   }
 
-  /// Recreates the channel to a peer that has just started. A leader first waits to see whether it
-  /// has already reconnected, which it has unless it is stuck on the peer's old address. May block.
+  /// Recreates the channel to a peer that has just started. A leader first waits briefly and keeps
+  /// the channel if the peer responds, which it does unless the channel is stuck on the peer's old
+  /// address. May block.
   void renewChannel(String peer) {
     if (division.getInfo().isLeader()) {
       LockSupport.parkNanos(this, RECONNECT_WAIT.toNanos());
       FollowerProgress.Known known = FollowerProgress.of(division.getInfo()).get(peer);
-      if (known != null && known.isHeardOf()) {
+      if (known != null && known.isResponsive()) {
         return;
       }
     }

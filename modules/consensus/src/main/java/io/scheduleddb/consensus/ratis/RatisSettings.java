@@ -23,7 +23,7 @@ import org.apache.ratis.util.TimeDuration;
 
 /// Overrides the Ratis defaults that don't suit a database that must not lose data.
 public final class RatisSettings {
-  /// Ratis refuses to start with less free space: enough to preallocate a segment.
+  /// The free space without which Ratis refuses to start. It is enough to preallocate a segment.
   public static final long FREE_BYTES = 2 << 20;
 
   /// The write buffer holds the largest entry, plus four bytes each for its length and checksum.
@@ -54,7 +54,8 @@ public final class RatisSettings {
     RaftServerConfigKeys.setRemovedGroupsDir(
         properties, directory.resolveSibling("raft-removed").toFile());
     RaftServerConfigKeys.setStorageFreeSpaceMin(properties, SizeInBytes.valueOf(FREE_BYTES));
-    // How long a node that is being added may be unresponsive. It responds during a download.
+    // How long a node that is being added may be unresponsive. A node keeps responding while it
+    // downloads a snapshot, so this doesn't limit the download.
     RaftServerConfigKeys.setStagingTimeout(properties, seconds(20));
   }
 
@@ -69,9 +70,10 @@ public final class RatisSettings {
     RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, millis(FOREVER));
   }
 
-  /// Resets a setting that Ratis uses for two purposes. The server reads it first, as the pause
-  /// after which a leader steps down. The group reads it later, as the delay before a leader that
-  /// lost its majority starts an election. This method must be called between the two reads.
+  /// Changes a setting that Ratis uses for two purposes. The Ratis server reads it first, as the
+  /// length of a process pause after which a leader steps down. The Ratis group reads it later, as
+  /// the delay before a leader that lost its majority starts an election. The two need different
+  /// values, so this method must be called between the two reads.
   static void betweenServerAndGroup(RaftProperties properties, ConsensusOptions.Timing timing) {
     RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, millis(timing.max()));
   }

@@ -139,9 +139,9 @@ public final class RatisStateMachine extends BaseStateMachine {
     configuration = TermIndex.valueOf(term, index);
   }
 
-  /// Handles one of Ratis' own entries. Elections and configuration changes get a transaction.
-  /// Metadata entries, which older leaders log after each commit, don't: their position is stored
-  /// with the next transaction.
+  /// Handles one of Ratis' own entries. The position of an election or a configuration change is
+  /// stored in a transaction of its own. The position of a metadata entry, which leaders of older
+  /// releases log after each commit, is stored with the next transaction.
   @Override
   public void notifyTermIndexUpdated(long term, long index) {
     LogEntry entry = new LogEntry(new LogPosition(term, index), stamper.newest(), List.of());

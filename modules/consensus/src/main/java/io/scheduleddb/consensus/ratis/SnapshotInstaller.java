@@ -40,17 +40,17 @@ import org.slf4j.LoggerFactory;
 ///
 /// ## When no download is needed
 ///
-/// Ratis also requests a snapshot if this node has the first entry of the leader's log, but the
-/// leader lacks the preceding entry for its consistency check. This node then reports its own store
-/// as the snapshot. A store that ends right before that first entry does need a copy
-/// ([SnapshotNoticeFilter]).
+/// Ratis also requests a snapshot when this node isn't actually behind: it has the first entry of
+/// the leader's log, but the leader has dropped the preceding entry, which its consistency check
+/// needs. This node then reports its own store as the snapshot. A store that ends right before that
+/// first entry does need a copy ([SnapshotNoticeFilter]).
 ///
 /// ## When the leader changes
 ///
 /// Ratis checks the result of an installation only when a leader repeats the request, and rejects
-/// all entries until then. A newly elected leader whose log reaches further back never sends one.
-/// This node therefore repeats the request on the leader's behalf ([Requester]) until Ratis has
-/// accepted the result.
+/// all entries until then. A newly elected leader whose log reaches further back sees no need for a
+/// snapshot, and never sends that request. This node therefore repeats the request on the leader's
+/// behalf ([Requester]) until Ratis has accepted the result.
 public final class SnapshotInstaller implements AutoCloseable {
   // The logger name appears in logs, so it is independent of the class name.
   private static final Logger LOG =
@@ -93,7 +93,7 @@ public final class SnapshotInstaller implements AutoCloseable {
     this.incoming = options.raftDirectory().resolveSibling("incoming.db");
   }
 
-  /// Sets who is notified when the disk has no room for the download.
+  /// Sets the handler to call when the disk has no room for the download.
   public void onNoRoom(Consumer<NoRoomForCopyException> handler) {
     noRoom = handler;
   }
@@ -104,7 +104,7 @@ public final class SnapshotInstaller implements AutoCloseable {
   }
 
   /// Returns whether an installation is in progress, during which this node receives no entries.
-  boolean isUnderWay() {
+  boolean isInProgress() {
     return inProgress;
   }
 
@@ -178,8 +178,9 @@ public final class SnapshotInstaller implements AutoCloseable {
 
   private LogPosition checkpointOwnStore() {
     return onApplier(() -> {
-      // Entries without commands don't advance the store, and the leader may have compacted its log
-      // up to one. The reported position must include them, or the leader would ask forever.
+      // Entries without commands don't advance the store's position, but the leader may have
+      // compacted its log up to such an entry. The reported position must include these entries, or
+      // the leader would keep requesting a snapshot forever.
       LogPosition applied = applier.applied();
       if (stateMachine.applied().index() < applied.index()) {
         stateMachine.apply(List.of(new LogEntry(applied, Instant.EPOCH, List.of())));

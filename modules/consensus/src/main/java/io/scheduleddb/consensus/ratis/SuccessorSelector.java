@@ -21,7 +21,8 @@ import org.apache.ratis.server.RaftServer;
 /// which voters it reaches ([ReachabilityProbe]); one that reaches too few couldn't commit anything
 /// once this node is gone. Thread-safe.
 public final class SuccessorSelector {
-  /// Longer than the timeout of the candidate's own probe.
+  /// The timeout for a candidate's response. It is longer than the timeout of the candidate's own
+  /// probe.
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
   private final String cluster;
@@ -39,14 +40,14 @@ public final class SuccessorSelector {
 
   private record Candidate(RaftPeerId id, FollowerProgress.Known known, int reaches) {
     static final Comparator<Candidate> FITNESS =
-        Comparator.comparing((Candidate each) -> each.known.isHeardOf())
+        Comparator.comparing((Candidate each) -> each.known.isResponsive())
             .thenComparingInt(Candidate::reaches)
             .thenComparingLong(each -> each.known.matchIndex());
   }
 
   /// Returns the best candidate, or empty if this node isn't the leader or is the only voter.
   /// Blocks for at most a second.
-  public Optional<RaftPeerId> fittest() {
+  public Optional<RaftPeerId> best() {
     RaftConfiguration now = division.getRaftConf();
     Map<String, FollowerProgress.Known> followers = FollowerProgress.of(division.getInfo());
     followers.keySet().removeIf(each -> now.getPeer(RaftPeerId.valueOf(each)) == null);

@@ -10,7 +10,7 @@ import io.scheduleddb.consensus.logfile.LogExtent;
 /// existing log, so a node that restarts often compacts its log too. Confined to the applier
 /// thread.
 public final class Checkpoints {
-  /// The most log that compaction keeps for nodes that were briefly down.
+  /// The maximum size of the log that compaction keeps for nodes that were briefly down.
   private static final long KEPT_BYTES = 32 << 20;
 
   /// Under disk pressure, the log is compacted after this many bytes, and one segment is kept.

@@ -33,10 +33,12 @@ public final class CommandForwarder implements AutoCloseable {
   /// The delay before a retry, or before checking again for a leader.
   private static final Duration RETRY_DELAY = Duration.ofMillis(20);
 
-  /// The maximum number of unanswered messages. It is small, so that waiting commands share one.
+  /// The maximum number of unanswered messages. It is small, so that commands accumulate and share
+  /// a message.
   private static final int MAX_MESSAGES_IN_FLIGHT = 2;
 
-  /// Rejects a command immediately, so that the client can try another node.
+  /// The reason for rejecting a command immediately after startup. The command doesn't wait, so
+  /// that the client can try another node.
   private static final String NO_LEADER_YET =
       "this node has just started and has not found the leader yet";
 
@@ -127,7 +129,8 @@ public final class CommandForwarder implements AutoCloseable {
         forward(queue.take());
       }
     } catch (InterruptedException e) {
-      // Closed. Queued requests are rejected together with all other pending requests.
+      // The forwarder was closed. `close` rejects the queued requests together with all other
+      // pending ones.
       Thread.currentThread().interrupt();
     } catch (RuntimeException | Error e) {
       failure.fail("cannot forward commands to the leader", e);
@@ -282,7 +285,7 @@ public final class CommandForwarder implements AutoCloseable {
   }
 
   /// Tracks the outcome of a command that this node proposes for itself.
-  private final class LocalOutcome implements Proposal.Fate {
+  private final class LocalOutcome implements Proposal.Listener {
     private final PendingRequest request;
     private volatile long term = Leadership.NONE;
 
@@ -316,8 +319,8 @@ public final class CommandForwarder implements AutoCloseable {
       }
     }
 
-    /// Fails the scheduler's own commands right away: they are idempotent, so resending is better
-    /// than waiting.
+    /// Fails a command of the scheduler as soon as its outcome is unknown. Such commands are
+    /// idempotent, so the scheduler can resend one instead of waiting.
     @Override
     public void ended() {
       if (!request.isFromClient() && !request.answer().isDone()) {

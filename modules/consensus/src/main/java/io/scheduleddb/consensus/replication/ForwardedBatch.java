@@ -50,7 +50,7 @@ public final class ForwardedBatch {
     turned.add(one);
   }
 
-  private final class ItemOutcome implements Proposal.Fate {
+  private final class ItemOutcome implements Proposal.Listener {
     private final long number;
 
     ItemOutcome(long number) {

@@ -29,9 +29,9 @@ public final class LogApplier implements AutoCloseable {
   /// The capacity of the queue. A transaction takes at most half of it.
   private static final int QUEUED_STEPS = 64;
 
-  /// The maximum total size of the entries that are queued or being applied: that of one maximal
-  /// entry. Decoded entries need several times as much memory, and a node that is catching up has a
-  /// thousand of them pending.
+  /// The maximum total size of the entries that are queued or being applied, which equals the
+  /// maximum size of one entry. The limit is needed because decoded entries take several times as
+  /// much memory, and a node that is catching up can have a thousand entries pending.
   private static final int QUEUED_BYTES = ConsensusOptions.ENTRY_BYTES;
 
   private static final int TRANSACTION_ENTRIES = 32;
@@ -59,7 +59,8 @@ public final class LogApplier implements AutoCloseable {
     /// @param origins the requests that its commands belong to
     /// @param batch the original batch if this node proposed it; null otherwise
     /// @param done completed when the entry is applied
-    /// @param moves whether the entry justifies a transaction by itself
+    /// @param moves whether the entry must be written to the store now, instead of with the next
+    ///   transaction
     record Entry(
         LogEntry entry,
         List<RequestOrigin> origins,
@@ -134,7 +135,7 @@ public final class LogApplier implements AutoCloseable {
 
   /// Records that a snapshot advanced the store to `position`. Must be called from a [Step.Action].
   public void jumped(LogPosition position) {
-    requests.passedOver();
+    requests.failSentRequests();
     applied = position;
     release();
     termReached.accept(position.term());

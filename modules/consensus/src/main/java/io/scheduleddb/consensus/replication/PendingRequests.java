@@ -99,7 +99,7 @@ public final class PendingRequests {
 
   /// Fails all sent requests after a snapshot skipped entries. They may be among those entries, so
   /// their outcome is unknown, and resending them could apply them twice.
-  public void passedOver() {
+  public void failSentRequests() {
     Problem unknown =
         Problem.of(
             Problem.Kind.UNAVAILABLE,

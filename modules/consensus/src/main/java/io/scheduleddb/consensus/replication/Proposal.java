@@ -7,11 +7,12 @@ import io.scheduleddb.api.log.Command;
 ///
 /// @param process identifies the request, together with `number`; see `RequestOrigin`
 /// @param term the only term in which the command may be logged, or [#ANY]
-record Proposal(Command command, int weight, long process, long number, long term, Fate fate) {
+record Proposal(
+    Command command, int weight, long process, long number, long term, Listener listener) {
   static final long ANY = -1;
 
   /// Receives the outcome of a proposal. Called on any thread; must not block.
-  interface Fate {
+  interface Listener {
     /// Called just before the command is appended in `term`; from then on it may be in the log.
     /// Returning false withdraws the command, and no further callbacks follow.
     boolean sent(long term);

@@ -61,7 +61,7 @@ public final class ProposalBatch implements Message {
     if (applied < content.commands().size()) {
       abandon(stateMachine);
     } else if (settled.compareAndSet(false, true)) {
-      proposals.forEach(proposal -> proposal.fate().ended());
+      proposals.forEach(proposal -> proposal.listener().ended());
     }
   }
 
@@ -69,7 +69,7 @@ public final class ProposalBatch implements Message {
   void abandon(StateMachine stateMachine) {
     if (settled.compareAndSet(false, true)) {
       content.commands().forEach(stateMachine::abandoned);
-      proposals.forEach(proposal -> proposal.fate().ended());
+      proposals.forEach(proposal -> proposal.listener().ended());
     }
   }
 
@@ -77,7 +77,7 @@ public final class ProposalBatch implements Message {
   void turnAway(StateMachine stateMachine, String why) {
     if (settled.compareAndSet(false, true)) {
       content.commands().forEach(stateMachine::abandoned);
-      proposals.forEach(proposal -> proposal.fate().turnedAway(why));
+      proposals.forEach(proposal -> proposal.listener().turnedAway(why));
     }
   }
 

@@ -61,9 +61,9 @@ public final class Proposer implements AutoCloseable {
   /// Queues a command. Its callback may be invoked with a rejection before this method returns.
   void offer(Proposal proposal) {
     if (closed) {
-      proposal.fate().turnedAway("this node is shutting down");
+      proposal.listener().turnedAway("this node is shutting down");
     } else if (proposal.command().isFromClient() && !reserve(proposal.weight())) {
-      proposal.fate().refused(unavailable("too many requests are waiting to be written"));
+      proposal.listener().refused(unavailable("too many requests are waiting to be written"));
     } else {
       queue.add(proposal);
     }
@@ -94,7 +94,7 @@ public final class Proposer implements AutoCloseable {
       }
     } catch (InterruptedException e) {
       for (Proposal left; (left = queue.poll()) != null; ) {
-        left.fate().turnedAway("this node is shutting down");
+        left.listener().turnedAway("this node is shutting down");
       }
     } catch (RuntimeException | Error e) {
       failure.fail("cannot propose commands", e);
@@ -118,7 +118,7 @@ public final class Proposer implements AutoCloseable {
   private void add(ProposalBatch.Builder batch, Proposal next) {
     long term = batch.term();
     if (term == Leadership.NONE || (next.term() != Proposal.ANY && next.term() != term)) {
-      next.fate().turnedAway("this node is not the leader");
+      next.listener().turnedAway("this node is not the leader");
       return;
     }
     Problem rejectionReason =
@@ -127,7 +127,7 @@ public final class Proposer implements AutoCloseable {
       refuse(next, rejectionReason);
       return;
     }
-    if (!next.fate().sent(term)) {
+    if (!next.listener().sent(term)) {
       return;
     }
     Command prepared = stateMachine.prepare(next.command());
@@ -143,15 +143,15 @@ public final class Proposer implements AutoCloseable {
   /// Rejects a proposal. A temporary problem is reported as retryable.
   private static void refuse(Proposal proposal, Problem rejectionReason) {
     if (rejectionReason.kind() == Problem.Kind.UNAVAILABLE) {
-      proposal.fate().turnedAway(rejectionReason.detail());
+      proposal.listener().turnedAway(rejectionReason.detail());
     } else {
-      proposal.fate().refused(rejectionReason);
+      proposal.listener().refused(rejectionReason);
     }
   }
 
   private void refuse(Command prepared, Proposal proposal, Problem problem) {
     stateMachine.abandoned(prepared);
-    proposal.fate().refused(problem);
+    proposal.listener().refused(problem);
   }
 
   private void propose(ProposalBatch batch) {

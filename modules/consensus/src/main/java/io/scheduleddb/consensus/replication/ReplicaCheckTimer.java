@@ -20,8 +20,8 @@ public final class ReplicaCheckTimer {
     if (System.nanoTime() - next >= 0) {
       next = System.nanoTime() + period.toNanos();
       if (replicator.view().leads()) {
-        // The poll reports the result. If the command isn't logged, the next period makes up for
-        // it.
+        // Ignore the reply: the member poll collects the digests. If the command isn't logged, the
+        // check runs in the next period.
         var _ = replicator.submit(new Command.CheckContent());
       }
     }

@@ -116,7 +116,7 @@ class PeerMessagesTest {
     old.text(6, "00ff");
     assertEquals(Content.NONE, PeerMessages.readPulse(old.toBytes()).agreed());
     assertEquals(Content.NONE, PeerMessages.readPulseAnswer(old.toBytes()).content());
-    assertEquals(PeerMessages.Formats.UNTRACED, PeerMessages.readPulse(old.toBytes()).formats());
+    assertEquals(PeerMessages.Formats.UNREPORTED, PeerMessages.readPulse(old.toBytes()).formats());
     assertEquals(LogFormat.FIRST, PeerMessages.readPulseAnswer(old.toBytes()).reads());
   }
 

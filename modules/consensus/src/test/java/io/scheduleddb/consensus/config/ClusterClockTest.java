@@ -153,14 +153,14 @@ class ClusterClockTest {
     wall = wall.plus(HOUR);
     clock.instant();
     assertEquals(
-        Standing.ASTRAY, clock.compare(List.of(HOUR.multipliedBy(2), HOUR.multipliedBy(2)), 3));
+        Standing.SKEWED, clock.compare(List.of(HOUR.multipliedBy(2), HOUR.multipliedBy(2)), 3));
     clock.forget();
     assertTrue(String.valueOf(clock.trouble()).contains("jumped"), clock.trouble());
   }
 
   @Test
   void isAstrayWhenMostOthersAreOnOneSideOfIt() {
-    assertEquals(Standing.ASTRAY, clock.compare(List.of(HOUR, HOUR), 3));
+    assertEquals(Standing.SKEWED, clock.compare(List.of(HOUR, HOUR), 3));
     assertNotNull(clock.trouble());
     assertEquals(Standing.AGREES, clock.compare(List.of(HOUR, NONE), 3));
     assertEquals(

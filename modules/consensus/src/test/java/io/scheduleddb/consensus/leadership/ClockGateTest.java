@@ -37,16 +37,16 @@ class ClockGateTest {
   @Test
   void staysShutAfterTheClockWasAstrayUntilItAgrees() throws Exception {
     gate.compared(3, Standing.AGREES);
-    gate.compared(3, Standing.ASTRAY);
+    gate.compared(3, Standing.SKEWED);
     assertFalse(gate.isOpen(3));
-    assertTrue(gate.isAstray(3));
+    assertTrue(gate.isSkewed(3));
     gate.compared(3, Standing.UNSURE);
     TestNodes.await(new Elapsed(1_200)::isOver);
     assertFalse(gate.isOpen(3));
-    assertTrue(gate.isAstray(3), "what is unsure undoes nothing");
+    assertTrue(gate.isSkewed(3), "what is unsure undoes nothing");
     gate.compared(3, Standing.AGREES);
     assertTrue(gate.isOpen(3));
-    assertFalse(gate.isAstray(3));
+    assertFalse(gate.isSkewed(3));
   }
 
   private record Elapsed(long until) {
@@ -66,9 +66,9 @@ class ClockGateTest {
     gate.compared(3, Standing.AGREES);
     assertFalse(gate.isOpen(4), "a late answer");
     assertFalse(gate.isOpen(3));
-    gate.compared(4, Standing.ASTRAY);
+    gate.compared(4, Standing.SKEWED);
     assertFalse(gate.isOpen(5));
-    assertFalse(gate.isAstray(5));
+    assertFalse(gate.isSkewed(5));
   }
 
   @Test

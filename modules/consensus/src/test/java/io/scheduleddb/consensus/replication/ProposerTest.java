@@ -117,7 +117,7 @@ class ProposerTest {
     return TestNodes.numbered(number);
   }
 
-  private static final class Untold implements Proposal.Fate {
+  private static final class Untold implements Proposal.Listener {
     @Override
     public boolean sent(long term) {
       return true;
