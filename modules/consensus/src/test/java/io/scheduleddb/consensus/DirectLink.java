@@ -65,9 +65,9 @@ public final class DirectLink implements PeerLink {
   }
 
   private byte[] asked(Topic topic, byte[] message) {
-    boolean withoutLogging =
+    boolean omitsFormats =
         topic == Topic.PULSE && old.contains(PeerMessages.readPulse(message).address());
-    return withoutLogging ? without(message, 12, 13) : message;
+    return omitsFormats ? without(message, 12, 13) : message;
   }
 
   private byte[] answered(String address, Topic topic, byte[] answer) {

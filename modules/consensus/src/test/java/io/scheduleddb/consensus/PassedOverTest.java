@@ -22,7 +22,7 @@ class PassedOverTest {
     PendingRequest sent = requests.add(new Command.DeleteJob(new JobId("sent")));
     PendingRequest waiting = requests.add(new Command.DeleteJob(new JobId("waiting")));
     assertTrue(sent.sent(3));
-    requests.passedOver();
+    requests.failSentRequests();
     assertTrue(sent.answer().isCompletedExceptionally());
     assertFalse(waiting.answer().isDone());
     assertEquals(List.of(), requests.lostBefore(9));

@@ -175,14 +175,14 @@ class ReadmeTest {
     }
     assertEquals(List.of(), missing);
     try (Stream<Path> files = Files.walk(Kustomize.K8S)) {
-      List<String> withoutLogging =
+      List<String> undocumented =
           files
               .filter(Files::isDirectory)
               .filter(each -> Files.exists(each.resolve("kustomization.yaml")))
               .map(each -> Kustomize.K8S.relativize(each) + "/")
               .filter(each -> !each.equals("/") && !shown.contains(each))
               .toList();
-      assertEquals(List.of(), withoutLogging);
+      assertEquals(List.of(), undocumented);
     }
   }
 

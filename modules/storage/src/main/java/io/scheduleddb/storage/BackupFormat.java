@@ -27,7 +27,8 @@ public final class BackupFormat {
   private static final String ROOT_PAGE =
       "SELECT rootpage FROM sqlite_schema WHERE name = 'backup_label'";
 
-  /// Builds a query that returns the label as literals, for a database that lacks the row.
+  /// Builds a query that returns the label's values as literals, so that they can be hashed with a
+  /// database that doesn't contain the row.
   private static final String AS_LITERALS =
       """
       SELECT concat('SELECT ', concat_ws(', ',
@@ -92,8 +93,9 @@ public final class BackupFormat {
     DatabaseFiles.sync(copy);
   }
 
-  /// Returns the only page of a `backup_label` table that holds the label for `content`. SQLite
-  /// builds it in memory, because the live database must not be changed.
+  /// Returns the single page of a `backup_label` table that holds the label and digest for
+  /// `content`. The table is built in an in-memory database, because the live database must not be
+  /// changed.
   private static byte[] labelPage(Path file, Session content, BackupLabel label) {
     DatabaseFiles.requireSound(file, content);
     int pageSize = PageUsage.of(content).pageSize();
@@ -139,7 +141,7 @@ public final class BackupFormat {
     DatabaseFiles.requireSound(file, session);
     Found found = Objects.requireNonNull(session.sql(LOAD).first(Found::read), "no label");
     int schema = Schema.version(session);
-    // The digests of other schemas can't be reproduced.
+    // This release can compute the digest only for the current schema and that of release 1.0.
     boolean comparable = schema == Schema.CURRENT || schema == ContentHash.BASE_SCHEMA;
     if (comparable && !found.digest.equals(ContentHash.of(session, LABEL))) {
       throw SqliteStorageException.unsuitable(

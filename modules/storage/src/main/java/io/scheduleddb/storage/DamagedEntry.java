@@ -6,13 +6,14 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// A damaged row that defines or schedules a job, and the job that it was written for.
+/// A damaged row that defines or schedules a job, and the job that the row was written for.
 ///
-/// The damage may be in the job number, which then names another job. The row's checksum identifies
-/// the original number if only one of its bytes has changed.
+/// The damage may be in the job number itself, so that the row appears to belong to another job. If
+/// only one byte of the number has changed, the original number can be recovered from the row's
+/// checksum.
 ///
-/// @param job the original job number if the checksum identifies one, and otherwise the stored one
-/// @param id the job's id if this is its row in the table `job`
+/// @param job the original job number if it could be recovered, and otherwise the stored one
+/// @param id the job's ID if the row is in the table `job`, and otherwise null
 record DamagedEntry(Scanned row, @Nullable Long job, @Nullable String id) {
   /// @param values the values that the row's checksum covers
   static DamagedEntry of(Scanned row, @Nullable Object[] values) {
@@ -28,7 +29,7 @@ record DamagedEntry(Scanned row, @Nullable Long job, @Nullable String id) {
         id);
   }
 
-  /// Returns whether a row whose key is the job number has another number than it was written with.
+  /// Returns whether the damage changed the job number. Only for tables whose key is that number.
   boolean isRenumbered() {
     return !Objects.equals(job, row.key().getFirst());
   }
@@ -36,7 +37,8 @@ record DamagedEntry(Scanned row, @Nullable Long job, @Nullable String id) {
   private static long original(Scanned row, @Nullable Object[] values, int column, long stored) {
     @Nullable Object[] candidate = values.clone();
     for (int shift = 0; shift < Long.SIZE; shift += Byte.SIZE) {
-      // SQLite omits leading zero bytes, so a flipped sign bit sets all bytes above it.
+      // SQLite stores an integer without its leading zero bytes. If the damage set the sign bit,
+      // all higher bytes read as ones, so clear them too.
       long kept = stored & (stored < 0 ? (1L << shift) - 1 : ~(0xFFL << shift));
       for (long replacement = 0; replacement <= 0xFF; replacement++) {
         long job = kept | (replacement << shift);

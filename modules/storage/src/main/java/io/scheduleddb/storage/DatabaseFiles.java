@@ -44,9 +44,8 @@ final class DatabaseFiles {
         });
   }
 
-  /// Verifies every page and every row checksum of a copy. A finding is reported as an unsuitable
-  /// file, not as corruption, because it doesn't concern the store of the node that received the
-  /// copy.
+  /// Verifies every page and every row checksum of a copy. Damage is reported as an unsuitable file
+  /// instead of as corruption, because the store of the node that received the copy is intact.
   static void requireSound(Path file, Session session) {
     try {
       IntegrityCheck.verify(session);

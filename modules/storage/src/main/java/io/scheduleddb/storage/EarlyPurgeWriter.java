@@ -16,7 +16,7 @@ final class EarlyPurgeWriter implements EarlyPurgeStore.Writer {
   private final MetaTable meta;
   private final HistoryRows history;
 
-  /// False only if there are no marks, which saves a lookup for every new job.
+  /// Whether any purge mark may exist. If not, creating a job skips the lookup.
   private boolean mayHaveMarks;
 
   EarlyPurgeWriter(

@@ -131,7 +131,7 @@ final class OpenDatabase {
     DatabaseFiles.sync(log());
     readers.lend(idle -> {
       if (!longReads.running()) {
-        idle.moveLog();
+        idle.checkpoint();
       }
       return idle;
     });

@@ -25,7 +25,8 @@ import java.util.function.Function;
 final class PinnedImage implements StoreImage {
   private static final int CHUNK_BYTES = 64 << 10;
 
-  /// The free space at which a transfer is aborted; less on a small disk.
+  /// A transfer is aborted when the free disk space falls below this, or below 1/[#MIN_FREE_PART]
+  /// of the disk if that is less.
   private static final long MIN_FREE_BYTES = 32 << 20;
 
   private static final int MIN_FREE_PART = 32;
@@ -58,8 +59,9 @@ final class PinnedImage implements StoreImage {
     }
   }
 
-  /// @param read its open transaction began on a completely checkpointed write-ahead log
-  /// @param released called when this is closed
+  /// @param read a read whose open transaction began when the write-ahead log was completely
+  ///   checkpointed
+  /// @param released called when this image is closed
   PinnedImage(PageFile file, Path wal, LongReads.LongRead read, Runnable released) {
     this.file = file;
     this.read = read;
@@ -126,7 +128,8 @@ final class PinnedImage implements StoreImage {
         .putInt(PAGE_COUNT_OFFSET, pageCount);
   }
 
-  /// A full disk alone is no reason to fail: that is when an operator needs a backup most.
+  /// Fails if the disk is almost full and the write-ahead log has grown during the transfer. A full
+  /// disk alone is no reason to fail, because that is when an operator needs a backup most.
   private void requireRoom() throws DiskFullException {
     if (wal.length() > initialWalBytes) {
       long free = wal.getUsableSpace();

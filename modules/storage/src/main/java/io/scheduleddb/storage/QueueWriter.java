@@ -16,8 +16,8 @@ final class QueueWriter implements QueueStore.Writer {
   private final QueueTable queues;
   private final QueueTicketTable tickets;
 
-  /// False only if there are no tickets. This saves a lookup for every removed entry, since most
-  /// stores have no queues.
+  /// Whether any ticket may exist. If not, removing an entry skips the lookup, which helps because
+  /// most stores have no queues.
   private boolean mayHaveTickets;
 
   /// The session must be entered.

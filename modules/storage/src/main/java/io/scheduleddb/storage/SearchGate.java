@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Shares the reader sessions among searches, whose cost depends on a tenant's data and filters.
 ///
-/// Searches together get half of the sessions, so lookups and the dispatcher always find one. A
-/// namespace runs one search step at a time, and steps are bounded and take turns in arrival order,
-/// so a long search delays another by one step, not by its whole length.
+/// All searches together may use half of the sessions, so that lookups and the dispatcher always
+/// get one. A search runs in bounded steps. Each namespace runs one step at a time, and steps run
+/// in arrival order. A long search therefore delays another search by only one step at a time.
 final class SearchGate {
   private final TenantShares namespaces = new TenantShares(1);
   private final Semaphore sessions;
@@ -20,9 +20,9 @@ final class SearchGate {
     sessions = new Semaphore(Math.max(1, readers / 2), true);
   }
 
-  /// Runs one step of a search when it is its turn.
+  /// Waits for a turn and runs one step of a search.
   ///
-  /// @param namespace null: the search covers all namespaces
+  /// @param namespace the namespace to search, or null for all
   <T> T step(@Nullable NamespaceName namespace, Supplier<T> step) {
     String tenant = namespace == null ? "*" : namespace.value();
     namespaces.acquire(tenant);

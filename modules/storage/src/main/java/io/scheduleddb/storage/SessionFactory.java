@@ -44,7 +44,8 @@ final class SessionFactory {
       session.run("PRAGMA auto_vacuum = INCREMENTAL");
     }
     session.ask("PRAGMA journal_mode = WAL");
-    // Zeroes deleted rows within pages that are written anyway: a streamed copy includes those.
+    // Zero the deleted rows in pages that are written anyway. Otherwise a copy that is streamed
+    // from the database file would contain deleted data.
     session.ask("PRAGMA secure_delete = FAST");
     settings(session, options.writerCacheKib());
     // Checkpoints are explicit, because SQLite's automatic ones hide failed writes and syncs.

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 /// Returns the space of deleted rows and of an oversized write-ahead log to the file system, while
 /// the store is in use. The content never changes. One thread at a time.
 public final class SpaceReclaimer {
-  /// Less free space than this stays in the file, because new rows will soon reuse it.
+  /// Up to this much free space is left in the file, because new rows will soon reuse it.
   private static final long SLACK_BYTES = 4 << 20;
 
   /// Pages moved per transaction; the writer waits for at most one such step.
@@ -16,7 +16,7 @@ public final class SpaceReclaimer {
   /// A store that can't shrink in place is rewritten if at least a quarter of it is free.
   private static final int USED_PER_FREE = 3;
 
-  /// What must stay free next to the rewritten store.
+  /// The disk space that must remain free in addition to the rewritten copy of the store.
   private static final long SPARE_BYTES = 8 << 20;
 
   /// The largest content that is rewritten while the node is running, because writes wait for it.

@@ -25,12 +25,12 @@ public final class SqliteJobStore implements JobStore {
   private final SearchGate searches;
   private final SharedLock reads = new SharedLock();
 
-  /// Separate from `reads`, so that ordinary reads continue while a replacement waits for a long
-  /// read.
+  /// Held by copies and digests. It is separate from `reads`, so that ordinary reads continue while
+  /// [#replaceWith] waits for a long read to end.
   private final SharedLock longReads = new SharedLock();
 
-  /// The writer holds it shared. Maintenance holds it exclusively, always after `longReads` and
-  /// before `reads`.
+  /// Held in shared mode by the writer, and exclusively by maintenance. The lock order is
+  /// `longReads`, `writes`, `reads`.
   private final SharedLock writes = new SharedLock();
 
   private volatile OpenDatabase database;
@@ -100,7 +100,8 @@ public final class SqliteJobStore implements JobStore {
   @Override
   public void replaceWith(Path file) {
     if (DatabaseFiles.check(file) < Schema.CURRENT) {
-      // Migrate the copy first. That may take minutes or fail, and the store stays usable.
+      // Migrate the copy before replacing the store. A migration can take minutes or fail, and the
+      // store remains usable in both cases.
       OpenDatabase.open(options.with(file), listeners).closeWhole();
     }
     longReads.alone(() -> reads.alone(() -> exchange(file)));
@@ -132,7 +133,7 @@ public final class SqliteJobStore implements JobStore {
   }
 
   /// Returns up to `pages` free pages to the file system. Does nothing and returns false during a
-  /// copy or a digest, when the write-ahead log would grow instead.
+  /// copy or a digest, because the moved pages would then only make the write-ahead log grow.
   boolean shrink(int pages) {
     return longReads.pass(() -> {
       if (database.longReadCount() > 0) {

@@ -35,10 +35,11 @@ public final class SqliteSnapshots implements Snapshots {
   /// The maximum age of a shared copy. The replicated log supplies later changes.
   private static final Duration MAX_SHARED_AGE = Duration.ofSeconds(10);
 
-  /// Enough for two joining nodes and one more download.
+  /// The maximum number of concurrent downloads: enough for two joining nodes and one more.
   private static final int MAX_DOWNLOADS = 3;
 
-  /// Limited separately, so that an operator's slow connection can't keep nodes from joining.
+  /// The maximum number of concurrent backups. They have their own limit, so that an operator's
+  /// slow connection can't keep nodes from joining.
   private static final int MAX_BACKUPS = 1;
 
   /// The free space that must remain after a copy, regardless of the store's size.
@@ -114,7 +115,8 @@ public final class SqliteSnapshots implements Snapshots {
     }
   }
 
-  /// Makes a backup. One copy is made at a time, because each relies on the free space it sees.
+  /// Makes a backup. Only one copy is made at a time, because each one checks the free disk space
+  /// before it starts.
   private SharedImage own(BackupLabel label) {
     making.lock();
     try {
@@ -191,8 +193,8 @@ public final class SqliteSnapshots implements Snapshots {
             + " copy of the store; retry when it has finished");
   }
 
-  /// Pinning first moves the write-ahead log into the database file. If that filled the disk, the
-  /// node would stop.
+  /// Checks that the disk has room for the checkpoint that precedes pinning. If that checkpoint
+  /// filled the disk, the node would stop.
   private void requireRoomForCheckpoint() {
     PageUsage usage = store.usage();
     long growthBytes = usage.usedBytes() + usage.freeBytes() - store.reader().size().database();
@@ -226,7 +228,8 @@ public final class SqliteSnapshots implements Snapshots {
   private synchronized boolean isLastUser(SharedImage made) {
     made.users--;
     if (made.users == 0) {
-      // The next request gets a new copy, which is cheaper than keeping the file.
+      // The copy is no longer in use, so discard it. Making a new one for the next request is
+      // cheaper than keeping the file.
       if (latest == made) {
         latest = null;
       }

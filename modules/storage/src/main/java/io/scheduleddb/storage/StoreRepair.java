@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// operator's request and lists its changes. Everything happens in one transaction, which commits
 /// only if the store then passes a full check.
 public final class StoreRepair {
-  /// A table with more damaged rows fails the final check.
+  /// The maximum number of rows to repair per table. If more are damaged, the final check fails.
   private static final int MAX_ROWS_PER_TABLE = 10_000;
 
   /// The tables whose key is the job number.
@@ -84,7 +84,7 @@ public final class StoreRepair {
     for (CheckedTable table : damaged) {
       List<DamagedEntry> found = damagedEntries(table);
       entries.addAll(found);
-      // The largest table is rewritten only if one of its keys is damaged.
+      // `spec` is the largest table, so rewrite it only if one of its keys is damaged.
       if (!table.equals(CheckedTables.SPEC) || !found.isEmpty()) {
         rewrite(table, found);
       }
@@ -100,7 +100,8 @@ public final class StoreRepair {
     return changes;
   }
 
-  /// Returns the damaged rows whose key may name another job than their own.
+  /// Returns the damaged rows whose stored job number may differ from the one they were written
+  /// with.
   private List<DamagedEntry> damagedEntries(CheckedTable table) {
     if (!ENTRIES.contains(table) && !JOBS.contains(table)) {
       return List.of();
@@ -112,7 +113,8 @@ public final class StoreRepair {
   }
 
   /// Rebuilds a table in key order, because a row with a damaged key is out of order and can't be
-  /// looked up. Damaged entries are left out, so that they can't displace an intact one.
+  /// looked up. The rows in `entries` are left out, because a damaged key can equal the key of an
+  /// intact row and would then displace it.
   private void rewrite(CheckedTable table, List<DamagedEntry> entries) {
     session.run("CREATE TABLE salvaged AS SELECT * FROM " + table.name() + " NOT INDEXED");
     if (!entries.isEmpty()) {

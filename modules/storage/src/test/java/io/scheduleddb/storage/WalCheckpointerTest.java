@@ -105,10 +105,9 @@ final class WalCheckpointerTest {
     try (Session writer = opening.writer()) {
       Session closed = opening.reader();
       closed.close();
-      Stopwatch withoutLogging = new Stopwatch(took -> {});
+      Stopwatch ignored = new Stopwatch(took -> {});
       WalCheckpointer mover =
-          new WalCheckpointer(
-              LOG_PAGES, closed, (what, cause) -> reported.add(what), withoutLogging);
+          new WalCheckpointer(LOG_PAGES, closed, (what, cause) -> reported.add(what), ignored);
       writer.enter();
       JobTable jobs = new JobTable(writer);
       assertThrows(

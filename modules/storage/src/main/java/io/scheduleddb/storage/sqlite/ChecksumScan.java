@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 /// Reads all rows of a [CheckedTable], to verify their checksums or to compute missing ones. The
 /// session must be entered.
 public final class ChecksumScan {
-  /// Limits of one transaction of a backfill, which bound the heap and the write-ahead log.
+  /// The limits for one transaction that fills in checksums. They bound the use of the heap and the
+  /// size of the write-ahead log.
   private static final int PAGE_ROWS = 10_000;
 
   private static final long PAGE_BYTES = 8 << 20;
@@ -79,7 +80,7 @@ public final class ChecksumScan {
     for (List<Scanned> page = page(null); !page.isEmpty(); page = page(page.getLast())) {
       page.stream().filter(row -> row.stored == null).forEach(this::accept);
       session.commit();
-      session.moveLog();
+      session.checkpoint();
     }
   }
 

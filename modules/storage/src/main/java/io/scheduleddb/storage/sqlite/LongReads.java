@@ -64,9 +64,10 @@ public final class LongReads {
       try (session) {
         session.enter();
         session.rollback();
-        checkpoints.time(() -> session.moveGrownLog(logPages));
+        checkpoints.time(() -> session.checkpointUntilBelow(logPages));
       } catch (SqliteStorageException e) {
-        // Never retry: after a failed sync, a successful one proves nothing.
+        // Stop the node instead of retrying. After a failed sync, a later successful sync doesn't
+        // mean that the earlier data is on disk.
         if (e.isMediaFailure()) {
           failStop.fail("the database can't be written", e);
         }

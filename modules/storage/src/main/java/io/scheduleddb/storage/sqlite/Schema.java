@@ -17,8 +17,8 @@ public final class Schema {
   /// "SDB1", which identifies the application in the file header.
   private static final int APPLICATION_ID = 0x53444231;
 
-  /// Older versions can lose checkpointed data when a reset of the write-ahead log races with the
-  /// checkpoint.
+  /// The oldest supported SQLite version. Older versions can lose checkpointed data when a reset of
+  /// the write-ahead log races with the checkpoint.
   private static final int[] OLDEST_SQLITE = {3, 51, 3};
 
   /// The last schema that may have specs in `old_spec`.

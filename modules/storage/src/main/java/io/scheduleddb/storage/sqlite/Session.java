@@ -27,9 +27,10 @@ public final class Session implements AutoCloseable {
   /// Reports the total and the checkpointed pages of the write-ahead log, without checkpointing.
   private static final String LOG = "PRAGMA wal_checkpoint(NOOP)";
 
-  private static final String MOVE_LOG = "PRAGMA wal_checkpoint(PASSIVE)";
+  private static final String CHECKPOINT = "PRAGMA wal_checkpoint(PASSIVE)";
 
-  /// Each round checkpoints the commits made during the previous one, so a few rounds leave little.
+  /// The maximum number of rounds in [#checkpointUntilBelow]. Each round checkpoints the commits
+  /// made during the previous one, so little is left after a few rounds.
   private static final int ROUNDS = 8;
 
   private final Path file;
@@ -48,9 +49,10 @@ public final class Session implements AutoCloseable {
 
   /// Opens `file` for writing, creating it if necessary. Doesn't read or write anything yet.
   ///
-  /// Transactions take the write lock when they begin. A reader that sees the WAL index in the
-  /// middle of a commit briefly takes that lock to reread it. A transaction waits for the lock at
-  /// its start, but would fail if it had already begun reading.
+  /// Transactions take the write lock when they begin (`BEGIN IMMEDIATE`), even though there is
+  /// only one writer. A reader that sees the WAL index in the middle of a commit briefly takes that
+  /// lock to reread the index. SQLite waits for the lock at the start of a transaction, but fails
+  /// immediately if the transaction has already read something.
   public static Session writer(Path file) {
     return open(file, "BEGIN IMMEDIATE");
   }
@@ -66,7 +68,7 @@ public final class Session implements AutoCloseable {
     // A session is used by one thread at a time, so SQLite needs no mutex.
     config.setOpenMode(SQLiteOpenMode.NOMUTEX);
     config.resetOpenMode(SQLiteOpenMode.FULLMUTEX);
-    // Otherwise the driver queries the keys after every insert.
+    // Otherwise the driver runs a query for generated keys after every insert.
     config.setGetGeneratedKeys(false);
     try {
       Connection connection = config.createConnection("jdbc:sqlite:" + file);
@@ -189,8 +191,8 @@ public final class Session implements AutoCloseable {
 
   /// Checkpoints the write-ahead log as far as readers allow. Blocks neither readers nor the
   /// writer.
-  public void moveLog() {
-    outsideTransactions(() -> ask(MOVE_LOG));
+  public void checkpoint() {
+    outsideTransactions(() -> ask(CHECKPOINT));
   }
 
   /// The size of the write-ahead log, and the part that is not yet checkpointed, in pages.
@@ -217,10 +219,10 @@ public final class Session implements AutoCloseable {
 
   /// Checkpoints repeatedly until fewer than `pages` remain. Gives up after a few rounds if commits
   /// outpace it.
-  public void moveGrownLog(int pages) {
+  public void checkpointUntilBelow(int pages) {
     outsideTransactions(() -> {
       for (int round = 0; round < ROUNDS && readLog().left() >= pages; round++) {
-        ask(MOVE_LOG);
+        ask(CHECKPOINT);
       }
     });
   }
@@ -247,10 +249,10 @@ public final class Session implements AutoCloseable {
 
   /// Checkpoints the write-ahead log as far as readers allow, and returns whether that was all of
   /// it. The caller must block commits by other sessions.
-  public boolean moveWholeLog() {
+  public boolean tryCheckpointAll() {
     Invariant.check(!inTransaction, "checkpoint in a transaction", file);
     // A checkpoint that is blocked by another checkpoint reports a length of -1.
-    Log log = alone(_ -> sql(MOVE_LOG).first(Log::read));
+    Log log = alone(_ -> sql(CHECKPOINT).first(Log::read));
     return log != null && log.written() >= 0 && log.left() == 0;
   }
 

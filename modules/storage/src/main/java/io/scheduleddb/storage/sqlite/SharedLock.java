@@ -37,7 +37,8 @@ public final class SharedLock {
     }
   }
 
-  /// Runs `work` alone if no thread is inside or waiting; otherwise does nothing.
+  /// Runs `work` with the exclusive lock if no thread holds the lock or is waiting for it.
+  /// Otherwise does nothing.
   public void aloneIfIdle(Runnable work) {
     if (!free.hasQueuedThreads() && free.tryAcquire(ALL)) {
       try {

@@ -17,8 +17,9 @@ public final class WalCheckpointer implements AutoCloseable {
   /// mostly for the syncs.
   public static final int SHORT = 256;
 
-  /// At this multiple of the threshold, the writer waits for the checkpoint.
-  public static final int MOST = 4;
+  /// When the log reaches this multiple of the threshold, the writer waits for the checkpoint
+  /// instead of letting it run in the background.
+  public static final int BLOCKING_FACTOR = 4;
 
   private final int pages;
   private final Session session;
@@ -44,14 +45,15 @@ public final class WalCheckpointer implements AutoCloseable {
   /// Starts a checkpoint if one is needed. Called on the writer's thread after each commit.
   public void committed(Session writer) {
     Session.Log log = writer.log();
-    boolean tooLong = log.written() >= (long) MOST * pages;
+    boolean tooLong = log.written() >= (long) BLOCKING_FACTOR * pages;
     if (log.written() < pages || log.left() == 0 || !(tooLong || background.isDone())) {
       return;
     }
-    // A failed sync must never be retried, so this rethrows a background failure.
+    // This rethrows the failure of a background checkpoint, because a failed sync must never be
+    // retried.
     background.join();
     if (tooLong || log.left() <= SHORT) {
-      checkpoints.time(writer::moveLog);
+      checkpoints.time(writer::checkpoint);
     } else {
       background = CompletableFuture.runAsync(this::move, thread);
     }
@@ -60,7 +62,7 @@ public final class WalCheckpointer implements AutoCloseable {
   private void move() {
     session.enter();
     try {
-      checkpoints.time(() -> session.moveGrownLog(SHORT / 2));
+      checkpoints.time(() -> session.checkpointUntilBelow(SHORT / 2));
     } catch (SqliteStorageException e) {
       failStop.fail("the database can't be written", e);
       throw e;

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// The audit log.
 public final class AuditTable implements AuditStore.Reader, AuditStore.Writer {
   /// The maximum number of records that one search examines.
-  static final int MOST = 50_000;
+  static final int MAX_EXAMINED = 50_000;
 
   private static final String COLUMNS =
       "number, at, actor, key, address, action, subject, result, count, hash";
@@ -50,7 +50,7 @@ public final class AuditTable implements AuditStore.Reader, AuditStore.Writer {
             .sql(subject == null ? PAGE : BY_SUBJECT)
             .number(before)
             .instant(filter.to() == null ? Instant.ofEpochMilli(Long.MAX_VALUE) : filter.to());
-    (subject == null ? query : query.text(subject)).number(MOST).each(search::examine);
+    (subject == null ? query : query.text(subject)).number(MAX_EXAMINED).each(search::examine);
     return new AuditStore.Found(search.found, search.next());
   }
 
@@ -83,7 +83,7 @@ public final class AuditTable implements AuditStore.Reader, AuditStore.Writer {
     }
 
     long next() {
-      return !over && (found.size() == limit || seen == MOST) ? last : 0;
+      return !over && (found.size() == limit || seen == MAX_EXAMINED) ? last : 0;
     }
   }
 

@@ -66,7 +66,8 @@ public final class CheckedTables {
   public static final CheckedTable DELIVERY_STATE =
       CheckedTable.of("delivery_state", "one", "one, paused, since, reason, term, started_until");
 
-  /// History is most of a large store and eventually expires, so an upgrade doesn't rewrite it.
+  /// Existing rows of the history tables get no checksums during an upgrade. They make up most of a
+  /// large store, and they eventually expire.
   public static final CheckedTable LEDGER =
       CheckedTable.of("ledger", "job, due", "job, due, outcome, recorded_at, reason, origin")
           .withoutBackfill();

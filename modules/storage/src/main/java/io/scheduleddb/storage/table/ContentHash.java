@@ -106,7 +106,8 @@ public final class ContentHash {
     }
 
     String query() {
-      // One replica may keep a count of zero that another replica never created.
+      // Ignore counts of zero, because one replica may have such a row while another never created
+      // it.
       String which = name.equals("status_count") ? " WHERE jobs <> 0" : "";
       return "SELECT " + columns + " FROM " + name + which + " ORDER BY " + key;
     }

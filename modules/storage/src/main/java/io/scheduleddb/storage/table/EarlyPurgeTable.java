@@ -34,7 +34,8 @@ public final class EarlyPurgeTable {
         OR EXISTS (SELECT 1 FROM attempt WHERE job = ?1)\
       """;
 
-  /// Reads the index alone for executions of other namespaces. Outcome 0 is `completed`.
+  /// Selects executions by age, with a flag for those that are completed (outcome 0) and belong to
+  /// the namespace. Rows of other namespaces are read from the index alone.
   private static final String SCAN =
       """
       SELECT job, due, recorded_at, CASE WHEN job BETWEEN ?1 AND ?2 THEN outcome = 0 ELSE 0 END
@@ -43,7 +44,8 @@ public final class EarlyPurgeTable {
       ORDER BY recorded_at, job, due LIMIT ?7\
       """;
 
-  /// Bounded: with a larger backlog, a notification may lose the details of its job.
+  /// Selects the jobs with pending notifications, which aren't purged. The query is bounded, so
+  /// with a larger backlog a job may be purged, and its notification then lacks the job's details.
   private static final String NOTIFYING = "SELECT job FROM notice LIMIT 10000";
 
   private static final Recorded START =
@@ -84,8 +86,9 @@ public final class EarlyPurgeTable {
     return session.sql(EXPIRE).instant(before).number(limit).run();
   }
 
-  /// Returns 64 bits of a hash, so that a mark has a fixed, small size. The namespace's number is
-  /// included, so that a later namespace of the same name inherits no marks.
+  /// Returns the key of a job's purge mark: 64 bits of a hash of its ID, so that every mark has a
+  /// small, fixed size. The hash includes the namespace's number, so that a later namespace with
+  /// the same name inherits no marks.
   private long key(JobId id) {
     String text = JobNumbers.number(id.namespace(), session) + "/" + id.value();
     return ByteBuffer.wrap(ContentHash.sha256().digest(text.getBytes(StandardCharsets.UTF_8)))

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 /// Every change to a job must update or invalidate the cache, and a rollback clears it. Confined to
 /// the writer's session.
 public final class JobCache {
-  /// Enough for the jobs that start and end within about 100 ms at the highest rate.
+  /// The capacity, which is enough for the jobs that start and end within about 100 ms at the
+  /// highest delivery rate.
   private static final int MAX_JOBS = 1_024;
 
   /// Larger jobs aren't cached, which limits the cache to a few megabytes.

@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 /// A search runs in bounded steps, each in its own transaction, so that it never holds a reader for
 /// long.
 public final class JobSearch {
-  /// The index lookups, and the jobs searched for text, per step: about 10 ms.
+  /// The number of index lookups per step, and the number of jobs that a step searches for text. A
+  /// step takes about 10 ms.
   static final int STEP = 2_000;
 
   private static final long NONE = Long.MAX_VALUE;
@@ -68,7 +69,8 @@ public final class JobSearch {
           WHERE attempt > tried + 1 AND job >= ? ORDER BY job LIMIT 1\
           """);
 
-  /// Steps over the jobs that are retrying, and no others.
+  /// Finds the next job that isn't retrying. The scan passes over only jobs that are retrying, so
+  /// it is usually short.
   private static final Query NOT_RETRYING =
       Query.of(
           """

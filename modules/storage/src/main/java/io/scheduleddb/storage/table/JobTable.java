@@ -49,7 +49,8 @@ public final class JobTable {
       """;
   private static final String INSERT_LABEL = "INSERT " + CheckedTables.JOB_LABEL.into();
 
-  /// Separate from [#MOVE], because an update that names an indexed column rewrites the index.
+  /// Updates a job without changing its status. It is separate from [#MOVE], because an update that
+  /// sets an indexed column rewrites the index even if the value is unchanged.
   private static final String TOUCH =
       """
       UPDATE job SET next_due = ?, occurrences = ?, updated_at = ?, revision = ?, reason = ?,
@@ -259,8 +260,9 @@ public final class JobTable {
     return session.sql(change).text(key).text(value).number(job.number());
   }
 
-  /// Returns the checksum of the row that was inserted for `inserted` and is now in state `job`. It
-  /// is computed from verified values, so an update can't hide damage in another column.
+  /// Returns the checksum of a job's row. The immutable columns come from `inserted`, and the
+  /// others from `job`. Both were verified when they were read, so an update can't give a damaged
+  /// column a valid checksum.
   private static long checksum(Job inserted, Job job) {
     Instant nextDue = job.nextDue();
     Pause pause = job.pause();

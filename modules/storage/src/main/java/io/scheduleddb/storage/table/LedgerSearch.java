@@ -24,13 +24,14 @@ import org.jspecify.annotations.Nullable;
 
 /// Finds finished occurrences across all jobs, most recently recorded first.
 ///
-/// Every outcome except `completed` has an index range in that order, both overall and per job, and
-/// the requested ranges are merged. Completed occurrences are found by age only, because an index
-/// for them would add a write to every delivery. Labels, and the job of a completed occurrence, are
-/// checked row by row, so a search stops after examining [#MOST] rows even if its page isn't full.
+/// Every outcome except `completed` is indexed in that order, both overall and per job, and a
+/// search merges the index ranges of the requested outcomes. Completed occurrences are found only
+/// through the index by age, because an index of their own would add a write to every delivery.
+/// Labels, and the job of a completed occurrence, are checked row by row, so a search stops after
+/// examining [#MAX_EXAMINED] rows even if its page isn't full.
 public final class LedgerSearch {
   /// The maximum number of occurrences that one search examines, which takes about 20 ms.
-  static final int MOST = 10_000;
+  static final int MAX_EXAMINED = 10_000;
 
   private static final int BATCH = 256;
 
@@ -85,7 +86,7 @@ public final class LedgerSearch {
       return found.page(null);
     }
     Place place = start(after);
-    for (int seen = 0; seen < MOST; seen += BATCH) {
+    for (int seen = 0; seen < MAX_EXAMINED; seen += BATCH) {
       List<Line> lines = lines(place);
       for (Line line : lines) {
         LedgerEntry settled = shown(line);

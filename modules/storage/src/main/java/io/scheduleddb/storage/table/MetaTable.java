@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 public final class MetaTable {
   private static final String LOAD = CheckedTables.META.select();
 
-  /// Also works with earlier schemas.
+  /// Reads only the position, so that it also works with earlier schemas.
   private static final String POSITION = "SELECT term, idx FROM meta";
 
   private static final String STORE =

@@ -269,7 +269,7 @@ public final class NamespaceTable implements NamespaceStore.Writer {
 
   private void addNamed(
       Kind kind, String table, NamespaceName name, int limit, List<NamespaceStore.Content> found) {
-    // '0' is the character after '/'.
+    // Select the names that start with "<namespace>/". '0' is the character after '/'.
     session
         .sql("SELECT name FROM " + table + " WHERE name >= ? AND name < ? ORDER BY name LIMIT ?")
         .text(name.qualify(""))

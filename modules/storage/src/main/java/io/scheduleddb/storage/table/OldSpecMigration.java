@@ -48,8 +48,8 @@ public final class OldSpecMigration {
 
   private boolean commit() {
     session.commit();
-    // Nothing else checkpoints until the store is open.
-    session.moveLog();
+    // Checkpoint here, because nothing else does until the store is open.
+    session.checkpoint();
     return true;
   }
 

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class QueueTable {
   private static final String BY_NAME = CheckedTables.QUEUE.select() + "WHERE name = ?";
 
-  /// Preserves `next_start`.
+  /// An upsert, because `INSERT OR REPLACE` would reset `next_start`.
   private static final String PUT =
       "INSERT "
           + CheckedTables.QUEUE.into()

@@ -57,7 +57,8 @@ public final class SlotTable {
       (SELECT 1 FROM slot_entry WHERE slot BETWEEN ? AND ? LIMIT ?)\
       """;
 
-  /// The size comes first, so that a job that exceeds the byte budget isn't read.
+  /// Selects a slot's entries with their jobs. The size of the spec precedes the job's columns, so
+  /// that a job that exceeds the byte budget is never fetched.
   private static final String DUE =
       "SELECT "
           + COLUMNS

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class SpecTable {
   private static final String INSERT = "INSERT " + CheckedTables.SPEC.into();
 
-  /// For schema 16, which has no checksums yet.
+  /// Inserts a spec into the table of schema 16, which has no checksum column yet.
   private static final String MIGRATE =
       """
       INSERT INTO spec (number, trace, body, fingerprint, zone, queue, name, url)

@@ -24,7 +24,8 @@ public final class UsageTable {
       ON CONFLICT DO UPDATE SET items = items + excluded.items, bytes = bytes + excluded.bytes\
       """;
 
-  /// Otherwise, whether an empty row exists would depend on how the log was batched.
+  /// Removes a counter that has reached zero. Otherwise, whether an empty row exists would depend
+  /// on how the log was batched, and replicas would differ.
   private static final String DROP_EMPTY =
       "DELETE FROM namespace_usage WHERE namespace = ? AND kind = ? AND items = 0";
 
