@@ -15,8 +15,9 @@ public record HttpUrl(boolean tls, String host, int port, String authority, Stri
 
   /// Parses `url`.
   ///
-  /// @throws IllegalArgumentException if it can't be called. The message completes a sentence whose
-  ///   subject is the URL, and never quotes any part of it.
+  /// @throws IllegalArgumentException if it can't be called. The message has no subject ("must name
+  ///   a valid host"), so that the caller can prefix the field's name. It never quotes any part of
+  ///   the URL.
   public static HttpUrl of(String url) {
     boolean tls = requireScheme(url);
     int start = tls ? 8 : 7;

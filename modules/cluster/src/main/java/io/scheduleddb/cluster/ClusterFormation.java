@@ -15,7 +15,8 @@ import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/// Finds the cluster for a node that has none, or founds one together with other such nodes.
+/// Finds a cluster for an *empty* node, which belongs to no cluster yet, or founds one together
+/// with other empty nodes.
 ///
 /// [#run] blocks until that is decided. [#waitingFor] may be called from any thread.
 public final class ClusterFormation {
@@ -84,8 +85,8 @@ public final class ClusterFormation {
     }
   }
 
-  /// Takes as many steps as one scan allows. Reusing a scan is safe, because the rules tolerate
-  /// stale reports.
+  /// Takes as many steps as are possible with the results of one scan. Reusing those results is
+  /// safe, because the founding rules tolerate stale reports.
   @Nullable Decision decide(List<PeerObservation> observations) {
     while (true) {
       switch (founding.next(store.standing(), observations)) {

@@ -22,14 +22,15 @@ import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 
-/// Decides whether a damaged node may give up its data, and from which node it is rebuilt.
+/// Decides whether a damaged node may discard its data, and from which node it is rebuilt.
 ///
-/// The source must be a leader that verifies its whole store on request and whose leadership a
+/// The source must be a leader that verifies its whole store on request, and whose leadership a
 /// majority then confirms. A damaged node doesn't vote, so that majority exists without it, and its
-/// leader has every acknowledged write. If too many nodes are damaged there is no such leader, and
-/// all of them keep their data. One thread.
+/// leader has every acknowledged write. If too many nodes are damaged, there is no such leader, and
+/// all of them keep their data. Not thread-safe.
 public final class RebuildSourceSearch {
-  /// The leader reads its whole store before it responds.
+  /// The timeout for the leader's verification. It is long because the leader reads its whole store
+  /// before it responds.
   private static final Duration VERIFICATION_TIMEOUT = Duration.ofMinutes(10);
 
   private final NodeIdentity self;
@@ -100,8 +101,9 @@ public final class RebuildSourceSearch {
     return verify(leader.address(), Objects.requireNonNull(status.cluster()));
   }
 
-  /// Returns the members of this node's cluster. If none responds, returns those of its successor:
-  /// `recover` and `restore` keep the name of a cluster and give it a new id.
+  /// Returns the responding members of this node's cluster. If there are none, returns the members
+  /// of a cluster with the same name, because `recover` and `restore` keep a cluster's name but
+  /// give it a new ID.
   private List<Answer> candidates(List<Answer> answers) {
     List<Answer> named =
         answers.stream()

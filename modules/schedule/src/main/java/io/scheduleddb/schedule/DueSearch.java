@@ -10,8 +10,9 @@ import org.jspecify.annotations.Nullable;
 /// Finds the scheduled times of one job. Reuse a search for consecutive times: it parses the
 /// schedule once and remembers which exclusion rules can't match yet. Not thread-safe.
 public final class DueSearch {
-  /// After this many excluded spans in a row, the rest of the schedule counts as excluded. With one
-  /// span per day that is almost three years.
+  /// A *span* is a continuous period that is excluded. If a search passes this many spans without
+  /// finding a due time, the rest of the schedule counts as excluded. With one span per day, that
+  /// is almost three years.
   private static final int MAX_SPANS = 1_000;
 
   /// A search for an instant that isn't excluded ends here.
@@ -24,7 +25,7 @@ public final class DueSearch {
   private final ScheduleTimes times;
   private final ExclusionCursor[] cursors;
 
-  /// @param excluded in the order in which they are consulted
+  /// @param excluded the job's exclusions, in the order in which they are checked
   public DueSearch(JobSpec job, List<ExcludedTimes> excluded) {
     times = new ScheduleTimes(job);
     cursors = new ExclusionCursor[excluded.size()];

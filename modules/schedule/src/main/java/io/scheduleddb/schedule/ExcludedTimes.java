@@ -20,9 +20,10 @@ public final class ExcludedTimes {
     this.followsJob = followsJob;
   }
 
-  /// Prepares exclusions. If they follow the zone of each job, the result is for a job in UTC.
+  /// Prepares exclusions for lookups. If they use each job's own time zone, the result uses UTC
+  /// until [#forJobIn] sets another zone.
   ///
-  /// @throws java.time.zone.ZoneRulesException when this machine doesn't know a zone
+  /// @throws java.time.zone.ZoneRulesException if this machine doesn't know a zone
   public static ExcludedTimes of(Exclusions exclusions) {
     boolean followsJob = exclusions.isInJobZone();
     ZoneId zone = followsJob ? ZoneOffset.UTC : ZoneId.of(exclusions.zone());
@@ -36,8 +37,8 @@ public final class ExcludedTimes {
     return followsJob ? new ExcludedTimes(index, ZoneId.of(jobZone), true) : this;
   }
 
-  /// Returns the end of a span that excludes `at`, or null if `at` isn't excluded. The end may be
-  /// excluded for another reason. [Instant#MAX] means that the span never ends.
+  /// Returns the end of a span that excludes `at`, or null if `at` isn't excluded. The returned
+  /// instant may itself be excluded by another span. [Instant#MAX] means that the span never ends.
   public @Nullable Instant end(Instant at) {
     return cursor().end(at);
   }

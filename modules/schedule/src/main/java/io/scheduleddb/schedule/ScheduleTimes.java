@@ -73,7 +73,8 @@ final class ScheduleTimes {
         : every.anchor().plusMillis((since.toMillis() / interval + 1) * interval);
   }
 
-  /// The anchor itself is due regardless of DST transitions: it is an instant, not a local time.
+  /// Returns the next instant of a calendar interval. The anchor itself is always due, regardless
+  /// of DST rules, because it is an instant and not a local time.
   private static @Nullable Instant next(Schedule.EveryPeriod every, Instant after) {
     if (after.isBefore(every.anchor())) {
       return every.anchor();

@@ -92,7 +92,7 @@ final class WalCheckpointerTest {
         write(store, number % 4 == 0 ? large(number) : StoreSamples.once(number));
       }
       long pages = Files.size(Path.of(file + "-wal")) / 4096;
-      assertTrue(pages <= (WalCheckpointer.MOST + 1) * LOG_PAGES, "pages: " + pages);
+      assertTrue(pages <= (WalCheckpointer.BLOCKING_FACTOR + 1) * LOG_PAGES, "pages: " + pages);
       assertTrue(movers.contains(Thread.currentThread()), movers::toString);
       assertEquals(jobs, store.reader().jobs(JobFilter.ALL, 0, 100).size());
     }

@@ -58,7 +58,8 @@ public record ApiKey(
     return new ApiKey(id, name, scopes, binding, all, createdAt, expiresAt, lastUsedAt);
   }
 
-  /// Rotates as log formats before 18 do, keeping only the most recent secret until `end`.
+  /// Rotates the key as log formats before 18 do: only the most recent of the earlier secrets is
+  /// kept, and it expires at `end`.
   public ApiKey rotatedKeepingOne(KeySecret secret, Instant end) {
     List<KeySecret> both = List.of(secret, secrets.getFirst().until(end));
     return new ApiKey(id, name, scopes, binding, both, createdAt, expiresAt, lastUsedAt);

@@ -102,8 +102,8 @@ public record Target(
     ENVELOPE,
     /// Only the payload.
     RAW,
-    /// The bytes that the payload encodes. The API and the log have no such value: they represent
-    /// it as `raw` with the field `payload_base64`.
+    /// The raw bytes that the base64 payload encodes. This value exists only in memory. The API and
+    /// the log represent it as `raw` together with the field `payload_base64`.
     BASE64
   }
 

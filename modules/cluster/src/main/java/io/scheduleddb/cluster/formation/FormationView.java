@@ -18,7 +18,8 @@ import java.util.stream.Collector;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The peers that an empty node found in one scan, classified for the founding rules.
+/// The peers that one scan found, classified for the [FoundingRules]. An *empty* node is one that
+/// belongs to no cluster yet.
 final class FormationView {
   private final NodeIdentity self;
   private final List<PeerObservation> observations;
@@ -82,8 +83,8 @@ final class FormationView {
         .toList();
   }
 
-  /// Returns the number of known nodes, including unresponsive ones. It counts peers rather than
-  /// names, because overestimating is safe.
+  /// Returns the number of known nodes, including unresponsive ones. It counts peer IDs instead of
+  /// node names, which can only make the number higher and is therefore safe.
   private int total() {
     Set<String> ids =
         answers(any -> true).map(answer -> answer.status().peer().id()).collect(names());

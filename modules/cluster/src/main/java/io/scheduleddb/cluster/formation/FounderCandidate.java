@@ -16,12 +16,12 @@ record FounderCandidate(String id, @Nullable String endorses)
     return Peer.nodeOf(id);
   }
 
-  /// Returns whether it endorses itself, which allows other nodes to endorse it.
+  /// Returns whether this node endorses itself, which allows other nodes to endorse it.
   boolean stands() {
     return id.equals(endorses);
   }
 
-  /// Returns whether it endorses another node, and therefore can never be the founder.
+  /// Returns whether this node endorses another node, and therefore can never be the founder.
   boolean withdrew() {
     return endorses != null && !stands();
   }
@@ -30,7 +30,7 @@ record FounderCandidate(String id, @Nullable String endorses)
     return founder.equals(endorses);
   }
 
-  /// Returns whether it is preferred over the founder `other`.
+  /// Returns whether this node is preferred over the founder `other`.
   boolean precedes(String other) {
     return ORDER.compare(id, other) < 0;
   }

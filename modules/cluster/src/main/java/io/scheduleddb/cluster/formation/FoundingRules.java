@@ -12,24 +12,27 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 
-/// The rules by which empty nodes agree on the founder of their cluster. They use no clock, network
-/// or disk.
+/// The rules by which empty nodes, which belong to no cluster yet, agree on the founder of their
+/// cluster. The rules use no clock, network or disk.
 ///
-/// A node **endorses** one founder, and the endorsement survives crashes. A node founds the cluster
-/// once enough nodes, including itself, report that they endorse it. Any two such groups overlap.
+/// Each node *endorses* one founder, and stores that choice so that it survives crashes. A node
+/// founds the cluster once a quorum of nodes, including itself, report that they endorse it. Any
+/// two quorums have a node in common. Nodes are ranked by name.
 ///
-/// 1. A node *stands* (endorses itself) only if it has no endorsement yet, sees enough empty nodes,
-///    none of them stands, and it is first among the undecided nodes.
-/// 2. A node endorses another only if that node stands, and only as its first endorsement or under
-///    rule 3 or 4.
-/// 3. A standing node that sees a preceding node stand withdraws in its favor, permanently.
-/// 4. A node abandons the founder that it endorses only after that founder itself has reported its
-///    withdrawal.
+/// - Rule 1: A node *stands* as a candidate (endorses itself) only if it has no endorsement yet, it
+///   sees enough empty nodes, none of them stands, and it ranks first among the undecided nodes.
+/// - Rule 2: A node endorses another node only if that node stands. It changes an existing
+///   endorsement only under rule 3 or 4.
+/// - Rule 3: A candidate that sees a higher-ranked candidate withdraws permanently and endorses
+///   that candidate.
+/// - Rule 4: A node stops endorsing a candidate only after the candidate itself has reported its
+///   withdrawal.
 ///
-/// An actual founder is therefore never abandoned, whereas a node in two groups would have had to
-/// abandon one. Stale reports are harmless: an endorsement of F remains valid until F withdraws,
-/// and a withdrawal is permanent. The first of all nodes that ever stand never withdraws, so all
-/// nodes converge on it once they can reach each other. `DESIGN.md` has the full argument.
+/// There can't be two founders: the node that their quorums have in common would have had to stop
+/// endorsing one of them, but a founder never withdraws. Stale reports are harmless, because an
+/// endorsement remains valid until its candidate withdraws, and a withdrawal is permanent. The
+/// highest-ranked node that ever stands never withdraws, so all nodes converge on it once they can
+/// reach each other. `DESIGN.md` has the full argument.
 public class FoundingRules {
   private final NodeIdentity self;
   private final int expect;

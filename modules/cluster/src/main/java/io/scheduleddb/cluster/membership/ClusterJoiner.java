@@ -134,8 +134,8 @@ public final class ClusterJoiner {
   }
 
   /// Checks whether a member without a leader was removed or has only lost contact. It counts as
-  /// removed only if the same leader excludes it for longer than a leader can last without a
-  /// majority.
+  /// removed only if the same leader omits it from the member list for longer than a leader can
+  /// stay in office without a majority. That rules out a removal that was never committed.
   private void detectRemoval(ClusterView view, PeerScan peers, Instant now) {
     if (!takesPart(view)) {
       waitingFor = "no contact with the cluster's leader yet%s".formatted(peers);
@@ -163,7 +163,8 @@ public final class ClusterJoiner {
             .info("this node is a member of the cluster");
       }
     } catch (ProblemException e) {
-      // Even a member is useless with the wrong token, because the leader can't call it.
+      // A rejected token is reported even if this node is already a member, because the leader
+      // can't send it requests.
       tokenRejected = e.problem().kind() == Problem.Kind.UNAUTHORIZED;
       reportFailure(address + " rejected the join request: " + e.problem().detail());
     } catch (PeerLinkException e) {

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /// A request to the leader to change the membership or the leadership.
 public sealed interface MembershipRequest {
-  /// Returns the key by which duplicate requests are merged. Messages use it as a verb phrase.
+  /// Returns the key by which duplicate requests are merged. It is a verb phrase, such as "remove
+  /// n2", because error messages also use it.
   String key();
 
   /// Sends this request to the leader at `address` and waits for the result.

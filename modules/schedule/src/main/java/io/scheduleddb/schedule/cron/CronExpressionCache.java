@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// entry that was parsed last. Entries are immutable, so a race at worst parses an expression
 /// twice.
 public final class CronExpressionCache {
-  /// Must be a power of two. An entry takes less than 1 KB.
+  /// The number of buckets, which must be a power of two. An entry takes less than 1 KB.
   private static final int BUCKETS = 4_096;
 
   /// What parsing costs per character, in steps of [WorkMeter].

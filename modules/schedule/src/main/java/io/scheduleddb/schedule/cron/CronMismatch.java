@@ -52,7 +52,8 @@ public record CronMismatch(CronTimes times, List<String> fields, int sunday) {
     }
   }
 
-  /// If either day field would suffice, both are reported or neither is.
+  /// Adds a reason for each day field that doesn't match. Adds none if the day matches overall,
+  /// which it can with only one of the two fields.
   private void days(List<Reason> mismatches, LocalDateTime local) {
     MonthShape month = MonthShape.of(YearMonth.from(local));
     int day = local.getDayOfMonth();

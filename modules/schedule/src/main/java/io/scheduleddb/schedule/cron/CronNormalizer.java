@@ -19,7 +19,8 @@ import java.util.stream.Stream;
 ///
 /// The rewritten expression is what gets stored, so that nodes of earlier versions can read it.
 public final class CronNormalizer {
-  /// Quartz has no macros, but these mean the same in every other dialect.
+  /// The expansions of macros for the `quartz` dialect. Quartz itself has no macros, but they are
+  /// unambiguous because they mean the same in every other dialect.
   private static final Map<String, String> QUARTZ =
       Map.of(
           "@yearly", "0 0 0 1 1 ?",
@@ -37,10 +38,11 @@ public final class CronNormalizer {
 
   private static final Pattern LONG_NAME = Pattern.compile("[A-Za-z]{4,}");
 
-  /// Excludes `L-3`, which is an offset from the last day rather than a range.
+  /// Matches a range, but not `L-3`, which is an offset from the last day of the month.
   private static final Pattern RANGE = Pattern.compile("(?!L-)(\\w+)-(\\w+)(/\\d+)?");
 
-  /// Web pages and word processors substitute Unicode spaces and dashes.
+  /// Match Unicode spaces and dashes, which appear in expressions copied from web pages and word
+  /// processors.
   private static final Pattern WIDE_SPACE = Pattern.compile("(?U)\\s+");
 
   private static final Pattern DASH = Pattern.compile("[\\u2010-\\u2015\\u2212]");

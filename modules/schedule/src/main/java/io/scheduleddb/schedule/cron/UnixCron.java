@@ -65,7 +65,8 @@ enum UnixCron implements CronDialect {
     return field.startsWith("*") || field.startsWith("?");
   }
 
-  /// Preserves the presence or absence of a leading `*` wherever it affects the meaning.
+  /// Formats `times` canonically. Keeps a leading `*` where it affects the meaning: in the hour
+  /// field for DST transitions, and in the day fields for whether both must match.
   @Override
   public String write(CronTimes times) {
     CronDays days = times.days();

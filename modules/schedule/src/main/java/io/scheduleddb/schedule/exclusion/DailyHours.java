@@ -11,16 +11,19 @@ import org.jspecify.annotations.Nullable;
 
 /// Hours that are excluded every day, indexed by the time of day. Immutable.
 ///
-/// Overlapping entries aren't merged: the first entry that contains a time determines the end. A
-/// search gives up after a fixed number of spans, so merging would change some schedules.
+/// Overlapping ranges aren't merged: the first range that contains a time determines where its
+/// exclusion ends. Merging them would change the due times of some existing jobs, because a search
+/// gives up after a fixed number of spans.
 final class DailyHours {
   private static final long DAY = Duration.ofDays(1).toNanos();
   private static final long FREE = -1;
 
-  /// The nanoseconds of the day at which the result changes, ascending from 0.
+  /// The start of each segment of the day, in nanoseconds since midnight, ascending from 0. All
+  /// times in a segment have the same result.
   private final long[] starts;
 
-  /// The end for each of them in nanoseconds since midnight, possibly on the next day, or `FREE`.
+  /// For each segment, the end of its exclusion in nanoseconds since midnight, possibly on the next
+  /// day, or `FREE` if it isn't excluded.
   private final long[] ends;
 
   DailyHours(List<Hours> all) {

@@ -19,14 +19,16 @@ import org.jspecify.annotations.Nullable;
 ///
 /// # Rules
 ///
-/// A rule excludes an instant only if one of its spans begins shortly before it, so a single lookup
-/// never searches ahead. A series of close lookups searches as far ahead as it has already come,
-/// and skips the rule until its next beginning. A rule that rarely matches is therefore evaluated a
-/// few times per series instead of once per lookup.
+/// A rule excludes an instant only if one of its spans begins shortly before that instant, so a
+/// single lookup doesn't need to search ahead. In a series of nearby lookups, the cursor also
+/// searches ahead for the rule's next span, and skips the rule until then. The distance grows with
+/// the series: after lookups that cover 30 days, it searches 30 days ahead. A rule that rarely
+/// matches is therefore evaluated a few times per series instead of once per lookup.
 public final class ExclusionCursor {
   private static final long MAX_LOOKAHEAD_SECONDS = Duration.ofDays(366).toSeconds();
 
-  /// Searching ahead costs more than it saves when lookups are further apart than this.
+  /// The cursor doesn't search ahead if two lookups are further apart than this, because that would
+  /// cost more than it saves.
   private static final long MAX_GAP_SECONDS = Duration.ofDays(8).toSeconds();
 
   /// Fixed costs in steps of [WorkMeter].
@@ -39,7 +41,7 @@ public final class ExclusionCursor {
   private final ExclusionIndex index;
   private final ZoneId zone;
 
-  /// For each rule, the epoch second before which it excludes nothing from `previous` on.
+  /// For each rule, an epoch second such that the rule excludes nothing from `previous` until then.
   private final long[] quietUntil;
 
   private long allQuietUntil;

@@ -75,7 +75,7 @@ public final class ExclusionIndex {
     return rules;
   }
 
-  /// Returns the end of the period between instants that contains `at`, or null if none does.
+  /// Returns the end of the [Exclusions.Period.Exact] that contains `at`, or null if none does.
   @Nullable Instant exactEnd(Instant at) {
     return exact.end(at);
   }

@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /// A union of half-open spans of time. Spans that overlap or touch are merged. Immutable.
 final class SpanSet {
-  /// Starts at even indexes and ends at odd ones, ascending.
+  /// The boundaries of the spans in ascending order, with starts at even indexes and ends at odd
+  /// indexes.
   private final long[] seconds;
 
   private final int[] nanos;

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param bothPasses whether a repeated local time is due twice
 public record NextInstantSearch(ZoneRules rules, Gap gap, boolean bothPasses) {
-  /// Long enough for any schedule that is ever due: the rarest date, February 29 on a given
-  /// weekday, recurs within 40 years throughout the calendar's 400-year cycle.
+  /// How far ahead to search. This is enough for any schedule that is ever due, because the rarest
+  /// date, February 29 on a given weekday, recurs within 40 years.
   static final int HORIZON_YEARS = 120;
 
   /// Returns the first scheduled time after `after`, or null if there is none within the horizon.

@@ -47,8 +47,8 @@ public final class Recurrence {
     return firstFrom(from, Periods.NO_HORIZON);
   }
 
-  /// Returns the same as [#firstFrom(LocalDateTime)], or null if that is after the day `horizon`
-  /// and finding it would take more work.
+  /// Like [#firstFrom(LocalDateTime)], but may give up and return null once the search has passed
+  /// the day `horizon`.
   @Nullable LocalDateTime firstFrom(LocalDateTime from, LocalDate horizon) {
     return periods.firstFrom(
         from.isBefore(start) ? start : from, horizon, new Periods.Steps(maxSteps()));

@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
 /// Parses a case-insensitive recurrence rule, with or without the `RRULE:` prefix. Rejects anything
 /// outside the grammar of RFC 5545, and the combinations of parts that it forbids.
 public final class RecurrenceRuleParser {
-  /// Longer series must use `UNTIL`, because the end of a `COUNT` is found by enumeration.
+  /// The maximum `COUNT`. A longer series must use `UNTIL`, because the end of a `COUNT` is found
+  /// by enumerating its occurrences.
   static final int MAX_COUNT = 10_000;
 
   private static final int MAX_INTERVAL = 1_000_000;
