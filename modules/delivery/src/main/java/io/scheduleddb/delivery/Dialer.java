@@ -20,6 +20,8 @@ import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.List;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
 
 /// Opens connections. Thread-safe. It has no timeout: the caller's deadline interrupts the thread.
 final class Dialer {
@@ -71,10 +73,11 @@ final class Dialer {
   /// @param named whether to send the server name (SNI)
   private OriginConnection open(Origin origin, boolean named)
       throws IOException, InterruptedException {
-    SocketChannel channel = connect(origin);
+    ProxyServer proxy = proxies.of(origin.tls(), origin.host(), origin.port());
+    SocketChannel channel = connect(origin, proxy);
     try {
-      Socket socket =
-          origin.tls() ? tls.handshake(origin, channel.socket(), named) : channel.socket();
+      Socket plain = proxy == null ? channel.socket() : through(proxy, origin, channel.socket());
+      Socket socket = origin.tls() ? tls.handshake(origin, plain, named) : plain;
       return new OriginConnection(origin, channel, socket, System.nanoTime());
     } catch (IOException | RuntimeException e) {
       channel.close();
@@ -82,23 +85,31 @@ final class Dialer {
     }
   }
 
-  private SocketChannel connect(Origin origin) throws IOException, InterruptedException {
-    ProxyServer proxy = proxies.of(origin.tls(), origin.host(), origin.port());
+  private SocketChannel connect(Origin origin, @Nullable ProxyServer proxy)
+      throws IOException, InterruptedException {
     if (proxy == null) {
       List<InetSocketAddress> all = addresses(origin.host(), origin.port());
       return connect(rules.permitted(origin.host(), all));
     }
     requirePermitted(origin);
-    SocketChannel channel = connect(addresses(proxy));
-    try {
-      if (origin.tls()) {
-        proxy.tunnel(origin.toString(), channel.socket());
+    return connect(addresses(proxy));
+  }
+
+  /// Returns the socket on which to talk to `origin`, given a connection to its proxy.
+  private Socket through(ProxyServer proxy, Origin origin, Socket connection) throws IOException {
+    Socket socket = connection;
+    if (proxy.protocol() == ProxyServer.Protocol.HTTPS) {
+      try {
+        Origin address = new Origin(true, proxy.host(), proxy.port());
+        socket = tls.handshake(address, connection, true);
+      } catch (HandshakeException e) {
+        throw new SSLException("the proxy " + proxy + ": " + e.getMessage(), e);
       }
-      return channel;
-    } catch (IOException | RuntimeException e) {
-      channel.close();
-      throw e;
     }
+    if (proxy.tunnels(origin.tls())) {
+      proxy.tunnel(origin.host(), origin.port(), socket);
+    }
+    return socket;
   }
 
   /// Checks every locally resolvable address, because the proxy may connect to any of them.

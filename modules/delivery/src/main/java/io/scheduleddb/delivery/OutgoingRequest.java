@@ -47,13 +47,13 @@ final class OutgoingRequest {
       headers.add(new Header("Content-Length", Integer.toString(body.length)));
     }
     Origin origin = Origin.of(url);
-    ProxyServer proxy = origin.tls() ? null : proxies.of(false, origin.host(), origin.port());
+    ProxyServer proxy = proxies.of(origin.tls(), origin.host(), origin.port());
     String target = url.target();
-    if (proxy != null) {
-      // Only plain HTTP uses the proxy form. HTTPS goes through a tunnel.
+    if (proxy != null && !proxy.tunnels(origin.tls())) {
       target = "http://" + url.authority() + target;
-      if (proxy.authorization() != null) {
-        headers.add(new Header("Proxy-Authorization", proxy.authorization()));
+      String authorization = proxy.authorization();
+      if (authorization != null) {
+        headers.add(new Header("Proxy-Authorization", authorization));
       }
     }
     return new OutgoingRequest(origin, method, bytes(method, target, headers, body));

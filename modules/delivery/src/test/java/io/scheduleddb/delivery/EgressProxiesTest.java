@@ -3,7 +3,6 @@ package io.scheduleddb.delivery;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.delivery.Attempt;
@@ -11,9 +10,17 @@ import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.delivery.egress.EgressProxies;
 import io.scheduleddb.delivery.egress.EgressRules;
 import io.scheduleddb.delivery.egress.EgressRules.Preset;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.Socket;
 import java.net.UnknownHostException;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tests HTTP calls through a proxy. [TlsTest] covers HTTPS.
 class EgressProxiesTest {
@@ -106,15 +113,74 @@ class EgressProxiesTest {
     assertFalse(isProxied(none, true, "shop.test", 443));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "10.*, 10.9.8.7, 11.0.0.1",
+    "192.168.*.*, 192.168.3.4, 192.169.3.4",
+    "169.254/16, 169.254.20.10, 169.255.0.1",
+    "<local>, billing, billing.test",
+    "*example.com, www.example.com, example.org",
+    "*example.com, example.com, notexample.com",
+  })
+  void noProxyAcceptsTheSyntaxOfOtherPrograms(String entry, String direct, String proxied) {
+    EgressProxies proxies = EgressProxies.of(Map.of("HTTPS_PROXY", "proxy", "NO_PROXY", entry));
+    assertFalse(isProxied(proxies, true, direct, 443));
+    assertTrue(isProxied(proxies, true, proxied, 443));
+    assertEquals(List.of(), proxies.ignoredEntries());
+  }
+
   @Test
-  void whatIsNoProxyIsRefusedWithoutItsPassword() {
-    for (String url : new String[] {"https://me:secret@proxy:1", "http://me:secret@", "a b"}) {
-      var refused =
-          assertThrows(
-              IllegalArgumentException.class,
-              () -> EgressProxies.of(Map.of("HTTPS_PROXY", url)),
-              url);
-      assertEquals("HTTPS_PROXY isn't the URL of a proxy", refused.getMessage());
+  void anUnreadableNoProxyEntryIsReportedAndTheOthersApply() {
+    EgressProxies proxies =
+        EgressProxies.of(
+            Map.of("HTTPS_PROXY", "proxy", "NO_PROXY", "a*b,a.test,300.*,10.0.0.0/99"));
+    assertEquals(List.of("a*b", "300.*", "10.0.0.0/99"), proxies.ignoredEntries());
+    assertFalse(isProxied(proxies, true, "a.test", 443));
+  }
+
+  /// Reads `length` bytes as hexadecimal digits, and sends `reply`.
+  private static String exchange(Socket socket, int length, String reply) throws IOException {
+    String read = HexFormat.of().formatHex(socket.getInputStream().readNBytes(length));
+    socket.getOutputStream().write(HexFormat.of().parseHex(reply));
+    return read;
+  }
+
+  @Test
+  void aSocksProxyGetsTheCredentialsAndTheNameButTheReceiverGetsNeither() throws Exception {
+    List<String> messages = new CopyOnWriteArrayList<>();
+    try (RawReceiver proxy =
+        RawReceiver.of((self, socket) -> {
+          messages.add(exchange(socket, 4, "0502"));
+          messages.add(exchange(socket, 7, "0100"));
+          messages.add(exchange(socket, 13, "050000017f0000010050"));
+          self.readRequest(socket);
+          RawReceiver.send(socket, OK);
+        })) {
+      String url = "socks5://me:pw@127.0.0.1:" + proxy.port();
+      Attempt.Result result = call(behind(url, EgressRules.OPEN), "http://a.test/hook");
+      assertEquals(204, result.httpStatus(), result.toString());
+      assertEquals(List.of("05020002", "01026d65027077", "0501000306612e746573740050"), messages);
+      assertTrue(proxy.requests.getFirst().startsWith("POST /hook HTTP/1.1\r\n"));
+      assertFalse(proxy.requests.getFirst().contains("Proxy-Authorization"));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "05ff, requires authentication",
+    "4854, is not a SOCKS5 proxy",
+    "05000505, answered: the connection was refused",
+  })
+  void aSocksProxyThatRefusesIsNamed(String reply, String reason) throws Exception {
+    try (RawReceiver proxy =
+        RawReceiver.of((_, socket) -> {
+          exchange(socket, 3, reply);
+          socket.getInputStream().transferTo(OutputStream.nullOutputStream());
+        })) {
+      String address = "127.0.0.1:" + proxy.port();
+      Attempt.Result result =
+          call(behind("socks5h://" + address, EgressRules.OPEN), "http://a.test/");
+      assertEquals("a.test:80: the proxy " + address + " " + reason, result.errorMessage());
     }
   }
 }

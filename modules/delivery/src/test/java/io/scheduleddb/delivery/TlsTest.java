@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import javax.net.ServerSocketFactory;
 import javax.net.ssl.ExtendedSSLSession;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -30,6 +31,8 @@ import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests HTTPS calls to receivers with a generated certificate for `localhost`.
 class TlsTest {
@@ -132,35 +135,42 @@ class TlsTest {
   }
 
   /// Starts a proxy that tunnels every request to a local port.
-  private static RawReceiver tunnel(int port) throws Exception {
-    return RawReceiver.of((proxy, socket) -> {
-      proxy.readRequest(socket);
-      RawReceiver.send(socket, "HTTP/1.1 200 Connection established\r\n\r\n");
-      try (Socket target = new Socket(InetAddress.getLoopbackAddress(), port)) {
-        Thread back =
-            Thread.ofVirtual()
-                .start(() -> {
-                  try {
-                    target.getInputStream().transferTo(socket.getOutputStream());
-                  } catch (IOException e) {
-                    // The call has ended.
-                  }
-                });
-        socket.getInputStream().transferTo(target.getOutputStream());
-        target.shutdownOutput();
-        back.join();
-      }
-    });
+  private static RawReceiver tunnel(ServerSocketFactory sockets, int port) throws Exception {
+    return RawReceiver.on(
+        sockets.createServerSocket(0, 9, InetAddress.getLoopbackAddress()),
+        (proxy, socket) -> {
+          proxy.readRequest(socket);
+          RawReceiver.send(socket, "HTTP/1.1 200 Connection established\r\n\r\n");
+          try (Socket target = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            Thread back =
+                Thread.ofVirtual()
+                    .start(() -> {
+                      try {
+                        target.getInputStream().transferTo(socket.getOutputStream());
+                      } catch (IOException e) {
+                        // The call has ended.
+                      }
+                    });
+            socket.getInputStream().transferTo(target.getOutputStream());
+            target.shutdownOutput();
+            back.join();
+          }
+        });
   }
 
-  @Test
-  void goesThroughTheTunnelOfAProxy() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"http", "https"})
+  void goesThroughTheTunnelOfAProxy(String scheme) throws Exception {
+    ServerSocketFactory sockets =
+        scheme.equals("https") ? tls.getServerSocketFactory() : ServerSocketFactory.getDefault();
     try (RawReceiver receiver = secure();
-        RawReceiver proxy = tunnel(receiver.port());
+        RawReceiver proxy = tunnel(sockets, receiver.port());
         HttpCourier courier =
             new HttpCourier(
                 options.over(
-                    options.network().by(EgressProxies.of("http://127.0.0.1:" + proxy.port()))))) {
+                    options
+                        .network()
+                        .by(EgressProxies.of(scheme + "://localhost:" + proxy.port()))))) {
       for (int i = 0; i < 2; i++) {
         Attempt.Result result =
             Calls.call(courier, Calls.post("https://service/hook", "1", Calls.LONG));
@@ -169,6 +179,23 @@ class TlsTest {
       assertTrue(proxy.requests.getFirst().startsWith("CONNECT service:443 HTTP/1.1\r\n"));
       assertTrue(receiver.requests.getFirst().startsWith("POST /hook HTTP/1.1\r\n"));
       assertEquals(1, proxy.connections.get(), "a tunnel is used again");
+    }
+  }
+
+  @Test
+  void verifiesTheCertificateOfAProxy() throws Exception {
+    try (RawReceiver proxy = secure()) {
+      EgressProxies named = EgressProxies.of("https://localhost:" + proxy.port());
+      assertEquals(
+          200, call(options.over(options.network().by(named)), "http://service/").httpStatus());
+      assertTrue(proxy.requests.getFirst().startsWith("POST http://service/ HTTP/1.1\r\n"));
+
+      EgressProxies other = EgressProxies.of("https://other:" + proxy.port());
+      Attempt.Result result = call(options.over(options.network().by(other)), "http://service/");
+      assertEquals(ErrorType.TLS_ERROR, result.errorType());
+      assertTrue(
+          String.valueOf(result.errorMessage()).startsWith("service:80: the proxy other:"),
+          result.toString());
     }
   }
 

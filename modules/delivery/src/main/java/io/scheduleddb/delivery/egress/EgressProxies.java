@@ -1,27 +1,25 @@
 package io.scheduleddb.delivery.egress;
 
 import io.scheduleddb.delivery.connection.Origin;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Selects the proxy for each receiver.
 public final class EgressProxies {
   /// Uses no proxy.
-  public static final EgressProxies NONE = new EgressProxies(null, null, List.of());
+  public static final EgressProxies NONE = new EgressProxies(null, null, NoProxyList.EMPTY);
 
   private final @Nullable ProxyServer plain;
   private final @Nullable ProxyServer encrypted;
-  private final List<EgressPattern> direct;
+  private final NoProxyList direct;
 
   /// @param plain the proxy for HTTP, or null
   /// @param encrypted the proxy for HTTPS, or null
   /// @param direct the receivers that bypass the proxies
   private EgressProxies(
-      @Nullable ProxyServer plain, @Nullable ProxyServer encrypted, List<EgressPattern> direct) {
+      @Nullable ProxyServer plain, @Nullable ProxyServer encrypted, NoProxyList direct) {
     this.plain = plain;
     this.encrypted = encrypted;
     this.direct = direct;
@@ -29,53 +27,35 @@ public final class EgressProxies {
 
   /// Uses one proxy for all receivers.
   ///
-  /// @throws IllegalArgumentException if `url` is not a proxy URL
+  /// @throws IllegalArgumentException if `url` is not a proxy URL; the message gives the reason and
+  ///   is safe to log
   public static EgressProxies of(String url) {
-    ProxyServer proxy = ProxyServer.of(url);
-    return new EgressProxies(proxy, proxy, List.of());
+    ProxyServer proxy = ProxyUrlParser.parse(url);
+    return new EgressProxies(proxy, proxy, NoProxyList.EMPTY);
   }
 
   /// Reads `HTTP_PROXY`, `HTTPS_PROXY` and `NO_PROXY`, in uppercase or lowercase.
   ///
-  /// @throws IllegalArgumentException if a variable is invalid; the message names it
+  /// @throws IllegalArgumentException if a proxy URL is invalid; the message names the variable
   public static EgressProxies of(Map<String, String> environment) {
     return new EgressProxies(
-        proxy(environment, "HTTP_PROXY"), proxy(environment, "HTTPS_PROXY"), direct(environment));
+        proxy(environment, "HTTP_PROXY"),
+        proxy(environment, "HTTPS_PROXY"),
+        NoProxyList.parse(value(environment, "NO_PROXY")));
   }
 
   private static @Nullable ProxyServer proxy(Map<String, String> environment, String name) {
     String url = value(environment, name);
     try {
-      return url.isEmpty() ? null : ProxyServer.of(url);
+      return url.isEmpty() ? null : ProxyUrlParser.parse(url);
     } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException(name + " isn't the URL of a proxy", e);
+      throw new IllegalArgumentException(name + " isn't the URL of a proxy: " + e.getMessage(), e);
     }
   }
 
-  private static List<EgressPattern> direct(Map<String, String> environment) {
-    return Arrays.stream(value(environment, "NO_PROXY").split("[,\\s]+"))
-        .filter(text -> !text.isEmpty())
-        .flatMap(EgressProxies::patterns)
-        .toList();
-  }
-
-  /// Parses a `NO_PROXY` entry. A domain includes its subdomains, with or without a leading dot.
-  private static Stream<EgressPattern> patterns(String text) {
-    try {
-      String name = text.startsWith(".") ? text.substring(1) : text;
-      boolean isDomain = !name.startsWith("*") && name.matches(".*[A-Za-z].*") && !isAddress(name);
-      return isDomain
-          ? Stream.of(EgressPattern.of(name), EgressPattern.of("*." + name))
-          : Stream.of(EgressPattern.of(name));
-    } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException(
-          "NO_PROXY has \"" + text + "\", which is not a valid host", e);
-    }
-  }
-
-  /// Returns whether this is an IPv6 address. A host name has at most one colon.
-  private static boolean isAddress(String name) {
-    return name.indexOf(':') != name.lastIndexOf(':');
+  /// Returns the entries of `NO_PROXY` that have no effect because they can't be parsed.
+  public List<String> ignoredEntries() {
+    return direct.ignored();
   }
 
   private static String value(Map<String, String> environment, String name) {
@@ -87,6 +67,6 @@ public final class EgressProxies {
   public @Nullable ProxyServer of(boolean tls, String host, int port) {
     Origin origin = new Origin(tls, host, port);
     ProxyServer proxy = tls ? encrypted : plain;
-    return proxy == null || direct.stream().anyMatch(each -> each.hasOrigin(origin)) ? null : proxy;
+    return proxy == null || direct.contains(origin) ? null : proxy;
   }
 }

@@ -68,6 +68,7 @@ public final class EgressRules {
     List<InetSocketAddress> permitted =
         addresses.stream()
             .filter(each -> rejectionReason(host, each.getAddress(), each.getPort()) == null)
+            .map(this::specified)
             .toList();
     if (permitted.isEmpty()) {
       InetSocketAddress first = addresses.getFirst();
@@ -77,18 +78,26 @@ public final class EgressRules {
     return permitted;
   }
 
+  /// Replaces an unspecified address with the loopback address for which it was checked. The JDK
+  /// would instead connect to the address of the machine's host name, which may be denied.
+  private InetSocketAddress specified(InetSocketAddress address) {
+    return !denied.isEmpty() && address.getAddress().isAnyLocalAddress()
+        ? new InetSocketAddress(InetAddress.getLoopbackAddress(), address.getPort())
+        : address;
+  }
+
   /// Returns why a receiver may not be called, or null if it may.
   @Nullable String rejectionReason(String host, InetAddress address, int port) {
     String shown = address.getHostAddress();
     if (SpecialAddresses.isMetadata(address)) {
       return shown + " is a cloud metadata address, which is never called";
     }
-    EgressPattern denying = first(denied, host, address, port);
+    EgressPattern denying = first(denied, host, SpecialAddresses.reachedBy(address), port);
     if (denying != null) {
       return shown + " isn't allowed: EGRESS_DENY has " + denying;
     }
     if (preset == Preset.OPEN
-        || first(allowed, host, address, port) != null
+        || first(allowed, host, SpecialAddresses.unwrapped(address), port) != null
         || (preset == Preset.PUBLIC && SpecialAddresses.isPublic(address))) {
       return null;
     }
@@ -109,11 +118,10 @@ public final class EgressRules {
   }
 
   private static @Nullable EgressPattern first(
-      List<EgressPattern> patterns, String host, InetAddress address, int port) {
-    List<InetAddress> all = SpecialAddresses.unwrapped(address);
+      List<EgressPattern> patterns, String host, List<InetAddress> addresses, int port) {
     for (EgressPattern pattern : patterns) {
       if (pattern.hasHost(host, port)
-          || all.stream().anyMatch(each -> pattern.hasAddress(each, port))) {
+          || addresses.stream().anyMatch(each -> pattern.hasAddress(each, port))) {
         return pattern;
       }
     }

@@ -8,57 +8,74 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.Socket;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
-/// An HTTP proxy.
+/// A proxy for outgoing calls.
 ///
-/// @param authorization the value of `Proxy-Authorization`, or null
-public record ProxyServer(String host, int port, @Nullable String authorization) {
-  private static final int USUAL_PORT = 80;
+/// @param host a name or an address; an IPv6 address has no brackets
+/// @param credentials null if the proxy needs none
+public record ProxyServer(
+    Protocol protocol, String host, int port, @Nullable Credentials credentials) {
 
-  /// Parses a URL such as `http://user:password@proxy:3128`. The scheme is optional.
-  ///
-  /// @throws IllegalArgumentException if the URL is invalid. Do not log the message, which may
-  ///   contain the password
-  static ProxyServer of(String url) {
-    URI uri = URI.create(url.contains("://") ? url : "http://" + url);
-    boolean bare = uri.getRawQuery() == null && uri.getRawPath().matches("/?");
-    if (!"http".equalsIgnoreCase(uri.getScheme()) || uri.getHost() == null || !bare) {
-      throw new IllegalArgumentException("not the URL of a proxy");
-    }
-    String user = uri.getUserInfo();
-    return new ProxyServer(
-        uri.getHost().replace("[", "").replace("]", ""),
-        uri.getPort() < 0 ? USUAL_PORT : uri.getPort(),
-        user == null
-            ? null
-            : "Basic " + Base64.getEncoder().encodeToString(user.getBytes(StandardCharsets.UTF_8)));
+  /// The protocol between a node and the proxy.
+  public enum Protocol {
+    HTTP,
+    HTTPS,
+    SOCKS5
   }
 
-  /// Opens a `CONNECT` tunnel, after which `connection` leads to the receiver.
+  /// A user name and a password, without percent-encoding.
+  public record Credentials(String user, String password) {
+    /// Omits the password.
+    @Override
+    public String toString() {
+      return user;
+    }
+  }
+
+  /// Returns the value of `Proxy-Authorization`, or null if there are no credentials.
+  public @Nullable String authorization() {
+    if (credentials == null) {
+      return null;
+    }
+    byte[] both = (credentials.user + ":" + credentials.password).getBytes(StandardCharsets.UTF_8);
+    return "Basic " + Base64.getEncoder().encodeToString(both);
+  }
+
+  /// Returns whether a call needs a tunnel. Otherwise, the proxy itself receives the request.
   ///
-  /// @param receiver the receiver's host and port
-  public void tunnel(String receiver, Socket connection) throws IOException {
+  /// @param tls whether the call uses HTTPS
+  public boolean tunnels(boolean tls) {
+    return tls || protocol == Protocol.SOCKS5;
+  }
+
+  /// Opens a tunnel, after which `connection` leads to the receiver.
+  public void tunnel(String receiverHost, int receiverPort, Socket connection) throws IOException {
+    try {
+      if (protocol == Protocol.SOCKS5) {
+        new SocksHandshake(this, connection).connect(receiverHost, receiverPort);
+      } else {
+        connect(new Origin(true, receiverHost, receiverPort).toString(), connection);
+      }
+    } catch (EOFException e) {
+      throw new IOException("the proxy " + this + " closed the connection", e);
+    }
+  }
+
+  private void connect(String receiver, Socket connection) throws IOException {
     StringBuilder head = new StringBuilder("CONNECT " + receiver + " HTTP/1.1\r\n");
     head.append("Host: ").append(receiver).append("\r\n");
-    if (authorization != null) {
-      head.append("Proxy-Authorization: ").append(authorization).append("\r\n");
+    if (credentials != null) {
+      head.append("Proxy-Authorization: ").append(authorization()).append("\r\n");
     }
     OutputStream out = connection.getOutputStream();
     out.write(head.append("\r\n").toString().getBytes(StandardCharsets.UTF_8));
     out.flush();
     ResponseReader reader = new ResponseReader(connection.getInputStream());
     reader.begin();
-    int status;
-    try {
-      StatusLine line = StatusLine.read(reader);
-      status = ResponseHead.read(line, reader).status();
-    } catch (EOFException e) {
-      throw new IOException("the proxy " + this + " closed the connection", e);
-    }
+    int status = ResponseHead.read(StatusLine.read(reader), reader).status();
     if (status / 100 != 2) {
       throw new IOException("the proxy " + this + " answered " + status);
     }

@@ -59,6 +59,9 @@ final class SpecialAddresses {
   private static final EgressPattern SIX_TO_FOUR = EgressPattern.of("2002::/16");
   private static final EgressPattern COMPATIBLE = EgressPattern.of("::/96");
 
+  private static final List<InetAddress> LOOPBACK =
+      List.of(InetAddress.ofLiteral("127.0.0.1"), InetAddress.ofLiteral("::1"));
+
   private SpecialAddresses() {}
 
   private static List<EgressPattern> patterns(String... texts) {
@@ -78,6 +81,14 @@ final class SpecialAddresses {
     } catch (UnknownHostException e) {
       throw new IllegalStateException("four bytes are an address", e);
     }
+  }
+
+  /// Returns the address and all others that a connection to it may reach. The unspecified
+  /// addresses, `0.0.0.0` and `::`, lead to the caller's own machine.
+  static List<InetAddress> reachedBy(InetAddress address) {
+    return address.isAnyLocalAddress()
+        ? Stream.concat(unwrapped(address).stream(), LOOPBACK.stream()).toList()
+        : unwrapped(address);
   }
 
   private static boolean is(EgressPattern range, InetAddress address) {

@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.scheduleddb.delivery.egress.EgressRules.Preset;
 import java.math.BigInteger;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -138,5 +140,30 @@ class EgressRulesTest {
       assertEquals(
           same, range.hasAddress(InetAddress.getByAddress(other), 80), "seed " + seed + range);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "127.0.0.0/8, 0.0.0.0, closed",
+    "127.0.0.0/8, ::, closed",
+    "127.0.0.0/8, ::ffff:0.0.0.0, closed",
+    "127.0.0.0/8, 0, closed",
+    "::1, 0.0.0.0, closed",
+    "::1, ::, closed",
+    "127.0.0.1:80, 0.0.0.0, closed",
+    "127.0.0.1:81, 0.0.0.0, open",
+    "10.0.0.0/8, 0.0.0.0, open",
+  })
+  void denyingLoopbackDeniesTheUnspecifiedAddresses(
+      String denied, String address, String expected) {
+    assertEquals(expected, verdict(EgressRules.of(Preset.OPEN, "", denied), address, address, 80));
+  }
+
+  @Test
+  void anUnspecifiedAddressCannotLeadToADeniedAddressOfThisMachine() {
+    var unspecified = new InetSocketAddress(InetAddress.ofLiteral("0.0.0.0"), 80);
+    assertEquals(
+        List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 80)),
+        EgressRules.of(Preset.OPEN, "", "10.0.0.0/8").permitted("0.0.0.0", List.of(unspecified)));
   }
 }
