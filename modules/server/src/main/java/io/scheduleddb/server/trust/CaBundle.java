@@ -1,0 +1,134 @@
+package io.scheduleddb.server.trust;
+
+import io.scheduleddb.server.config.InvalidSettingException;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// The CA certificates that this machine trusts. As in OpenSSL, `SSL_CERT_FILE` replaces the
+/// system's bundle, and the directories in `SSL_CERT_DIR` add to it.
+///
+/// @param sources the files and directories that the certificates are from
+/// @param skipped the number of certificates that Java can't parse
+record CaBundle(List<Certificate> certificates, List<Path> sources, int skipped) {
+  static final String FILE_VARIABLE = "SSL_CERT_FILE";
+  static final String DIRECTORY_VARIABLE = "SSL_CERT_DIR";
+
+  /// Where Linux distributions keep their bundle. The first readable file is used.
+  static final List<Path> SYSTEM_FILES =
+      Stream.of(
+              "/etc/ssl/certs/ca-certificates.crt", // Debian, Ubuntu, Arch
+              "/etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem", // Fedora, RHEL
+              "/etc/pki/tls/certs/ca-bundle.crt", // older RHEL, Amazon Linux
+              "/etc/ssl/ca-bundle.pem", // SUSE
+              "/etc/ssl/cert.pem")
+          .map(Path::of)
+          .toList();
+
+  /// A system's bundle has about 250 KB.
+  private static final int MAX_FILE_BYTES = 8 << 20;
+
+  private static final Pattern PEM =
+      Pattern.compile("-----BEGIN CERTIFICATE-----[^-]*+(-----END CERTIFICATE-----)?");
+
+  CaBundle {
+    certificates = List.copyOf(certificates);
+    sources = List.copyOf(sources);
+  }
+
+  /// Returns the certificates, which are empty if the machine has none.
+  ///
+  /// @throws InvalidSettingException if a variable names something that can't be used
+  static CaBundle load(Map<String, String> environment, List<Path> systemFiles) {
+    Loader loader = new Loader();
+    String file = environment.getOrDefault(FILE_VARIABLE, "").strip();
+    if (file.isEmpty()) {
+      var _ = systemFiles.stream().anyMatch(loader::addSource);
+    } else if (Files.isDirectory(Path.of(file)) || !loader.addSource(Path.of(file))) {
+      throw new InvalidSettingException(
+          "%s: \"%s\" must be a readable file of at most 8 MB with PEM certificates"
+              .formatted(FILE_VARIABLE, file));
+    }
+    String directories = environment.getOrDefault(DIRECTORY_VARIABLE, "").strip();
+    // Lists often name the directories of several distributions, so only one needs to exist.
+    List<Path> listed =
+        Stream.of(directories.split(":", -1))
+            .filter(each -> !each.isEmpty())
+            .map(Path::of)
+            .toList();
+    List<Path> existing =
+        listed.stream().filter(each -> Files.isDirectory(each) && Files.isReadable(each)).toList();
+    if (existing.isEmpty() && !listed.isEmpty()) {
+      throw new InvalidSettingException(
+          "%s: \"%s\" must name a readable directory; separate several with colons"
+              .formatted(DIRECTORY_VARIABLE, directories));
+    }
+    existing.forEach(loader::addSource);
+    return new CaBundle(List.copyOf(loader.certificates), loader.sources, loader.skipped);
+  }
+
+  private static final class Loader {
+    private final Set<Certificate> certificates = new LinkedHashSet<>();
+    private final List<Path> sources = new ArrayList<>();
+    private int skipped;
+
+    /// Adds a file or the files in a directory, and returns whether they have any certificate.
+    boolean addSource(Path source) {
+      int found = 0;
+      for (Path file : files(source)) {
+        Matcher block = PEM.matcher(text(file));
+        while (block.find()) {
+          found += addCertificate(block.group()) ? 1 : 0;
+        }
+      }
+      return found > 0 && sources.add(source);
+    }
+
+    /// Parses each certificate on its own, so that one that Java rejects doesn't disable the rest.
+    private boolean addCertificate(String pem) {
+      try {
+        InputStream in = new ByteArrayInputStream(pem.getBytes(StandardCharsets.ISO_8859_1));
+        certificates.add(CertificateFactory.getInstance("X.509").generateCertificate(in));
+        return true;
+      } catch (CertificateException e) {
+        skipped++;
+        return false;
+      }
+    }
+
+    private static List<Path> files(Path source) {
+      if (!Files.isDirectory(source)) {
+        return List.of(source);
+      }
+      try (Stream<Path> files = Files.list(source)) {
+        return files.filter(Files::isRegularFile).sorted().toList();
+      } catch (IOException e) {
+        return List.of();
+      }
+    }
+
+    /// Returns an empty string if the file is unreadable or too large.
+    private static String text(Path file) {
+      try (InputStream in = Files.newInputStream(file)) {
+        byte[] bytes = in.readNBytes(MAX_FILE_BYTES + 1);
+        return bytes.length > MAX_FILE_BYTES ? "" : new String(bytes, StandardCharsets.ISO_8859_1);
+      } catch (IOException e) {
+        return "";
+      }
+    }
+  }
+}
