@@ -2,6 +2,8 @@ package io.scheduleddb.server;
 
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.log.ClusterView;
+import io.scheduleddb.api.log.Replicator;
+import io.scheduleddb.api.service.ZoneImpact;
 import io.scheduleddb.consensus.RatisReplicator;
 import io.scheduleddb.delivery.HttpCourier;
 import io.scheduleddb.scheduler.Scheduler;
@@ -31,6 +33,8 @@ final class ClusterMember implements AutoCloseable {
   /// How long a shutdown waits, after the last call has ended, for its result to reach the log.
   private static final Duration RECORDING = Duration.ofSeconds(5);
 
+  private static final int ZONE_IMPACT_PAGE_JOBS = 100;
+
   private final RatisReplicator replicator;
   private final HttpCourier courier;
   private final Scheduler.Running scheduler;
@@ -59,6 +63,14 @@ final class ClusterMember implements AutoCloseable {
   /// Returns the number of stored jobs.
   long jobs() {
     return scheduler.services().jobs().counts().values().stream().mapToLong(Long::longValue).sum();
+  }
+
+  /// Returns the next page of the jobs that this node's time zone data schedules differently.
+  ZoneImpact zoneImpact(long afterJob) {
+    return scheduler
+        .services()
+        .insight()
+        .zoneImpact(afterJob, ZONE_IMPACT_PAGE_JOBS, Replicator.Consistency.LINEARIZABLE);
   }
 
   /// Stops starting deliveries and transfers leadership to another node, if there is one. Waits up

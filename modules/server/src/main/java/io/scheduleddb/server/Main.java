@@ -18,11 +18,14 @@ import io.scheduleddb.server.dev.DevCommand;
 import io.scheduleddb.server.process.CommandFailedException;
 import io.scheduleddb.server.process.LoggingSetup;
 import io.scheduleddb.server.process.ProcessHalt;
+import io.scheduleddb.server.trust.SystemTrust;
+import io.scheduleddb.server.zones.ZoneDataChoice;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.lang.module.ModuleDescriptor;
 import java.security.Security;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.logging.Level;
@@ -104,6 +107,11 @@ public final class Main {
 
   /// Runs a command of the command-line client.
   private static void runClient(List<String> words) {
+    try {
+      prepareForCommand(List.of());
+    } catch (InvalidSettingException e) {
+      ProcessHalt.halt(WRONG_SETTING, String.valueOf(e.getMessage()));
+    }
     int exitCode =
         new CommandLineClient()
             .run(
@@ -115,10 +123,20 @@ public final class Main {
     Runtime.getRuntime().halt(exitCode);
   }
 
+  /// Chooses the JVM's time zone data and CA certificates, before a command can use either.
+  private static void prepareForCommand(List<String> arguments) {
+    ZoneDataChoice.of(arguments, System.getenv()).install();
+    SystemTrust.installLazily(System.getenv());
+  }
+
   /// Runs a test node. Its data is deleted when the process exits, but not when it halts.
   private static void dev(List<String> arguments) {
     try {
+      ZoneDataChoice zoneData = ZoneDataChoice.of(arguments, Map.of());
+      zoneData.install();
+      SystemTrust.installLazily(System.getenv());
       DevCommand.run(arguments, version(), new ProcessHalt());
+      zoneData.warnIfIgnored();
     } catch (InvalidSettingException e) {
       ProcessHalt.say(String.valueOf(e.getMessage()));
       System.exit(WRONG_SETTING);
@@ -133,6 +151,7 @@ public final class Main {
     ProcessHalt failStop = new ProcessHalt();
     int exitCode = 0;
     try {
+      prepareForCommand(arguments);
       switch (name) {
         case "backup" -> BackupCommand.run(arguments);
         case "restore" -> System.out.print(RestoreCommand.run(arguments, version(), failStop));
@@ -178,8 +197,14 @@ public final class Main {
   private static void run(List<String> arguments) {
     ProcessHalt failStop = new ProcessHalt();
     try {
+      // These come first, because reading the other settings already uses them.
+      ZoneDataChoice zoneData = ZoneDataChoice.of(arguments, System.getenv());
+      zoneData.install();
+      SystemTrust trust = SystemTrust.install(System.getenv());
       Configuration configuration = Configuration.of(new SettingSource(arguments, System.getenv()));
       LoggingSetup.setUp(configuration.logging(), configuration.node());
+      zoneData.log();
+      trust.log();
       shortenDnsCaching();
       Logger log = Logger.getLogger("scheduled-db");
       configuration.warnings().forEach(log::warning);

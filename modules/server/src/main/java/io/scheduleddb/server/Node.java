@@ -41,6 +41,7 @@ import io.scheduleddb.server.integrity.StoreVerifier;
 import io.scheduleddb.server.process.PortWatch;
 import io.scheduleddb.server.process.ProcessHalt;
 import io.scheduleddb.server.secret.SecretKeyWatch;
+import io.scheduleddb.server.zones.ZoneImpactWatch;
 import io.scheduleddb.storage.SpaceReclaimer;
 import io.scheduleddb.storage.SqliteJobStore;
 import io.scheduleddb.storage.SqliteSnapshots;
@@ -86,6 +87,7 @@ final class Node implements AutoCloseable {
   private final DiskCapacity disk;
   private final Snapshots snapshots;
   private final ReadinessWatch watch;
+  private final ZoneImpactWatch zoneWatch;
   private final PortWatch port;
   private final Thread formation;
   private final AtomicBoolean removalLogged = new AtomicBoolean();
@@ -134,6 +136,11 @@ final class Node implements AutoCloseable {
             directory.path(), configuration.limits().storage(), clock, diskWatch::footprint);
     web.introduce(clusterService);
     watch = new ReadinessWatch(this::readiness, this::shortage);
+    zoneWatch =
+        new ZoneImpactWatch(
+            () -> member != null && web.unready().isEmpty(),
+            after -> Objects.requireNonNull(member).zoneImpact(after));
+    web.telemetry().store().watchZoneImpact(zoneWatch::affected);
     formation = Thread.ofPlatform().name("formation").daemon().unstarted(this::form);
   }
 
@@ -143,6 +150,7 @@ final class Node implements AutoCloseable {
     Node node = new Node(new ModuleOptionsFactory(configuration, version), failStop);
     node.formation.start();
     node.watch.start();
+    node.zoneWatch.start();
     if (!node.replica.verified()) {
       // Damage stops the node. Until the scan has finished, each row is verified when it is read.
       var _ = node.verifier.verifyInBackground();
@@ -350,6 +358,7 @@ final class Node implements AutoCloseable {
         .with("patience_seconds", timeout.toSeconds())
         .info("shutting down; waiting for in-flight calls");
     web.stopping();
+    zoneWatch.close();
     endFormation();
     boolean left = clusterService.takeLeave(REMOVAL_TIMEOUT);
     ClusterMember working = member;

@@ -151,7 +151,7 @@ final class MetricsTest {
     first.keySet().removeIf(name -> name.contains("http_request"));
     assertEquals(served.keySet(), first.keySet());
     first.forEach((series, value) -> {
-      boolean ours = series.startsWith("scheduled_db_") && !series.contains("build_info");
+      boolean ours = series.startsWith("scheduled_db_") && !series.contains("_info{");
       assertTrue(!ours || value == 0, series + " is " + value);
     });
   }

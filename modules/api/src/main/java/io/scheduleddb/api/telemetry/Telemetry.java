@@ -72,6 +72,9 @@ public record Telemetry(Deliveries deliveries, Log log, Store store, Link link) 
 
     /// Sets the source of the size of the quarantined data, which is read at each scrape.
     default void watchQuarantine(LongSupplier bytes) {}
+
+    /// Sets the source of the number of stored jobs that a time zone data update affects.
+    default void watchZoneImpact(LongSupplier jobs) {}
   }
 
   /// Metrics of the link to other nodes.

@@ -32,7 +32,8 @@ final class ClusterCommands {
         CommandBuilder.named(
                 "remove", "Remove a node permanently. Its process keeps running, idle.")
             .arguments("NODE", "node ID", 1, 1)
-            .asks(ClusterCommands::remove));
+            .asks(ClusterCommands::remove),
+        RescheduleCommand.command());
   }
 
   private static int status(Invocation invocation) {

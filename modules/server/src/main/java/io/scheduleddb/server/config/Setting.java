@@ -120,6 +120,9 @@ public enum Setting {
   OTEL_TRACES_EXPORTER("otlp to export traces, none to turn them off; default otlp"),
   OTEL_PROPAGATORS("trace header formats; must include tracecontext, the only one supported"),
   OTEL_SDK_DISABLED("true turns traces off; default false"),
+  TIME_ZONE_DATA(
+      "time zone data to use unless the built-in data is newer, such as /usr/share/zoneinfo;"
+          + " default: the built-in data"),
   LOG_LEVEL("lowest level that is logged: error, warn, info, debug or trace; default info"),
   LOG_FORMAT("log format: text or json; default text");
 

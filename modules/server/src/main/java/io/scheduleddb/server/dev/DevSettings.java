@@ -60,6 +60,7 @@ record DevSettings(Configuration configuration, Instant now) {
           Setting.EXECUTION_HISTORY_RETENTION,
           Setting.MAX_EXECUTION_ATTEMPTS,
           Setting.JOB_EXECUTION_TIMEOUT,
+          Setting.TIME_ZONE_DATA,
           Setting.LOG_LEVEL,
           Setting.LOG_FORMAT);
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.DurationParser;
+import io.scheduleddb.server.zones.ZoneDataChoice;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,11 +73,13 @@ class ConfigurationPageTest {
     String sampler = Setting.OTEL_TRACES_SAMPLER.flag() + "=traceidratio";
     String wrong = setting.flag() + "=" + WRONG;
     try {
+      var _ = ZoneDataChoice.of(List.of(wrong), Map.of());
       Configuration.of(new SettingSource(List.of(collector, sampler, wrong), Map.of()));
       return "any text";
     } catch (InvalidSettingException e) {
       return String.valueOf(e.getMessage())
           .replaceFirst("(?s).* must be ", "")
+          .replaceFirst("(?s)(?<=tzdb.dat file), but .*", "")
           .replace("; its value isn't shown", "")
           .replace(DurationParser.SHAPE, "a duration")
           .replaceAll("^text that matches (.*)$", "`$1`")

@@ -1,6 +1,7 @@
 package io.scheduleddb.web.observe;
 
 import io.helidon.metrics.api.Timer;
+import io.scheduleddb.api.ZoneData;
 import io.scheduleddb.api.telemetry.Telemetry;
 import java.time.Duration;
 import java.util.function.LongSupplier;
@@ -15,6 +16,7 @@ final class StoreMeters implements Telemetry.Store {
   private final Timer commits;
   private final Timer checkpoints;
   private volatile LongSupplier quarantineBytes = () -> 0;
+  private volatile LongSupplier zoneImpactJobs = () -> 0;
 
   StoreMeters(MeterFactory meterFactory) {
     commits =
@@ -29,6 +31,16 @@ final class StoreMeters implements Telemetry.Store {
         "scheduled_db_quarantine_bytes",
         "Size of the damaged data that this node has moved aside",
         () -> quarantineBytes.getAsLong());
+    meterFactory.gauge(
+        "scheduled_db_time_zone_data_info",
+        "Always 1; the label holds the version of the time zone data",
+        "version",
+        ZoneData.VERSION,
+        () -> 1);
+    meterFactory.gauge(
+        "scheduled_db_time_zone_affected_jobs",
+        "Jobs that need rescheduling after a time zone data update",
+        () -> zoneImpactJobs.getAsLong());
   }
 
   @Override
@@ -44,5 +56,10 @@ final class StoreMeters implements Telemetry.Store {
   @Override
   public void watchQuarantine(LongSupplier bytes) {
     quarantineBytes = bytes;
+  }
+
+  @Override
+  public void watchZoneImpact(LongSupplier jobs) {
+    zoneImpactJobs = jobs;
   }
 }

@@ -1,0 +1,93 @@
+package io.scheduleddb.server.zones;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.Externalizable;
+import java.io.IOException;
+import java.io.ObjectInput;
+import java.io.ObjectInputStream;
+import java.io.ObjectOutput;
+import java.io.ObjectOutputStream;
+import java.io.OutputStream;
+import java.time.ZoneOffset;
+import java.time.zone.ZoneRules;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Converts the rules of a zone to and from the bytes that `tzdb.dat` stores.
+///
+/// Those bytes are the external form of the JDK's serialization proxy for [ZoneRules]. This class
+/// obtains that proxy and lets it do the encoding. Input from a file reaches only the proxy, which
+/// reads numbers; it is never given to an [ObjectInputStream].
+final class ZoneRulesCodec {
+  private ZoneRulesCodec() {}
+
+  static byte[] encode(ZoneRules rules) throws IOException {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    proxyOf(rules).writeExternal(new Output(bytes));
+    return bytes.toByteArray();
+  }
+
+  /// @throws IOException if the bytes aren't the rules of a zone
+  static ZoneRules decode(byte[] encoded) throws IOException {
+    try {
+      Externalizable proxy = proxyOf(ZoneOffset.UTC.getRules());
+      proxy.readExternal(new Input(encoded));
+      // Only deserialization makes the proxy return the object that it has read.
+      ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+      try (ObjectOutputStream out = new ObjectOutputStream(bytes)) {
+        out.writeObject(proxy);
+      }
+      return (ZoneRules)
+          new ObjectInputStream(new ByteArrayInputStream(bytes.toByteArray())).readObject();
+    } catch (ClassNotFoundException | IOException | RuntimeException e) {
+      throw new IOException("the rules of a zone are damaged", e);
+    }
+  }
+
+  private static Externalizable proxyOf(ZoneRules rules) throws IOException {
+    try (ProxyCapture capture = new ProxyCapture()) {
+      capture.writeObject(rules);
+      return Objects.requireNonNull(capture.proxy);
+    }
+  }
+
+  private static final class ProxyCapture extends ObjectOutputStream {
+    private @Nullable Externalizable proxy;
+
+    ProxyCapture() throws IOException {
+      super(OutputStream.nullOutputStream());
+      enableReplaceObject(true);
+    }
+
+    @Override
+    protected @Nullable Object replaceObject(Object object) {
+      proxy = (Externalizable) object;
+      return null;
+    }
+  }
+
+  private static final class Output extends DataOutputStream implements ObjectOutput {
+    Output(OutputStream out) {
+      super(out);
+    }
+
+    @Override
+    public void writeObject(Object object) throws IOException {
+      throw new IOException("the rules of a zone contain no objects");
+    }
+  }
+
+  private static final class Input extends DataInputStream implements ObjectInput {
+    Input(byte[] bytes) {
+      super(new ByteArrayInputStream(bytes));
+    }
+
+    @Override
+    public Object readObject() throws IOException {
+      throw new IOException("the rules of a zone contain no objects");
+    }
+  }
+}
