@@ -1502,6 +1502,7 @@ paths:
         '200': {$ref: '#/components/responses/Session'}
         '400': {$ref: '#/components/responses/Problem'}
         '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Problem'}
         '413': {$ref: '#/components/responses/Problem'}
         '415': {$ref: '#/components/responses/Problem'}
         '503': {$ref: '#/components/responses/Unavailable'}
@@ -3119,6 +3120,9 @@ components:
       properties:
         issuer: {type: string, format: uri}
         client_id: {type: string, description: This cluster's client ID at the provider}
+        scope: {type: string, description: The space-separated scopes that a sign-in requests}
+        cli_client_id: {type: string, description: The CLI's client ID at the provider}
+        cli_client_secret: {type: string, description: 'The CLI''s client secret, if the provider requires one. It is not confidential'}
     Session:
       type: object
       additionalProperties: true
@@ -3135,6 +3139,7 @@ components:
         namespaces: {type: array, items: {type: string}, description: 'The namespaces that the caller can access, or `*` for all'}
         sees_cluster: {type: boolean, description: 'Whether the caller can read cluster-wide data, such as `/activity` and `/timeline`'}
         manages_cluster: {type: boolean, description: Whether the caller can change nodes and namespaces}
+        no_role_reason: {type: string, description: Why the user's token grants no role. Omitted if it grants one}
     KeyPage:
       type: object
       additionalProperties: true

@@ -202,6 +202,7 @@ function App({ signInError }) {
     return html`
       <main class="sign-in"><div class="notice" role="alert">
         You are signed in as ${user.name}, but you have no role. Ask your Scheduled-DB administrator for access.
+        ${user.no_role_reason && html`<p>Reason: ${user.no_role_reason}</p>`}
         ${' '}<${ActionButton} run=${signOut}>Sign out<//>
       </div></main>`;
   }

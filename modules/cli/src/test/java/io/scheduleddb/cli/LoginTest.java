@@ -136,6 +136,57 @@ class LoginTest {
     assertEquals(0, run("logout"), this::err);
   }
 
+  /// OpenID Connect Core, section 12.2, allows this response.
+  @Test
+  void aRefreshWithoutAnIdTokenKeepsTheNewRefreshToken() throws IOException {
+    signedIn("old", Instant.now());
+    server.add("/token", 200, "{\"access_token\":\"a\",\"refresh_token\":\"second\"}");
+    assertEquals(1, run("queues", "list"));
+    assertTrue(err().contains("doesn't renew ID tokens). Sign in again"), this::err);
+    assertTrue(Files.readString(tokens).contains("second"));
+  }
+
+  /// Follows Google's guide for limited-input devices. The provider's name doesn't resolve, so it
+  /// is reachable only through the proxy.
+  @Test
+  void signsInWithGoogleThroughAProxy() {
+    environment.put("http_proxy", server.url());
+    server.set(
+        "/session",
+        200,
+        """
+        {"identity_provider": {"issuer": "http://id.invalid", "client_id": "web",
+          "scope": "openid email", "cli_client_id": "tv", "cli_client_secret": "published"}}
+        """);
+    server.add("/session", 200, ANNA);
+    server.set(
+        "/.well-known/openid-configuration",
+        200,
+        """
+        {"issuer": "http://id.invalid", "token_endpoint": "http://id.invalid/token",
+         "device_authorization_endpoint": "http://id.invalid/device",
+         "scopes_supported": ["openid", "email", "profile"]}
+        """);
+    server.set(
+        "/device",
+        200,
+        """
+        {"device_code": "d", "user_code": "GQVQ-JKEC", "verification_url": "http://id.invalid/go",
+         "expires_in": 1800, "interval": 1}
+        """);
+    // The token is due for a refresh at once.
+    server.add("/token", 200, ScriptedServer.tokens("first", Instant.now(), 9));
+    assertEquals(0, run("login"), this::err);
+    assertTrue(err().startsWith("Open http://id.invalid/go in a browser"), this::err);
+    String client = "client_id=tv&client_secret=published&";
+    assertEquals("/device " + client + "scope=openid email", server.requests.get(2));
+    assertTrue(server.requests.get(3).startsWith("/token " + client));
+
+    server.set("/token", 200, ScriptedServer.tokens("second", Instant.now(), 300));
+    assertEquals(0, run("queues", "list"), this::err);
+    assertTrue(server.requests.get(1).startsWith("/token " + client), server.requests::toString);
+  }
+
   @Test
   void explainsWhySignInIsNotPossible() {
     server.set("/session", 200, "{\"signed_in\":false}");

@@ -4,31 +4,33 @@ import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.access.IdentityProvider.SignIn;
 import io.scheduleddb.api.access.ProofKey;
+import jakarta.json.JsonObject;
+import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Signs in browser users with the OpenID Connect authorization code flow and PKCE (RFC 7636).
-///
-/// @param provider supplies the provider's discovery metadata
-record BrowserSignIn(
-    OidcOptions options, ProviderClient client, Supplier<ProviderMetadata> provider) {
-
+record BrowserSignIn(OidcOptions options, IssuerCache provider) {
   /// Starts a sign-in. The browser stores the PKCE verifier, and its hash doubles as `state`, which
   /// proves that the same browser returns.
   SignIn begin(URI redirectUri) {
     ProofKey key = ProofKey.random();
     Map<String, String> query = new LinkedHashMap<>();
     query.put("response_type", "code");
-    query.put("client_id", options.clientId());
+    query.put("client_id", options.dashboard().id());
     query.put("redirect_uri", redirectUri.toString());
-    query.put("scope", "openid profile email");
+    query.put("scope", String.join(" ", options.scopes()));
     query.put("state", key.challenge());
     query.put("code_challenge", key.challenge());
     query.put("code_challenge_method", "S256");
-    URI page = provider.get().authorization();
+    URI page = required(metadata().authorization(), "authorization_endpoint");
     String separator = page.getRawQuery() == null ? "?" : "&";
     return new SignIn(URI.create(page + separator + ProviderClient.encoded(query)), key.verifier());
   }
@@ -43,16 +45,77 @@ record BrowserSignIn(
     form.put("grant_type", "authorization_code");
     form.put("code", code);
     form.put("redirect_uri", redirectUri.toString());
-    form.put("client_id", options.clientId());
     form.put("code_verifier", verifier);
-    return client.post(provider.get().token(), form, secret()).getString("id_token", "");
+    try {
+      return idToken(post(form));
+    } catch (IOException e) {
+      throw ProviderClient.unavailable(String.valueOf(e.getMessage()));
+    }
   }
 
-  /// Returns the client credentials, each part form-encoded as RFC 6749 requires.
-  private @Nullable String secret() {
-    Supplier<String> secret = options.clientSecret();
-    return secret == null
-        ? null
-        : ProviderClient.encoded(options.clientId()) + ":" + ProviderClient.encoded(secret.get());
+  /// Identifies the client in exactly one way, because Okta rejects a request that uses two.
+  private ProviderClient.Response post(Map<String, String> form) throws IOException {
+    ProviderMetadata metadata = metadata();
+    URI endpoint = required(metadata.token(), "token_endpoint");
+    String id = options.dashboard().id();
+    Supplier<String> secret = options.dashboard().secret();
+    if (secret != null && usesBasic(metadata.authenticationMethods())) {
+      // RFC 6749 requires each part to be form-encoded.
+      String pair = ProviderClient.encoded(id) + ":" + ProviderClient.encoded(secret.get());
+      byte[] bytes = pair.getBytes(StandardCharsets.UTF_8);
+      return provider
+          .client()
+          .post(endpoint, form, "Basic " + Base64.getEncoder().encodeToString(bytes));
+    }
+    form.put("client_id", id);
+    if (secret != null) {
+      form.put("client_secret", secret.get());
+    }
+    return provider.client().post(endpoint, form, null);
+  }
+
+  private boolean usesBasic(List<String> supported) {
+    return switch (options.authentication()) {
+      case BASIC -> true;
+      case POST -> false;
+      case AUTO ->
+          supported.contains("client_secret_basic") || !supported.contains("client_secret_post");
+    };
+  }
+
+  private static String idToken(ProviderClient.Response response) throws IOException {
+    if (response.status() >= 500) {
+      throw new IOException(response.address() + " returned status " + response.status());
+    }
+    JsonObject body = response.json();
+    if (response.status() != 200) {
+      // Okta reports an unknown client in its own format.
+      String error = body.getString("error", body.getString("errorSummary", "no reason"));
+      throw new ProblemException(
+          Problem.Kind.UNAUTHORIZED,
+          "the identity provider rejected the request: "
+              + body.getString("error_description", error));
+    }
+    String token = body.getString("id_token", "");
+    if (token.isEmpty()) {
+      throw new ProblemException(
+          Problem.Kind.UNAUTHORIZED,
+          "the identity provider returned no ID token; allow the openid scope for the client");
+    }
+    return token;
+  }
+
+  private ProviderMetadata metadata() {
+    return Objects.requireNonNull(provider.get().metadata());
+  }
+
+  private URI required(@Nullable URI endpoint, String name) {
+    if (endpoint == null) {
+      throw new ProblemException(
+          Problem.Kind.NOT_FOUND,
+          "%s doesn't sign users in: its discovery document has no %s"
+              .formatted(options.issuer(), name));
+    }
+    return endpoint;
   }
 }

@@ -4,7 +4,7 @@ package io.scheduleddb.identity;
 final class InvalidTokenException extends Exception {
   private static final long serialVersionUID = 1;
 
-  InvalidTokenException(Exception why) {
-    super(why.getMessage(), why);
+  InvalidTokenException(String reason) {
+    super(reason, null, false, false);
   }
 }

@@ -1,79 +1,63 @@
 package io.scheduleddb.identity;
 
-import com.nimbusds.jose.KeySourceException;
-import com.nimbusds.jwt.JWTClaimsSet;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.access.Identity;
 import io.scheduleddb.api.access.IdentityProvider;
-import io.scheduleddb.api.access.KeyBinding;
+import io.scheduleddb.api.access.SignInClient;
 import java.net.URI;
-import java.time.Duration;
-import java.util.Set;
+import java.time.InstantSource;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// An OpenID Connect identity provider. It is contacted only when the first token arrives, so a
-/// node can start while it is down.
+/// Authenticates users and programs with OpenID Connect. Issuers are contacted only when their keys
+/// are needed, so a node can start while they are down.
 public final class OidcIdentityProvider implements IdentityProvider {
-  private final OidcOptions options;
-  private final ProviderClient client;
-  private final BrowserSignIn signIn;
-  private volatile @Nullable Discovered discovered;
-  private volatile @Nullable Failure lastFailure;
+  private final TrustedIssuers issuers;
+  private final @Nullable BrowserSignIn signIn;
 
-  /// The result of a successful discovery.
-  private record Discovered(ProviderMetadata metadata, TokenVerifier verifier) {}
-
-  /// The last failed discovery.
-  private record Failure(ProblemException why, long since) {}
-
-  /// The delay in nanoseconds before a failed discovery is retried.
-  private static final long RETRY_DELAY_NANOS = Duration.ofSeconds(3).toNanos();
-
-  public OidcIdentityProvider(OidcOptions options) {
-    this.options = options;
-    this.client = new ProviderClient(options.tls());
-    this.signIn = new BrowserSignIn(options, client, () -> discovered().metadata());
+  public OidcIdentityProvider(IdentityOptions options) {
+    this(options, InstantSource.system(), System::nanoTime);
   }
 
-  private Discovered discovered() {
-    Discovered now = discovered;
-    if (now != null) {
-      return now;
-    }
-    Failure before = lastFailure;
-    if (before != null && System.nanoTime() - before.since < RETRY_DELAY_NANOS) {
-      throw before.why;
-    }
-    try {
-      ProviderMetadata metadata = ProviderMetadata.discover(client, options.issuer());
-      now = new Discovered(metadata, new TokenVerifier(options, metadata.keys(), client));
-      discovered = now;
-      return now;
-    } catch (ProblemException e) {
-      lastFailure = new Failure(e, System.nanoTime());
-      throw e;
-    }
+  OidcIdentityProvider(IdentityOptions options, InstantSource clock, LongSupplier nanos) {
+    issuers = new TrustedIssuers(options, clock, nanos);
+    OidcOptions users = options.users();
+    signIn =
+        users == null
+            ? null
+            : new BrowserSignIn(users, issuers.cache(KeyLocation.discovered(users.issuer())));
+  }
+
+  /// Fetches the issuers' keys in the background, so that a wrong setting is logged at startup.
+  public void prefetch() {
+    issuers.prefetch();
   }
 
   @Override
-  public String issuer() {
-    return options.issuer();
+  public @Nullable SignInClient signInClient() {
+    if (signIn == null || isKnownToLackSignIn(signIn.provider().peek())) {
+      return null;
+    }
+    OidcOptions options = signIn.options();
+    Supplier<String> cliSecret = options.cli().secret();
+    return new SignInClient(
+        options.issuer(),
+        options.dashboard().id(),
+        options.scopes(),
+        options.cli().id(),
+        cliSecret == null ? null : cliSecret.get());
   }
 
-  @Override
-  public String clientId() {
-    return options.clientId();
+  private static boolean isKnownToLackSignIn(IssuerCache.@Nullable Documents known) {
+    return known != null && known.metadata() != null && known.metadata().token() == null;
   }
 
   @Override
   public @Nullable Identity identify(String token) {
     try {
-      JWTClaimsSet claims = verify(token);
-      Role role = options.roles().get().of(Claims.texts(claims, options.rolesClaim()));
-      return role == null
-          ? new Identity(Claims.name(claims), Set.of(), KeyBinding.NONE)
-          : new Identity(Claims.name(claims), role.scopes(), role.binding());
+      return issuers.identify(token);
     } catch (InvalidTokenException e) {
       return null;
     }
@@ -82,35 +66,37 @@ public final class OidcIdentityProvider implements IdentityProvider {
   @Override
   public String rejectionReason(String token) {
     try {
-      var _ = verify(token);
+      var _ = issuers.identify(token);
       return "it is valid now";
     } catch (InvalidTokenException e) {
       return String.valueOf(e.getMessage());
     }
   }
 
-  private JWTClaimsSet verify(String token) throws InvalidTokenException {
-    try {
-      return discovered().verifier().verify(token);
-    } catch (KeySourceException e) {
-      throw ProviderClient.unavailable(
-          URI.create(options.issuer()), String.valueOf(e.getMessage()));
-    }
-  }
-
   @Override
   public SignIn begin(URI redirectUri) {
-    return signIn.begin(redirectUri);
+    return signIn().begin(redirectUri);
   }
 
   @Override
   public String end(URI redirectUri, String verifier, String state, String code) {
-    String token = signIn.end(redirectUri, verifier, state, code);
-    if (identify(token) == null) {
+    String token = signIn().end(redirectUri, verifier, state, code);
+    try {
+      var _ = issuers.identify(token);
+      return token;
+    } catch (InvalidTokenException e) {
       throw new ProblemException(
           Problem.Kind.UNAUTHORIZED,
-          "the identity provider sent a token that isn't valid here: " + rejectionReason(token));
+          "the identity provider sent a token that isn't valid here: " + e.getMessage());
     }
-    return token;
+  }
+
+  private BrowserSignIn signIn() {
+    if (signIn == null) {
+      throw new ProblemException(
+          Problem.Kind.NOT_FOUND,
+          "no identity provider is configured for users: sign in with an API key");
+    }
+    return signIn;
   }
 }

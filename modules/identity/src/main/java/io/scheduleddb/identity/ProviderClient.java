@@ -1,70 +1,161 @@
 package io.scheduleddb.identity;
 
-import com.nimbusds.jose.util.Resource;
-import com.nimbusds.jose.util.ResourceRetriever;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.identity.ProviderNetwork.HttpProxy;
 import jakarta.json.Json;
 import jakarta.json.JsonException;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonReader;
 import java.io.IOException;
 import java.io.StringReader;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.ProxySelector;
+import java.net.SocketAddress;
 import java.net.URI;
-import java.net.URL;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Base64;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/// Sends HTTP requests to the identity provider. Thread-safe.
-final class ProviderClient implements ResourceRetriever {
+/// Sends HTTP requests to one identity provider. Thread-safe.
+final class ProviderClient {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
+  private static final int MAX_RESPONSE_BYTES = 1 << 20;
 
+  private final ProviderNetwork network;
+  private final boolean proxied;
   private final HttpClient http;
 
-  /// @param tls null for the platform's trust store
-  ProviderClient(@Nullable SSLContext tls) {
+  /// A response from `address`.
+  record Response(URI address, int status, String body) {
+    JsonObject json() throws IOException {
+      try (JsonReader reader = Json.createReader(new StringReader(body))) {
+        return reader.readObject();
+      } catch (JsonException | IllegalStateException e) {
+        throw new IOException(address + " returned status " + status + " without a JSON object", e);
+      }
+    }
+  }
+
+  /// @throws IllegalArgumentException if the issuer's CA file can't be used
+  ProviderClient(ProviderNetwork network, KeyLocation location) {
+    this.network = network;
+    this.proxied = location.proxied();
     HttpClient.Builder builder =
-        HttpClient.newBuilder().connectTimeout(TIMEOUT).followRedirects(HttpClient.Redirect.NORMAL);
+        HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .proxy(new Proxies())
+            .followRedirects(
+                location.tokenFile() == null
+                    ? HttpClient.Redirect.NORMAL
+                    : HttpClient.Redirect.NEVER);
+    SSLContext tls = network.tls(location.authorities());
     http = tls == null ? builder.build() : builder.sslContext(tls).build();
   }
 
-  /// Fetches the provider's key set.
-  @Override
-  public Resource retrieveResource(URL url) throws IOException {
-    HttpResponse<String> response = send(request(URI.create(url.toString())).build());
-    if (response.statusCode() != 200) {
-      throw new IOException(url + " returned status " + response.statusCode());
+  /// Fetches a document.
+  ///
+  /// @param authorization the value of the `Authorization` header, or null
+  /// @throws IOException unless the status is 200
+  Response get(URI address, @Nullable String authorization) throws IOException {
+    Response response = send(address, HttpRequest.newBuilder(), authorization);
+    if (response.status() != 200) {
+      throw new IOException(address + " returned status " + response.status() + route(address));
     }
-    return new Resource(
-        response.body(), response.headers().firstValue("Content-Type").orElse(null));
-  }
-
-  JsonObject get(URI address) {
-    return object(address, request(address).build());
+    return response;
   }
 
   /// Posts a form.
   ///
-  /// @param client the credentials as `id:secret`, or null for a public client
-  JsonObject post(URI address, Map<String, String> form, @Nullable String client) {
+  /// @param authorization the value of the `Authorization` header, or null
+  Response post(URI address, Map<String, String> form, @Nullable String authorization)
+      throws IOException {
     HttpRequest.Builder request =
-        request(address)
+        HttpRequest.newBuilder()
             .header("Content-Type", "application/x-www-form-urlencoded")
             .POST(HttpRequest.BodyPublishers.ofString(encoded(form)));
-    if (client != null) {
-      byte[] bytes = client.getBytes(StandardCharsets.UTF_8);
-      request.header("Authorization", "Basic " + Base64.getEncoder().encodeToString(bytes));
+    return send(address, request, authorization);
+  }
+
+  private Response send(URI address, HttpRequest.Builder request, @Nullable String authorization)
+      throws IOException {
+    // A Kubernetes API server serves its keys only under the second media type.
+    request.uri(address).header("Accept", "application/json, application/jwk-set+json");
+    if (authorization != null) {
+      request.header("Authorization", authorization);
     }
-    return object(address, request.build());
+    HttpProxy proxy = proxy(address);
+    if (proxy != null && proxy.authorization() != null) {
+      request.header("Proxy-Authorization", proxy.authorization());
+    }
+    // A request's own timeout would end with the response headers.
+    Future<HttpResponse<String>> pending =
+        http.sendAsync(
+            request.build(), BodyHandlers.limiting(BodyHandlers.ofString(), MAX_RESPONSE_BYTES));
+    try {
+      HttpResponse<String> response = pending.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+      return new Response(address, response.statusCode(), response.body());
+    } catch (ExecutionException e) {
+      throw new IOException(address + ": " + reason(e.getCause()) + route(address), e);
+    } catch (TimeoutException e) {
+      throw new IOException(
+          address + ": no response within " + TIMEOUT.toSeconds() + " s" + route(address), e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted", e);
+    } finally {
+      if (!pending.isDone()) {
+        pending.cancel(true);
+      }
+    }
+  }
+
+  private static String reason(@Nullable Throwable failure) {
+    return failure instanceof ConnectException
+        ? "can't connect"
+        : failure == null || failure.getMessage() == null ? "" + failure : failure.getMessage();
+  }
+
+  private String route(URI address) {
+    return proxy(address) == null ? "" : " (through the proxy; see OIDC_PROXY)";
+  }
+
+  private @Nullable HttpProxy proxy(URI address) {
+    return proxied ? network.proxy(address) : null;
+  }
+
+  /// Uses the configured proxy, and otherwise the JVM's proxy properties.
+  private final class Proxies extends ProxySelector {
+    @Override
+    public List<Proxy> select(URI address) {
+      HttpProxy proxy = proxy(address);
+      if (proxy == null) {
+        return proxied ? ProxySelector.getDefault().select(address) : List.of(Proxy.NO_PROXY);
+      }
+      return List.of(
+          new Proxy(
+              Proxy.Type.HTTP, InetSocketAddress.createUnresolved(proxy.host(), proxy.port())));
+    }
+
+    @Override
+    public void connectFailed(URI address, SocketAddress proxy, IOException failure) {
+      // The request itself reports the failure.
+    }
   }
 
   static String encoded(Map<String, String> form) {
@@ -77,46 +168,8 @@ final class ProviderClient implements ResourceRetriever {
     return URLEncoder.encode(text, StandardCharsets.UTF_8);
   }
 
-  private static HttpRequest.Builder request(URI address) {
-    return HttpRequest.newBuilder(address).timeout(TIMEOUT).header("Accept", "application/json");
-  }
-
-  private JsonObject object(URI address, HttpRequest request) {
-    try {
-      HttpResponse<String> response = send(request);
-      JsonObject body = object(response.body());
-      if (response.statusCode() == 200) {
-        return body;
-      }
-      String why = body.getString("error_description", body.getString("error", "no reason"));
-      if (response.statusCode() < 500) {
-        throw new ProblemException(
-            Problem.Kind.UNAUTHORIZED, "the identity provider rejected the request: " + why);
-      }
-      throw unavailable(address, "it returned status " + response.statusCode());
-    } catch (IOException | JsonException | ClassCastException e) {
-      throw unavailable(address, String.valueOf(e.getMessage()));
-    }
-  }
-
-  private static JsonObject object(String text) {
-    try (JsonReader reader = Json.createReader(new StringReader(text))) {
-      return reader.readObject();
-    }
-  }
-
-  private HttpResponse<String> send(HttpRequest request) throws IOException {
-    try {
-      return http.send(request, HttpResponse.BodyHandlers.ofString());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException("interrupted", e);
-    }
-  }
-
-  static ProblemException unavailable(URI address, String why) {
+  static ProblemException unavailable(String why) {
     return new ProblemException(
-        Problem.Kind.UNAVAILABLE,
-        "the identity provider is unavailable: " + address.getHost() + ": " + why);
+        Problem.Kind.UNAVAILABLE, "the identity provider is unavailable: " + why);
   }
 }

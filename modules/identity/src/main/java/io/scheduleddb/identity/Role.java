@@ -1,5 +1,6 @@
 package io.scheduleddb.identity;
 
+import io.scheduleddb.api.access.Identity;
 import io.scheduleddb.api.access.KeyBinding;
 import io.scheduleddb.api.access.Scope;
 import io.scheduleddb.api.access.StandardRole;
@@ -20,5 +21,18 @@ public record Role(String name, Set<String> members, Set<Scope> scopes, KeyBindi
   /// Returns a standard role, which covers all jobs and is granted by its own name.
   static Role of(StandardRole role) {
     return new Role(role.text(), Set.of(role.text()), role.scopes(), KeyBinding.NONE);
+  }
+
+  /// Returns whether the role administers the whole cluster.
+  boolean isClusterAdmin() {
+    return scopes.contains(Scope.ADMIN) && !binding.isBound() && !binding.isOfSomeNamespaces();
+  }
+
+  Role withoutMembers() {
+    return new Role(name, Set.of(), scopes, binding);
+  }
+
+  Identity grantedTo(String holder) {
+    return new Identity(holder, scopes, binding, null);
   }
 }

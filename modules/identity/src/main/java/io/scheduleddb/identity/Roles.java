@@ -9,24 +9,40 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The configured roles in order of precedence, followed by the standard roles.
-public record Roles(List<Role> all) {
+///
+/// @param hasImplicitAdmin whether the claim value `admin` makes a cluster administrator although
+///   no configured role says so
+public record Roles(List<Role> all, boolean hasImplicitAdmin) {
   private static final List<Role> STANDARD_ROLES =
       Arrays.stream(StandardRole.values()).map(Role::of).toList();
 
   /// The standard roles alone.
-  public static final Roles STANDARD = new Roles(STANDARD_ROLES);
+  public static final Roles STANDARD = with(List.of());
 
   public Roles {
     all = List.copyOf(all);
   }
 
-  /// Puts `own` before the standard roles. A role with a standard role's name replaces it.
+  /// Puts `own` before the standard roles. A role with a standard role's name replaces it. If `own`
+  /// has a role for the cluster's administrators, the standard role `admin` loses its members, so
+  /// that an unrelated group with that common name grants nothing.
   static Roles with(List<Role> own) {
     List<Role> all = new ArrayList<>(own);
+    boolean hasAdministrators =
+        own.stream().anyMatch(role -> role.isClusterAdmin() && !role.members().isEmpty());
     STANDARD_ROLES.stream()
         .filter(standard -> own.stream().noneMatch(role -> role.name().equals(standard.name())))
+        .map(standard ->
+            hasAdministrators && standard.isClusterAdmin() ? standard.withoutMembers() : standard)
         .forEach(all::add);
-    return new Roles(all);
+    boolean replacesAdmin =
+        own.stream().anyMatch(role -> role.name().equals(StandardRole.ADMIN.text()));
+    return new Roles(all, !hasAdministrators && !replacesAdmin);
+  }
+
+  /// Returns the role with this name, or null if there is none.
+  @Nullable Role named(String name) {
+    return all.stream().filter(role -> role.name().equals(name)).findFirst().orElse(null);
   }
 
   /// Returns the first role that any of these claim values grants, or null if there is none.

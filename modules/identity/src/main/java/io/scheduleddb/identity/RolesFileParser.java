@@ -65,10 +65,10 @@ public final class RolesFileParser {
     if (scopes.isEmpty()) {
       throw refusal(name, "needs scopes: " + scopes());
     }
-    Set<String> members = texts(name, fields, "members");
+    boolean hasMembers = !JsonValue.NULL.equals(fields.getOrDefault("members", JsonValue.NULL));
     return new Role(
         name,
-        members.isEmpty() ? Set.of(name) : members,
+        hasMembers ? texts(name, fields, "members") : Set.of(name),
         scopes,
         new KeyBinding(
             new TreeSet<>(texts(name, fields, "queues")),

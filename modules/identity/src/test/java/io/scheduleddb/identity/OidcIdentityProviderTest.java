@@ -48,7 +48,11 @@ class OidcIdentityProviderTest {
 
   private IdentityProvider provider(String rolesClaim, Roles roles) {
     return new OidcIdentityProvider(
-        new OidcOptions(issuer(), CLIENT, null, Set.of(CLIENT), rolesClaim, () -> roles, null));
+        new IdentityOptions(
+            FakeIssuer.users(issuer(), rolesClaim),
+            List::of,
+            () -> roles,
+            FakeIssuer.Network.DIRECT));
   }
 
   private IdentityProvider provider() {

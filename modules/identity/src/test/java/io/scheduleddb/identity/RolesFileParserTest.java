@@ -1,6 +1,7 @@
 package io.scheduleddb.identity;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -37,6 +38,23 @@ class RolesFileParserTest {
     assertTrue(viewer.binding().isBound(), "its own in place of the ready one");
     assertNotNull(roles.of(Set.of("admin")));
     assertNull(roles.of(Set.of("support")));
+  }
+
+  @Test
+  void aGroupCalledAdminGrantsNothingOnceTheFileNamesTheAdministrators() {
+    assertTrue(RolesFileParser.parse(ROLES).hasImplicitAdmin());
+    Roles roles = RolesFileParser.parse("{\"ops\": {\"scopes\": [\"admin\"]}}");
+    assertNull(roles.of(Set.of("admin")));
+    assertFalse(roles.hasImplicitAdmin());
+    String ofOneTeam = "{\"lead\": {\"scopes\": [\"admin\"], \"namespaces\": [\"shop\"]}}";
+    assertNotNull(RolesFileParser.parse(ofOneTeam).of(Set.of("admin")));
+  }
+
+  @Test
+  void anEmptyListOfMembersGrantsTheRoleToNoUser() {
+    Roles roles = RolesFileParser.parse("{\"admin\": {\"members\": [], \"scopes\": [\"admin\"]}}");
+    assertNull(roles.of(Set.of("admin")));
+    assertFalse(roles.hasImplicitAdmin());
   }
 
   @ParameterizedTest

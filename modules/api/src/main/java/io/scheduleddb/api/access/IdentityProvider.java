@@ -4,14 +4,12 @@ import io.scheduleddb.api.ProblemException;
 import java.net.URI;
 import org.jspecify.annotations.Nullable;
 
-/// Authenticates users and services by tokens from an external identity provider. An operation that
+/// Authenticates users and services by tokens from external identity providers. An operation that
 /// needs to contact the provider fails as unavailable if it can't. Thread-safe.
 public interface IdentityProvider {
-  /// Returns the issuer URL that the provider puts in its tokens.
-  String issuer();
-
-  /// Returns this cluster's client ID at the provider.
-  String clientId();
+  /// Returns how users sign in, or null if only programs can use tokens. Never contacts the
+  /// provider.
+  @Nullable SignInClient signInClient();
 
   /// Returns whether `text` looks like a JWT, from any provider.
   static boolean isToken(String text) {

@@ -9,6 +9,7 @@ import io.scheduleddb.cli.connection.ServerSettings;
 import io.scheduleddb.cli.invocation.CommandBuilder;
 import io.scheduleddb.cli.invocation.Invocation;
 import io.scheduleddb.cli.oidc.DeviceFlow;
+import io.scheduleddb.cli.oidc.LoopbackFlow;
 import io.scheduleddb.cli.oidc.OidcClient;
 import io.scheduleddb.cli.oidc.ProviderConnection;
 import io.scheduleddb.cli.oidc.TokenFile;
@@ -80,6 +81,10 @@ final class LoginCommands {
     }
     if (JsonFields.list(session, "scopes").isEmpty()) {
       terminal.say("You have no permissions on this server yet. Ask its administrator.");
+      String reason = JsonFields.text(session, "no_role_reason");
+      if (!reason.isEmpty()) {
+        terminal.say("Reason: " + reason);
+      }
     }
   }
 
@@ -90,7 +95,11 @@ final class LoginCommands {
           CliException.REFUSED,
           settings.url() + " has no identity provider configured. Use an API key");
     }
-    try (ProviderConnection provider = new ProviderConnection(client, settings.authorities())) {
+    try (ProviderConnection provider =
+        new ProviderConnection(client, settings.authorities(), terminal)) {
+      if (LoopbackFlow.isRequiredBy(provider)) {
+        return new LoopbackFlow(provider, terminal, LoopbackFlow.PORT).signIn();
+      }
       return new DeviceFlow(provider, terminal, pause -> LockSupport.parkNanos(pause.toNanos()))
           .signIn();
     }
@@ -134,7 +143,7 @@ final class LoginCommands {
       return 0;
     }
     try (ProviderConnection provider =
-        new ProviderConnection(tokens.client(), settings.authorities())) {
+        new ProviderConnection(tokens.client(), settings.authorities(), invocation.terminal())) {
       provider.revoke(tokens);
     } catch (CliException e) {
       throw new CliException(

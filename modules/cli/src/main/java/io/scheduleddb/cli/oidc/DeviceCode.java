@@ -29,7 +29,10 @@ record DeviceCode(
     return new DeviceCode(
         JsonFields.text(response, "device_code"),
         JsonFields.text(response, "user_code"),
-        JsonFields.text(response, "verification_uri"),
+        // Google's name for this field predates the standard.
+        JsonFields.text(
+            response,
+            response.containsKey("verification_uri") ? "verification_uri" : "verification_url"),
         JsonFields.text(response, "verification_uri_complete"),
         Duration.ofSeconds(JsonFields.number(response, "expires_in")),
         Duration.ofSeconds(Math.max(1, interval)));

@@ -16,10 +16,6 @@ import org.jspecify.annotations.Nullable;
 /// (RFC 8628).
 public final class DeviceFlow {
   private static final String GRANT = "urn:ietf:params:oauth:grant-type:device_code";
-  private static final String SCOPE = "openid profile email";
-
-  /// The scope that lets the refresh token outlive the browser session.
-  private static final String OFFLINE = " offline_access";
 
   /// The errors for a rejected `offline_access` scope: the standard one, and Keycloak's for users
   /// without the role.
@@ -54,9 +50,10 @@ public final class DeviceFlow {
               + " sign-in requires. Enable it at the provider, or use an API key");
     }
     try {
-      return signIn(url, SCOPE + OFFLINE);
+      return signIn(url, provider.scope(true));
     } catch (OauthException e) {
-      if (!OFFLINE_REFUSED.contains(e.code())) {
+      if (!OFFLINE_REFUSED.contains(e.code())
+          || provider.scope(true).equals(provider.scope(false))) {
         throw e.explained(provider.registration());
       }
       terminal.say(
@@ -64,7 +61,7 @@ public final class DeviceFlow {
               + " denied long-lived access (offline_access). Sign in without it:");
     }
     try {
-      return signIn(url, SCOPE);
+      return signIn(url, provider.scope(false));
     } catch (OauthException e) {
       throw e.explained(provider.registration());
     }
@@ -131,7 +128,7 @@ public final class DeviceFlow {
       case "authorization_pending" -> Duration.ZERO;
       case "slow_down" -> SLOW_DOWN_INCREMENT;
       case "expired_token" -> throw expired();
-      case "access_denied" ->
+      case "access_denied", "authorization_declined" ->
           throw new CliException(CliException.REFUSED, "the sign-in was declined in the browser");
       default -> throw error;
     };

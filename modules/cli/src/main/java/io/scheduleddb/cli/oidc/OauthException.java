@@ -24,8 +24,9 @@ final class OauthException extends RuntimeException {
     String advice =
         switch (code) {
           case "unauthorized_client", "unsupported_grant_type", "invalid_client" ->
-              ". \"%s\" must be a public client with the device authorization grant enabled"
+              ". \"%s\" (OIDC_CLI_CLIENT_ID) must be a public client with the device authorization grant enabled"
                   .formatted(client.clientId());
+          case "invalid_scope" -> ". The server's OIDC_SCOPES are \"%s\"".formatted(client.scope());
           default -> "";
         };
     String message = String.valueOf(getMessage()).replaceFirst("\\.+$", "");

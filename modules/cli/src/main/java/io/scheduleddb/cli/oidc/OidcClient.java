@@ -8,14 +8,35 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param issuer the provider's issuer URL, as it appears in tokens
 /// @param clientId the CLI's client ID at the provider
-public record OidcClient(String issuer, String clientId) {
-  private static final String ISSUER = "issuer";
-  private static final String CLIENT_ID = "client_id";
+/// @param clientSecret empty unless the provider requires a secret from every client, as Google
+///   does
+/// @param scope the space-separated scopes that a sign-in requests
+public record OidcClient(String issuer, String clientId, String clientSecret, String scope) {
+  /// The scopes for a server that names none.
+  private static final String DEFAULT_SCOPE = "openid profile email";
 
-  /// Reads `issuer` and `client_id` from an object. Returns null if either is missing.
+  public OidcClient {
+    scope = scope.isEmpty() ? DEFAULT_SCOPE : scope;
+  }
+
+  /// Reads the `identity_provider` of a session, or an entry of the token file. Returns null if the
+  /// issuer or the client ID is missing.
   public static @Nullable OidcClient of(JsonObject object) {
-    String issuer = JsonFields.text(object, ISSUER);
-    String clientId = JsonFields.text(object, CLIENT_ID);
-    return issuer.isEmpty() || clientId.isEmpty() ? null : new OidcClient(issuer, clientId);
+    String issuer = JsonFields.text(object, "issuer");
+    String clientId =
+        JsonFields.text(
+            object, object.containsKey("cli_client_id") ? "cli_client_id" : "client_id");
+    return issuer.isEmpty() || clientId.isEmpty()
+        ? null
+        : new OidcClient(
+            issuer,
+            clientId,
+            JsonFields.text(object, "cli_client_secret"),
+            JsonFields.text(object, "scope"));
+  }
+
+  @Override
+  public String toString() {
+    return "OidcClient[" + issuer + ", " + clientId + "]";
   }
 }

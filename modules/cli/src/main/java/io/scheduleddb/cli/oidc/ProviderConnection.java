@@ -7,6 +7,7 @@ import io.scheduleddb.cli.connection.ServerTrust;
 import io.scheduleddb.cli.terminal.CliException;
 import io.scheduleddb.cli.terminal.JsonDocuments;
 import io.scheduleddb.cli.terminal.JsonFields;
+import io.scheduleddb.cli.terminal.Terminal;
 import jakarta.json.JsonException;
 import jakarta.json.JsonObject;
 import java.io.IOException;
@@ -22,6 +23,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -34,15 +36,20 @@ public final class ProviderConnection implements AutoCloseable {
   private static final int TOO_MANY_REQUESTS = 429;
 
   private final OidcClient registration;
+  private final ProxyVariables proxies;
   private final HttpClient client;
   private @Nullable ProviderEndpoints endpoints;
 
   /// @param authorities a file with CA certificates to trust in addition to the platform's, or null
-  public ProviderConnection(OidcClient registration, @Nullable Path authorities) {
+  /// @param terminal supplies the proxy variables
+  public ProviderConnection(
+      OidcClient registration, @Nullable Path authorities, Terminal terminal) {
+    this.proxies = new ProxyVariables(terminal);
     this.registration = registration;
     HttpClient.Builder builder =
         HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
+            .proxy(proxies)
             .followRedirects(HttpClient.Redirect.NEVER)
             .connectTimeout(CONNECT_TIMEOUT);
     if (authorities != null) {
@@ -61,9 +68,20 @@ public final class ProviderConnection implements AutoCloseable {
       String base = registration.issuer().replaceFirst("/$", "");
       URI url = address(base + "/.well-known/openid-configuration");
       endpoints =
-          ProviderEndpoints.of(send(HttpRequest.newBuilder(url)).body(), registration.issuer());
+          ProviderEndpoints.of(send(url, HttpRequest.newBuilder()).body(), registration.issuer());
     }
     return endpoints;
+  }
+
+  /// Returns the scopes to request.
+  ///
+  /// @param offline whether to ask for a refresh token that outlives the browser session. Google
+  ///   and Cognito issue one anyway, and reject the scope for it
+  String scope(boolean offline) {
+    String scope = registration.scope();
+    return offline && endpoints().offlineAccess() && !scope.contains("offline_access")
+        ? scope + " offline_access"
+        : scope;
   }
 
   /// Requests tokens.
@@ -92,25 +110,29 @@ public final class ProviderConnection implements AutoCloseable {
     }
   }
 
-  /// Posts a form, adding the client ID.
+  /// Posts a form, adding the client ID and secret.
   ///
   /// @throws OauthException if the provider rejects the request
   /// @throws CliException if the provider is unreachable or unavailable
   ServerAnswer post(URI url, Map<String, String> form) {
-    String body =
-        "client_id="
-            + encoded(registration.clientId())
-            + form.entrySet().stream()
-                .map(field -> "&" + field.getKey() + "=" + encoded(field.getValue()))
-                .collect(Collectors.joining());
+    Map<String, String> fields = new LinkedHashMap<>();
+    fields.put("client_id", registration.clientId());
+    if (!registration.clientSecret().isEmpty()) {
+      fields.put("client_secret", registration.clientSecret());
+    }
+    fields.putAll(form);
     return send(
-        HttpRequest.newBuilder(url)
+        url,
+        HttpRequest.newBuilder()
             .header("Content-Type", "application/x-www-form-urlencoded")
-            .POST(BodyPublishers.ofString(body)));
+            .POST(BodyPublishers.ofString(encoded(fields))));
   }
 
-  private static String encoded(String value) {
-    return URLEncoder.encode(value, StandardCharsets.UTF_8);
+  static String encoded(Map<String, String> form) {
+    return form.entrySet().stream()
+        .map(field ->
+            field.getKey() + "=" + URLEncoder.encode(field.getValue(), StandardCharsets.UTF_8))
+        .collect(Collectors.joining("&"));
   }
 
   /// @throws CliException if the text is not an HTTP or HTTPS URL
@@ -128,14 +150,23 @@ public final class ProviderConnection implements AutoCloseable {
         "the identity provider's address \"" + text + "\" is not an HTTP or HTTPS URL");
   }
 
-  private ServerAnswer send(HttpRequest.Builder request) {
+  private ServerAnswer send(URI url, HttpRequest.Builder request) {
+    ProxyVariables.HttpProxy proxy = proxies.proxy(url);
+    if (proxy != null && proxy.authorization() != null) {
+      request.header("Proxy-Authorization", proxy.authorization());
+    }
     try {
       return parse(
           client.send(
-              request.header("Accept", "application/json").timeout(RESPONSE_TIMEOUT).build(),
+              request
+                  .uri(url)
+                  .header("Accept", "application/json")
+                  .timeout(RESPONSE_TIMEOUT)
+                  .build(),
               BodyHandlers.ofString()));
     } catch (IOException e) {
-      throw unavailable("is unreachable: " + LostConnection.reason(e));
+      String route = proxy == null ? "" : " through the proxy " + proxy;
+      throw unavailable("is unreachable" + route + ": " + LostConnection.reason(e));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw unavailable("had not responded when the request was interrupted");

@@ -1,8 +1,10 @@
 package io.scheduleddb.cli.oidc;
 
 import io.scheduleddb.cli.connection.Credentials;
+import io.scheduleddb.cli.connection.ServerAnswer;
 import io.scheduleddb.cli.connection.ServerSettings;
 import io.scheduleddb.cli.terminal.CliException;
+import io.scheduleddb.cli.terminal.JsonFields;
 import io.scheduleddb.cli.terminal.Terminal;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,12 +20,17 @@ public final class RefreshingCredentials implements Credentials {
 
   private final ServerSettings server;
   private final TokenFile file;
+  private final Terminal terminal;
   private final InstantSource clock;
   private @Nullable TokenSet tokens;
+
+  /// Whether the provider has answered a refresh without an ID token, as OpenID Connect allows.
+  private boolean idTokenOmitted;
 
   public RefreshingCredentials(ServerSettings server, Terminal terminal) {
     this.server = server;
     this.file = new TokenFile(terminal);
+    this.terminal = terminal;
     this.clock = terminal.clock();
     this.tokens = file.find(server.url());
   }
@@ -70,16 +77,26 @@ public final class RefreshingCredentials implements Credentials {
     if (tokens == null) {
       throw ended("you have signed out");
     }
+    if (idTokenOmitted) {
+      throw ended("the identity provider doesn't renew ID tokens");
+    }
   }
 
   private TokenSet refreshed(TokenSet old) {
     if (old.refreshToken() == null) {
       throw ended("there is no refresh token");
     }
-    try (ProviderConnection provider = new ProviderConnection(old.client(), server.authorities())) {
-      return provider
-          .tokens(Map.of("grant_type", "refresh_token", "refresh_token", old.refreshToken()), clock)
-          .after(old);
+    try (ProviderConnection provider =
+        new ProviderConnection(old.client(), server.authorities(), terminal)) {
+      ServerAnswer response =
+          provider.post(
+              provider.endpoints().tokens(),
+              Map.of("grant_type", "refresh_token", "refresh_token", old.refreshToken()));
+      idTokenOmitted = JsonFields.text(response.body(), "id_token").isEmpty();
+      // A new refresh token is stored in any case, so that `logout` can revoke it.
+      return idTokenOmitted
+          ? old.withRefreshTokenOf(response)
+          : TokenSet.of(response, old.client(), clock.instant()).after(old);
     } catch (OauthException e) {
       throw ended(String.valueOf(e.getMessage()));
     }

@@ -73,6 +73,12 @@ public record TokenSet(
         : new TokenSet(client, idToken, old.refreshToken, issuedAt, expiresAt);
   }
 
+  /// Returns these tokens with the refresh token of `response`, if it has one.
+  TokenSet withRefreshTokenOf(ServerAnswer response) {
+    String next = JsonFields.text(response.body(), "refresh_token");
+    return next.isEmpty() ? this : new TokenSet(client, idToken, next, issuedAt, expiresAt);
+  }
+
   /// Reads the stored form. Returns null if it is incomplete.
   static @Nullable TokenSet read(JsonObject stored) {
     OidcClient client = OidcClient.of(stored);
@@ -98,6 +104,7 @@ public record TokenSet(
             .add("id_token", idToken)
             .add("issued_at", issuedAt.toString())
             .add("expires_at", expiresAt.toString());
+    JsonDocuments.add(stored, "cli_client_secret", client.clientSecret());
     JsonDocuments.add(stored, "refresh_token", refreshToken == null ? "" : refreshToken);
     return stored.build();
   }

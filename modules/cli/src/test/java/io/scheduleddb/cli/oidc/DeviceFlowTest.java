@@ -46,7 +46,8 @@ class DeviceFlowTest {
     PrintStream out = new PrintStream(stderr, true, StandardCharsets.UTF_8);
     Terminal terminal =
         new Terminal(Map.of(), InputStream.nullInputStream(), out, out, ZoneOffset.UTC, () -> now);
-    try (ProviderConnection connection = new ProviderConnection(provider.program(), null)) {
+    try (ProviderConnection connection =
+        new ProviderConnection(provider.program(), null, terminal)) {
       return new DeviceFlow(connection, terminal, this::pause).signIn();
     }
   }

@@ -56,7 +56,7 @@ public final class ScriptedServer implements AutoCloseable {
   }
 
   public OidcClient program() {
-    return new OidcClient(url(), "cli");
+    return new OidcClient(url(), "cli", "", "");
   }
 
   public void add(String path, int status, String body) {

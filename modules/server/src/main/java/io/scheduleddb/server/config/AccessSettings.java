@@ -1,7 +1,7 @@
 package io.scheduleddb.server.config;
 
 import io.scheduleddb.api.access.AccessMode;
-import io.scheduleddb.identity.OidcOptions;
+import io.scheduleddb.identity.IdentityOptions;
 import io.scheduleddb.server.credentials.AdminKeys;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,19 +14,19 @@ import org.jspecify.annotations.Nullable;
 /// @param mode whether clients need an API key
 /// @param guardsMetrics whether `/metrics` needs an API key
 /// @param adminKeys the administrator's keys; empty without a key file
-/// @param people the identity provider that signs users in, or null if there is none
+/// @param identity the issuers whose tokens are accepted, or null if there are none
 public record AccessSettings(
     AccessMode mode,
     boolean guardsMetrics,
     Supplier<List<String>> adminKeys,
-    @Nullable OidcOptions people) {
+    @Nullable IdentityOptions identity) {
 
   /// @param token the cluster token, or null
   /// @param alone whether discovery is off
   static AccessSettings of(SettingSource settings, @Nullable String token, boolean alone) {
     Path file = settings.file(Setting.ADMIN_KEY_FILE);
-    OidcOptions people = IdentitySettings.of(settings);
-    boolean open = file == null && people == null;
+    IdentityOptions identity = IdentitySettings.of(settings);
+    boolean open = file == null && identity == null;
     AccessMode standard = open ? AccessMode.OFF : AccessMode.REQUIRED;
     AccessMode mode = settings.choice(Setting.AUTH, standard, AccessMode.class);
     boolean guardsMetrics =
@@ -41,7 +41,7 @@ public record AccessSettings(
           "AUTH=required needs CLUSTER_TOKEN: without it, anyone who can reach the nodes can join"
               + " and copy all jobs");
     }
-    return new AccessSettings(mode, guardsMetrics, file == null ? List::of : keys(file), people);
+    return new AccessSettings(mode, guardsMetrics, file == null ? List::of : keys(file), identity);
   }
 
   private static Supplier<List<String>> keys(Path file) {

@@ -23,7 +23,7 @@ public record EgressSettings(EgressRules rules, EgressProxies proxies, @Nullable
     EgressRules rules =
         EgressRules.of(
             preset, list(settings, Setting.EGRESS_ALLOW), list(settings, Setting.EGRESS_DENY));
-    return new EgressSettings(rules, proxies(settings), tls(settings));
+    return new EgressSettings(rules, proxies(settings, Setting.EGRESS_PROXY), tls(settings));
   }
 
   private static String list(SettingSource settings, Setting setting) {
@@ -38,8 +38,9 @@ public record EgressSettings(EgressRules rules, EgressProxies proxies, @Nullable
     }
   }
 
-  private static EgressProxies proxies(SettingSource settings) {
-    String value = settings.get(Setting.EGRESS_PROXY);
+  /// Reads a setting that names a proxy.
+  static EgressProxies proxies(SettingSource settings, Setting setting) {
+    String value = settings.get(setting);
     if (value == null) {
       return EgressProxies.NONE;
     }
@@ -47,7 +48,7 @@ public record EgressSettings(EgressRules rules, EgressProxies proxies, @Nullable
       try {
         return EgressProxies.of(settings.environment());
       } catch (IllegalArgumentException e) {
-        throw new InvalidSettingException("EGRESS_PROXY=environment: " + e.getMessage());
+        throw new InvalidSettingException(setting + "=environment: " + e.getMessage());
       }
     }
     try {
@@ -55,7 +56,7 @@ public record EgressSettings(EgressRules rules, EgressProxies proxies, @Nullable
     } catch (IllegalArgumentException e) {
       // Omit the value, which may contain a password.
       throw new InvalidSettingException(
-          "EGRESS_PROXY must be environment, or a URL such as http://user:password@proxy:3128");
+          setting + " must be environment, or a URL such as http://user:password@proxy:3128");
     }
   }
 

@@ -12,8 +12,8 @@ import io.scheduleddb.consensus.config.ConsensusOptions;
 import io.scheduleddb.delivery.CourierOptions;
 import io.scheduleddb.delivery.SigningKey;
 import io.scheduleddb.delivery.SigningOptions;
+import io.scheduleddb.identity.IdentityOptions;
 import io.scheduleddb.identity.OidcIdentityProvider;
-import io.scheduleddb.identity.OidcOptions;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.server.credentials.SigningKeyFile;
 import io.scheduleddb.tracing.OtlpTracing;
@@ -70,7 +70,7 @@ public record ModuleOptionsFactory(Configuration configuration, String version) 
                 configuration.access().mode(),
                 configuration.access().guardsMetrics(),
                 configuration.access().adminKeys(),
-                people()),
+                identityProvider()),
             configuration.dataDirectory(),
             configuration.publicUrl(),
             new WebOptions.Limits(
@@ -89,9 +89,14 @@ public record ModuleOptionsFactory(Configuration configuration, String version) 
         .signing(this::publicKeys);
   }
 
-  private @Nullable IdentityProvider people() {
-    OidcOptions options = configuration.access().people();
-    return options == null ? null : new OidcIdentityProvider(options);
+  private @Nullable IdentityProvider identityProvider() {
+    IdentityOptions options = configuration.access().identity();
+    if (options == null) {
+      return null;
+    }
+    OidcIdentityProvider provider = new OidcIdentityProvider(options);
+    provider.prefetch();
+    return provider;
   }
 
   /// Starts tracing, if it is configured.

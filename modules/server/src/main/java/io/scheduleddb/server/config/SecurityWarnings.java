@@ -1,6 +1,7 @@
 package io.scheduleddb.server.config;
 
 import io.scheduleddb.api.access.AccessMode;
+import io.scheduleddb.identity.IdentityOptions;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,12 @@ public final class SecurityWarnings {
       case OPTIONAL ->
           warnings.add("AUTH=optional: requests without an API key are accepted and counted");
       case REQUIRED -> {}
+    }
+    IdentityOptions identity = configuration.access().identity();
+    if (identity != null && identity.hasOverlookedAdmin()) {
+      warnings.add(
+          "ROLES_FILE defines no administrators: any group or role called admin at the identity"
+              + " provider administers the cluster; define the role admin with its members");
     }
     Configuration.Cluster cluster = configuration.cluster();
     if (cluster.otherTokens().contains("")) {

@@ -49,10 +49,20 @@ public enum Setting {
   OIDC_ISSUER("issuer URL of the OpenID Connect provider that signs users in; default none"),
   OIDC_CLIENT_ID("client ID of this cluster at the identity provider; default scheduled-db"),
   OIDC_CLIENT_SECRET_FILE("file with the client secret for the identity provider; default none"),
+  OIDC_CLIENT_AUTH("how the client secret is sent to the identity provider; default auto"),
+  OIDC_CLI_CLIENT_ID("client ID of the CLI at the identity provider; default OIDC_CLIENT_ID"),
+  OIDC_CLI_CLIENT_SECRET_FILE(
+      "file with the CLI's client secret, which anyone can read from the API; default none"),
+  OIDC_SCOPES(
+      "scopes that a sign-in requests, separated by commas or spaces; default openid,profile,email"),
   OIDC_AUDIENCE(
       "token audiences to accept in addition to OIDC_CLIENT_ID, comma-separated; default none"),
   OIDC_ROLES_CLAIM(
       "token claim that lists roles or groups, such as realm_access.roles; default roles"),
+  OIDC_ISSUERS_FILE(
+      "JSON file with further token issuers for machines, and the roles that they grant; default none"),
+  OIDC_PROXY(
+      "proxy for identity providers, as for EGRESS_PROXY, or the word none; default EGRESS_PROXY"),
   ROLES_FILE(
       "JSON file that defines and assigns roles; default: the built-in admin, editor, operator, viewer"),
   TLS_CERT_FILE("PEM file with this node's certificate chain; default none"),

@@ -1,11 +1,13 @@
 package io.scheduleddb.server.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.access.AccessMode;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -130,10 +132,26 @@ class ConfigurationTest {
     String issuer = "https://id.example.com/";
     AccessSettings access = read(Map.of("OIDC_ISSUER", issuer)).access();
     assertEquals(AccessMode.REQUIRED, access.mode());
-    assertEquals(issuer, Objects.requireNonNull(access.people()).issuer());
+    assertEquals(issuer, Objects.requireNonNull(access.identity()).users().issuer());
     assertTrue(refusal(Map.of("OIDC_CLIENT_ID", "jobs")).contains("needs OIDC_ISSUER"));
     assertTrue(
         refusal(Map.of("OIDC_ISSUER", issuer, "ROLES_FILE", "/dev/null")).contains("ROLES_FILE"));
+  }
+
+  @Test
+  void neverPublishesTheDashboardsClientSecret() {
+    Map<String, String> environment =
+        Map.of("OIDC_ISSUER", "https://id.example.com", "OIDC_CLI_CLIENT_SECRET_FILE", "/dev/null");
+    assertTrue(refusal(environment).contains("needs an OIDC_CLI_CLIENT_ID that differs"));
+  }
+
+  @Test
+  void theIdentityProviderUsesTheEgressProxyUnlessToldOtherwise() {
+    Map<String, String> environment =
+        Map.of("OIDC_ISSUER", "https://id.example.com", "EGRESS_PROXY", "http://proxy:3128");
+    URI url = URI.create("https://id.example.com/keys");
+    assertEquals("proxy:3128", "" + read(environment).access().identity().network().proxy(url));
+    assertNull(read(environment, "--oidc-proxy=none").access().identity().network().proxy(url));
   }
 
   @Test

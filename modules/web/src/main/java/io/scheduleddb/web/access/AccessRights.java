@@ -19,8 +19,13 @@ import org.jspecify.annotations.Nullable;
 /// @param name the name of the API key or user, or a placeholder such as `anyone`
 /// @param key the API key's ID; null if the caller didn't use a stored key
 /// @param binding restricts the jobs that the caller can read and change
+/// @param noRoleReason why a user's token grants no role; null for every other caller
 public record AccessRights(
-    String name, @Nullable String key, Set<Scope> scopes, KeyBinding binding) {
+    String name,
+    @Nullable String key,
+    Set<Scope> scopes,
+    KeyBinding binding,
+    @Nullable String noRoleReason) {
   /// A caller without a key, where none is required.
   static final AccessRights ANYONE =
       new AccessRights(
@@ -29,6 +34,10 @@ public record AccessRights(
   /// A caller with the administrator key or the cluster token.
   static final AccessRights ADMINISTRATOR =
       new AccessRights("administrator", null, EnumSet.allOf(Scope.class), KeyBinding.NONE);
+
+  public AccessRights(String name, @Nullable String key, Set<Scope> scopes, KeyBinding binding) {
+    this(name, key, scopes, binding, null);
+  }
 
   /// Returns whether the caller is anonymous.
   public boolean isAnyone() {
@@ -49,7 +58,7 @@ public record AccessRights(
   public AccessRights qualified(Function<String, Set<String>> names) {
     return binding.queues().isEmpty()
         ? this
-        : new AccessRights(name, key, scopes, binding.qualified(names));
+        : new AccessRights(name, key, scopes, binding.qualified(names), noRoleReason);
   }
 
   /// Returns whether the caller can access `namespace`, or all namespaces if it is null. A key that
@@ -132,7 +141,8 @@ public record AccessRights(
   }
 
   static AccessRights of(Identity person) {
-    return new AccessRights(person.name(), null, person.scopes(), person.binding());
+    return new AccessRights(
+        person.name(), null, person.scopes(), person.binding(), person.noRoleReason());
   }
 
   static AccessRights of(ApiKey key) {
@@ -154,6 +164,9 @@ public record AccessRights(
   }
 
   private String refusal(String why) {
+    if (noRoleReason != null) {
+      return "the user \"" + name + "\" has no role: " + noRoleReason;
+    }
     return key == null && !isAnyone()
         ? "the role of \"" + name + "\" doesn't allow this: " + why
         : "the API key \"" + name + "\" doesn't allow this: " + why;

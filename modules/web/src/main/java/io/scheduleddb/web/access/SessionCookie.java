@@ -8,7 +8,9 @@ import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.access.IdentityProvider;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -16,54 +18,96 @@ import org.jspecify.annotations.Nullable;
 /// hidden from scripts. Because the server keeps no session state, every node accepts the cookie,
 /// and the session ends when the key is deleted or the token expires.
 ///
+/// A token with many groups is split over several cookies. Each one except the last ends with a
+/// marker, so that leftovers of an earlier session are never appended.
+///
 /// To prevent cross-site request forgery, the cookie authenticates a write only if the request has
 /// an `X-Requested-With` header, which other sites can't add.
 public final class SessionCookie {
   private static final String NAME = "scheduled-db-session";
+  private static final String CONTINUED = "~";
   private static final HeaderName REQUESTED_WITH = HeaderNames.create("X-Requested-With");
   private static final Set<String> SAFE_METHODS = Set.of("GET", "HEAD");
 
-  /// The browsers' size limit for a cookie, including its name and attributes.
-  private static final int MAX_LENGTH = 4_096;
+  /// Browsers limit a cookie to 4,096 bytes, including its name and attributes.
+  private static final int MAX_PART_CHARS = 3_700;
+
+  /// Enough for the 200 groups that Entra ID sends at most. It leaves 3 KB of a request's 16 KB of
+  /// headers for the others.
+  private static final int MAX_TOKEN_CHARS = 13_000;
+
+  private static final int MAX_PARTS = Math.ceilDiv(MAX_TOKEN_CHARS, MAX_PART_CHARS);
 
   private SessionCookie() {}
 
-  /// Returns the `Set-Cookie` value that starts a session.
+  /// Returns the `Set-Cookie` values that start a session.
   ///
   /// @param root the API's external URL, which sets the cookie's path
-  public static String opening(String key, URI root) {
+  public static List<String> opening(String key, ServerRequest request, URI root) {
     byte[] bytes = key.getBytes(StandardCharsets.UTF_8);
     boolean plain = IdentityProvider.isToken(key);
-    String cookie =
-        cookie(plain ? key : Base64.getUrlEncoder().withoutPadding().encodeToString(bytes), root);
-    if (cookie.length() > MAX_LENGTH) {
+    String value = plain ? key : Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
+    if (value.length() > MAX_TOKEN_CHARS) {
       throw new ProblemException(
           Problem.Kind.FORBIDDEN,
-          ("the identity provider's token has %d characters, too many for a cookie: configure the"
-                  + " provider to omit unneeded claims, such as unrelated groups")
-              .formatted(key.length()));
+          ("the identity provider's token has %d characters, but a session holds at most %d:"
+                  + " configure the provider to omit unneeded claims, such as unrelated groups")
+              .formatted(value.length(), MAX_TOKEN_CHARS));
     }
-    return cookie;
+    List<String> cookies = new ArrayList<>();
+    for (int start = 0; start < value.length(); start += MAX_PART_CHARS) {
+      int end = Math.min(value.length(), start + MAX_PART_CHARS);
+      String part = value.substring(start, end) + (end < value.length() ? CONTINUED : "");
+      cookies.add(cookie(cookies.size(), part, root));
+    }
+    return withRestExpired(cookies, request, root);
   }
 
-  public static String closing(URI root) {
-    return cookie("", root) + "; Max-Age=0";
+  /// Returns the `Set-Cookie` values that end a session.
+  public static List<String> closing(ServerRequest request, URI root) {
+    return withRestExpired(List.of(expired(0, root)), request, root);
   }
 
-  private static String cookie(String value, URI root) {
+  /// Appends an expired cookie for each further part that the browser has.
+  private static List<String> withRestExpired(List<String> first, ServerRequest request, URI root) {
+    List<String> cookies = new ArrayList<>(first);
+    for (int index = first.size(); index < MAX_PARTS; index++) {
+      if (!part(request, index).isEmpty()) {
+        cookies.add(expired(index, root));
+      }
+    }
+    return cookies;
+  }
+
+  private static String expired(int index, URI root) {
+    return cookie(index, "", root) + "; Max-Age=0";
+  }
+
+  private static String cookie(int index, String value, URI root) {
     String secure = "https".equals(root.getScheme()) ? "; Secure" : "";
-    return NAME + "=" + value + "; Path=" + root.getPath() + "; HttpOnly; SameSite=Strict" + secure;
+    return "%s=%s; Path=%s; HttpOnly; SameSite=Strict%s"
+        .formatted(name(index), value, root.getPath(), secure);
   }
 
-  /// Returns the key or token in the request's cookie, or null if there is no usable one.
+  private static String name(int index) {
+    return index == 0 ? NAME : NAME + "-" + (index + 1);
+  }
+
+  private static String part(ServerRequest request, int index) {
+    return request.headers().contains(HeaderNames.COOKIE)
+        ? request.headers().cookies().first(name(index)).orElse("")
+        : "";
+  }
+
+  /// Returns the key or token in the request's cookies, or null if there is no usable one.
   static @Nullable String key(ServerRequest request) {
     boolean trusted =
         SAFE_METHODS.contains(request.prologue().method().text())
             || request.headers().contains(REQUESTED_WITH);
-    String value =
-        trusted && request.headers().contains(HeaderNames.COOKIE)
-            ? request.headers().cookies().first(NAME).orElse("")
-            : "";
+    String value = trusted ? part(request, 0) : "";
+    for (int index = 1; index < MAX_PARTS && value.endsWith(CONTINUED); index++) {
+      value = value.substring(0, value.length() - CONTINUED.length()) + part(request, index);
+    }
     if (IdentityProvider.isToken(value)) {
       return value;
     }

@@ -8,6 +8,7 @@ import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.access.IdentityProvider;
 import io.scheduleddb.api.access.Scope;
+import io.scheduleddb.api.access.SignInClient;
 import io.scheduleddb.web.access.AccessControl;
 import io.scheduleddb.web.access.AccessRights;
 import io.scheduleddb.web.access.Permission;
@@ -20,6 +21,7 @@ import io.scheduleddb.web.json.ObjectReader;
 import io.scheduleddb.web.json.Scalars;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -70,9 +72,9 @@ public record SessionEndpoints(
   private ApiResponse answer(@Nullable AccessRights rights) {
     JsonBuffer out = new JsonBuffer().open('{').name("node_id").text(node);
     out.name("version").text(version).name("auth").text(Scalars.word(control.mode()));
-    if (identityProvider != null) {
-      out.name("identity_provider").open('{').name("issuer").text(identityProvider.issuer());
-      out.name("client_id").text(identityProvider.clientId()).close('}');
+    SignInClient client = identityProvider == null ? null : identityProvider.signInClient();
+    if (client != null) {
+      write(client, out.name("identity_provider"));
     }
     out.name("signed_in").bool(rights != null && !rights.isAnyone());
     if (rights != null) {
@@ -88,8 +90,21 @@ public record SessionEndpoints(
       out.close(']');
       out.name("sees_cluster").bool(control.allows(rights, Permission.OVERVIEW));
       out.name("manages_cluster").bool(control.allows(rights, Permission.CLUSTER));
+      if (rights.noRoleReason() != null) {
+        out.name("no_role_reason").text(rights.noRoleReason());
+      }
     }
     return ApiResponse.ok(out.close('}'));
+  }
+
+  private static void write(SignInClient client, JsonBuffer out) {
+    out.open('{').name("issuer").text(client.issuer()).name("client_id").text(client.clientId());
+    out.name("scope").text(String.join(" ", client.scopes()));
+    out.name("cli_client_id").text(client.cliClientId());
+    if (client.cliClientSecret() != null) {
+      out.name("cli_client_secret").text(client.cliClientSecret());
+    }
+    out.close('}');
   }
 
   /// `POST /session/sign-in`: returns the URL of the identity provider's sign-in page.
@@ -161,15 +176,17 @@ public record SessionEndpoints(
       throw new ProblemException(
           Problem.Kind.UNAUTHORIZED, "invalid API key: it is mistyped, expired or deleted");
     }
-    return answer(rights).with(cookie(SessionCookie.opening(key, exchange.publicRoot())));
+    return answer(rights)
+        .with(cookie(SessionCookie.opening(key, exchange.request(), exchange.publicRoot())));
   }
 
   /// `DELETE /session`: signs out.
   public ApiResponse close(ApiRequest exchange) {
-    return ApiResponse.noContent().with(cookie(SessionCookie.closing(exchange.publicRoot())));
+    return ApiResponse.noContent()
+        .with(cookie(SessionCookie.closing(exchange.request(), exchange.publicRoot())));
   }
 
-  private static io.helidon.http.Header cookie(String value) {
-    return HeaderValues.create(HeaderNames.SET_COOKIE, value);
+  private static io.helidon.http.Header cookie(List<String> values) {
+    return HeaderValues.create(HeaderNames.SET_COOKIE, values);
   }
 }
