@@ -119,7 +119,7 @@ class ClusterFormationTest {
   }
 
   @Test
-  void joinsNeitherOfTwoClustersOfOneName() throws InterruptedException {
+  void joinsNeitherOfTwoClustersWithTheSameName() throws InterruptedException {
     network.add(FoundingNodes.status("n2~b", member(ID)));
     network.add(FoundingNodes.status("n3~c", member(new UUID(2, 2))));
     assertEquals(
@@ -131,7 +131,7 @@ class ClusterFormationTest {
   }
 
   @Test
-  void foundsNothingWhereOnlyRemovedNodesKnowOfACluster() throws InterruptedException {
+  void foundsNoClusterWhileRemovedNodesOfAnExistingOneRespond() throws InterruptedException {
     network.add(FoundingNodes.status("n2~b", member(ID).asRemoved()));
     assertEquals(
         "a cluster with this name already exists, but only removed nodes respond:"

@@ -45,13 +45,13 @@ class RebuildSourceSearchTest {
   }
 
   @Test
-  void aFollowerWithoutALeaderIsNoSource() throws InterruptedException {
+  void aFollowerWithoutALeaderIsNotUsedAsTheSource() throws InterruptedException {
     responds("n2", OWN, null, "n1~x");
     assertNone("no leader");
   }
 
   @Test
-  void aLeaderThatDoesNotVerifyIsNoSource() throws InterruptedException {
+  void aLeaderThatDoesNotVerifyIsNotUsedAsTheSource() throws InterruptedException {
     responds("n2", OWN, "n2", "n1~x");
     peers.verifies = false;
     assertNone("did not verify");

@@ -26,7 +26,7 @@ class ClocksTest {
   @TempDir Path directory;
 
   @Test
-  void allFollowAJumpThatAllMake() {
+  void allNodesFollowAJumpOfAllClocks() {
     try (Company company = new Company(directory, ConsensusOptions.Limits.DEFAULT)) {
       company.form("n1~x", "n2~x", "n3~x");
       company.write(0, 1);

@@ -17,7 +17,7 @@ class LeaderReachabilityTest {
   @TempDir Path directory;
 
   @Test
-  void aFollowerThatHearsTheLeaderButCannotReachItIsInTrouble() {
+  void aFollowerThatHearsTheLeaderButCannotReachItIsUnhealthy() {
     try (Trio trio = new Trio(directory)) {
       RatisReplicator follower = trio.follower();
       TestNodes.await(() -> follower.view().trouble() == null);
@@ -35,7 +35,7 @@ class LeaderReachabilityTest {
   }
 
   @Test
-  void anElectionIsNoTrouble() throws Exception {
+  void anElectionDoesNotMakeANodeUnhealthy() throws Exception {
     try (Company company = new Company(directory, ConsensusOptions.Limits.DEFAULT)) {
       company.form("n1~x", "n2~x", "n3~x");
       Company.Seat leader = company.leader();

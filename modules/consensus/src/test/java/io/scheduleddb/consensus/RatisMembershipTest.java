@@ -153,7 +153,7 @@ class RatisMembershipTest {
   }
 
   @Test
-  void aSixthNodeListensAndVotesWhenASeatIsFree() throws Exception {
+  void aSixthNodeJoinsAsAListenerAndIsPromotedWhenAVoterLeaves() throws Exception {
     try (Company company = company()) {
       company.form("n1~a", "n2~a", "n3~a", "n4~a", "n5~a");
       company.seat("n6~a").start(false, true);

@@ -34,7 +34,7 @@ class RatisReplicatorLimitsTest {
   @TempDir Path directory;
 
   @Test
-  void refusesClientsWhenTooManyWaitButNeverTheScheduler() throws Exception {
+  void aFullQueueRejectsClientCommandsButNotSchedulerCommands() throws Exception {
     CountDownLatch applying = new CountDownLatch(1);
     CountDownLatch go = new CountDownLatch(1);
     CountingStateMachine machine =
@@ -90,7 +90,7 @@ class RatisReplicatorLimitsTest {
   }
 
   @Test
-  void cutsTheLogAfterACheckpoint() throws Exception {
+  void compactsTheLogAfterACheckpoint() throws Exception {
     CountingStateMachine machine = new CountingStateMachine();
     ConsensusOptions.Limits limits = limits(100, 20);
     for (int i = 0; i < 4; i++) {
@@ -121,7 +121,7 @@ class RatisReplicatorLimitsTest {
   }
 
   @Test
-  void answersEverythingBeforeItCloses() throws Exception {
+  void completesAllPendingCommandsBeforeItCloses() throws Exception {
     CountingStateMachine machine = new CountingStateMachine();
     RatisReplicator replicator = startLeading(limits(100, 100), machine);
     List<CompletableFuture<Reply>> answers =
@@ -131,7 +131,7 @@ class RatisReplicatorLimitsTest {
   }
 
   @Test
-  void refusesACommandThatNoEntryCanHold() throws Exception {
+  void rejectsACommandThatIsTooLargeForAnEntry() throws Exception {
     CountingStateMachine machine = new CountingStateMachine();
     try (RatisReplicator replicator = startLeading(limits(100, 100), machine)) {
       Command huge = new Command.GrantSlot(1, 1, List.of("n".repeat(3 << 20)));

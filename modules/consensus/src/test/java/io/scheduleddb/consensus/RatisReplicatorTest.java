@@ -91,7 +91,7 @@ class RatisReplicatorTest {
   }
 
   @Test
-  void replaysWhatTheStoreLostBeforeItLeads() throws Exception {
+  void replaysLostTransactionsBeforeItLeads() throws Exception {
     try (RatisReplicator replicator = TestNodes.startLeading(directory, machine)) {
       LongStream.range(0, 100).forEach(i -> submit(replicator, i).join());
     }
@@ -116,7 +116,7 @@ class RatisReplicatorTest {
   }
 
   @Test
-  void isReadableUpToWhatWasAcknowledged() throws Exception {
+  void aReadIncludesAllAcknowledgedWrites() throws Exception {
     try (RatisReplicator replicator = TestNodes.startLeading(directory, machine)) {
       for (int i = 0; i < 20; i++) {
         submit(replicator, i).get();

@@ -19,7 +19,7 @@ class SnapshotInstallerTest {
   @TempDir Path directory;
 
   @Test
-  void aNewNodeBeginsWithTheLeadersStoreWhenTheLogIsCut() throws Exception {
+  void aNewNodeInstallsASnapshotIfTheLogWasCompacted() throws Exception {
     try (Company company = new Company(directory, Company.tiny())) {
       company.form("n1~a");
       company.write(0, 200);
@@ -60,7 +60,7 @@ class SnapshotInstallerTest {
   }
 
   @Test
-  void anIdleClusterTakesBackANodeThatHasNothingButAStore() throws Exception {
+  void aNodeWithAStoreButNoLogRejoinsAnIdleCluster() throws Exception {
     try (Company company = new Company(directory, Company.tiny())) {
       company.form("n1~a");
       company.write(0, 50);
@@ -78,7 +78,7 @@ class SnapshotInstallerTest {
 
   /// Its log ends right before its successor's term, which is where the compacted log begins.
   @Test
-  void aLeaderThatWasKilledComesBackAfterTheLogWasCut() throws Exception {
+  void aKilledLeaderRejoinsAfterTheLogWasCompacted() throws Exception {
     try (Company company = new Company(directory, Company.tiny())) {
       company.form("n1~a", "n2~a", "n3~a");
       int written = 0;

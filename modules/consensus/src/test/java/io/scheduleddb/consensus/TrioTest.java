@@ -35,7 +35,7 @@ class TrioTest {
   }
 
   @Test
-  void anyNodeTakesACommandAndAnswersWhenItHasAppliedIt() throws Exception {
+  void anyNodeAcceptsACommandAndRespondsAfterApplyingIt() throws Exception {
     try (Trio trio = new Trio(directory)) {
       for (int i = 0; i < 3; i++) {
         assertEquals(new Reply.Done(0), trio.nodes.get(i).submit(delete(i)).join());
@@ -120,7 +120,7 @@ class TrioTest {
   }
 
   @Test
-  void aFollowerThatLacksEntriesShowsIt() throws Exception {
+  void aLaggingFollowerReportsItsLag() throws Exception {
     try (Trio trio = new Trio(directory)) {
       RatisReplicator follower = trio.follower();
       ClusterView before = follower.view();
@@ -144,7 +144,7 @@ class TrioTest {
   }
 
   @Test
-  void aLeaderThatIsCutOffReadsNothingAndDeliversNothingAfterItsWindow() throws Exception {
+  void aPartitionedLeaderServesNoReadsAndStopsDeliveringWhenItsLeaseEnds() throws Exception {
     try (Trio trio = new Trio(directory)) {
       trio.follower();
       RatisReplicator leader = trio.nodes.get(trio.leader());

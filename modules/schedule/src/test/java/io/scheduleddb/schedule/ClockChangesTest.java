@@ -96,7 +96,7 @@ class ClockChangesTest {
   }
 
   @Test
-  void agreesWithAWalkThroughTheCalendarAroundEveryChange() {
+  void agreesWithABruteForceSearchAroundEveryTransition() {
     int windows = 0;
     long due = 0;
     for (ZoneId zone : zones()) {
@@ -109,7 +109,7 @@ class ClockChangesTest {
   }
 
   @Test
-  void agreesWithAWalkThroughWholeYears() {
+  void agreesWithABruteForceSearchOverWholeYears() {
     for (String name : List.of("Australia/Lord_Howe", "Africa/Casablanca")) {
       compareAll(ZoneId.of(name), BEGIN, WIDE ? END : BEGIN.plus(Duration.ofDays(120)));
     }

@@ -68,7 +68,7 @@ class ExclusionComparisonTest {
   }
 
   @Test
-  void jobsAreDueWhenTheNaiveModelHasThemDue() {
+  void dueTimesMatchTheNaiveModel() {
     for (int seed = 0; seed < SEEDS / 2; seed++) {
       seed(seed);
       List<Exclusions> calendars = List.of(calendar(), calendar());

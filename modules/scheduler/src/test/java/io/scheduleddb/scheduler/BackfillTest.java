@@ -148,7 +148,7 @@ class BackfillTest {
   }
 
   @Test
-  void aPauseHoldsItAndACancelEndsIt() {
+  void aPauseHoldsABackfillAndACancelEndsIt() {
     backfill(span(-600, 0, null, false));
     simulation.advance(Duration.ofMillis(2_500));
     simulation.apply(new Command.PauseJob(new JobId("r"), null, List.of()));

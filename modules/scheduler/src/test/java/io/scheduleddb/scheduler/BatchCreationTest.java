@@ -70,7 +70,7 @@ class BatchCreationTest {
   }
 
   @Test
-  void storesAndDeliversAll() {
+  void storesAndDeliversAllJobsOfABatch() {
     assertEquals(
         List.of(true, true, false), created(all(job("a", "1"), job("b", "2"), job("a", "1"))));
     simulation.advance(Duration.ofSeconds(6));
@@ -79,7 +79,7 @@ class BatchCreationTest {
   }
 
   @Test
-  void storesNoneWhenOneExistsWithOtherContent() {
+  void storesNoJobIfOneExistsWithDifferentContent() {
     simulation.apply(job("b", "1"));
     Problem problem = refused(all(job("a", "1"), job("b", "2")));
     assertEquals(Problem.Kind.CONFLICT, problem.kind());
@@ -88,7 +88,7 @@ class BatchCreationTest {
   }
 
   @Test
-  void storesNoneWhenTwoOfThemDiffer() {
+  void storesNoJobIfTwoHaveTheSameIdAndDifferentContent() {
     assertEquals("/1", refused(all(job("a", "1"), job("a", "2"))).errors().getFirst().pointer());
     assertEquals(false, isStored("a"));
   }

@@ -108,7 +108,7 @@ class CalendarTest {
   }
 
   @Test
-  void anExcludedInstantIsNoOccurrence() {
+  void aJobDoesNotRunAtAnExcludedInstant() {
     put(closed(10, 30));
     create("a", 3);
     assertEquals(in(30), simulation.job("a").nextDue());
@@ -163,7 +163,7 @@ class CalendarTest {
   }
 
   @Test
-  void jobsFollowACalendarThatExcludesMore() {
+  void jobsAreRescheduledWhenACalendarExcludesMore() {
     put(closed());
     create("a", 0);
     put(closed(10, 35));
@@ -172,7 +172,7 @@ class CalendarTest {
   }
 
   @Test
-  void jobsFollowACalendarThatExcludesLess() {
+  void jobsAreRescheduledWhenACalendarExcludesLess() {
     put(closed(10, 10_000));
     create("a", 0);
     put(closed());
@@ -180,7 +180,7 @@ class CalendarTest {
   }
 
   @Test
-  void pausedJobsFollowToo() {
+  void pausedJobsAreRescheduledToo() {
     put(closed(10, 10_000));
     create("a", 0);
     simulation.apply(new Command.PauseJob(new JobId("a"), null, List.of()));
@@ -221,7 +221,7 @@ class CalendarTest {
   }
 
   @Test
-  void manyJobsFollowPageByPage() {
+  void manyJobsAreRescheduledPageByPage() {
     put(closed());
     for (int i = 0; i < 600; i++) {
       create("j" + i, 0);

@@ -119,7 +119,7 @@ class CallSharingTest {
 
   /// A backfill yields to all due occurrences, except once it holds the key that they wait for.
   @Test
-  void aLostCallIsMadeAgainThoughOthersOfItsJobWaitForItsKey() {
+  void aLostCallIsRepeatedWhileOtherOccurrencesWaitForItsKey() {
     Instant past = DUE.minusSeconds(3_600);
     Command.CreateJob create = JobSamples.every("hangs", Duration.ofHours(2), past);
     apply(JobSamples.in(new QueuePlacement(null, 5, "key"), create));

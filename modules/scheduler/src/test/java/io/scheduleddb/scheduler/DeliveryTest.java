@@ -148,7 +148,7 @@ class DeliveryTest {
   }
 
   @Test
-  void skipsAnOccurrenceWhileTheOneBeforeIsOpen() {
+  void skipsAnOccurrenceWhileThePreviousOneIsOpen() {
     simulation.receiver = _ -> new SimulatedCourier.Answer(200, Duration.ofMillis(2500));
     simulation.apply(JobSamples.every("r", SECOND, in(1)));
     simulation.advance(Duration.ofSeconds(7));
@@ -379,7 +379,7 @@ class DeliveryTest {
   }
 
   @Test
-  void forgetsFinishedJobsWhenTheirRetentionEnds() {
+  void purgesFinishedJobsWhenTheirRetentionEnds() {
     simulation.apply(JobSamples.once("done", in(5)));
     simulation.apply(JobSamples.once("later", in(5 + 40 * 86_400)));
     simulation.apply(JobSamples.every("r", SECOND, in(1)));
@@ -398,7 +398,7 @@ class DeliveryTest {
 
   /// A deposed leader may have decided to skip an occurrence that its successor delivers.
   @Test
-  void aSkipCountsUnderItsOwnGrantOnly() {
+  void aSkipCommandAppliesOnlyUnderItsOwnGrant() {
     simulation.apply(JobSamples.once("job", in(20)));
     simulation.advance(Duration.between(simulation.now(), in(19)));
     long fence = simulation.store().reader().grants().getLast().fence();

@@ -66,7 +66,7 @@ class FenceTest {
   }
 
   @Test
-  void aCallThatIsWithheldIsNoAttemptAndStartsAgain() {
+  void aWithheldCallUsesNoAttemptAndStartsAgain() {
     simulation.connecting = SECOND;
     simulation.apply(JobSamples.atMostOnce("a", in(5)));
     simulation.apply(JobSamples.every("r", Duration.ofSeconds(5), in(0)));

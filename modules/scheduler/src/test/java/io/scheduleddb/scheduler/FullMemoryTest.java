@@ -43,7 +43,7 @@ class FullMemoryTest {
   }
 
   @Test
-  void readsTheRetriesThatLaterOccurrencesWaitFor() {
+  void readsARetryEvenIfOccurrencesWaitingForItFillTheBuffer() {
     Policies all = new Policies(Misfire.FIRE_ALL, Overlap.SKIP, Guarantee.AT_LEAST_ONCE);
     try (Simulation simulation = simulation(Duration.ofSeconds(10))) {
       Instant recovery = in(130);

@@ -148,7 +148,7 @@ class JitterTest {
   }
 
   @Test
-  void aJitterAsLongAsTheTimeToTheNextIsRefused() {
+  void aJitterAsLongAsTheIntervalIsRejected() {
     for (int seconds : new int[] {59, 60}) {
       JobDraft draft = draft(Duration.ofSeconds(seconds));
       if (seconds < 60) {

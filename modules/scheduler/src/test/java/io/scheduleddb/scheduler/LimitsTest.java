@@ -50,7 +50,7 @@ class LimitsTest {
   }
 
   @Test
-  void aHostThatHangsTakesNoMoreThanItsShare() {
+  void aHangingHostUsesNoMoreThanItsPerHostLimit() {
     try (Simulation simulation = new Simulation(directory, 1, 20, 5)) {
       Instant due = Simulation.START.plusSeconds(5);
       simulation.receiver = hanging(new Answer(0, Duration.ofSeconds(30)));

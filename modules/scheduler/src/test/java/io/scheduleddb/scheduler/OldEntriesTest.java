@@ -107,7 +107,7 @@ class OldEntriesTest {
   }
 
   @Test
-  void aCancelledJobThatWasPausedHasItsNextOccurrenceRecordedSinceFormat3() {
+  void cancellingAPausedJobRecordsItsNextOccurrenceSinceFormat3() {
     assertEquals(List.of(), outcomes(LogFormat.FIRST));
     assertEquals(List.of(Outcome.CANCELLED), outcomes(3));
   }

@@ -103,7 +103,7 @@ class OverlapTest {
 
   /// The deferral is logged a second time while the deferred occurrence is in flight.
   @Test
-  void aDeferralWhoseReplyIsLostCountsOnce() {
+  void aDeferralWhoseReplyIsLostIsAppliedOnce() {
     simulation.receiver =
         delivery ->
             new SimulatedCourier.Answer(200, delivery.due().equals(in(20)) ? EVERY : SECOND);
@@ -132,7 +132,7 @@ class OverlapTest {
   }
 
   @Test
-  void aWaitingOccurrenceSurvivesACrashAndIsCertain() {
+  void aWaitingOccurrenceSurvivesACrashWithoutBecomingUncertain() {
     answers(null);
     create(Overlap.QUEUE, Guarantee.AT_MOST_ONCE);
     advanceTo(45);
@@ -238,7 +238,7 @@ class OverlapTest {
   }
 
   @Test
-  void anOutcomeThatComesInTimeCounts() {
+  void aCallThatEndsBeforeItIsAbortedKeepsItsOutcome() {
     answers(Duration.ofSeconds(20).minusMillis(1));
     create(Overlap.REPLACE, Guarantee.AT_LEAST_ONCE);
     advanceTo(41);

@@ -217,7 +217,7 @@ class PauseTest {
   }
 
   @Test
-  void recordsEachOfThousandsInSeveralEntriesOfTheLog() {
+  void recordsThousandsOfMissedOccurrencesInSeveralLogEntries() {
     simulation.apply(JobSamples.every("r", Duration.ofSeconds(1), in(0)));
     pause(null, null);
     simulation.sleep(Duration.ofSeconds(2_500));

@@ -137,7 +137,7 @@ class QueueTest {
 
   /// The log and the store have millisecond precision.
   @Test
-  void aRatesGapNeedNotBeWholeMilliseconds() {
+  void theIntervalOfARateLimitNeedNotBeWholeMilliseconds() {
     set(new Queue("mail", new Queue.Rate(7, SECOND), 0, 1, false, null));
     create(22, 10, mail());
     advanceTo(20);
@@ -206,7 +206,7 @@ class QueueTest {
   }
 
   @Test
-  void aStepOfPriorityIsWorthTenSecondsOfWaiting() {
+  void onePriorityLevelEqualsTenSecondsOfWaiting() {
     set(concurrency(1));
     simulation.receiver = _ -> new Answer(200, Duration.ofSeconds(30));
     create("first", 10, mail());
@@ -219,7 +219,7 @@ class QueueTest {
   }
 
   @Test
-  void jobsWithOneKeyRunInTheOrderOfTheirInstants() {
+  void jobsWithOneKeyRunInOrderOfScheduledTime() {
     simulation.receiver = _ -> new Answer(200, Duration.ofSeconds(5));
     create("c", 12, keyed("k"));
     create("a", 10, keyed("k"));
@@ -270,7 +270,7 @@ class QueueTest {
 
   /// On-time entries are processed first, but the order within a key still applies.
   @Test
-  void theOrderOfAKeyOutlivesAnOutage() {
+  void jobsWithOneKeyKeepTheirOrderAfterAnOutage() {
     create("early", 20, keyed("k"));
     create("late", 61, keyed("k"));
     simulation.crash();
@@ -280,7 +280,7 @@ class QueueTest {
   }
 
   @Test
-  void aQueuedOccurrenceIsNoMisfireUntilItIsTooOld() {
+  void aQueuedOccurrenceIsNotMissedUntilItIsTooOld() {
     pause(true);
     Policies policies =
         new Policies(Misfire.SKIP, Overlap.SKIP, Guarantee.AT_MOST_ONCE, Duration.ofMinutes(10));

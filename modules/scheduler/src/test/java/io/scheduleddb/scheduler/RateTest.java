@@ -67,7 +67,7 @@ class RateTest {
   }
 
   @Test
-  void holdsInEveryWindow() {
+  void theRateLimitAppliesInEveryWindow() {
     Queue.Rate rate = new Queue.Rate(5, SECOND);
     play(rate, 100, false);
     assertHolds(rate);
@@ -76,14 +76,14 @@ class RateTest {
   }
 
   @Test
-  void holdsWhenTheMachineIsBusy() {
+  void theRateLimitAppliesWhenTheMachineIsBusy() {
     Queue.Rate rate = new Queue.Rate(5, SECOND);
     play(rate, 80, true);
     assertHolds(rate);
   }
 
   @Test
-  void holdsWithManyCallsInAPeriod() {
+  void theRateLimitAppliesWithManyCallsPerPeriod() {
     Queue.Rate rate = new Queue.Rate(2_000, Duration.ofSeconds(10));
     play(rate, 3_000, true);
     assertHolds(rate);

@@ -110,7 +110,7 @@ class RedeliveryTest {
   }
 
   @Test
-  void getsAllItsRetriesAgain() {
+  void aRedeliveryGetsAllRetriesAgain() {
     status = 500;
     simulation.apply(JobSamples.once("a", in(2)));
     advance(60);
@@ -301,13 +301,13 @@ class RedeliveryTest {
   }
 
   @Test
-  void anOccurrenceThatIsOpenAgainIsNotMissedWithThoseAroundIt() {
+  void aReopenedOccurrenceIsNotMissedTogetherWithAdjacentOnes() {
     openAheadOfItsSchedule(Misfire.SKIP);
     assertDeliveredOnce(in(30));
   }
 
   @Test
-  void anOccurrenceThatIsOpenAgainGetsNoSecondEntryWhenItsJobIsReplaced() {
+  void aReopenedOccurrenceGetsNoSecondEntryWhenItsJobIsReplaced() {
     openAheadOfItsSchedule(Misfire.FIRE_ALL);
     replace(3_600, Misfire.FIRE_ALL);
     assertDeliveredOnce(in(30));

@@ -197,7 +197,7 @@ class ReplaceTest {
   }
 
   @Test
-  void leavesThePendingOccurrenceWhereItIsWhenTheScheduleStays() {
+  void keepsThePendingOccurrenceIfTheScheduleIsUnchanged() {
     every(10, Misfire.FIRE_LAST);
     simulation.advance(Duration.ofMillis(8_900));
     assertEquals(in(10), replace(10, 0).nextDue());
@@ -311,7 +311,7 @@ class ReplaceTest {
   }
 
   @Test
-  void anInstantThatTheLeaderHasStartedIsNotTakenAgain() {
+  void anInstantThatTheLeaderHasStartedIsNotScheduledAgain() {
     every(10, Misfire.FIRE_LAST);
     simulation.receiver = _ -> new SimulatedCourier.Answer(200, seconds(5));
     simulation.advance(seconds(9));
@@ -395,7 +395,7 @@ class ReplaceTest {
   }
 
   @Test
-  void countsOccurrencesOverReplacements() {
+  void countsOccurrencesAcrossReplacements() {
     every(5, Misfire.FIRE_LAST);
     simulation.advance(seconds(10));
     JobDraft two = JobSamples.draft("r", seconds(4), in(0), new Bounds(null, null, 2));
@@ -409,7 +409,7 @@ class ReplaceTest {
 
   /// Otherwise a job that is replaced repeatedly, as by a deployment, might never become due.
   @Test
-  void theSameIntervalMovesNothing() {
+  void anUnchangedIntervalKeepsTheDueTimes() {
     JobInterval ten = new JobInterval.Exact(seconds(10));
     JobDraft draft =
         JobSamples.draft("r", new JobValues().set(JobSchema.INTERVAL, ten), Bounds.NONE);
@@ -424,7 +424,7 @@ class ReplaceTest {
 
   /// Several jobs are moved, because a finished call offers its permit more than once.
   @Test
-  void jobsMovedToAnotherHostPassOnTheirPermit(@TempDir Path other) {
+  void jobsMovedToAnotherHostReleaseTheirPermitToTheNextEntry(@TempDir Path other) {
     simulation.close();
     simulation = new Simulation(other, 1, 1024, 1);
     simulation.receiver = _ -> new SimulatedCourier.Answer(200, seconds(4));

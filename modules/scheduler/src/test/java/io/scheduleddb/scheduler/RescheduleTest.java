@@ -66,7 +66,7 @@ class RescheduleTest {
   }
 
   @Test
-  void isStaleWhenTheJobHasMovedOn() {
+  void isStaleIfTheJobHasAlreadyAdvanced() {
     simulation.advance(Duration.ofSeconds(12));
     assertStale(in(10), in(40));
     assertStale(null, in(40));
@@ -92,7 +92,7 @@ class RescheduleTest {
   }
 
   @Test
-  void movesAPausedJobThatStartsNothing() {
+  void movesAPausedJobWithoutStartingIt() {
     simulation.apply(new Command.PauseJob(new JobId("r"), null, List.of()));
     assertDone(in(10), in(40));
     assertDone(in(40), in(20));

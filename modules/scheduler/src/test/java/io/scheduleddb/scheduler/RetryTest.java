@@ -67,7 +67,7 @@ class RetryTest {
   }
 
   @Test
-  void aReceiverThatIsDownForAnHourLosesNothing() {
+  void noExecutionIsLostWhileAReceiverIsDownForAnHour() {
     awayUntil(in(3_600));
     create(JobSamples.draft("a", in(5)));
     simulation.advance(Duration.ofHours(3));
@@ -85,7 +85,7 @@ class RetryTest {
   }
 
   @Test
-  void retriesMakeWayForTheNextOccurrence() {
+  void retriesEndBeforeTheNextOccurrence() {
     awayUntil(in(290));
     create(MINUTE);
     simulation.advance(Duration.ofSeconds(400));

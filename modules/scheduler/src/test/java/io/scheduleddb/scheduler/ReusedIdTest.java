@@ -68,35 +68,35 @@ class ReusedIdTest {
   }
 
   @Test
-  void aBackfillMissesTheNewJob() {
+  void aBackfillDoesNotAffectTheNewJob() {
     assertMissesTheNewJob(services -> services.redeliveries().backfill(ID, LAST_MINUTE, ANY));
   }
 
   @Test
-  void aTriggerMissesTheNewJob() {
+  void aTriggerDoesNotAffectTheNewJob() {
     assertMissesTheNewJob(services -> services.jobs().trigger(ID, null, null, null, ANY));
   }
 
   @Test
-  void aRedeliveryMissesTheNewJob() {
+  void aRedeliveryDoesNotAffectTheNewJob() {
     assertMissesTheNewJob(
         services -> services.redeliveries().redeliver(ID, in(-90), null, null, ANY));
   }
 
   @Test
-  void aCancellationMissesTheNewJobEvenAtTheSameRevision() {
+  void aCancellationDoesNotAffectTheNewJobEvenAtTheSameRevision() {
     assertMissesTheNewJob(
         services -> services.jobs().cancel(ID, null, new Precondition.Revision(1)));
   }
 
   @Test
-  void aBulkActionMissesTheNewJob() {
+  void aBulkActionDoesNotAffectTheNewJob() {
     SelectedJob selected = SelectedJob.of(simulation.job("r"), JobFilter.ALL);
     assertMissesTheNewJob(services -> delete(selected, services));
   }
 
   @Test
-  void aBulkActionSparesAJobThatNoLongerMatches() {
+  void aBulkActionSkipsAJobThatNoLongerMatches() {
     simulation.apply(new Command.PauseJob(ID, null, List.of()));
     JobFilter paused = new JobFilter(Set.of(JobStatus.PAUSED), null, Map.of());
     SelectedJob selected = SelectedJob.of(simulation.job("r"), paused);

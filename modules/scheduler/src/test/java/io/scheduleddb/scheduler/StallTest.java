@@ -139,7 +139,7 @@ class StallTest {
   }
 
   @Test
-  void aResumeByASlowClockDoesNotGoBack() {
+  void aResumeFromANodeWithASlowClockDoesNotMoveTheJobBack() {
     try (Simulation simulation = simulation(Duration.ofSeconds(10), 8)) {
       simulation.apply(JobSamples.every("r", Duration.ofSeconds(5), in(1)));
       simulation.advance(Duration.ofSeconds(6));
@@ -187,7 +187,7 @@ class StallTest {
   }
 
   @Test
-  void aJobCreatedTogetherWithTheGrantOfItsSlotIsCertain() {
+  void aJobCreatedTogetherWithTheGrantOfItsSlotIsNotUncertain() {
     try (Simulation simulation = simulation(Duration.ofSeconds(10), 8)) {
       simulation.sleep(SECOND);
       simulation.crash();

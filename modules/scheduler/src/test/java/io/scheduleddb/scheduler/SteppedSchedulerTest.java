@@ -173,7 +173,7 @@ class SteppedSchedulerTest {
   }
 
   @Test
-  void aCallThatTakesLongerThanItsTimeoutIsTriedAgain() {
+  void aCallThatTakesLongerThanItsTimeoutIsRetried() {
     scheduler.callsTake("http://receiver.test/", Duration.ofMinutes(2));
     apply(JobSamples.once("hangs", START));
     advance(Duration.ofMinutes(1));

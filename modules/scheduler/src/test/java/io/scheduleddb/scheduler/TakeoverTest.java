@@ -172,7 +172,7 @@ class TakeoverTest {
   }
 
   @Test
-  void aJobCreatedDuringTheWaitIsCertain() {
+  void aJobCreatedDuringTheWaitIsNotUncertain() {
     SimulatedCluster three = cluster(0, 0, 0);
     advanceTo(three, 9_950);
     overthrow(three);
@@ -253,7 +253,7 @@ class TakeoverTest {
   }
 
   @Test
-  void aSkipSparesOccurrencesThatHaveAnEntry() {
+  void aSkipCommandDoesNotEndOccurrencesThatHaveAnEntry() {
     SimulatedCluster three = cluster(0, 0, 0);
     apply(three, JobSamples.every("job", Duration.ofSeconds(2), in(12_000)));
     advanceTo(three, 9_000);
@@ -269,7 +269,7 @@ class TakeoverTest {
   }
 
   @Test
-  void aParkedOccurrenceIsCertainAfterAFailover() {
+  void aParkedOccurrenceIsNotUncertainAfterAFailover() {
     SimulatedCluster three = cluster(0, 0, 0);
     apply(three, overlapping("hangs", Overlap.QUEUE, Guarantee.AT_MOST_ONCE));
     advanceTo(three, 25_000);

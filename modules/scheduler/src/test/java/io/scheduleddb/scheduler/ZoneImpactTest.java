@@ -113,7 +113,7 @@ class ZoneImpactTest {
 
   /// The job is replaced between the search and the command that moves it.
   @Test
-  void leavesAJobThatHasChangedMeanwhile() {
+  void skipsAJobThatHasChangedInTheMeantime() {
     MovingZone.set(3);
     simulation.post(new Command.PauseJob(new JobId("first"), "wait", List.of()));
     ZoneImpact applied = simulation.askServices(services -> services.insight().applyZones(0, 10));
@@ -123,7 +123,7 @@ class ZoneImpactTest {
   }
 
   @Test
-  void namesJobsWhoseZoneIsGoneAndLeavesThem() {
+  void listsJobsWithAnUnknownZoneWithoutChangingThem() {
     MovingZone.forget();
     ZoneImpact applied = simulation.askServices(services -> services.insight().applyZones(0, 10));
     assertEquals(List.of("first", "second"), ids(applied));

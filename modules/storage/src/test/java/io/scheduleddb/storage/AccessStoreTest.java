@@ -54,7 +54,7 @@ class AccessStoreTest extends StoreContract {
   }
 
   @Test
-  void keepsAnAuditLogWhoseLinesFollowOneAnother() {
+  void auditRecordsFormAHashChain() {
     write(writer -> {
       writer.audit().add(at(1), audited("a", "x"));
       writer.audit().add(at(2), audited("b", null));
@@ -77,7 +77,7 @@ class AccessStoreTest extends StoreContract {
   }
 
   @Test
-  void theNewestLineOfTheAuditLogStays() {
+  void aPurgeKeepsTheNewestAuditRecord() {
     write(writer -> {
       writer.audit().add(at(1), audited("a", "x"));
       writer.audit().add(at(2), audited("a", "y"));

@@ -97,7 +97,7 @@ class BackupFormatTest {
   }
 
   @Test
-  void withoutItsLabelItIsTheStoreAgain() throws Exception {
+  void aBackupWithoutItsLabelOpensAsAStore() throws Exception {
     BackupFormat.unlabel(backup);
     assertRefused("not a backup");
     try (SqliteJobStore restored =
@@ -128,20 +128,20 @@ class BackupFormatTest {
   }
 
   @Test
-  void aDamagedValueIsNoticedAlthoughSqliteSeesNothing() throws Exception {
+  void aDamagedValueIsDetectedEvenIfSqliteMissesIt() throws Exception {
     Dump.run(backup, "UPDATE spec SET url = 'http://elsewhere/' WHERE number = 7");
     assertEquals("ok\n", Dump.ask(backup, "PRAGMA integrity_check"));
     assertRefused("is damaged");
   }
 
   @Test
-  void aDamagedLabelIsNoticed() throws Exception {
+  void aDamagedLabelIsDetected() throws Exception {
     Dump.run(backup, "UPDATE backup_label SET slot_gap = 20000");
     assertRefused("is damaged");
   }
 
   @Test
-  void aDamagedPageIsNoticed() throws Exception {
+  void aDamagedPageIsDetected() throws Exception {
     try (RandomAccessFile file = new RandomAccessFile(backup.toFile(), "rw")) {
       file.seek(4096 * 2L);
       file.write(new byte[4096]);
@@ -159,7 +159,7 @@ class BackupFormatTest {
   }
 
   @Test
-  void oneBackupAtATimeButNodesGetTheirCopies() {
+  void aRunningBackupBlocksOtherBackupsButNotCopiesForNodes() {
     try (Snapshots.Copy mine = shelf.backup(LABEL)) {
       ProblemException refused = assertThrows(ProblemException.class, () -> shelf.backup(LABEL));
       assertEquals(Problem.Kind.UNAVAILABLE, refused.problem().kind());
@@ -185,7 +185,7 @@ class BackupFormatTest {
   }
 
   @Test
-  void aBackupThatFailsLeavesNothing() throws Exception {
+  void aFailedBackupLeavesNoFile() throws Exception {
     SqliteSnapshots failing =
         new SqliteSnapshots(
             store,

@@ -40,7 +40,7 @@ class CalendarStoreTest extends StoreContract {
   }
 
   @Test
-  void keepsThemByName() {
+  void storesCalendarsByName() {
     writeCalendars(calendars -> {
       assertEquals(0, calendars.newest());
       calendars.put(calendar("b", 1));
@@ -95,7 +95,7 @@ class CalendarStoreTest extends StoreContract {
   }
 
   @Test
-  void remembersSingleJobsUntilTheyAreDeleted() {
+  void keepsReschedulingMarksUntilTheirJobsAreDeleted() {
     Job first = using("a");
     Job second = using("a");
     writeCalendars(calendars -> {

@@ -77,7 +77,7 @@ class ConcurrencyTest {
   /// or the new content in full.
   @Test
   @Timeout(60)
-  void readersSeeTheOldOrTheNewContentOverAReplacement() throws InterruptedException {
+  void readersSeeTheOldOrTheNewContentDuringAReplacement() throws InterruptedException {
     Path copy = directory.resolve("copy.db");
     AtomicBoolean done = new AtomicBoolean();
     Set<Integer> seen = ConcurrentHashMap.newKeySet();
@@ -122,7 +122,7 @@ class ConcurrencyTest {
   /// Reproduces the reader's interference deterministically: the transaction must wait for the lock
   /// at its start.
   @Test
-  void aTransactionReadsNothingBeforeItMayWrite() throws Exception {
+  void aTransactionTakesTheWriteLockBeforeItReads() throws Exception {
     Path file = directory.resolve("scheduled.db");
     CountDownLatch hasRead = new CountDownLatch(1);
     try (JobStore store =

@@ -181,7 +181,7 @@ class CopyTest {
   }
 
   @Test
-  void aCopyHoldsWhatTheStoreHeld() throws SQLException {
+  void aCopyHasTheContentOfTheStore() throws SQLException {
     SqliteJobStore store = open("a.db");
     fill(store, 50, 7);
     Path copy = directory.resolve("copy.db");

@@ -75,7 +75,7 @@ class DurabilityTest {
   }
 
   @Test
-  void everythingIsThereAfterClosing() {
+  void allDataSurvivesClosing() {
     try (SqliteJobStore store = open(file)) {
       fill(store);
     }
@@ -85,7 +85,7 @@ class DurabilityTest {
   }
 
   @Test
-  void everythingIsThereAfterACrash() throws IOException {
+  void allDataSurvivesACrash() throws IOException {
     Path copy = directory.resolve("crashed.db");
     try (SqliteJobStore store = open(file)) {
       fill(store);
@@ -98,7 +98,7 @@ class DurabilityTest {
   }
 
   @Test
-  void aTransactionThatWasCutOffIsGoneAltogether() throws IOException {
+  void aTruncatedTransactionIsDiscardedCompletely() throws IOException {
     Path copy = directory.resolve("crashed.db");
     try (SqliteJobStore store = open(file)) {
       fill(store);
@@ -161,7 +161,7 @@ class DurabilityTest {
   }
 
   @Test
-  void aFileThatIsNoDatabaseIsRefused() throws IOException {
+  void aFileThatIsNotADatabaseIsRejected() throws IOException {
     Files.writeString(file, "Dear diary, today I did nothing at all. ".repeat(200));
     SqliteStorageException failure = refused();
     assertTrue(failure.isCorrupt(), failure.getMessage());
@@ -194,7 +194,7 @@ class DurabilityTest {
   }
 
   @Test
-  void theLogIsMovedWheneverItBecomesLong() throws IOException {
+  void theLogIsCheckpointedWheneverItBecomesLong() throws IOException {
     StorageOptions options = new StorageOptions(file, 1, 1024, 1024, 100);
     try (SqliteJobStore store =
         SqliteJobStore.open(options, StoreSamples.NO_FAILURE, Telemetry.Store.NONE)) {
@@ -230,7 +230,7 @@ class DurabilityTest {
   }
 
   @Test
-  void aFullDiskIsRecognised() {
+  void aFullDiskIsRecognized() {
     try (SqliteJobStore store = open(file)) {
       SqliteStorageException failure = SqliteStorageException.of("insert", file, fullDisk());
       assertTrue(failure.isFull());

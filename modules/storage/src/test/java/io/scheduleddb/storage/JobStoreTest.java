@@ -47,12 +47,12 @@ class JobStoreTest extends StoreContract {
   }
 
   @Test
-  void givesTheResultOfTheWork() {
+  void writeReturnsTheResultOfItsFunction() {
     assertEquals("result", store.write(writer -> "result"));
   }
 
   @Test
-  void neverGivesANumberTwice() {
+  void neverReusesAJobNumber() {
     assertEquals(1, store.<Long>write(each -> each.nextNumber(NamespaceName.DEFAULT)));
     assertEquals(
         List.of(2L, 3L),
@@ -62,7 +62,7 @@ class JobStoreTest extends StoreContract {
   }
 
   @Test
-  void aFailedTransactionLeavesNothing() {
+  void aFailedTransactionIsRolledBack() {
     insert(once(1));
     var failure = new IllegalStateException("on purpose");
     assertEquals(
@@ -164,7 +164,7 @@ class JobStoreTest extends StoreContract {
   }
 
   @Test
-  void anUpdateReplacesWhatCanChange() {
+  void anUpdateReplacesTheMutableFields() {
     insert(once(1));
     Job paused = once(1).moved(JobStatus.PAUSED, null, at(5)).because("why");
     write(writer -> writer.update(once(1), paused));
@@ -188,7 +188,7 @@ class JobStoreTest extends StoreContract {
   }
 
   @Test
-  void aDeletedJobIsGoneWithAllItHas() {
+  void deletingAJobRemovesAllItsData() {
     Job job = StoreSamples.labelled(1, java.util.Map.of("env", "prod"));
     write(writer -> {
       writer.insert(job, "print");
@@ -206,7 +206,7 @@ class JobStoreTest extends StoreContract {
   }
 
   @Test
-  void aJobUnderADeletedIdSharesNothingWithIt() {
+  void aJobThatReusesAnIdSharesNothingWithTheDeletedJob() {
     Job old = once(1);
     write(writer -> {
       writer.insert(old, null);
@@ -264,7 +264,7 @@ class JobStoreTest extends StoreContract {
   }
 
   @Test
-  void aWriterIsOfNoUseAfterItsTransaction() {
+  void aWriterCannotBeUsedAfterItsTransaction() {
     Writer kept = store.write(writer -> writer);
     assertThrows(IllegalStateException.class, () -> kept.job(1));
   }

@@ -59,7 +59,7 @@ class OlderSchemaTest {
   }
 
   @Test
-  void isBroughtUpToDateWhenItIsOpened() throws Exception {
+  void isMigratedWhenItIsOpened() throws Exception {
     assertEquals("1\n", Dump.ask(old, "PRAGMA user_version"));
     try (SqliteJobStore store = open(old)) {
       assertEquals(new LogPosition(3, 17), store.applied());
@@ -81,7 +81,7 @@ class OlderSchemaTest {
 
   /// A leader with schema 1 sends such a copy to an upgraded node.
   @Test
-  void replacesAStore() {
+  void aCopyWithAnOlderSchemaReplacesAStore() {
     try (SqliteJobStore store = open(directory.resolve("new.db"))) {
       store.replaceWith(old);
       assertEquals(new LogPosition(3, 17), store.applied());
@@ -91,7 +91,7 @@ class OlderSchemaTest {
 
   /// The backup has the old label, whose digest the current code can't reproduce.
   @Test
-  void isRestoredFromABackupOfIt() throws SQLException {
+  void aBackupWithAnOlderSchemaIsRestored() throws SQLException {
     UUID cluster = new UUID(1, 2);
     Dump.run(
         old,

@@ -68,7 +68,7 @@ class PurgeTest {
   }
 
   @Test
-  void finishedJobsGoWithAllTheyHaveOnceTheyAreOld() {
+  void purgesOldFinishedJobsWithAllTheirData() {
     write(writer -> {
       finish(writer, once(1), 10);
       finish(writer, once(2), 20);
@@ -85,7 +85,7 @@ class PurgeTest {
   }
 
   @Test
-  void historyOfLiveJobsGoesButNotTheJob() {
+  void purgesTheOldHistoryOfAnActiveJobButKeepsTheJob() {
     write(writer -> {
       writer.insert(hourly(1), null);
       ended(writer, 1, 10);
@@ -100,7 +100,7 @@ class PurgeTest {
   }
 
   @Test
-  void theHistoryOfADeletedJobGoesWhateverItsAge() {
+  void purgesTheHistoryOfADeletedJobRegardlessOfAge() {
     write(writer -> {
       writer.insert(hourly(1), null);
       ended(writer, 1, 10);
@@ -111,7 +111,7 @@ class PurgeTest {
   }
 
   @Test
-  void oldIdempotencyKeysGo() {
+  void purgesOldIdempotencyKeys() {
     write(writer -> {
       writer.putIdempotencyKey("old", new KeyUse(1, null), at(10));
       writer.putIdempotencyKey("new", new KeyUse(1, null), at(20));

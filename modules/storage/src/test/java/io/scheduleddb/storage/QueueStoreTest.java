@@ -96,7 +96,7 @@ class QueueStoreTest extends StoreContract {
   }
 
   @Test
-  void theNextStartOutlivesAChangeOfTheLimitsButNotTheirEnd() {
+  void theNextStartSurvivesChangingTheLimitsButNotRemovingThem() {
     writeQueues(queues -> {
       queues.nextStart("mail", 5);
       assertEquals(0, queues.nextStart("mail"));
@@ -237,7 +237,7 @@ class QueueStoreTest extends StoreContract {
   }
 
   @Test
-  void aTurnIsReplacedAndRemoved() {
+  void aTicketIsReplacedAndRemoved() {
     QueueTicket ticket = turn(1, line(7, null), 1, Stage.QUEUE);
     put(ticket, ticket.at(Stage.UP));
     QueueStore.Standing standing = reader().standing(ticket.placement(), 1, at(60));

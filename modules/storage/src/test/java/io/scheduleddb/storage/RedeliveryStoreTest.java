@@ -54,7 +54,7 @@ class RedeliveryStoreTest extends StoreContract {
   }
 
   @Test
-  void anOccurrenceThatIsOpenedAgainHasItsAttemptsAndNoOutcome() {
+  void aReopenedOccurrenceKeepsItsAttemptsAndLosesItsOutcome() {
     insert(hourly(1));
     write(writer -> {
       writer.record(1, at(60), attempt(1));

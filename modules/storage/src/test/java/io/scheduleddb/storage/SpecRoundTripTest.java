@@ -51,7 +51,7 @@ class SpecRoundTripTest {
   }
 
   @Test
-  void theSpanOfTheRequest() {
+  void roundTripsTheTraceOfTheRequest() {
     TraceContext trace = TraceContext.parse(StoreSamples.TRACEPARENT);
     Job job =
         store.write(
@@ -60,27 +60,27 @@ class SpecRoundTripTest {
   }
 
   @Test
-  void everyKindOfSchedule() {
+  void roundTripsEveryKindOfSchedule() {
     assertComeBack(SpecSamples.schedules());
   }
 
   @Test
-  void everyPolicy() {
+  void roundTripsEveryPolicy() {
     assertComeBack(SpecSamples.policies());
   }
 
   @Test
-  void everyKindOfCall() {
+  void roundTripsEveryKindOfCall() {
     assertComeBack(SpecSamples.targets());
   }
 
   @Test
-  void anyTextAsPayloadLabelsAndDescription() {
+  void roundTripsAnyTextInPayloadLabelsAndDescription() {
     assertComeBack(SpecSamples.texts());
   }
 
   @Test
-  void everyFieldOfTheRetryPolicy() {
+  void roundTripsEveryFieldOfTheRetryPolicy() {
     assertComeBack(SpecSamples.retries());
   }
 

@@ -78,7 +78,7 @@ class SqliteSnapshotsTest {
   }
 
   @Test
-  void aCopyIsSharedWhileItIsFreshAndRemovedByTheLast() throws IOException {
+  void aRecentCopyIsSharedAndDeletedWhenItsLastUserClosesIt() throws IOException {
     Files.createDirectory(copies);
     Files.writeString(copies.resolve("left"), "over");
     Instant[] now = {at(0)};
@@ -111,7 +111,7 @@ class SqliteSnapshotsTest {
 
   @Test
   @EnabledOnOs(OS.LINUX)
-  void aDiskThatBecomesFullMeanwhileStillGivesACopy() throws IOException {
+  void aCopySucceedsEvenIfTheDiskFillsWhileItIsMade() throws IOException {
     SqliteSnapshots shelf = shelf(() -> at(0));
     Files.createSymbolicLink(copies.resolve("copy-1.db"), Path.of("/dev/full"));
     try (Snapshots.Copy copy = shelf.open()) {
@@ -143,7 +143,7 @@ class SqliteSnapshotsTest {
   }
 
   @Test
-  void aCopyIsGivenBackWhileAnotherIsMade() throws Exception {
+  void aCopyCanBeClosedWhileAnotherIsBeingMade() throws Exception {
     CountDownLatch making = new CountDownLatch(1);
     CountDownLatch goOn = new CountDownLatch(1);
     Instant[] now = {at(0)};

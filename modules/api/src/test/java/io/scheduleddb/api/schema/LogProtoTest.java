@@ -24,7 +24,7 @@ class LogProtoTest {
           JobPart.LINE, "Line");
 
   @Test
-  void eachFieldHasItsLine() throws IOException {
+  void eachJobFieldIsDeclaredInLogProto() throws IOException {
     String file = Files.readString(FILE);
     for (JobField<?> field : JobSchema.fields()) {
       Place place = field.place();

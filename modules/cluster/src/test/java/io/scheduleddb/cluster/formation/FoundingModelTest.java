@@ -58,7 +58,7 @@ class FoundingModelTest {
   /// n1 learns of that and endorses n2 too, while n2, unaware of both, endorses n1. Each has
   /// withdrawn in favor of a withdrawn node, and none can stand again.
   @Test
-  void endorsingWhoDoesNotStandCanEndInAStalemate() {
+  void endorsingANodeThatIsNotACandidateCanCauseAStalemate() {
     BrokenRules broken = BrokenRules.ENDORSES_WHO_DOES_NOT_STAND;
     FoundingModel model = new FoundingModel(ids(3), 2, broken::founding);
     assertTrue(model.explore().stream().anyMatch(state -> model.settle(state).founded().isEmpty()));

@@ -181,7 +181,7 @@ class ClusterJoinerTest {
   }
 
   @Test
-  void aMemberThatTheLeaderDoesNotKnowAnyMoreWasRemoved() throws InterruptedException {
+  void aMemberConsidersItselfRemovedIfTheLeaderNoLongerListsIt() throws InterruptedException {
     network.add(leader("n1~a", Set.of("n1~a", "n3~c")));
     MemoryStore store = new MemoryStore(JOINING.asMember());
     ClusterJoiner joining = joining("n2~b", store);
@@ -199,7 +199,7 @@ class ClusterJoinerTest {
   }
 
   @Test
-  void aMemberOutOfTouchThatTheLeaderStillKnowsWasNotRemoved() throws InterruptedException {
+  void aDisconnectedMemberThatTheLeaderStillListsIsNotRemoved() throws InterruptedException {
     log.with(Role.FOLLOWER, "n1~a", "n2~b");
     log.silence("n2~b");
     network.add(leader("n1~a", Set.of("n1~a", "n2~b")));

@@ -108,7 +108,7 @@ class MembershipControllerTest {
   }
 
   @Test
-  void twoNodesOfOneNameAreRefused() {
+  void aSecondNodeWithTheSameNameIsRejected() {
     log.with(Role.FOLLOWER, "n1", "n2~old", "n3");
     log.silence("n2~old");
     network.add(FoundingNodes.status("n2~old", MEMBER));

@@ -10,7 +10,7 @@ class PlannedShutdownsTest {
   private final PlannedShutdowns shutdowns = new PlannedShutdowns(() -> nanos);
 
   @Test
-  void aMemberThatStaysAwayIsMissedAgain() {
+  void warningsResumeIfAMemberStaysDown() {
     shutdowns.stopping("n1~a");
     assertTrue(shutdowns.isMentionedIn("n2~b->n1~a: failed"));
     assertFalse(shutdowns.isMentionedIn("n2~b->n3~c: failed"));
@@ -21,7 +21,7 @@ class PlannedShutdownsTest {
   }
 
   @Test
-  void aMemberThatIsBackHasAShortTimeToReconnect() {
+  void aRestartedMemberHasAShortTimeToReconnect() {
     shutdowns.stopping("n1~a");
     shutdowns.started("n1~a");
     shutdowns.started("n3~c");

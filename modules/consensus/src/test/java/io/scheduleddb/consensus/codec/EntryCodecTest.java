@@ -72,7 +72,7 @@ class EntryCodecTest {
   }
 
   @Test
-  void protobufReadsRandomEntriesWithoutALeftover() throws IOException {
+  void protobufReadsRandomEntriesWithoutUnknownFields() throws IOException {
     long seed = System.nanoTime();
     Commands commands = new Commands(new Random(seed));
     for (int i = 0; i < 2_000; i++) {

@@ -25,7 +25,7 @@ class ClusterClockTest {
   }
 
   @Test
-  void followsTheMachinesClockAndItsSlewing() {
+  void followsTheSystemClockAndItsSlewing() {
     for (int i = 0; i < 1_000; i++) {
       pass(Duration.ofMillis(100));
       wall = wall.plusNanos(2_000_000);
@@ -35,7 +35,7 @@ class ClusterClockTest {
   }
 
   @Test
-  void doesNotFollowAJumpWhileTheOthersDoNot() {
+  void ignoresAJumpThatTheOtherClocksDoNotMake() {
     Instant before = clock.instant();
     wall = wall.plus(HOUR);
     assertEquals(before, clock.instant());
@@ -85,7 +85,7 @@ class ClusterClockTest {
   }
 
   @Test
-  void twoOfTwoFollowAJumpThatBothMake() {
+  void bothNodesOfAPairFollowASharedJump() {
     wall = wall.plus(HOUR);
     clock.instant();
     clock.compare(List.of(HOUR), 2);
@@ -119,7 +119,7 @@ class ClusterClockTest {
   }
 
   @Test
-  void aClockThatIsSetRightAgainIsFollowedThoughNotToTheNanosecond() {
+  void followsAClockThatIsCorrectedToWithinTheTolerance() {
     wall = wall.plus(HOUR);
     clock.instant();
     pass(Duration.ofSeconds(5));
@@ -130,7 +130,7 @@ class ClusterClockTest {
   }
 
   @Test
-  void followsAJumpThatItMakesWithHalfOfTheOthers() {
+  void followsAJumpThatHalfOfTheOtherClocksAlsoMake() {
     wall = wall.plus(HOUR);
     clock.instant();
     clock.compare(List.of(HOUR, NONE), 3);
@@ -138,7 +138,7 @@ class ClusterClockTest {
   }
 
   @Test
-  void doesNotFollowAJumpThatTheOtherOfTwoDoesNotMake() {
+  void ignoresAJumpOfOnlyOneClockInAPair() {
     wall = wall.plus(HOUR);
     Instant kept = clock.instant();
     clock.compare(List.of(NONE), 2);
@@ -159,7 +159,7 @@ class ClusterClockTest {
   }
 
   @Test
-  void isAstrayWhenMostOthersAreOnOneSideOfIt() {
+  void isSkewedWhenAMajorityIsAheadOrBehind() {
     assertEquals(Standing.SKEWED, clock.compare(List.of(HOUR, HOUR), 3));
     assertNotNull(clock.trouble());
     assertEquals(Standing.AGREES, clock.compare(List.of(HOUR, NONE), 3));

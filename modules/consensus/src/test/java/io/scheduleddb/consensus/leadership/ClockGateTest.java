@@ -35,7 +35,7 @@ class ClockGateTest {
   }
 
   @Test
-  void staysShutAfterTheClockWasAstrayUntilItAgrees() throws Exception {
+  void staysClosedAfterSkewUntilTheClockAgrees() throws Exception {
     gate.compared(3, Standing.AGREES);
     gate.compared(3, Standing.SKEWED);
     assertFalse(gate.isOpen(3));

@@ -39,14 +39,14 @@ class LeaderLeaseTest {
   }
 
   @Test
-  void isShutAfterASuspensionDuringWhichTheMonotonicClockStoodStill() {
+  void expiresDuringASuspensionThatStopsTheMonotonicClock() {
     fence.confirmed(7, fence.now());
     wall = wall.plus(WINDOW);
     assertFalse(fence.isOpen());
   }
 
   @Test
-  void isShutAfterAPauseWhateverTheClockIsSetTo() {
+  void expiresDuringAProcessPauseRegardlessOfTheSystemClock() {
     fence.confirmed(7, fence.now());
     nanos += WINDOW.toNanos();
     wall = wall.minusSeconds(3_600);

@@ -58,7 +58,7 @@ class LeadershipTest {
   }
 
   @Test
-  void timeStandsStillWhileTheClockIsBehind() {
+  void timestampsDoNotAdvanceWhileTheClockIsBehind() {
     EntryClock clock = new EntryClock(() -> Instant.ofEpochMilli(1_000));
     assertEquals(1_000, clock.stamp().toEpochMilli());
     clock.saw(Instant.ofEpochMilli(5_000));

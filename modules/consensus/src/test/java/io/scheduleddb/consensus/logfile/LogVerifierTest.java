@@ -56,7 +56,7 @@ class LogVerifierTest {
   }
 
   @Test
-  void refusesDamageAmidCommittedEntriesAlsoWhenTheStoreIsBehind() throws Exception {
+  void rejectsDamagedCommittedEntriesEvenIfTheStoreIsBehind() throws Exception {
     write(50);
     damageTheMiddleOf(openSegment());
     assertTrue(refusal(new CountingStateMachine()).contains("committed"));
@@ -87,13 +87,13 @@ class LogVerifierTest {
   }
 
   @Test
-  void refusesAnEmptyLogUnderAStoreThatIsNotEmpty() {
+  void rejectsAnEmptyLogIfTheStoreHasData() {
     machine.forgetBack(new LogPosition(3, 17));
     assertTrue(refusal(machine).contains("applied 17"));
   }
 
   @Test
-  void dropsALogThatAnInstalledStoreHasOvertaken() throws Exception {
+  void dropsALogThatAnInstalledSnapshotSupersedes() throws Exception {
     write(20);
     ConsensusOptions options = TestNodes.options(directory, ConsensusOptions.Limits.DEFAULT);
     LogPosition installed = new LogPosition(1, 1_000);
@@ -118,7 +118,7 @@ class LogVerifierTest {
   }
 
   @Test
-  void closesAHoleThatAnInstallationLeft() throws Exception {
+  void removesAGapThatAnInstallationLeft() throws Exception {
     write(20);
     write(20);
     LogPosition applied = machine.applied();

@@ -55,7 +55,7 @@ class LostReplyFilterTest {
   }
 
   @Test
-  void anEntryThatIsReallyMissingIsAskedForByTheLogItself() {
+  void theResponseForAnEntryThatIsReallyMissingIsUnchanged() {
     heartbeat(133, 131);
     heartbeat(133, 131);
     send(request(133, 131).build(), AppendResult.INCONSISTENCY, 120);

@@ -79,7 +79,7 @@ class LogApplierTest {
   }
 
   @Test
-  void offersAStoreThatReachesUpToTheLastEntryEvenIfThatHasNoCommands() throws IOException {
+  void theSnapshotPositionIncludesALastEntryWithoutCommands() throws IOException {
     apply(0, true);
     apply(1, false);
     assertEquals(0, machine.applied().index());

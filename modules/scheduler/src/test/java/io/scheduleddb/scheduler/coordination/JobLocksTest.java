@@ -21,7 +21,7 @@ class JobLocksTest {
   }
 
   @Test
-  void eitherSeesAStartOrPreventsIt() {
+  void aCommandEitherListsACallAsInFlightOrPreventsIt() {
     assertTrue(jobLocks.start(JOB, null, DUE));
     Command cancel = prepared();
     assertEquals(new Command.CancelJob(JOB, null, List.of(DUE)), cancel);

@@ -45,7 +45,7 @@ class DispatchEntriesTest {
   }
 
   @Test
-  void followsAnEntryFromItsInstantToTheLog() {
+  void tracksAnEntryFromItsDueTimeUntilItIsSettled() {
     entries.take(ENTRY, null);
     assertEquals(ENTRY, entries.next(NOW).entry());
     entries.start(ENTRY);

@@ -63,7 +63,7 @@ class TakeoverDelayTest {
   }
 
   @Test
-  void waitsForAClockThatIsSetBackWhileItWaitsForHelpers() {
+  void waitsForAClockThatIsSetBackWhileItWaitsForDelegates() {
     takeover.calling(NOW);
     takeover.begin(2, List.of(), Duration.ofMillis(300), NOW);
     assertEquals(Duration.ofMillis(1_001), waited(Duration.ofSeconds(-1)));

@@ -61,7 +61,7 @@ final class JobCacheTest {
   }
 
   @Test
-  void afterAnUpdate() {
+  void matchesTheStoreAfterAnUpdate() {
     write(writer -> {
       Job before = writer.job(1);
       writer.update(before, before.moved(JobStatus.PAUSED, at(90), at(5)).because("a reason"));
@@ -71,7 +71,7 @@ final class JobCacheTest {
   }
 
   @Test
-  void afterAnUpdateWithTimesThatAreCutOff() {
+  void matchesTheStoreAfterAnUpdateWithSubMillisecondTimes() {
     write(writer -> {
       Job before = writer.job(1);
       writer.update(before, before.moved(JobStatus.PAUSED, at(90).plusNanos(7), at(5)));
@@ -83,13 +83,13 @@ final class JobCacheTest {
   }
 
   @Test
-  void afterAnUpdateWithAJobFromAnotherSource() {
+  void matchesTheStoreAfterAnUpdateWithAJobFromAnotherSource() {
     write(writer -> writer.update(once(1), paused()));
     assertSeesWhatIsStored();
   }
 
   @Test
-  void afterAReplacement() {
+  void matchesTheStoreAfterAReplacement() {
     Job other = once(1).replaced(once(2).spec(), at(70), 1, at(6));
     write(writer -> writer.replace(once(1), other, null));
     assertSeesWhatIsStored();
@@ -97,13 +97,13 @@ final class JobCacheTest {
   }
 
   @Test
-  void afterADeletion() {
+  void matchesTheStoreAfterADeletion() {
     write(writer -> writer.delete(once(1)));
     write(writer -> assertNull(writer.job(1)));
   }
 
   @Test
-  void afterATransactionThatFailed() {
+  void matchesTheStoreAfterARollback() {
     assertThrows(
         IllegalStateException.class,
         () ->
@@ -117,7 +117,7 @@ final class JobCacheTest {
   }
 
   @Test
-  void ofAGrantThatChanges() {
+  void aCachedGrantMatchesTheStoreAfterAChange() {
     Grant first = new Grant(6, 1, List.of("a"), 5, null);
     Grant next = new Grant(6, 2, List.of("b"), 9, at(3));
     write(writer -> {
@@ -133,7 +133,7 @@ final class JobCacheTest {
   }
 
   @Test
-  void ofAGrantAfterATransactionThatFailed() {
+  void aCachedGrantMatchesTheStoreAfterARollback() {
     assertThrows(
         IllegalStateException.class,
         () ->

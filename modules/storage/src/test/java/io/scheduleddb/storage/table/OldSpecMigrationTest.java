@@ -105,7 +105,7 @@ class OldSpecMigrationTest {
 
   /// Otherwise upgraded replicas would differ from those that replayed the log.
   @Test
-  void theBytesAreThoseOfANewJob() throws Exception {
+  void aMigratedSpecHasTheSameBytesAsANewOne() throws Exception {
     Path file = old("a.db");
     List<JobSpec> specs = specs(file);
     try (Session session = Session.reader(file)) {
@@ -180,7 +180,7 @@ class OldSpecMigrationTest {
   }
 
   @Test
-  void aPageThatFailsLeavesTheOneBefore() throws Exception {
+  void aFailedPageKeepsThePreviousPage() throws Exception {
     Path file = old("a.db");
     Consumer<Session> failing =
         session -> {

@@ -30,7 +30,7 @@ class ActivityCheckerTest {
   }
 
   @Test
-  void findsNothingWhereOneJobWentAllTheWay() {
+  void acceptsAHistoryWithOneJobThatWasCreatedReadAndDelivered() {
     assertEquals(List.of(), found(Kind.OK, "pending", 200));
   }
 

@@ -49,7 +49,7 @@ class AvailabilityGapsTest {
   }
 
   @Test
-  void lastsToTheEndWhenNothingFollows() {
+  void aGapLastsToTheEndIfNoWriteIsAcknowledged() {
     acknowledge(900);
     kill(1_000, true);
     assertEquals(Duration.ofSeconds(99), gaps().max());
@@ -63,7 +63,7 @@ class AvailabilityGapsTest {
   }
 
   @Test
-  void hasAMedian() {
+  void computesTheMedianGap() {
     for (int i = 0; i < 3; i++) {
       kill(i * 20_000L, true);
       for (long j = 1_000L * (i + 1); j < 20_000; j += 1_000) {

@@ -69,7 +69,7 @@ class DeliveryCheckerTest {
   }
 
   @Test
-  void findsNothingInAGoodHistory() {
+  void acceptsACorrectHistory() {
     goodJob();
     assertEquals(List.of(), found());
   }
@@ -81,20 +81,20 @@ class DeliveryCheckerTest {
   }
 
   @Test
-  void forgivesAJobThatNobodyKnowsOf() {
+  void acceptsAMissingJobIfItsCreateResultIsUnknown() {
     create(Kind.INFO);
     assertEquals(List.of(), found());
   }
 
   @Test
-  void findsARefusedJobThatIsThere() {
+  void findsARejectedJobThatExists() {
     create(Kind.FAIL);
     settle(completed(DUE));
     assertEquals(List.of(Violation.Kind.GHOST), found());
   }
 
   @Test
-  void findsADeliveryOfAJobThatNeverWas() {
+  void findsADeliveryOfAJobThatWasNeverCreated() {
     receive(DUE, 1, 1, 200);
     assertEquals(List.of(Violation.Kind.GHOST), found());
   }
@@ -108,7 +108,7 @@ class DeliveryCheckerTest {
   }
 
   @Test
-  void findsWhatIsDueAndOpen() {
+  void findsADueOccurrenceWithoutAnOutcome() {
     create(Kind.OK);
     settle(new Occurrence(DUE, null));
     assertEquals(List.of(Violation.Kind.UNSETTLED), found());
@@ -139,14 +139,14 @@ class DeliveryCheckerTest {
   }
 
   @Test
-  void findsASecondDeliveryThatNothingExplains() {
+  void findsAnUnexplainedSecondDelivery() {
     goodJob();
     receive(DUE, 500, 2, 200);
     assertEquals(List.of(Violation.Kind.DOUBLED), found());
   }
 
   @Test
-  void forgivesASecondDeliveryAfterAFailure() {
+  void acceptsASecondDeliveryAfterAFailure() {
     create(Kind.OK);
     receive(DUE, 3, 1, 503);
     receive(DUE, 500, 2, 200);
@@ -161,7 +161,7 @@ class DeliveryCheckerTest {
   }
 
   @Test
-  void forgivesASecondDeliveryAfterAKillOnly() {
+  void acceptsASecondDeliveryOnlyIfAKillExplainsIt() {
     goodJob();
     receive(DUE, 3000, 1, 200, 2);
     fault(Fault.Kind.KILL, 400, true);
@@ -181,7 +181,7 @@ class DeliveryCheckerTest {
   }
 
   @Test
-  void forgivesWhatALeaderDidInTheFenceWindowAfterItWasCut() {
+  void acceptsCallsOfAPartitionedLeaderWithinTheFenceWindow() {
     goodJob();
     receive(DUE, 3000, 2, 200, 2);
     fault(Fault.Kind.KILL, -500, true);
@@ -193,7 +193,7 @@ class DeliveryCheckerTest {
   }
 
   @Test
-  void forgivesWhatAPausedLeaderHadOnItsWay() {
+  void acceptsACallThatASuspendedLeaderWasSending() {
     create(Kind.OK);
     receive(DUE, 4000, 2, 200, 2);
     sent(DUE.plusMillis(15_000), DUE, 1);
@@ -223,7 +223,7 @@ class DeliveryCheckerTest {
   }
 
   @Test
-  void asksForNothingAfterACancelThatMayHaveCounted() {
+  void expectsNoOutcomesAfterACancelThatMayHaveTakenEffect() {
     create(DUE, INTERVAL, Kind.OK);
     receive(DUE, 1, 1, 200);
     jobs.put("j", new FinalJob("cancelled", DUE.minusSeconds(60), List.of(completed(DUE)), ""));
@@ -250,7 +250,7 @@ class DeliveryCheckerTest {
   }
 
   @Test
-  void asksForNothingBeforeAJobWasStored() {
+  void expectsNoOutcomesBeforeAJobWasStored() {
     create(DUE, Duration.ofSeconds(4), Kind.OK);
     receive(DUE.plusSeconds(4), 1, 1, 200);
     List<Occurrence> ledger = List.of(completed(DUE.plusSeconds(4)));

@@ -49,7 +49,7 @@ class FenceCheckerTest {
   }
 
   @Test
-  void findsTheOldOwnerOfASlotLongAfterTheNewOne() {
+  void findsACallOfASlotsOldOwnerLongAfterOneOfItsNewOwner() {
     receive(0, 90);
     receive(100, 110);
     receive(2_100, 90);
@@ -69,7 +69,7 @@ class FenceCheckerTest {
   }
 
   @Test
-  void looksAtFirstAttemptsOnly() {
+  void checksOnlyFirstAttempts() {
     receive(DUE, 1_000, 2, 110, 1_000);
     receive(5_000, 90);
     assertEquals(0, found());
@@ -77,7 +77,7 @@ class FenceCheckerTest {
 
   /// Such an entry belongs to the current slot, which may be granted later than its own.
   @Test
-  void leavesOutWhatWasStoredWhenItWasDueAlready() {
+  void ignoresEntriesThatWereStoredAfterTheirDueTime() {
     receive("behind", DUE.minusSeconds(2), 1_000, 90);
     receive("behind", DUE, 1_100, 110);
     receive("late", DUE, 1_200, 110);
@@ -100,7 +100,7 @@ class FenceCheckerTest {
   }
 
   @Test
-  void asksNothingOfFollowersAndOfTheDead() {
+  void ignoresFaultsOfFollowersAndKilledNodes() {
     fault(Fault.Kind.CUT, false);
     fault(Fault.Kind.KILL, true);
     receive(9_000, 100);
@@ -108,7 +108,7 @@ class FenceCheckerTest {
   }
 
   @Test
-  void forgivesWhatAPausedLeaderHadOnItsWay() {
+  void acceptsACallThatASuspendedLeaderWasSending() {
     fault(Fault.Kind.PAUSE, true);
     receive(3_000, 110);
     receive(DUE, 15_000, 1, 100, -100);

@@ -42,7 +42,7 @@ class ReadCheckerTest {
   }
 
   @Test
-  void findsAReadThatDoesNotSeeWhatWasAcknowledgedBefore() {
+  void findsAReadThatMissesAnAcknowledgedWrite() {
     create(10, Kind.OK);
     read(11, 12, "pending");
     assertEquals(0, found());
@@ -51,7 +51,7 @@ class ReadCheckerTest {
   }
 
   @Test
-  void letsAReadBesideTheWriteSeeItOrNot() {
+  void acceptsEitherResultForAReadConcurrentWithTheWrite() {
     create(10, Kind.OK);
     read(9, 30, null);
     read(1, 10, "pending");
@@ -59,7 +59,7 @@ class ReadCheckerTest {
   }
 
   @Test
-  void findsAReadThatGoesBackBehindAnother() {
+  void findsAReadThatIsOlderThanAnEarlierRead() {
     create(5_000, Kind.INFO);
     read(10, 20, "pending");
     read(15, 30, null);
@@ -69,7 +69,7 @@ class ReadCheckerTest {
   }
 
   @Test
-  void asksForNothingWhereNobodyKnows() {
+  void acceptsAnyReadIfTheResultOfTheWriteIsUnknown() {
     create(10, Kind.INFO);
     create(10, Kind.FAIL);
     read(20, 30, null);
@@ -88,7 +88,7 @@ class ReadCheckerTest {
   }
 
   @Test
-  void letsACallThatWasOnItsWaySucceedAfterTheCancel() {
+  void acceptsThatACallInFlightSucceedsAfterTheCancel() {
     create(10, Kind.OK);
     cancels.add(new Cancel("j", at(20), at(30), Kind.OK, false));
     read(31, 40, "cancelled");
@@ -99,7 +99,7 @@ class ReadCheckerTest {
   }
 
   @Test
-  void findsACallThatSucceededAfterACancelThatSaidThereWasNone() {
+  void findsASuccessAfterACancelThatReportedNoCallInFlight() {
     create(10, Kind.OK);
     cancels.add(new Cancel("j", at(20), at(30), Kind.OK, true));
     read(41, 50, "completed");

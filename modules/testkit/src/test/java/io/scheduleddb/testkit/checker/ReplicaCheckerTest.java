@@ -27,7 +27,7 @@ class ReplicaCheckerTest {
   }
 
   @Test
-  void findsNothingWhereAllSayTheSame() {
+  void acceptsReplicasThatAgree() {
     assertEquals(List.of(), found(Kind.OK, says("a"), says("a")));
     assertEquals(List.of(), found(Kind.INFO, Map.of(), Map.of()));
   }

@@ -38,7 +38,7 @@ class ClusterClientTest {
   }
 
   @Test
-  void goesToAnotherNodeWhereOneIsGone() throws Exception {
+  void retriesOnAnotherNodeIfOneIsDown() throws Exception {
     try (Receiver receiver = new Receiver();
         ServerProcess up = node(receiver, "up");
         ServerProcess gone = nobody("gone");
@@ -54,7 +54,7 @@ class ClusterClientTest {
   }
 
   @Test
-  void saysWhereAFailureMayHaveHadAnEffect() throws Exception {
+  void reportsWhetherAFailedRequestMayHaveTakenEffect() throws Exception {
     try (Receiver bad = new Receiver().on("/", Behaviour.status(503));
         Receiver refuses = new Receiver().on("/", Behaviour.status(409));
         ServerProcess first = node(bad, "bad");
@@ -72,7 +72,7 @@ class ClusterClientTest {
   }
 
   @Test
-  void goesAroundANodeThatFailed() throws Exception {
+  void avoidsANodeThatFailed() throws Exception {
     try (Receiver good = new Receiver();
         Receiver bad = new Receiver().on("/", Behaviour.status(503));
         ServerProcess first = node(good, "good");
@@ -88,7 +88,7 @@ class ClusterClientTest {
   }
 
   @Test
-  void triesOnceWhereThatIsAsked() throws Exception {
+  void doesNotRetryIfRetriesAreDisabled() throws Exception {
     try (Receiver bad = new Receiver().on("/", Behaviour.status(503));
         Receiver worse = new Receiver().on("/", Behaviour.status(503));
         ServerProcess first = node(bad, "bad");

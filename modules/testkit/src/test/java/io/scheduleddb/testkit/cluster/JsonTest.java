@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class JsonTest {
   @Test
-  void readsWhatTheApiAnswers() {
+  void parsesApiResponses() {
     var object =
         Json.object("{\"a\":\"x\\u00e9\\n\",\"b\":[{\"c\":1.5},{}],\"d\":null,\"e\":true}");
     assertEquals("xé\n", Json.text(object, "a"));
@@ -21,7 +21,7 @@ class JsonTest {
   }
 
   @Test
-  void refusesWhatIsNoJson() {
+  void rejectsInvalidJson() {
     for (String text : List.of("", "[]", "{\"a\":}", "{\"a\"", "{\"a\":\"", "{} x")) {
       assertThrows(IllegalArgumentException.class, () -> Json.object(text), text);
     }

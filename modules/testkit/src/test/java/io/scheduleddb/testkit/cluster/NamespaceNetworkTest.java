@@ -54,7 +54,7 @@ class NamespaceNetworkTest {
   }
 
   @Test
-  void cutsBothDirectionsOrOneAndNeverTheWayToUs() {
+  void partitionsOneOrBothDirectionsButNeverTheTestProcess() {
     try (NamespaceNetwork network = NamespaceNetwork.open();
         Receiver receiver = new Receiver(network.here())) {
       NodePlace n1 = network.place("n1");
@@ -81,7 +81,7 @@ class NamespaceNetworkTest {
   }
 
   @Test
-  void leavesNothingBehind() throws IOException {
+  void removesEverythingOnClose() throws IOException {
     String name;
     String link;
     try (NamespaceNetwork network = NamespaceNetwork.open()) {
@@ -105,7 +105,7 @@ class NamespaceNetworkTest {
   }
 
   @Test
-  void givesEachNetworkNamesOfItsOwn() {
+  void givesEachNetworkDistinctNames() {
     try (NamespaceNetwork one = NamespaceNetwork.open();
         NamespaceNetwork other = NamespaceNetwork.open()) {
       assertNotEquals(one.place("n1"), other.place("n1"));

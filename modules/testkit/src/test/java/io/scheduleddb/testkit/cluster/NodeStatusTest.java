@@ -29,7 +29,7 @@ class NodeStatusTest {
   }
 
   @Test
-  void readsANodeThatKnowsNothing() {
+  void readsTheStatusOfANodeWithoutACluster() {
     NodeStatus status = NodeStatus.read(Json.object("{\"node_id\":\"n1\"}"));
     assertNull(status.leader());
     assertEquals(-1, status.contentIndex());

@@ -19,13 +19,13 @@ class MutationTest {
   }
 
   @Test
-  void thereAreSome() {
+  void mutationsExist() {
     assertTrue(all().size() >= 30, () -> "only " + all().size());
   }
 
   @ParameterizedTest
   @MethodSource("all")
-  void fitsItsSourceAndChangesIt(Mutation mutation) {
+  void eachMutationAppliesToItsSourceAndChangesIt(Mutation mutation) {
     assertNotEquals(mutation.piece(), mutation.replacement(), mutation.name());
     assertTrue(mutation.apply(PROJECT).contains(mutation.replacement()), mutation.name());
   }

@@ -39,7 +39,7 @@ class ReceiverTest {
   }
 
   @Test
-  void recordsWhatCameAndWhatWasAnswered() throws Exception {
+  void recordsRequestsAndResponses() throws Exception {
     Instant before = Instant.now();
     assertEquals(200, post("/a").statusCode());
     Received received = receiver.received().getFirst();
@@ -54,7 +54,7 @@ class ReceiverTest {
   }
 
   @Test
-  void failsAsOftenAsItIsTold() throws Exception {
+  void failsTheConfiguredNumberOfTimes() throws Exception {
     receiver.on("/b", Behaviour.first(2, Behaviour.status(503), Behaviour.status(204)));
     assertEquals(503, post("/b").statusCode());
     assertEquals(503, post("/b").statusCode());

@@ -15,7 +15,7 @@ class WholeMillisCheckTest {
   }
 
   @Test
-  void refusesWhatTheLogCouldNotHoldHoweverDeepInside() {
+  void rejectsSubMillisecondTimesAtAnyDepth() {
     WholeMillisCheck.check(releasing(WHOLE));
     assertThrows(
         RuntimeException.class, () -> WholeMillisCheck.check(releasing(WHOLE.plusNanos(1))));
