@@ -37,6 +37,7 @@ security: [{}, {apiKey: []}]
 tags:
   - name: jobs
   - name: queues
+  - name: notifications
   - name: executions
   - name: calendars
   - name: keys
@@ -1092,6 +1093,34 @@ paths:
         '415': {$ref: '#/components/responses/Problem'}
         '503': {$ref: '#/components/responses/Unavailable'}
         '507': {$ref: '#/components/responses/Problem'}
+  /notifications/test:
+    post:
+      tags: [notifications]
+      operationId: testNotification
+      summary: Send a test notification
+      description: |
+        Sends one notification from this node, without retries, and returns the service's response. The destination is
+        that of `job` or `queue`, or is given by `url`. Without any of them, it is the one that jobs inherit. Responds
+        with 200 even if the service refuses the notification, and with 409 if no rule applies.
+      requestBody:
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NotificationTestRequest'}
+      responses:
+        '200':
+          description: The result of the call
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/NotificationTest'}
+        '400': {$ref: '#/components/responses/Problem'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '403': {$ref: '#/components/responses/Problem'}
+        '404': {$ref: '#/components/responses/Problem'}
+        '409': {$ref: '#/components/responses/Problem'}
+        '413': {$ref: '#/components/responses/Problem'}
+        '415': {$ref: '#/components/responses/Problem'}
+        '429': {$ref: '#/components/responses/Problem'}
+        '503': {$ref: '#/components/responses/Unavailable'}
   /deliveries:
     get:
       tags: [cluster]
@@ -2744,10 +2773,36 @@ components:
     NoticeRule:
       type: object
       additionalProperties: true
-      description: Where to send notifications. A request can also give just the URL, as a string
+      description: Where to send notifications. A request can also give just the URL, as a string. Unless the caller has the scopes `read` and `write`, the path of the URL, the header values and the routing key are masked
       properties:
         url: {type: string, description: 'The URL to notify. `none` turns notifications off, overriding the queue and the server. If omitted, it is inherited from them'}
         after: {type: integer, format: int32, description: 'Only in `on_failure`: the number of consecutive failed executions of a recurring job that triggers a notification, from 1 to 1000. Default: 1'}
+        format: {type: string, description: 'The service that the URL belongs to: `cloudevents`, `slack`, `teams`, `discord`, `google_chat`, and in `on_failure` also `pagerduty` or `alertmanager`. Default: `cloudevents`'}
+        headers: {type: object, additionalProperties: {type: string}, description: 'Additional request headers, at most 16 with 4096 characters in total. Values can contain `{secret:NAME}`'}
+        routing_key: {type: string, description: 'The integration key of a PagerDuty service, or `{secret:NAME}`. Required for `pagerduty`, and not allowed otherwise'}
+    NotificationTestRequest:
+      type: object
+      properties:
+        job: {type: string, description: The ID of the job whose rule is tested}
+        queue: {type: string, description: The name of the queue whose rule is tested}
+        event: {type: string, enum: [failed, recovered, completed], description: '`failed` and `recovered` use `on_failure`, and open and resolve a test alert. `completed` uses `on_success`. Default: `failed`'}
+        url: {type: string, description: 'A URL to test without storing it'}
+        format: {type: string, description: 'With `url`: as in a notification rule'}
+        headers: {type: object, additionalProperties: {type: string}, description: 'With `url`: as in a notification rule'}
+        routing_key: {type: string, description: 'With `url`: as in a notification rule'}
+    NotificationTest:
+      type: object
+      additionalProperties: true
+      required: [delivered, format, response_time_ms]
+      properties:
+        delivered: {type: boolean, description: Whether the service responded with a 2xx status}
+        format: {type: string}
+        url: {type: string, description: 'The URL, with its path masked. It is omitted, like `response_excerpt` and `error_message`, if a namespace other than `default` has inherited it from the server'}
+        http_status: {type: integer, format: int32, description: Omitted if there was no response}
+        response_excerpt: {type: string, description: The first 1024 bytes of the response body}
+        error_type: {type: string, description: As in an attempt}
+        error_message: {type: string}
+        response_time_ms: {type: integer, format: int64}
     QueueRequest:
       type: object
       properties:

@@ -1,8 +1,11 @@
 package io.scheduleddb.api;
 
+import static java.util.stream.Collectors.joining;
+
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -26,11 +29,7 @@ public final class JsonText {
     if (value == null) {
       return this;
     }
-    if (out.length() > 1) {
-      out.append(',');
-    }
-    quote(name, out);
-    out.append(':');
+    name(name);
     switch (value) {
       case Number number -> out.append(number);
       case Boolean bool -> out.append(bool.booleanValue());
@@ -39,6 +38,21 @@ public final class JsonText {
       default -> quote(value.toString(), out);
     }
     return this;
+  }
+
+  /// Adds a member whose value is an array of objects.
+  public JsonText withArray(String name, List<JsonText> elements) {
+    name(name);
+    out.append(elements.stream().map(JsonText::toString).collect(joining(",", "[", "]")));
+    return this;
+  }
+
+  private void name(String name) {
+    if (out.length() > 1) {
+      out.append(',');
+    }
+    quote(name, out);
+    out.append(':');
   }
 
   /// Creates an object with the given members.

@@ -30,6 +30,9 @@ import io.scheduleddb.scheduler.leader.EarlyPurger;
 import io.scheduleddb.scheduler.leader.LeaderTasks;
 import io.scheduleddb.scheduler.leader.SlotGranter;
 import io.scheduleddb.scheduler.leader.SlotReader;
+import io.scheduleddb.scheduler.notice.NoticeOrigin;
+import io.scheduleddb.scheduler.notice.RoutingKeyCourier;
+import io.scheduleddb.scheduler.notice.TestNoticeSender;
 import io.scheduleddb.scheduler.policy.Backoff;
 import io.scheduleddb.scheduler.policy.DueTimes;
 import io.scheduleddb.scheduler.policy.FollowingOccurrences;
@@ -48,6 +51,7 @@ import io.scheduleddb.scheduler.service.ReplicatedDeliveryService;
 import io.scheduleddb.scheduler.service.ReplicatedInsightService;
 import io.scheduleddb.scheduler.service.ReplicatedJobService;
 import io.scheduleddb.scheduler.service.ReplicatedNamespaceService;
+import io.scheduleddb.scheduler.service.ReplicatedNoticeService;
 import io.scheduleddb.scheduler.service.ReplicatedOverviewService;
 import io.scheduleddb.scheduler.service.ReplicatedPauseService;
 import io.scheduleddb.scheduler.service.ReplicatedQueueService;
@@ -136,9 +140,7 @@ public final class Scheduler {
       SecretCipher cipher,
       CallExchange exchange) {
     CallSharing sharing = new CallSharing(options, exchange, calls, cipher, clock, random);
-    Courier courier =
-        new SecretCourier(
-            sharing.courier(), store.reader(), cipher, options.defaults().signingSecret(), clock);
+    Courier courier = withCredentials(sharing.courier(), cipher);
     fence.connect(replicator::mayDeliver);
     CommandSender commandSender = new CommandSender(replicator, inbox);
     DueTimes dueTimes = new DueTimes(calendars);
@@ -182,9 +184,22 @@ public final class Scheduler {
             new ReplicatedOverviewService(
                 commandClient, options.slots(), dueTimes, deliveries, clock),
             new ReplicatedNamespaceService(commandClient),
-            new ReplicatedDeliveryService(commandClient));
+            new ReplicatedDeliveryService(commandClient),
+            notices(commandClient, withCredentials(calls, cipher)));
     EarlyPurger purger = new EarlyPurger(options.earlyPurge(), store.reader(), replicator);
     return new Running(dispatcher, purger, services, fence, inbox, sharing, searches);
+  }
+
+  private Courier withCredentials(Courier calls, SecretCipher cipher) {
+    String signingSecret = options.defaults().signingSecret();
+    return new SecretCourier(
+        new RoutingKeyCourier(calls), store.reader(), cipher, signingSecret, clock);
+  }
+
+  private ReplicatedNoticeService notices(CommandClient commandClient, Courier local) {
+    NoticeOrigin origin = NoticeOrigin.of(options.defaults().notices());
+    return new ReplicatedNoticeService(
+        commandClient, local, new TestNoticeSender(local, origin, clock));
   }
 
   private Dispatcher dispatcher(

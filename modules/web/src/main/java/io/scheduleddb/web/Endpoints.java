@@ -20,6 +20,7 @@ import io.scheduleddb.web.endpoint.JobWriteEndpoints;
 import io.scheduleddb.web.endpoint.KeyEndpoints;
 import io.scheduleddb.web.endpoint.MetricsEndpoint;
 import io.scheduleddb.web.endpoint.NamespaceEndpoints;
+import io.scheduleddb.web.endpoint.NoticeEndpoints;
 import io.scheduleddb.web.endpoint.OpenApiEndpoint;
 import io.scheduleddb.web.endpoint.OverviewEndpoints;
 import io.scheduleddb.web.endpoint.QueueEndpoints;
@@ -98,6 +99,7 @@ final class Endpoints {
         Endpoint.delete("/queues/{name}", QueueEndpoints::delete),
         Endpoint.post("/queues/{name}/pause", Set.of(), QueueEndpoints::pause),
         Endpoint.post("/queues/{name}/resume", Set.of(), QueueEndpoints::resume),
+        Endpoint.post("/notifications/test", Set.of(), NoticeEndpoints::test),
         Endpoint.get(
                 "/slots",
                 Set.of("from", "to", QueryParameters.CONSISTENCY),

@@ -45,6 +45,7 @@ public final class RunningServer implements AutoCloseable {
   final StubRedeliveries redeliveries = new StubRedeliveries(scheduling);
   public final InMemoryInsight insight = new InMemoryInsight(scheduling);
   public final InMemoryCalendars calendars = new InMemoryCalendars();
+  final StubNotices notices = new StubNotices();
   public final StubReplicator replicator = new StubReplicator();
   public final RestServer rest;
   public final HttpClient client = HttpClient.newHttpClient();
@@ -157,7 +158,8 @@ public final class RunningServer implements AutoCloseable {
             new InMemoryAudit(),
             new InMemoryOverview(scheduling),
             new InMemoryNamespaces(scheduling),
-            new InMemoryDeliveries(scheduling));
+            new InMemoryDeliveries(scheduling),
+            notices);
     rest.serve(
         new NodeServices(
             streamsPages ? StreamedPages.of(services) : services,

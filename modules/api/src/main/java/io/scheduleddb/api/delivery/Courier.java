@@ -120,6 +120,23 @@ public interface Courier extends AutoCloseable {
           false);
     }
 
+    /// Returns a copy with a different target.
+    public Delivery with(Target other) {
+      return new Delivery(
+          job,
+          recurring,
+          other,
+          due,
+          attempt,
+          webhookId,
+          fence,
+          trace,
+          queue,
+          signing,
+          others,
+          confidential);
+    }
+
     /// Returns a confidential copy, with a target whose secrets are resolved and with signing
     /// secrets.
     public Delivery with(Target other, List<String> secrets) {

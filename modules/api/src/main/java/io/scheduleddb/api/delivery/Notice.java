@@ -3,11 +3,12 @@ package io.scheduleddb.api.delivery;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.job.NoticeDestination;
 import io.scheduleddb.api.job.Outcome;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Locale;
-import java.util.stream.Stream;
+import java.util.regex.Pattern;
 
 /// A pending notification about the outcome of an occurrence.
 ///
@@ -17,6 +18,29 @@ import java.util.stream.Stream;
 /// @param at when the event happened
 public record Notice(Place place, Kind kind, Outcome outcome, int failures, Instant at) {
   private static final String OVERFLOW_JOB = "notice-overflow";
+  private static final Pattern JOB_NAME =
+      Pattern.compile(OVERFLOW_JOB + "|notice-\\d+-\\d+--?\\d{12,}(-ok)?");
+
+  /// The header in which a notification job stores PagerDuty's routing key, so that the key is
+  /// masked and can be a secret. It is moved into the body before the call. Users can't set it.
+  public static final String ROUTING_KEY_HEADER = "Scheduled-Routing-Key";
+
+  /// Returns whether an ID is that of a job that delivers a notification.
+  public static boolean isJob(JobId id) {
+    return id.value().contains("notice-") && JOB_NAME.matcher(id.name()).matches();
+  }
+
+  /// Returns a name that [#isJob] recognizes. The time is padded, so that the name can't be
+  /// confused with one such as `notice-2030-01-31`.
+  public static String jobName(long index, long job, Instant due) {
+    return String.format(Locale.ROOT, "notice-%d-%d-%013d", index, job, due.toEpochMilli());
+  }
+
+  /// Returns the name of the job that delivers this notice, which is the same on every leader.
+  public String jobName() {
+    String name = jobName(place.index(), place.job(), place.due());
+    return place.isAboutFailures() ? name : name + "-ok";
+  }
 
   /// Returns the id of the one job that carries a namespace's notifications while it is at a limit.
   public static JobId overflowJob(NamespaceName namespace) {
@@ -51,8 +75,8 @@ public record Notice(Place place, Kind kind, Outcome outcome, int failures, Inst
 
   /// The key of a notice. Notices for the same URL are sorted in log order.
   ///
-  /// @param url the recipient. If a namespace configured it rather than the cluster, it is prefixed
-  ///   with that namespace and a slash, because secrets are resolved per namespace.
+  /// @param url the text of the destination. If a namespace configured it rather than the cluster,
+  ///   it is prefixed with that namespace and a slash, because secrets are resolved per namespace.
   /// @param alarm whether notices of its kind may be summarized when there are many
   /// @param index the index of the log entry that caused it
   /// @param job the job's number
@@ -70,17 +94,22 @@ public record Notice(Place place, Kind kind, Outcome outcome, int failures, Inst
 
     /// Returns the namespace of the job that delivers the notification. Readers of that namespace
     /// see the address, so an address from the settings stays in the default one, even when a
-    /// team's rule has inherited it.
+    /// team's rule has inherited it. Only plain destinations are compared: any other has a prefix
+    /// only if the team set it.
     public NamespaceName owner(JobNotices settings) {
-      boolean isOfSettings =
-          Stream.of(settings.onFailure(), settings.onSuccess())
-              .anyMatch(rule -> rule != null && address().equals(rule.url()));
+      NoticeDestination destination = destination();
+      boolean isOfSettings = destination.isPlain() && settings.destinations().contains(destination);
       return isOfSettings ? NamespaceName.DEFAULT : namespace();
     }
 
-    /// Returns the recipient's URL, without a namespace prefix.
-    public String address() {
-      return hasNamespace() ? NamespaceName.local(url) : url;
+    /// Returns the recipient.
+    public NoticeDestination destination() {
+      return NoticeDestination.parse(hasNamespace() ? NamespaceName.local(url) : url);
+    }
+
+    /// Returns whether it belongs to an `on_failure` rule.
+    public boolean isAboutFailures() {
+      return alarm || destination().format().opensAlerts();
     }
 
     private boolean hasNamespace() {

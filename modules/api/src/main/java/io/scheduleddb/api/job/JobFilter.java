@@ -1,6 +1,7 @@
 package io.scheduleddb.api.job;
 
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.delivery.Notice;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -96,7 +97,9 @@ public record JobFilter(
   }
 
   private static boolean hasText(JobSpec spec, String text) {
-    return Stream.of(spec.id().name(), spec.metadata().name(), spec.target().url())
+    // Searching the URL of a notification would reveal it, one character at a time.
+    String url = Notice.isJob(spec.id()) ? null : spec.target().url();
+    return Stream.of(spec.id().name(), spec.metadata().name(), url)
         .anyMatch(each -> each != null && each.toLowerCase(Locale.ROOT).contains(text));
   }
 

@@ -1,5 +1,7 @@
 package io.scheduleddb.api.job;
 
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The notification rules of a job, a queue or the cluster. The most specific rule applies.
@@ -27,7 +29,19 @@ public record JobNotices(@Nullable NoticeRule onFailure, @Nullable NoticeRule on
     if (own == null || own.url() != null) {
       return own == null ? outer : own;
     }
-    return outer == null ? null : new NoticeRule(outer.url(), own.after());
+    return outer == null ? null : new NoticeRule(own.after(), outer.destination());
+  }
+
+  /// Returns the destinations that these rules set themselves.
+  public List<NoticeDestination> destinations() {
+    return Stream.of(onFailure, onSuccess)
+        .flatMap(rule -> Stream.ofNullable(rule == null ? null : rule.destination()))
+        .toList();
+  }
+
+  /// Returns whether all destinations are plain, so that release 1.0 can read them.
+  public boolean isPlain() {
+    return destinations().stream().allMatch(NoticeDestination::isPlain);
   }
 
   /// Returns the approximate size, in characters.

@@ -5,10 +5,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Defines where and when notifications are sent.
 ///
-/// @param url the recipient; [#NOBODY] to disable notifications; null to inherit the URL of the
-///   queue or cluster
 /// @param after the number of consecutive failures of a recurring job before a notification is sent
-public record NoticeRule(@Nullable String url, int after) {
+/// @param destination the recipient, whose URL is [#NOBODY] to disable notifications; null to
+///   inherit the recipient
+public record NoticeRule(int after, @Nullable NoticeDestination destination) {
   /// The URL value that disables notifications.
   public static final String NOBODY = "none";
 
@@ -19,24 +19,35 @@ public record NoticeRule(@Nullable String url, int after) {
     Invariant.check(after >= 1 && after <= MOST_FAILURES, "failures before a notice", after);
   }
 
+  /// Creates a rule with a plain destination, or with an inherited one if `url` is null.
+  public NoticeRule(@Nullable String url, int after) {
+    this(after, url == null ? null : new NoticeDestination(url));
+  }
+
   /// Creates a rule that notifies on the first event.
   public NoticeRule(String url) {
     this(url, 1);
   }
 
+  /// Returns the URL of the destination, or null if it is inherited.
+  public @Nullable String url() {
+    return destination == null ? null : destination.url();
+  }
+
   /// Returns whether the rule has a URL to call.
   public boolean isCalled() {
-    return url != null && !url.equals(NOBODY);
+    return destination != null && !destination.url().equals(NOBODY);
   }
 
   /// Returns the single-line form that [#parse] reads.
   public String text() {
-    return url == null ? Integer.toString(after) : after + " " + url;
+    return destination == null ? Integer.toString(after) : after + " " + destination.text();
   }
 
   public static NoticeRule parse(String text) {
     String[] parts = text.split(" ", 2);
-    return new NoticeRule(parts.length == 1 ? null : parts[1], Integer.parseInt(parts[0]));
+    return new NoticeRule(
+        Integer.parseInt(parts[0]), parts.length == 1 ? null : NoticeDestination.parse(parts[1]));
   }
 
   /// Like [#parse], but returns null if `text` is null.

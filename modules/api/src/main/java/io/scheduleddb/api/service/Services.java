@@ -13,4 +13,5 @@ public record Services(
     AuditService audit,
     OverviewService overview,
     NamespaceService namespaces,
-    DeliveryService deliveries) {}
+    DeliveryService deliveries,
+    NoticeService notices) {}

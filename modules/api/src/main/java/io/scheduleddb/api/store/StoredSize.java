@@ -57,8 +57,8 @@ public final class StoredSize {
     return RESOURCE
         + utf8(queue.name())
         + utf8(queue.signingSecret())
-        + url(queue.notices().onFailure())
-        + url(queue.notices().onSuccess());
+        + destination(queue.notices().onFailure())
+        + destination(queue.notices().onSuccess());
   }
 
   public static long of(ApiKey key) {
@@ -73,8 +73,8 @@ public final class StoredSize {
     return OUTCOME + utf8(reason);
   }
 
-  private static long url(@Nullable NoticeRule rule) {
-    return rule == null ? 0 : utf8(rule.url());
+  private static long destination(@Nullable NoticeRule rule) {
+    return rule == null || rule.destination() == null ? 0 : utf8(rule.destination().text());
   }
 
   private static long utf8(@Nullable String text) {

@@ -30,6 +30,9 @@ public record Telemetry(Deliveries deliveries, Log log, Store store, Link link) 
     /// Occurrences of a job got an outcome.
     default void recorded(Outcome outcome, int count) {}
 
+    /// The execution of a notification job got an outcome.
+    default void notified(Outcome outcome) {}
+
     /// A slot was granted to this node.
     default void granted() {}
 

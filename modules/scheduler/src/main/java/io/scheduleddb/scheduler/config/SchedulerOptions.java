@@ -4,6 +4,7 @@ import io.scheduleddb.api.Invariant;
 import io.scheduleddb.api.job.JobNotices;
 import io.scheduleddb.api.service.JobSimulation;
 import java.time.Duration;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /// The scheduler's settings on one node.
@@ -64,8 +65,14 @@ public record SchedulerOptions(
   ///
   /// @param defaults the rules that apply if neither a job nor its queue sets them
   /// @param publicUrl the URL of the dashboard, or null if it is unknown
-  public record Notices(JobNotices defaults, @Nullable String publicUrl) {
+  /// @param cluster the ID of the cluster, which identifies the sender
+  public record Notices(JobNotices defaults, @Nullable String publicUrl, UUID cluster) {
     public static final Notices NONE = new Notices(JobNotices.NONE, null);
+
+    /// Creates the settings of a scheduler that belongs to no cluster.
+    public Notices(JobNotices defaults, @Nullable String publicUrl) {
+      this(defaults, publicUrl, new UUID(0, 0));
+    }
   }
 
   public SchedulerOptions {
@@ -128,6 +135,25 @@ public record SchedulerOptions(
         fenceWindow,
         defaults,
         EarlyPurge.OFF);
+  }
+
+  /// Returns a copy for a member of the given cluster.
+  public SchedulerOptions inCluster(UUID cluster) {
+    Notices notices = new Notices(defaults.notices.defaults, defaults.notices.publicUrl, cluster);
+    return new SchedulerOptions(
+        node,
+        slotGap,
+        maxInFlight,
+        maxInFlightPerHost,
+        maxInFlightBytes,
+        maxBuffered,
+        catchUpRate,
+        jobLimit,
+        retention,
+        auditRetention,
+        fenceWindow,
+        new Defaults(defaults.maxAttempts, defaults.timeout, defaults.signingSecret, notices),
+        earlyPurge);
   }
 
   public Slots slots() {

@@ -2,13 +2,16 @@ package io.scheduleddb.scheduler.dispatch;
 
 import io.scheduleddb.api.Event;
 import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.delivery.Notice;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.NoticeMask;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.RetryPolicy;
 import io.scheduleddb.api.log.Command.Verdict;
 import io.scheduleddb.scheduler.coordination.InFlightAttempt;
+import io.scheduleddb.scheduler.notice.NoticeJobFactory;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +29,10 @@ final class FailureReporter {
   private final Window pauses =
       new Window("jobs-paused", "further paused jobs were not logged individually");
 
+  private final Window notifications =
+      new Window(
+          "notifications-failed", "further failed notifications were not logged individually");
+
   /// Logs a finished attempt if it is a final or persistent failure.
   void ended(InFlightAttempt flight, Attempt attempt, Verdict verdict, Instant now) {
     if (verdict instanceof Verdict.Retry(Instant at)
@@ -40,6 +47,13 @@ final class FailureReporter {
         about("delivery-failed", flight, attempt, outcome)
             .with("reason", reason)
             .warn("an execution failed permanently");
+      }
+      // It has its own limit, because the failures that it reports would use up the shared one.
+      if (Notice.isJob(flight.job().id()) && notifications.tryAcquire(now)) {
+        about("notification-failed", flight, attempt, outcome)
+            .with("notice_of", flight.job().spec().labels().get(NoticeJobFactory.LABEL))
+            .with("url", NoticeMask.url(flight.job().spec().target().url()))
+            .warn("a notification could not be delivered");
       }
     }
   }
@@ -82,6 +96,7 @@ final class FailureReporter {
     failures.step(now);
     delays.step(now);
     pauses.step(now);
+    notifications.step(now);
   }
 
   /// The rate limit for one kind of event.

@@ -10,6 +10,8 @@ import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.NoticeStore.Recipient;
 import io.scheduleddb.api.store.NoticeStore.Waiting;
 import io.scheduleddb.scheduler.config.SchedulerOptions;
+import io.scheduleddb.scheduler.notice.NoticeJobFactory;
+import io.scheduleddb.scheduler.notice.NoticeOrigin;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,9 +27,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A receiver that is down makes thousands of jobs fail. Each URL therefore gets the first
 /// [#MAX_INDIVIDUAL] failure notifications of a minute individually, and the rest as one digest at
-/// the end of that minute. Completion notifications are always sent individually. The exception is
-/// a namespace that is at a limit: all of its notifications go through one overflow job, as a
-/// digest per recipient ([NoticeLimits]).
+/// the end of that minute. Completion notifications, and the alerts of recurring jobs, are always
+/// sent individually. The exception is a namespace that is at a limit: all of its notifications go
+/// through one overflow job, as a digest per recipient ([NoticeLimits]).
 public final class NoticeSender {
   static final int MAX_INDIVIDUAL = 10;
   static final Duration WINDOW = Duration.ofMinutes(1);
@@ -78,8 +80,8 @@ public final class NoticeSender {
     this.reader = reader;
     this.commandSender = commandSender;
     this.options = options.defaults().notices();
-    this.jobs = new NoticeJobFactory(reader, this.options.publicUrl(), false);
-    this.overflowJobs = new NoticeJobFactory(reader, this.options.publicUrl(), true);
+    this.jobs = new NoticeJobFactory(reader, NoticeOrigin.of(this.options), false);
+    this.overflowJobs = new NoticeJobFactory(reader, NoticeOrigin.of(this.options), true);
     this.limits = new NoticeLimits(reader, capacity, options.jobLimit());
   }
 

@@ -8,6 +8,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobNotices;
 import io.scheduleddb.api.job.JobStatus;
+import io.scheduleddb.api.job.NoticeDestination;
 import io.scheduleddb.api.job.NoticeRule;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Pause;
@@ -16,6 +17,7 @@ import io.scheduleddb.api.job.Streak;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.scheduler.coordination.Inbox;
+import io.scheduleddb.scheduler.notice.NoticeRules;
 import java.time.Instant;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +39,9 @@ final class NoticeTransitions {
     Job job = context.isSince(SINCE) ? context.writer().job(entry.job()) : null;
     if (job == null || isExpectedMiss(job, outcome, reason, context)) {
       return;
+    }
+    if (Notice.isJob(job.id())) {
+      context.telemetry().notified(outcome);
     }
     boolean recurring = job.spec().schedule().recurring();
     // Release 1.0 reads a streak without an outcome as empty, even if it was notified.
@@ -63,25 +68,26 @@ final class NoticeTransitions {
   }
 
   private static void completed(Job job, Instant due, Streak before, ApplyContext context) {
-    JobNotices rules = rules(job, context);
+    NoticeRules rules = rules(job, context);
     Outcome outcome = Outcome.COMPLETED;
     if (before.told()) {
       JobEvent recovery = new JobEvent(Kind.RECOVERED, job, due, outcome, before.failures());
-      add(rules.onFailure(), recovery, context);
+      add(rules, recovery, context);
     }
-    add(rules.onSuccess(), new JobEvent(Kind.COMPLETED, job, due, outcome, 0), context);
+    add(rules, new JobEvent(Kind.COMPLETED, job, due, outcome, 0), context);
   }
 
   /// Stores a failure notice if the rules call for one; returns whether it did.
   private static boolean failed(Job job, Instant due, Streak streak, ApplyContext context) {
-    NoticeRule rule = rules(job, context).onFailure();
+    NoticeRules rules = rules(job, context);
+    NoticeRule rule = rules.rule(true);
     boolean recurring = job.spec().schedule().recurring();
     if (rule == null || (recurring && streak.failures() < rule.after())) {
       return false;
     }
     Outcome outcome = Objects.requireNonNull(streak.last());
     Kind kind = outcome == Outcome.MISSED ? Kind.MISSED : Kind.FAILED;
-    return add(rule, new JobEvent(kind, job, due, outcome, streak.failures()), context);
+    return add(rules, new JobEvent(kind, job, due, outcome, streak.failures()), context);
   }
 
   /// Called when this occurrence's outcome has paused its job. The notice also counts as the notice
@@ -90,9 +96,7 @@ final class NoticeTransitions {
     Streak streak = job.streak();
     Outcome outcome = Objects.requireNonNullElse(streak.last(), Outcome.FAILED);
     JobEvent pause = new JobEvent(Kind.PAUSED, job, due, outcome, streak.failures());
-    if (context.isSince(SINCE)
-        && add(rules(job, context).onFailure(), pause, context)
-        && !streak.told()) {
+    if (context.isSince(SINCE) && add(rules(job, context), pause, context) && !streak.told()) {
       context.writer().update(job, job.withStreak(streak.asTold()));
     }
   }
@@ -110,29 +114,26 @@ final class NoticeTransitions {
         && !job.status().isFinal();
   }
 
-  private static JobNotices rules(Job job, ApplyContext context) {
+  private static NoticeRules rules(Job job, ApplyContext context) {
     String name = job.spec().placement().queue();
     Queue queue = name == null ? null : context.writer().queues().queue(name);
     JobNotices all = context.writer().notices().defaults();
-    JobNotices outer = queue == null ? all : queue.notices().within(all);
-    return job.spec().notices().within(outer);
+    return NoticeRules.of(job.id().namespace(), job.spec().notices(), queue, all);
   }
 
   /// An event that may cause a notice.
   private record JobEvent(Kind kind, Job job, Instant due, Outcome outcome, int failures) {}
 
   /// Stores a notice; returns false if the rule has no recipient.
-  private static boolean add(@Nullable NoticeRule rule, JobEvent event, ApplyContext context) {
-    String url = rule == null || !rule.isCalled() ? null : rule.url();
-    if (rule == null || url == null) {
+  private static boolean add(NoticeRules rules, JobEvent event, ApplyContext context) {
+    String address = rules.address(event.kind != Kind.COMPLETED);
+    if (address == null) {
       return false;
     }
-    boolean alarm = event.kind != Kind.COMPLETED;
     long index = context.position().index();
-    JobNotices all = context.writer().notices().defaults();
-    boolean everywhere = rule.equals(alarm ? all.onFailure() : all.onSuccess());
-    String address = everywhere ? url : event.job.id().namespace().qualify(url);
-    Notice.Place place = new Notice.Place(address, alarm, index, event.job.number(), event.due);
+    Notice.Place place =
+        new Notice.Place(
+            address, mayBeSummarized(rules, event), index, event.job.number(), event.due);
     context
         .writer()
         .notices()
@@ -140,6 +141,17 @@ final class NoticeTransitions {
     NoticeOverflow.bound(place, context);
     context.effects().add(new Inbox.Message.NoticesWait());
     return true;
+  }
+
+  /// A digest can't open or resolve the alert of a single job. Recurring jobs report each streak
+  /// only once, so their alerts don't need one.
+  private static boolean mayBeSummarized(NoticeRules rules, JobEvent event) {
+    if (event.kind == Kind.COMPLETED) {
+      return false;
+    }
+    NoticeDestination destination = Objects.requireNonNull(rules.rule(true)).destination();
+    return !event.job.spec().schedule().recurring()
+        || !Objects.requireNonNull(destination).format().opensAlerts();
   }
 
   static Reply send(Command.SendNotices send, ApplyContext context) {

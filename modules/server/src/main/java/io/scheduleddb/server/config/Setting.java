@@ -97,7 +97,16 @@ public enum Setting {
   ON_FAILURE_URL("URL for failure notifications, unless a job or queue sets its own; default none"),
   ON_FAILURE_AFTER(
       "consecutive failures of a recurring job before a notification, 1 to 1000; default 1"),
+  ON_FAILURE_FORMAT(
+      "format of failure notifications: cloudevents, slack, teams, discord, google_chat, pagerduty or alertmanager; default cloudevents"),
+  ON_FAILURE_HEADERS(
+      "headers for failure notifications, kept secret: name=value,..., percent-encoded"),
+  ON_FAILURE_ROUTING_KEY("for pagerduty: integration key of the service, kept secret"),
   ON_SUCCESS_URL("URL for success notifications, unless a job or queue sets its own; default none"),
+  ON_SUCCESS_FORMAT(
+      "format of success notifications: cloudevents, slack, teams, discord or google_chat; default cloudevents"),
+  ON_SUCCESS_HEADERS(
+      "headers for success notifications, kept secret: name=value,..., percent-encoded"),
   CATCH_UP_RATE("overdue calls started per second after an outage; default 500"),
   MAX_REQUEST_BODY_SIZE("maximum size of a request body, in bytes or with KB or MB; default 1MB"),
   EXECUTION_HISTORY_RETENTION(

@@ -79,13 +79,18 @@ public final class JobSearch {
             WHERE e.job = number AND attempt > tried + 1) ORDER BY number LIMIT 1\
           """);
 
-  /// No index applies, so the jobs are scanned. The namespace prefix of an ID is not searched.
+  /// No index applies, so the jobs are scanned. The namespace prefix of an ID is not searched, nor
+  /// is the URL of a notification, which is a credential.
   private static final Query BY_TEXT =
       Query.of(
           """
           SELECT number FROM job CROSS JOIN spec USING (number)
           WHERE (substr(id, instr(id, '/') + 1) LIKE ?1 ESCAPE '\\'
-              OR name LIKE ?1 ESCAPE '\\' OR url LIKE ?1 ESCAPE '\\')
+              OR name LIKE ?1 ESCAPE '\\'
+              OR (url LIKE ?1 ESCAPE '\\'
+                AND substr(id, instr(id, '/') + 1) <> 'notice-overflow'
+                AND substr(id, instr(id, '/') + 1) NOT GLOB
+                  'notice-[0-9]*-[0-9]*-*[0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9]*'))
             AND ?2 >= number AND number >= ?3 ORDER BY number LIMIT 1\
           """);
 

@@ -9,12 +9,21 @@ import io.scheduleddb.api.service.JobSimulation;
 import io.scheduleddb.api.service.ZoneImpact;
 import java.time.Instant;
 
-/// An [InsightService] for a key that is restricted to some jobs.
+/// An [InsightService] for a key that is restricted to some jobs or must not see credentials.
 record BoundInsightService(BoundJobs jobs, InsightService all) implements InsightService {
   @Override
   public Explanation explain(JobId id, Instant at, Consistency consistency) {
     var _ = jobs.job(id, consistency);
-    return all.explain(id, at, consistency);
+    Explanation full = all.explain(id, at, consistency);
+    return new Explanation(
+        jobs.shown(full.job()),
+        full.at(),
+        full.verdict(),
+        full.due(),
+        full.reasons(),
+        full.execution() == null ? null : jobs.shown(id, full.execution()),
+        full.before(),
+        full.after());
   }
 
   /// A simulation stores nothing, so the key doesn't have to cover the job.
@@ -25,11 +34,13 @@ record BoundInsightService(BoundJobs jobs, InsightService all) implements Insigh
 
   @Override
   public ZoneImpact zoneImpact(long after, int limit, Consistency consistency) {
-    throw BoundJobs.forbidden("it covers only some jobs, but this request applies to all jobs");
+    jobs.requireAll();
+    return all.zoneImpact(after, limit, consistency);
   }
 
   @Override
   public ZoneImpact applyZones(long after, int limit) {
-    throw BoundJobs.forbidden("it covers only some jobs, but this request applies to all jobs");
+    jobs.requireAll();
+    return all.applyZones(after, limit);
   }
 }

@@ -110,7 +110,8 @@ record BoundJobService(BoundJobs jobs) implements JobService {
   public ResultPage<Execution, Instant> executions(
       JobId id, @Nullable Instant before, int limit, Consistency consistency) {
     var _ = jobs.job(id, consistency);
-    return jobs.all().executions(id, before, limit, consistency);
+    return jobs.shown(
+        jobs.all().executions(id, before, limit, consistency), each -> jobs.shown(id, each));
   }
 
   @Override

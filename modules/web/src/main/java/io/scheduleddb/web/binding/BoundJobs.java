@@ -4,11 +4,13 @@ import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.ResultPage;
 import io.scheduleddb.api.access.KeyBinding;
+import io.scheduleddb.api.delivery.Execution;
 import io.scheduleddb.api.delivery.LedgerEntry;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.job.NoticeMask;
 import io.scheduleddb.api.job.NoticeRule;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.log.Precondition;
@@ -23,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// Restricts access to the jobs that a key covers. Other jobs appear not to exist.
@@ -45,20 +48,30 @@ record BoundJobs(JobService all, KeyBinding binding, boolean masks) {
     return masks ? HeaderMask.masked(job) : job;
   }
 
-  <K> ResultPage<Job, K> shown(ResultPage<Job, K> page) {
-    return masks ? new ResultPage<>(new Masked(page.items()), page.read(), page.next()) : page;
+  Execution shown(JobId id, Execution execution) {
+    return masks ? NoticeMask.of(id, execution) : execution;
   }
 
-  /// Masks jobs lazily, as they are read.
-  private record Masked(Iterator<Job> all) implements Iterator<Job> {
+  <K> ResultPage<Job, K> shown(ResultPage<Job, K> page) {
+    return shown(page, HeaderMask::masked);
+  }
+
+  <T, K> ResultPage<T, K> shown(ResultPage<T, K> page, UnaryOperator<T> mask) {
+    return masks
+        ? new ResultPage<>(new Masked<>(page.items(), mask), page.read(), page.next())
+        : page;
+  }
+
+  /// Masks items lazily, as they are read.
+  private record Masked<T>(Iterator<T> all, UnaryOperator<T> mask) implements Iterator<T> {
     @Override
     public boolean hasNext() {
       return all.hasNext();
     }
 
     @Override
-    public Job next() {
-      return HeaderMask.masked(all.next());
+    public T next() {
+      return mask.apply(all.next());
     }
   }
 
@@ -112,7 +125,7 @@ record BoundJobs(JobService all, KeyBinding binding, boolean masks) {
   }
 
   private static boolean hasSecret(@Nullable NoticeRule rule) {
-    return rule != null && rule.url() != null && SecretText.hasSecret(rule.url());
+    return rule != null && rule.destination() != null && rule.destination().hasSecret();
   }
 
   /// Throws if the draft would replace a job that the key doesn't cover. Returns `expected`,

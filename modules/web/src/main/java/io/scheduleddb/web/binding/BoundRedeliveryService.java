@@ -12,7 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A [RedeliveryService] for a key that is restricted to some jobs.
+/// A [RedeliveryService] for a key that is restricted to some jobs or must not see credentials.
 record BoundRedeliveryService(BoundJobs jobs, RedeliveryService all) implements RedeliveryService {
   @Override
   public Reply.Placed redeliver(
@@ -33,7 +33,9 @@ record BoundRedeliveryService(BoundJobs jobs, RedeliveryService all) implements 
     LedgerEntry.Filter within = jobs.within(filter);
     return within == null
         ? new ResultPage<>(List.of(), null)
-        : all.settled(within, after, limit, consistency);
+        : jobs.shown(
+            all.settled(within, after, limit, consistency),
+            each -> each.with(jobs.shown(each.id(), each.execution())));
   }
 
   @Override

@@ -3,6 +3,8 @@ package io.scheduleddb.web.binding;
 import io.scheduleddb.api.access.KeyBinding;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.service.JobService;
+import io.scheduleddb.api.service.NoticeService;
+import io.scheduleddb.api.service.QueueService;
 import io.scheduleddb.api.service.Services;
 import io.scheduleddb.web.access.AccessRights;
 import java.util.SortedSet;
@@ -33,21 +35,26 @@ public final class BoundServices {
   public static Services of(Services services, AccessRights rights) {
     KeyBinding binding = rights.binding();
     BoundJobs jobs = new BoundJobs(services.jobs(), binding, !rights.seesHeaders());
+    QueueService queues =
+        jobs.masks() ? new MaskedQueueService(services.queues()) : services.queues();
+    SortedSet<String> wholeQueues = binding.labels().isEmpty() ? binding.queues() : NO_QUEUE;
+    NoticeService notices = new BoundNoticeService(jobs, services.notices(), wholeQueues);
     if (!binding.isBound()) {
       return jobs.masks()
           ? new Services(
               new BoundJobService(jobs),
-              services.insight(),
+              new BoundInsightService(jobs, services.insight()),
               new BoundPauseService(jobs, services.pauses()),
-              services.redeliveries(),
+              new BoundRedeliveryService(jobs, services.redeliveries()),
               services.calendars(),
-              services.queues(),
+              queues,
               services.keys(),
               services.secrets(),
               services.audit(),
               new BoundOverviewService(jobs, services.overview()),
               services.namespaces(),
-              new BoundDeliveryService(jobs, services.deliveries()))
+              new BoundDeliveryService(jobs, services.deliveries()),
+              notices)
           : services;
     }
     return new Services(
@@ -56,13 +63,13 @@ public final class BoundServices {
         new BoundPauseService(jobs, services.pauses()),
         new BoundRedeliveryService(jobs, services.redeliveries()),
         new BoundCalendarService(services.calendars()),
-        new BoundQueueService(
-            services.queues(), binding.labels().isEmpty() ? binding.queues() : NO_QUEUE),
+        new BoundQueueService(queues, wholeQueues),
         services.keys(),
         new BoundSecretService(),
         services.audit(),
         new BoundOverviewService(jobs, services.overview()),
         services.namespaces(),
-        new BoundDeliveryService(jobs, services.deliveries()));
+        new BoundDeliveryService(jobs, services.deliveries()),
+        notices);
   }
 }

@@ -2,18 +2,19 @@ package io.scheduleddb.web.binding;
 
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.job.NoticeMask;
 import io.scheduleddb.api.job.Target;
 
-/// Masks credentials in job headers for callers that lack the scope `read` or `write`. Stored
-/// secrets need no masking, because headers contain only references to them.
+/// Masks credentials in job headers and notification rules for callers that lack the scope `read`
+/// or `write`. Stored secrets need no masking, because headers contain only references to them.
 final class HeaderMask {
   private HeaderMask() {}
 
   static Job masked(Job job) {
-    JobSpec spec = job.spec();
+    JobSpec spec = NoticeMask.of(job.spec());
     Target target = spec.target();
     if (target.headers().stream().noneMatch(Target.Header::isConfidential)) {
-      return job;
+      return job.withSpec(spec);
     }
     Target shown =
         new Target(

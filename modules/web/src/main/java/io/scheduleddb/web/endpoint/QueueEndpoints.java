@@ -26,11 +26,12 @@ public final class QueueEndpoints {
     String name = exchange.name("queue");
     QueueFields fields = QueueFields.read(exchange.content().requiredText(), exchange.rawId());
     QueueService queues = exchange.parts().services().queues();
+    Queue wanted = fields.queue(name);
+    exchange.parts().services().notices().check(wanted.notices());
     if (exchange.query().bool("dry_run")) {
-      Queue wanted = fields.queue(name);
       return ApiResponse.ok(settings(wanted, new JsonBuffer().open('{')).close('}'));
     }
-    Reply.QueueSet set = queues.put(fields.queue(name), fields.paused);
+    Reply.QueueSet set = queues.put(wanted, fields.paused);
     Status status = set.created() ? Status.CREATED_201 : Status.OK_200;
     return ApiResponse.json(status, settings(set.queue(), new JsonBuffer().open('{')).close('}'))
         .with(exchange.location("/queues/" + exchange.rawId()));

@@ -53,9 +53,13 @@ public final class JobPatch {
     }
   }
 
-  /// Returns whether a patch sets or removes `member` of the object `field`.
-  static boolean sets(String patch, String field, String member) {
-    return read(patch).get(field) instanceof Map<?, ?> members && members.containsKey(member);
+  /// Returns whether a patch sets or removes the member at a path of nested objects.
+  static boolean sets(String patch, String... path) {
+    Object value = read(patch);
+    for (String name : path) {
+      value = value instanceof Map<?, ?> members ? members.get(name) : null;
+    }
+    return value != null;
   }
 
   /// Parses an object's members. A nested object becomes a map, and any other value its compact

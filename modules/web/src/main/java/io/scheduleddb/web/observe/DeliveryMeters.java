@@ -15,11 +15,17 @@ final class DeliveryMeters implements Telemetry.Deliveries {
   private static final String ATTEMPTS_HELP =
       "Finished attempts, by error type; none means a 2xx response";
 
+  private static final String NOTIFICATIONS = "scheduled_db_notifications";
+  private static final String NOTIFICATIONS_HELP =
+      "Notifications that were delivered or failed permanently";
+
   private final Counter delivered;
   private final Map<ErrorType, Counter> failed;
   private final Map<Outcome, Counter> outcomes;
   private final Timer lateness;
   private final Timer calls;
+  private final Counter notificationsDelivered;
+  private final Counter notificationsFailed;
   private final Counter grants;
   private final Counter purged;
   private final Counter purgedEarly;
@@ -70,6 +76,10 @@ final class DeliveryMeters implements Telemetry.Deliveries {
             10_000,
             30_000,
             60_000);
+    notificationsDelivered =
+        meterFactory.counter(NOTIFICATIONS, NOTIFICATIONS_HELP, "result", "delivered");
+    notificationsFailed =
+        meterFactory.counter(NOTIFICATIONS, NOTIFICATIONS_HELP, "result", "failed");
     grants =
         meterFactory.counter(
             "scheduled_db_grants", "Time slots that this node was granted to dispatch");
@@ -100,6 +110,15 @@ final class DeliveryMeters implements Telemetry.Deliveries {
   @Override
   public void recorded(Outcome outcome, int count) {
     Objects.requireNonNull(outcomes.get(outcome)).increment(count);
+  }
+
+  @Override
+  public void notified(Outcome outcome) {
+    switch (outcome) {
+      case COMPLETED -> notificationsDelivered.increment();
+      case FAILED, TIMEOUT, MISSED, UNKNOWN -> notificationsFailed.increment();
+      case CANCELLED, SKIPPED -> {}
+    }
   }
 
   @Override

@@ -1,6 +1,8 @@
 package io.scheduleddb.web.resource;
 
 import io.scheduleddb.api.HttpUrl;
+import io.scheduleddb.api.job.HeaderCheck;
+import io.scheduleddb.api.job.NoticeMask;
 import io.scheduleddb.api.secret.SecretText;
 import io.scheduleddb.web.http.HttpTokens;
 import io.scheduleddb.web.json.InvalidFieldException;
@@ -23,7 +25,11 @@ public final class UrlField {
   /// Parses an `http` or `https` URL. It is returned unchanged unless it has non-ASCII characters,
   /// which are encoded. A fragment is rejected, because it would never be sent.
   public static String read(JsonInput in) {
-    return address(Scalars.word(in, MAX_LENGTH).strip());
+    String url = Scalars.word(in, MAX_LENGTH).strip();
+    if (NoticeMask.isMasked(url)) {
+      throw new InvalidFieldException(HeaderCheck.MASKED);
+    }
+    return address(url);
   }
 
   /// Validates a URL. Most URLs take a fast path that avoids `java.net.URI`.

@@ -21,6 +21,7 @@ import io.scheduleddb.web.InMemoryScheduling;
 import io.scheduleddb.web.InMemorySecrets;
 import io.scheduleddb.web.RunningServer;
 import io.scheduleddb.web.StubCluster;
+import io.scheduleddb.web.StubNotices;
 import io.scheduleddb.web.StubRedeliveries;
 import io.scheduleddb.web.StubReplicator;
 import java.time.InstantSource;
@@ -52,7 +53,8 @@ final class NodeChecksTest {
                 new InMemoryAudit(),
                 new InMemoryOverview(scheduling),
                 new InMemoryNamespaces(scheduling),
-                new InMemoryDeliveries(scheduling)),
+                new InMemoryDeliveries(scheduling),
+                new StubNotices()),
             replicator,
             () -> RunningServer.STORAGE,
             cluster::answer,

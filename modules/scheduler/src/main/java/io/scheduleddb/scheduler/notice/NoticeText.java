@@ -1,4 +1,4 @@
-package io.scheduleddb.scheduler.leader;
+package io.scheduleddb.scheduler.notice;
 
 import io.scheduleddb.api.JsonText;
 import io.scheduleddb.api.delivery.Attempt;
@@ -19,7 +19,10 @@ record NoticeText(String title, String text) {
   private static final int LONGEST_TITLE = 200;
 
   NoticeText {
-    title = title.substring(0, Math.min(title.length(), LONGEST_TITLE));
+    if (title.length() > LONGEST_TITLE) {
+      boolean splitsPair = Character.isLowSurrogate(title.charAt(LONGEST_TITLE));
+      title = title.substring(0, splitsPair ? LONGEST_TITLE - 1 : LONGEST_TITLE);
+    }
   }
 
   static NoticeText of(Notice notice, Job job, @Nullable Execution execution) {

@@ -1,0 +1,24 @@
+package io.scheduleddb.api.job;
+
+import java.util.Locale;
+
+/// The request format of a notification. The names are stored, so they must never change.
+public enum NoticeFormat {
+  CLOUDEVENTS,
+  SLACK,
+  TEAMS,
+  DISCORD,
+  GOOGLE_CHAT,
+  PAGERDUTY,
+  ALERTMANAGER;
+
+  /// Returns the name used in the API.
+  public String text() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
+  /// Returns whether a failure opens an alert that the recovery resolves.
+  public boolean opensAlerts() {
+    return this == PAGERDUTY || this == ALERTMANAGER;
+  }
+}

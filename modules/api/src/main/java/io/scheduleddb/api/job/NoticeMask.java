@@ -1,0 +1,129 @@
+package io.scheduleddb.api.job;
+
+import io.scheduleddb.api.HttpUrl;
+import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.delivery.Execution;
+import io.scheduleddb.api.delivery.Notice;
+import io.scheduleddb.api.job.Target.Header;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Masks the credentials of notifications: the path and query of the URL, the values of custom
+/// headers, and the routing key. The API rejects the masked forms, so they are never stored.
+public final class NoticeMask {
+  private static final String MASKED_PATH = "/" + Header.MASK;
+
+  private NoticeMask() {}
+
+  /// Returns the URL with only its scheme, host and port.
+  public static String url(String url) {
+    try {
+      HttpUrl parsed = HttpUrl.of(url);
+      return (parsed.tls() ? "https://" : "http://") + parsed.authority() + MASKED_PATH;
+    } catch (IllegalArgumentException _) {
+      return Header.MASK;
+    }
+  }
+
+  /// Returns whether a URL is a result of [#url].
+  public static boolean isMasked(String url) {
+    return url.endsWith(MASKED_PATH) && url.equals(url(url));
+  }
+
+  /// Masks the rules of a job and, if the job delivers a notification, its request.
+  public static JobSpec of(JobSpec spec) {
+    if (spec.notices().equals(JobNotices.NONE) && !Notice.isJob(spec.id())) {
+      return spec;
+    }
+    return new JobSpec(
+        spec.id(),
+        spec.schedule(),
+        spec.bounds(),
+        spec.policies(),
+        Notice.isJob(spec.id()) && spec.target().isCalled() ? of(spec.target()) : spec.target(),
+        spec.retry(),
+        spec.metadata(),
+        spec.jitter(),
+        spec.exclude(),
+        spec.placement(),
+        of(spec.notices()));
+  }
+
+  /// Masks the responses in an execution of `job`, if that job delivers a notification.
+  public static Execution of(JobId job, Execution execution) {
+    return Notice.isJob(job)
+        ? execution.with(execution.attempts().stream().map(NoticeMask::of).toList())
+        : execution;
+  }
+
+  private static Attempt of(Attempt attempt) {
+    return new Attempt(
+        attempt.number(),
+        attempt.node(),
+        attempt.fence(),
+        attempt.lateness(),
+        of(attempt.result()),
+        attempt.waited());
+  }
+
+  /// Masks the body of the response, which can repeat the URL or a header in any encoding.
+  public static Attempt.Result of(Attempt.Result result) {
+    return new Attempt.Result(
+        result.startedAt(),
+        result.endedAt(),
+        result.httpStatus(),
+        result.excerpt() == null ? null : Header.MASK,
+        result.errorType(),
+        result.errorMessage(),
+        result.retryAfter());
+  }
+
+  public static Queue of(Queue queue) {
+    return new Queue(
+        queue.name(),
+        queue.rate(),
+        queue.concurrency(),
+        queue.keyConcurrency(),
+        queue.paused(),
+        queue.reason(),
+        queue.signingSecret(),
+        of(queue.notices()));
+  }
+
+  public static JobNotices of(JobNotices notices) {
+    return JobNotices.of(of(notices.onFailure()), of(notices.onSuccess()));
+  }
+
+  private static @Nullable NoticeRule of(@Nullable NoticeRule rule) {
+    NoticeDestination to = rule == null || !rule.isCalled() ? null : rule.destination();
+    if (rule == null || to == null) {
+      return rule;
+    }
+    String routingKey = to.routingKey() == null ? null : Header.MASK;
+    return new NoticeRule(
+        rule.after(),
+        new NoticeDestination(url(to.url()), to.format(), headers(to.headers()), routingKey));
+  }
+
+  private static Target of(Target target) {
+    return new Target(
+        url(target.url()),
+        target.method(),
+        headers(target.headers()),
+        target.payload(),
+        target.body(),
+        target.timeout(),
+        target.proof());
+  }
+
+  private static List<Header> headers(List<Header> headers) {
+    return headers.stream()
+        .map(each -> isCredential(each) ? new Header(each.name(), Header.MASK) : each)
+        .toList();
+  }
+
+  /// Returns whether a header of a notification comes from its rule and not from its format.
+  private static boolean isCredential(Header header) {
+    return !header.name().equals("Content-Type") && !header.name().startsWith("ce-");
+  }
+}

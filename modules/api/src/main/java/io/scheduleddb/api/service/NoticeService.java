@@ -1,0 +1,50 @@
+package io.scheduleddb.api.service;
+
+import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.delivery.Attempt;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.job.NoticeDestination;
+import io.scheduleddb.api.job.NoticeFormat;
+import org.jspecify.annotations.Nullable;
+
+/// Checks and tests notification rules. Methods block, and throw `ProblemException` for a request
+/// that they refuse.
+public interface NoticeService {
+  /// Throws if the egress rules don't allow a URL of these rules.
+  void check(JobNotices rules);
+
+  /// Sends one test notification from this node and waits for the response. Nothing is stored.
+  TestResult test(NamespaceName namespace, Subject subject, TestEvent event);
+
+  /// Selects the destination of a test.
+  sealed interface Subject {
+    /// The rule that applies to a job, which may be inherited.
+    record OfJob(JobId id) implements Subject {}
+
+    /// The rule that applies to the jobs of a queue, given by its qualified name.
+    record OfQueue(String name) implements Subject {}
+
+    /// The rule that applies to jobs that have no other.
+    record Inherited() implements Subject {}
+
+    /// A destination that isn't stored.
+    record Given(NoticeDestination destination) implements Subject {}
+  }
+
+  /// The event that a test imitates.
+  enum TestEvent {
+    /// Uses `on_failure`, and opens an alert.
+    FAILED,
+    /// Uses `on_failure`, and resolves the alert of an earlier test.
+    RECOVERED,
+    /// Uses `on_success`.
+    COMPLETED
+  }
+
+  /// The result of a test.
+  ///
+  /// @param url the masked URL. It is null if a namespace has inherited the cluster's destination,
+  ///   and `result` then contains no text.
+  record TestResult(NoticeFormat format, @Nullable String url, Attempt.Result result) {}
+}

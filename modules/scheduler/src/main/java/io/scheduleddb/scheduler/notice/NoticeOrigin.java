@@ -1,0 +1,27 @@
+package io.scheduleddb.scheduler.notice;
+
+import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.scheduler.config.SchedulerOptions;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// The cluster that sends notifications.
+///
+/// @param cluster its ID
+/// @param publicUrl the base URL of its dashboard, or null if it isn't configured
+public record NoticeOrigin(String cluster, @Nullable String publicUrl) {
+  public static NoticeOrigin of(SchedulerOptions.Notices options) {
+    return new NoticeOrigin(options.cluster().toString(), options.publicUrl());
+  }
+
+  /// Returns a URI that no other cluster has.
+  String source() {
+    return Objects.requireNonNullElse(publicUrl, "urn:uuid:" + cluster);
+  }
+
+  /// Returns the URL of a page of the dashboard, or null if it is unknown.
+  @Nullable String link(NamespaceName in, String page) {
+    String query = in.isDefault() ? "" : "?namespace=" + in;
+    return publicUrl == null ? null : publicUrl + "/ui" + query + "#/" + page;
+  }
+}

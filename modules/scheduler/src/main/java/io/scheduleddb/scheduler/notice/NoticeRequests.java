@@ -1,0 +1,61 @@
+package io.scheduleddb.scheduler.notice;
+
+import io.scheduleddb.api.JsonText;
+import io.scheduleddb.api.delivery.Notice;
+import io.scheduleddb.api.job.NoticeDestination;
+import io.scheduleddb.api.job.NoticeFormat;
+import io.scheduleddb.api.job.Target;
+import io.scheduleddb.api.job.Target.Header;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Builds the HTTP request that delivers a message in the format of its destination.
+record NoticeRequests(NoticeOrigin origin, Duration timeout) {
+  private static final String EVENT_TYPE_PREFIX = "io.scheduleddb.job.";
+
+  /// @param signingSecret the name of the secret that signs the request; null for the default
+  Target of(NoticeMessage message, NoticeDestination to, @Nullable String signingSecret) {
+    List<Header> headers = new ArrayList<>(List.of(new Header("Content-Type", "application/json")));
+    if (to.format() == NoticeFormat.CLOUDEVENTS) {
+      addCloudEventAttributes(message, headers);
+    }
+    headers.addAll(to.headers());
+    if (to.routingKey() != null) {
+      headers.add(new Header(Notice.ROUTING_KEY_HEADER, to.routingKey()));
+    }
+    return new Target(
+        to.url(),
+        "POST",
+        headers,
+        body(message, to.format()),
+        Target.Body.RAW,
+        timeout,
+        new Target.Proof(signingSecret, null));
+  }
+
+  private String body(NoticeMessage message, NoticeFormat format) {
+    return switch (format) {
+      case CLOUDEVENTS -> message.details().toString();
+      case SLACK -> ChatBodies.slack(message).toString();
+      case TEAMS -> ChatBodies.teams(message).toString();
+      case DISCORD -> ChatBodies.discord(message).toString();
+      case GOOGLE_CHAT -> ChatBodies.googleChat(message).toString();
+      case PAGERDUTY -> AlertBodies.pagerDuty(message, origin).toString();
+      case ALERTMANAGER -> AlertBodies.alertmanager(message, origin);
+    };
+  }
+
+  /// Uses the HTTP binary mode of CloudEvents 1.0, so that the body is plain JSON.
+  private void addCloudEventAttributes(NoticeMessage message, List<Header> headers) {
+    headers.add(new Header("ce-specversion", "1.0"));
+    headers.add(new Header("ce-id", message.id()));
+    headers.add(new Header("ce-source", origin.source()));
+    headers.add(new Header("ce-type", EVENT_TYPE_PREFIX + message.event()));
+    headers.add(new Header("ce-time", JsonText.MILLIS.format(message.at())));
+    if (message.job() != null) {
+      headers.add(new Header("ce-subject", message.job().value()));
+    }
+  }
+}

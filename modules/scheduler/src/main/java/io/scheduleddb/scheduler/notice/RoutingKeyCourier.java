@@ -1,0 +1,67 @@
+package io.scheduleddb.scheduler.notice;
+
+import io.scheduleddb.api.JsonText;
+import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.delivery.Notice;
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.job.Target;
+import io.scheduleddb.api.job.Target.Header;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/// Moves PagerDuty's routing key from [Notice#ROUTING_KEY_HEADER] into the body, after secrets have
+/// been inserted. The stored payload, which every reader sees, therefore never contains the key.
+public record RoutingKeyCourier(Courier courier) implements Courier {
+  @Override
+  public Ongoing deliver(Delivery delivery, Caller caller) {
+    return courier.deliver(Notice.isJob(delivery.job()) ? withKey(delivery) : delivery, caller);
+  }
+
+  private static Delivery withKey(Delivery delivery) {
+    Target target = delivery.target();
+    String payload = target.payload();
+    Header key =
+        target.headers().stream()
+            .filter(header -> header.name().equals(Notice.ROUTING_KEY_HEADER))
+            .findFirst()
+            .orElse(null);
+    if (key == null || payload == null) {
+      return delivery;
+    }
+    StringBuilder body = new StringBuilder("{\"routing_key\":");
+    JsonText.quote(key.value(), body);
+    body.append(',').append(payload, 1, payload.length());
+    Target complete =
+        new Target(
+            target.url(),
+            target.method(),
+            target.headers().stream().filter(header -> !header.equals(key)).toList(),
+            body.toString(),
+            target.body(),
+            target.timeout(),
+            target.proof());
+    return delivery.confidential()
+        ? delivery.with(complete, delivery.signing())
+        : delivery.with(complete);
+  }
+
+  @Override
+  public @Nullable String rejectionReason(String url) {
+    return courier.rejectionReason(url);
+  }
+
+  @Override
+  public boolean canDeliver(Job job) {
+    return courier.canDeliver(job);
+  }
+
+  @Override
+  public void drain(Duration gracePeriod) {
+    courier.drain(gracePeriod);
+  }
+
+  @Override
+  public void close() {
+    courier.close();
+  }
+}

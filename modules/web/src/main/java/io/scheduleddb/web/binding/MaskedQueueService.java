@@ -1,0 +1,56 @@
+package io.scheduleddb.web.binding;
+
+import io.scheduleddb.api.job.NoticeMask;
+import io.scheduleddb.api.job.Queue;
+import io.scheduleddb.api.log.Replicator.Consistency;
+import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.service.JobService.Page;
+import io.scheduleddb.api.service.QueueService;
+import org.jspecify.annotations.Nullable;
+
+/// A [QueueService] for a key that must not see the credentials in notification rules.
+record MaskedQueueService(QueueService all) implements QueueService {
+  /// Needs no masking, because the request has replaced the rules.
+  @Override
+  public Reply.QueueSet put(Queue queue, @Nullable Boolean paused) {
+    return all.put(queue, paused);
+  }
+
+  @Override
+  public void delete(String name) {
+    all.delete(name);
+  }
+
+  @Override
+  public Queue pause(String name, @Nullable String reason) {
+    return NoticeMask.of(all.pause(name, reason));
+  }
+
+  @Override
+  public Queue resume(String name) {
+    return NoticeMask.of(all.resume(name));
+  }
+
+  @Override
+  public Shown queue(String name, Consistency consistency) {
+    return masked(all.queue(name, consistency));
+  }
+
+  @Override
+  public Page<Shown> queues(String after, int limit, Consistency consistency) {
+    return masked(all.queues(after, limit, consistency));
+  }
+
+  @Override
+  public Page<Shown> watched() {
+    return masked(all.watched());
+  }
+
+  private static Page<Shown> masked(Page<Shown> page) {
+    return new Page<>(page.items().stream().map(MaskedQueueService::masked).toList(), page.more());
+  }
+
+  private static Shown masked(Shown shown) {
+    return new Shown(NoticeMask.of(shown.queue()), shown.load());
+  }
+}
