@@ -17,8 +17,10 @@ import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.InvalidPathException;
 import java.time.InstantSource;
 import java.time.ZoneId;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -160,6 +162,24 @@ public final class CommandLineClient {
     } catch (RefusedException e) {
       terminal.say(PROGRAM + ": " + e.detail());
       return CliException.REFUSED;
+    } catch (InvalidPathException e) {
+      terminal.say(PROGRAM + ": invalid file name: " + e.getMessage());
+      return CliException.USAGE;
+    } catch (OutOfMemoryError e) {
+      terminal.say(PROGRAM + ": out of memory; split the input into smaller files");
+      return CliException.BAD_DATA;
+    } catch (RuntimeException | StackOverflowError e) {
+      terminal.say(PROGRAM + ": internal error; please report it: " + summary(e));
+      return CliException.INTERNAL;
     }
+  }
+
+  /// Describes an unexpected exception in one line, with the place in this program that caused it.
+  private static String summary(Throwable thrown) {
+    return Arrays.stream(thrown.getStackTrace())
+        .filter(frame -> frame.getClassName().startsWith("io.scheduleddb."))
+        .findFirst()
+        .map(frame -> thrown + " at " + frame.getFileName() + ":" + frame.getLineNumber())
+        .orElse(thrown.toString());
   }
 }

@@ -52,7 +52,7 @@ final class ChangePlanner {
               case JOB -> job(each);
             });
       } catch (RefusedException e) {
-        refusals.add(each.title() + ": " + e.detail());
+        refusals.addAll(e.describe(each.source(), each.title()));
       }
     }
     return changes;

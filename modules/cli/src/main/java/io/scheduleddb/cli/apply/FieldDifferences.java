@@ -14,6 +14,7 @@ import java.util.TreeSet;
 /// Compares two versions of a resource field by field.
 final class FieldDifferences {
   private static final int MAX_VALUE_LENGTH = 100;
+  private static final String PAYLOAD = "payload";
   private static final String HEADERS = "webhook_headers.";
 
   private FieldDifferences() {}
@@ -32,9 +33,16 @@ final class FieldDifferences {
         lines.add("+ " + name + ": " + format(name, to));
       } else if (from != null && to == null) {
         lines.add("- " + name + ": " + format(name, from));
-      } else if (from != null && to != null && !from.equals(to)) {
+      } else if (from != null && to != null && !from.toString().equals(to.toString())) {
         lines.add("~ " + name + ": " + format(name, from) + " -> " + format(name, to));
       }
+    }
+    // Flattening hides null members and the order of keys, which are part of the request body.
+    boolean reported = lines.stream().anyMatch(line -> line.matches("(?s). payload[.:].*"));
+    JsonValue from = before.getOrDefault(PAYLOAD, JsonValue.NULL);
+    JsonValue to = after.getOrDefault(PAYLOAD, JsonValue.NULL);
+    if (!reported && !from.toString().equals(to.toString())) {
+      lines.add("~ payload: " + format(PAYLOAD, from) + " -> " + format(PAYLOAD, to));
     }
     return lines;
   }

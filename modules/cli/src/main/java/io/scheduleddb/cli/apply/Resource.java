@@ -1,12 +1,13 @@
 package io.scheduleddb.cli.apply;
 
+import io.scheduleddb.cli.terminal.SourceValue;
 import jakarta.json.JsonObject;
 
 /// A job, queue or calendar that is defined in a file.
 ///
 /// @param name its name or ID on the server
-/// @param file the file that defines it
-record Resource(Kind kind, String name, JsonObject body, String file) {
+/// @param source its definition in a file
+record Resource(Kind kind, String name, JsonObject body, SourceValue source) {
 
   /// The kinds of resources, in the order in which they are applied. Jobs depend on the others.
   enum Kind {
@@ -36,6 +37,6 @@ record Resource(Kind kind, String name, JsonObject body, String file) {
   }
 
   Resource with(JsonObject other) {
-    return new Resource(kind, name, other, file);
+    return new Resource(kind, name, other, source);
   }
 }

@@ -5,23 +5,20 @@ import io.scheduleddb.cli.job.JobDocuments;
 import io.scheduleddb.cli.terminal.CliException;
 import io.scheduleddb.cli.terminal.DocumentFile;
 import io.scheduleddb.cli.terminal.JsonDocuments;
-import io.scheduleddb.cli.terminal.JsonFields;
+import io.scheduleddb.cli.terminal.SourceValue;
 import io.scheduleddb.cli.terminal.Terminal;
 import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
-import jakarta.json.JsonValue;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Reads resources from files. A document is a job, a list of jobs, or an object with `jobs`,
@@ -40,6 +37,8 @@ final class ResourceFiles {
           "created_at",
           "updated_at");
 
+  private static final List<String> LISTS = List.of("jobs", "queues", "calendars");
+
   private final List<Resource> resources = new ArrayList<>();
   private final List<String> errors = new ArrayList<>();
 
@@ -57,7 +56,7 @@ final class ResourceFiles {
     ResourceFiles files = new ResourceFiles(invocation);
     for (String path : paths) {
       for (String file : files(path)) {
-        DocumentFile.read(file, terminal).forEach(document -> files.add(document, file));
+        DocumentFile.parse(file, terminal).forEach(files::add);
       }
     }
     files.findDuplicates();
@@ -95,63 +94,72 @@ final class ResourceFiles {
     return EXTENSIONS.contains(name.substring(name.lastIndexOf('.') + 1));
   }
 
-  private void add(JsonValue document, String file) {
-    switch (document) {
-      case JsonArray jobs -> jobs.forEach(job -> add(Resource.Kind.JOB, job, file));
-      case JsonObject object when isCollection(object) -> {
-        for (Resource.Kind kind : Resource.Kind.values()) {
-          if (object.get(kind.list) instanceof JsonArray all) {
-            all.forEach(each -> add(kind, each, file));
-          }
-        }
-        Set<String> known =
-            Arrays.stream(Resource.Kind.values())
-                .map(each -> each.list)
-                .collect(Collectors.toSet());
-        object.keySet().stream()
-            .filter(name -> !known.contains(name) && !name.equals("next_cursor"))
-            .forEach(name ->
-                errors.add(
-                    file + ": unknown field \"" + name + "\"; expected jobs, queues or calendars"));
+  private void add(SourceValue document) {
+    if (!(document.value() instanceof JsonObject object)
+        || LISTS.stream().noneMatch(object::containsKey)) {
+      document.items().forEach(job -> collectError(() -> add(Resource.Kind.JOB, job)));
+      return;
+    }
+    for (Resource.Kind kind : Resource.Kind.values()) {
+      collectError(() -> addAll(kind, document.member(kind.list)));
+    }
+    for (String name : object.keySet()) {
+      if (!LISTS.contains(name) && !name.equals("next_cursor")) {
+        errors.add(
+            "%s: unknown field \"%s\"; expected jobs, queues or calendars"
+                .formatted(document.member(name).position(), name));
       }
-      default -> add(Resource.Kind.JOB, document, file);
     }
   }
 
-  private static boolean isCollection(JsonObject object) {
-    return Arrays.stream(Resource.Kind.values())
-        .anyMatch(kind -> object.get(kind.list) instanceof JsonArray);
+  private void collectError(Runnable step) {
+    try {
+      step.run();
+    } catch (CliException e) {
+      if (e.exitCode() != CliException.BAD_DATA) {
+        throw e;
+      }
+      errors.add(e.text());
+    }
   }
 
-  private void add(Resource.Kind kind, JsonValue value, String file) {
-    if (!(value instanceof JsonObject object)) {
-      errors.add(file + ": expected a " + kind.word + " object, but found " + value);
-      return;
+  private void addAll(Resource.Kind kind, SourceValue list) {
+    if (list.value() instanceof JsonArray) {
+      list.items().forEach(item -> collectError(() -> add(kind, item)));
+    } else if (!list.isNull()) {
+      throw CliException.badData(
+          "%s. Start each %s with a dash, as in \"- %s: example\""
+              .formatted(list.mustBe(kind.list, "a list").text(), kind.word, kind.id));
     }
-    String name = JsonFields.text(object, kind.id);
+  }
+
+  private void add(Resource.Kind kind, SourceValue source) {
+    JsonObject object = source.object("a " + kind.word);
+    String name = source.member(kind.id).text(kind.id);
     if (name.isEmpty()) {
-      errors.add(file + ": a " + kind.word + " is missing the required field " + kind.id);
-      return;
+      throw source.error("a " + kind.word + " is missing the required field " + kind.id);
     }
+    String title = kind.word + "/" + name;
     if (kind == Resource.Kind.JOB && object.containsKey("delay")) {
-      errors.add(
-          file + ": job/" + name + ": delay would restart with every apply; use timestamp instead");
-      return;
+      throw source
+          .member("delay")
+          .error(title + ": delay would restart with every apply; use timestamp instead");
     }
-    invocation.checkNamespace(object, file + ": " + kind.word + "/" + name);
+    invocation.checkNamespace(object, source.position() + ": " + title);
     JsonObject body =
         kind == Resource.Kind.JOB
             ? JobDocuments.editable(object)
             : JsonDocuments.without(object, READ_ONLY_FIELDS);
-    resources.add(new Resource(kind, name, body, file));
+    resources.add(new Resource(kind, name, body, source));
   }
 
   private void findDuplicates() {
-    Map<String, String> files = new HashMap<>();
+    Map<String, String> positions = new HashMap<>();
     for (Resource each : resources) {
-      String other = files.put(each.title(), each.file());
+      String position = each.source().position();
+      String other = positions.put(each.title(), position);
       if (other != null) {
-        errors.add(each.title() + " is defined twice: in " + other + " and in " + each.file());
+        errors.add(each.title() + " is defined twice: in " + other + " and in " + position);
       }
     }
   }

@@ -1,5 +1,6 @@
 package io.scheduleddb.cli.command;
 
+import io.scheduleddb.cli.connection.RefusedException;
 import io.scheduleddb.cli.connection.RequestUrl;
 import io.scheduleddb.cli.connection.ServerAnswer;
 import io.scheduleddb.cli.invocation.CommandBuilder;
@@ -10,6 +11,7 @@ import io.scheduleddb.cli.terminal.JsonFields;
 import io.scheduleddb.cli.terminal.Listing;
 import io.scheduleddb.cli.terminal.OutputFormat;
 import io.scheduleddb.cli.terminal.ResultPrinter;
+import io.scheduleddb.cli.terminal.SourceValue;
 import io.scheduleddb.cli.terminal.TableColumn;
 import io.scheduleddb.cli.terminal.TextFile;
 import jakarta.json.JsonArray;
@@ -118,14 +120,14 @@ final class CalendarCommands {
     String text = file.endsWith(".ics") ? TextFile.read(file, invocation.terminal()) : "";
     ServerAnswer response;
     if (text.isEmpty()) {
-      List<JsonValue> documents = DocumentFile.read(file, invocation.terminal());
-      if (documents.size() != 1) {
-        throw CliException.badData(file + " must contain exactly one calendar");
+      SourceValue calendar =
+          DocumentFile.single(DocumentFile.parse(file, invocation.terminal()), file, "calendar");
+      invocation.checkNamespace(calendar.object("a calendar"), "calendar/" + name);
+      try {
+        response = invocation.server().send("PUT", url, calendar.value());
+      } catch (RefusedException e) {
+        throw e.at(calendar, "calendar/" + name);
       }
-      if (documents.getFirst() instanceof JsonObject calendar) {
-        invocation.checkNamespace(calendar, "calendar/" + name);
-      }
-      response = invocation.server().send("PUT", url, documents.getFirst());
     } else {
       response = invocation.server().sendText("PUT", url, "text/calendar; charset=utf-8", text);
     }

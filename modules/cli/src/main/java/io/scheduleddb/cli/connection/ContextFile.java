@@ -2,15 +2,15 @@ package io.scheduleddb.cli.connection;
 
 import io.scheduleddb.cli.terminal.CliException;
 import io.scheduleddb.cli.terminal.ClientVariables;
-import io.scheduleddb.cli.terminal.JsonFields;
+import io.scheduleddb.cli.terminal.DocumentFile;
+import io.scheduleddb.cli.terminal.JsonDocuments;
 import io.scheduleddb.cli.terminal.PrivateFile;
+import io.scheduleddb.cli.terminal.SourceValue;
 import io.scheduleddb.cli.terminal.Terminal;
+import io.scheduleddb.cli.terminal.TextFile;
 import io.scheduleddb.cli.terminal.YamlDocuments;
-import jakarta.json.JsonObject;
-import jakarta.json.JsonValue;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,16 +44,14 @@ public final class ContextFile {
   /// Loads the user's context file. A missing file has no contexts.
   public static ContextFile of(Terminal terminal) {
     ContextFile contexts = new ContextFile(path(terminal));
-    try {
-      List<JsonValue> read =
-          YamlDocuments.read(Files.readString(contexts.file), contexts.file.toString());
-      if (!read.isEmpty() && read.getFirst() instanceof JsonObject root) {
-        contexts.read(root, terminal.variable("HOME"));
-      }
-    } catch (NoSuchFileException e) {
+    if (Files.notExists(contexts.file)) {
       return contexts;
-    } catch (IOException e) {
-      throw CliException.usage("cannot read " + contexts.file);
+    }
+    String name = contexts.file.toString();
+    List<SourceValue> documents = YamlDocuments.parse(TextFile.read(name, terminal), name);
+    if (!documents.isEmpty()) {
+      contexts.read(
+          DocumentFile.single(documents, name, "configuration"), terminal.variable("HOME"));
     }
     return contexts;
   }
@@ -70,25 +68,35 @@ public final class ContextFile {
     return folder.resolve("scheduled-db").resolve("config.yaml");
   }
 
-  private void read(JsonObject root, @Nullable String home) {
+  private void read(SourceValue root, @Nullable String home) {
+    root.requireKeys("the configuration", List.of("current", "contexts"));
     current = maybe(root, "current");
-    JsonFields.object(root, "contexts")
-        .forEach((name, value) -> {
-          JsonObject context = value.asJsonObject();
-          contexts.put(
-              name,
-              new Context(
-                  name,
-                  JsonFields.text(context, "url"),
-                  atHome(maybe(context, "key_file"), home),
-                  maybe(context, "key"),
-                  atHome(maybe(context, "ca_file"), home),
-                  maybe(context, "namespace")));
-        });
+    SourceValue all = root.member("contexts");
+    if (!all.isNull()) {
+      for (String name : all.object("contexts").keySet()) {
+        contexts.put(name, context(name, all.member(name), home));
+      }
+    }
   }
 
-  private static @Nullable String maybe(JsonObject object, String name) {
-    String text = JsonFields.text(object, name);
+  private static Context context(String name, SourceValue fields, @Nullable String home) {
+    String title = "context \"" + name + "\"";
+    fields.requireKeys(title, List.of("url", "key_file", "key", "ca_file", "namespace"));
+    String url = maybe(fields, "url");
+    if (url == null) {
+      throw fields.error(title + " is missing the required field url");
+    }
+    return new Context(
+        name,
+        url,
+        atHome(maybe(fields, "key_file"), home),
+        maybe(fields, "key"),
+        atHome(maybe(fields, "ca_file"), home),
+        maybe(fields, "namespace"));
+  }
+
+  private static @Nullable String maybe(SourceValue object, String name) {
+    String text = object.member(name).text(name);
     return text.isEmpty() ? null : text;
   }
 
@@ -157,7 +165,8 @@ public final class ContextFile {
     });
     root.put("contexts", all);
     try {
-      PrivateFile.write(file, YamlDocuments.write(root));
+      PrivateFile.write(
+          file, YamlDocuments.write(JsonDocuments.JSON.createObjectBuilder(root).build()));
     } catch (IOException e) {
       throw CliException.usage("cannot write " + file);
     }

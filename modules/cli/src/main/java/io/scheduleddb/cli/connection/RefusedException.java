@@ -1,5 +1,9 @@
 package io.scheduleddb.cli.connection;
 
+import io.scheduleddb.cli.terminal.CliException;
+import io.scheduleddb.cli.terminal.SourceValue;
+import java.util.List;
+
 /// A rejected request. The message usually comes from the server.
 public final class RefusedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
@@ -10,15 +14,17 @@ public final class RefusedException extends RuntimeException {
   private static final int CONFLICT = 409;
 
   private final int status;
+  private final transient List<FieldError> errors;
 
-  RefusedException(int status, String detail) {
+  RefusedException(int status, String detail, List<FieldError> errors) {
     super(detail, null, false, false);
     this.status = status;
+    this.errors = List.copyOf(errors);
   }
 
   /// Returns an exception for a conflict with the server's state that the CLI itself detected.
   public static RefusedException conflict(String detail) {
-    return new RefusedException(CONFLICT, detail);
+    return new RefusedException(CONFLICT, detail, List.of());
   }
 
   public boolean isNotFound() {
@@ -32,6 +38,22 @@ public final class RefusedException extends RuntimeException {
   /// Returns whether another client modified the resource first.
   public boolean isChanged() {
     return status == CHANGED;
+  }
+
+  /// Describes the rejection of a resource from a file, with one line for each invalid field.
+  ///
+  /// @param title names the resource, such as `job/report`
+  public List<String> describe(SourceValue source, String title) {
+    return errors.isEmpty()
+        ? List.of(source.position() + ": " + title + ": " + detail())
+        : errors.stream()
+            .map(each -> source.positionOf(each.pointer()) + ": " + title + ": " + each.text())
+            .toList();
+  }
+
+  /// Returns the exception that ends a command whose only resource came from a file.
+  public CliException at(SourceValue source, String title) {
+    return new CliException(CliException.REFUSED, String.join("; ", describe(source, title)));
   }
 
   public String detail() {

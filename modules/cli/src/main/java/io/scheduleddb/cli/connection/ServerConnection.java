@@ -99,15 +99,21 @@ public final class ServerConnection implements AutoCloseable {
     String revision = response.headers().firstValue("ETag").orElse("");
     try (InputStream in = response.body()) {
       byte[] bytes = in.readAllBytes();
-      JsonObject answer =
-          bytes.length == 0
-              ? JsonValue.EMPTY_JSON_OBJECT
-              : JsonDocuments.JSON.createReader(new ByteArrayInputStream(bytes)).readObject();
+      JsonObject answer = bytes.length == 0 ? JsonValue.EMPTY_JSON_OBJECT : object(bytes);
       return new ServerAnswer(response.statusCode(), revision, ResponseDate.of(response), answer);
     } catch (JsonException e) {
       throw strange();
     } catch (IOException e) {
       throw lost(e);
+    }
+  }
+
+  private JsonObject object(byte[] bytes) {
+    try (JsonParser parser = JsonDocuments.JSON.createParser(new ByteArrayInputStream(bytes))) {
+      if (JsonDocuments.value(parser, parser.next()) instanceof JsonObject object) {
+        return object;
+      }
+      throw strange();
     }
   }
 
@@ -150,7 +156,7 @@ public final class ServerConnection implements AutoCloseable {
         parser.next();
         if (name.equals(list)) {
           while (parser.next() != JsonParser.Event.END_ARRAY) {
-            each.accept(parser.getObject());
+            each.accept(JsonDocuments.value(parser, parser.currentEvent()).asJsonObject());
           }
         } else if (parser.getValue() instanceof JsonString text && name.equals("next_cursor")) {
           cursor = text.getString();
@@ -185,12 +191,13 @@ public final class ServerConnection implements AutoCloseable {
         }
         int status = response.statusCode();
         Duration pause = pause(response);
-        String refusal = refusal(response);
+        RefusedException refusal = refusal(response);
         if (status == UNAVAILABLE && tries == TRIES) {
-          throw new CliException(CliException.UNAVAILABLE, settings.url() + ": " + refusal);
+          throw new CliException(
+              CliException.UNAVAILABLE, settings.url() + ": " + refusal.detail());
         }
         if (pause == null || tries == TRIES) {
-          throw new RefusedException(status, refusal);
+          throw refusal;
         }
         LockSupport.parkNanos(pause.toNanos());
       } catch (IOException e) {
@@ -239,7 +246,9 @@ public final class ServerConnection implements AutoCloseable {
         request(url)
             .method(
                 method,
-                body == null ? BodyPublishers.noBody() : BodyPublishers.ofString(body.toString()));
+                body == null
+                    ? BodyPublishers.noBody()
+                    : BodyPublishers.ofString(JsonDocuments.compact(body)));
     if (body != null) {
       request.header("Content-Type", "application/json");
     }
@@ -260,7 +269,7 @@ public final class ServerConnection implements AutoCloseable {
   }
 
   /// Returns the server's error message, which lists each field if several are invalid.
-  private String refusal(HttpResponse<InputStream> response) throws IOException {
+  private RefusedException refusal(HttpResponse<InputStream> response) throws IOException {
     try (InputStream in = response.body()) {
       byte[] bytes = in.readAllBytes();
       JsonObject problem =
@@ -276,11 +285,17 @@ public final class ServerConnection implements AutoCloseable {
                 .append(JsonFields.text(error, "detail")));
         detail = all.toString();
       }
-      return response.statusCode() == UNAUTHORIZED
-          ? (detail + ". " + advice()).replaceFirst("\\. $", "")
-          : detail;
+      return new RefusedException(
+          response.statusCode(),
+          response.statusCode() == UNAUTHORIZED
+              ? (detail + ". " + advice()).replaceFirst("\\. $", "")
+              : detail,
+          FieldError.of(problem));
     } catch (JsonException e) {
-      return "the server responded with status " + response.statusCode() + " and no JSON body";
+      return new RefusedException(
+          response.statusCode(),
+          "the server responded with status " + response.statusCode() + " and no JSON body",
+          List.of());
     }
   }
 

@@ -1,5 +1,6 @@
 package io.scheduleddb.cli.job;
 
+import io.scheduleddb.cli.terminal.SourceValue;
 import jakarta.json.JsonObject;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -20,11 +21,11 @@ final class BatchQueue {
   private int size = MAX_BATCH_SIZE;
   private int rejectedBatches;
 
-  /// @param number the job's position in the file, starting at 1
-  record Item(int number, JsonObject job) {}
+  /// @param source the job in its file, before the options were applied
+  record Item(SourceValue source, JsonObject job) {}
 
-  BatchQueue(List<JsonObject> jobs) {
-    jobs.forEach(job -> remaining.add(new Item(remaining.size() + 1, job)));
+  BatchQueue(List<Item> jobs) {
+    remaining.addAll(jobs);
   }
 
   boolean isEmpty() {

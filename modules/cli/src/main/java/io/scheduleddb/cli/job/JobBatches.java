@@ -1,5 +1,6 @@
 package io.scheduleddb.cli.job;
 
+import io.scheduleddb.cli.connection.FieldError;
 import io.scheduleddb.cli.connection.RequestUrl;
 import io.scheduleddb.cli.connection.ServerConnection;
 import io.scheduleddb.cli.invocation.Invocation;
@@ -38,15 +39,15 @@ final class JobBatches {
   }
 
   /// Creates the jobs and reports those that were rejected.
-  static int create(List<JsonObject> jobs, Invocation invocation) {
+  static int create(List<BatchQueue.Item> jobs, Invocation invocation) {
     JobBatches batches = new JobBatches(invocation);
     Terminal terminal = invocation.terminal();
     if (invocation.has("--output")) {
       try (ResultPrinter printer = invocation.printer(RESULTS)) {
-        batches.send(jobs, printer::add);
+        batches.sendAll(jobs, printer::add);
       }
     } else {
-      batches.send(jobs, _ -> {});
+      batches.sendAll(jobs, _ -> {});
       String done = invocation.has("--dry-run") ? " would be created" : " created";
       terminal
           .out()
@@ -62,7 +63,7 @@ final class JobBatches {
   }
 
   /// @param accepted receives the result of each accepted job
-  private void send(List<JsonObject> jobs, Consumer<JsonObject> accepted) {
+  private void sendAll(List<BatchQueue.Item> jobs, Consumer<JsonObject> accepted) {
     BatchQueue queue = new BatchQueue(jobs);
     boolean reported = false;
     while (!queue.isEmpty()) {
@@ -143,15 +144,17 @@ final class JobBatches {
 
   private void reportRejection(BatchQueue.Item item, JsonObject problem) {
     String id = JsonFields.text(item.job(), "id");
+    String pointer = FieldError.of(problem).stream().findFirst().map(JobBatches::field).orElse("");
+    String position = item.source().positionOf(pointer);
     invocation
         .terminal()
-        .say((id.isEmpty() ? "job " + item.number() : "job/" + id) + ": " + detail(problem));
+        .say(position + (id.isEmpty() ? "" : ": job/" + id) + ": " + detail(problem));
   }
 
   private static String detail(JsonObject problem) {
     String detail =
-        JsonFields.objects(problem, "errors").stream()
-            .map(error -> field(error) + JsonFields.text(error, "detail"))
+        FieldError.of(problem).stream()
+            .map(error -> new FieldError(field(error), error.detail()).text())
             .collect(Collectors.joining("; "));
     return detail.isEmpty()
         ? JsonFields.text(problem, "detail").replaceFirst("^/\\d+: ", "")
@@ -159,8 +162,7 @@ final class JobBatches {
   }
 
   /// Returns the error's JSON pointer without the batch index, which means nothing to the user.
-  private static String field(JsonObject error) {
-    String field = JsonFields.text(error, "pointer").replaceFirst("^/\\d+", "");
-    return field.isEmpty() ? "" : field + " ";
+  private static String field(FieldError error) {
+    return error.pointer().replaceFirst("^/\\d+", "");
   }
 }

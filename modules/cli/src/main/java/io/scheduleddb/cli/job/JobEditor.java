@@ -4,15 +4,16 @@ import io.scheduleddb.cli.connection.RefusedException;
 import io.scheduleddb.cli.connection.RequestUrl;
 import io.scheduleddb.cli.connection.ServerAnswer;
 import io.scheduleddb.cli.invocation.Invocation;
+import io.scheduleddb.cli.terminal.CellText;
 import io.scheduleddb.cli.terminal.CliException;
+import io.scheduleddb.cli.terminal.DocumentFile;
+import io.scheduleddb.cli.terminal.SourceValue;
 import io.scheduleddb.cli.terminal.Terminal;
 import io.scheduleddb.cli.terminal.YamlDocuments;
-import jakarta.json.JsonObject;
-import jakarta.json.JsonValue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.stream.Collectors;
 
 /// Opens a job in the user's editor. If the server rejects the result, the editor reopens with the
 /// reason at the top, so no edits are lost.
@@ -22,13 +23,15 @@ final class JobEditor {
       # Edit the job, then save and close the editor. To cancel, leave the file unchanged.
       """;
 
+  private static final String FILE = "this file";
+
   private JobEditor() {}
 
   static int edit(Invocation invocation) {
     String id = JobIds.of(invocation.arguments().getFirst());
     RequestUrl url = RequestUrl.of("jobs", id);
     ServerAnswer stored = invocation.server().get(url);
-    String old = YamlDocuments.write(YamlDocuments.plain(JobDocuments.editable(stored.body())));
+    String old = YamlDocuments.write(JobDocuments.editable(stored.body()));
     Terminal terminal = invocation.terminal();
     String text = HINT + old;
     while (true) {
@@ -38,28 +41,34 @@ final class JobEditor {
         terminal.out().println("job/" + id + " unchanged");
         return text.equals(before) && !withoutComments(text).equals(old) ? CliException.REFUSED : 0;
       }
+      // The message takes the place of the hint, so its line numbers refer to the reopened file.
+      String body = withoutComments(text);
       try {
-        List<JsonValue> documents = YamlDocuments.read(text, "the job");
-        if (documents.size() != 1 || !(documents.getFirst() instanceof JsonObject changed)) {
-          throw CliException.badData("the file must contain exactly one job");
-        }
-        invocation.server().send("PUT", url, changed, "If-Match", stored.revision());
+        save(id, "#\n" + body, stored.revision(), invocation);
         terminal.out().println("job/" + id + " changed");
         return 0;
       } catch (RefusedException e) {
-        if (e.isChanged()) {
-          throw new CliException(
-              CliException.REFUSED,
-              "job/" + id + " was modified concurrently by another client. Your version:\n" + text);
-        }
-        text =
-            "# Rejected by the server: "
-                + e.detail().replace('\n', ' ')
-                + "\n"
-                + withoutComments(text);
+        terminal.say("Your version:");
+        body.lines().forEach(terminal::say);
+        throw new CliException(
+            CliException.REFUSED, "job/" + id + " was modified concurrently by another client");
       } catch (CliException e) {
-        text = "# " + e.text().replace('\n', ' ') + "\n" + withoutComments(text);
+        text = "# " + CellText.clean(e.text()) + "\n" + body;
       }
+    }
+  }
+
+  /// @throws RefusedException if another client changed the job
+  /// @throws CliException for every error that the user can correct or retry
+  private static void save(String id, String text, String revision, Invocation invocation) {
+    SourceValue job = DocumentFile.single(YamlDocuments.parse(text, FILE), FILE, "job");
+    try {
+      invocation.server().send("PUT", RequestUrl.of("jobs", id), job.value(), "If-Match", revision);
+    } catch (RefusedException e) {
+      if (e.isChanged()) {
+        throw e;
+      }
+      throw CliException.badData("Rejected by the server: " + e.at(job, "job/" + id).text());
     }
   }
 
@@ -67,7 +76,7 @@ final class JobEditor {
     return text.lines()
         .filter(line -> !line.startsWith("#"))
         .map(line -> line + "\n")
-        .reduce("", String::concat);
+        .collect(Collectors.joining());
   }
 
   private static String runEditor(String text, Terminal terminal) {

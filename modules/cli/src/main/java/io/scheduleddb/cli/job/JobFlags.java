@@ -9,6 +9,7 @@ import io.scheduleddb.cli.terminal.TextFile;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
 import jakarta.json.JsonValue;
+import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +61,10 @@ final class JobFlags {
         .options("--header", "NAME=VALUE", "request header; repeatable")
         .option(
             "--payload", "JSON", "JSON payload for the receiver, or @FILE to read it from a file")
+        .option(
+            "--body-file",
+            "FILE",
+            "file to send byte for byte as the request body, instead of a payload")
         .option("--queue", "NAME", "queue whose limits apply to the job")
         .option("--timeout", "DURATION", "timeout for each attempt")
         .option("--on-failure", "URL", "URL to notify when the job fails")
@@ -93,6 +98,11 @@ final class JobFlags {
     String payload = invocation.option("--payload");
     if (payload != null) {
       job.add("payload", payload(payload, invocation));
+    }
+    String body = invocation.option("--body-file");
+    if (body != null) {
+      byte[] bytes = TextFile.bytes(body, invocation.terminal());
+      job.add("payload_base64", Base64.getEncoder().encodeToString(bytes));
     }
     JsonValue result = job.build();
     result = merged(result, "webhook_headers", invocation.options("--header"), "--header");

@@ -1,5 +1,6 @@
 package io.scheduleddb.cli.job;
 
+import io.scheduleddb.cli.connection.RefusedException;
 import io.scheduleddb.cli.connection.RequestUrl;
 import io.scheduleddb.cli.connection.ServerAnswer;
 import io.scheduleddb.cli.invocation.CommandBuilder;
@@ -8,8 +9,11 @@ import io.scheduleddb.cli.terminal.CliException;
 import io.scheduleddb.cli.terminal.DocumentFile;
 import io.scheduleddb.cli.terminal.JsonDocuments;
 import io.scheduleddb.cli.terminal.JsonFields;
+import io.scheduleddb.cli.terminal.ResultPrinter;
+import io.scheduleddb.cli.terminal.SourceValue;
 import io.scheduleddb.cli.terminal.Terminal;
 import io.scheduleddb.cli.terminal.TimeText;
+import jakarta.json.JsonArray;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
@@ -52,16 +56,32 @@ public final class JobWriteCommands {
   }
 
   private static int create(Invocation invocation) {
-    List<JsonObject> jobs = file(invocation);
+    String file = invocation.option("--file");
+    if (file == null) {
+      JobFlags.requireSchedule(invocation);
+      return create(JsonValue.EMPTY_JSON_OBJECT, invocation);
+    }
+    List<SourceValue> jobs = read(file, invocation);
     if (jobs.size() == 1) {
-      return create(jobs.getFirst(), invocation);
+      try {
+        return create(editable(jobs.getFirst()), invocation);
+      } catch (RefusedException e) {
+        throw e.at(jobs.getFirst(), "the job");
+      }
     }
     if (!invocation.arguments().isEmpty()) {
       throw CliException.usage(
           "an ID argument cannot be used with a file that contains several jobs");
     }
     return JobBatches.create(
-        jobs.stream().map(job -> JobFlags.over(job, invocation)).toList(), invocation);
+        jobs.stream()
+            .map(job -> new BatchQueue.Item(job, JobFlags.over(editable(job), invocation)))
+            .toList(),
+        invocation);
+  }
+
+  private static JsonObject editable(SourceValue job) {
+    return JobDocuments.editable(job.object("a job"));
   }
 
   private static int create(JsonObject base, Invocation invocation) {
@@ -90,28 +110,18 @@ public final class JobWriteCommands {
         printNextTimes(response.body(), terminal);
       }
       case "name" -> terminal.out().println(id);
-      default ->
-          io.scheduleddb.cli.terminal.ResultPrinter.document(
-              invocation.format(), response.body(), terminal.out());
+      default -> ResultPrinter.document(invocation.format(), response.body(), terminal.out());
     }
     return 0;
   }
 
-  /// Returns the jobs to which the options are applied: those in the file, or one empty job.
-  private static List<JsonObject> file(Invocation invocation) {
-    String file = invocation.option("--file");
-    if (file == null) {
-      JobFlags.requireSchedule(invocation);
-      return List.of(JsonValue.EMPTY_JSON_OBJECT);
-    }
-    List<JsonObject> jobs = new ArrayList<>();
-    for (JsonValue document : DocumentFile.read(file, invocation.terminal())) {
-      for (JsonValue item : DocumentFile.items(document)) {
-        if (!(item instanceof JsonObject job)) {
-          throw CliException.badData(file + ": expected a job object, but found " + item);
-        }
+  private static List<SourceValue> read(String file, Invocation invocation) {
+    List<SourceValue> jobs = new ArrayList<>();
+    for (SourceValue document : DocumentFile.parse(file, invocation.terminal())) {
+      for (SourceValue item : document.items()) {
+        JsonObject job = item.object("a job");
         invocation.checkNamespace(job, "job/" + JsonFields.text(job, "id"));
-        jobs.add(JobDocuments.editable(job));
+        jobs.add(item);
       }
     }
     if (jobs.isEmpty()) {
@@ -122,7 +132,7 @@ public final class JobWriteCommands {
 
   /// Prints the next scheduled times. They go to standard error, because they are not the result.
   private static void printNextTimes(JsonObject response, Terminal terminal) {
-    if (!(response.get("next") instanceof jakarta.json.JsonArray next)) {
+    if (!(response.get("next") instanceof JsonArray next)) {
       Instant due = JsonFields.instant(response, "next_due");
       if (due != null) {
         terminal.say("  runs at " + TimeText.local(due, terminal.zone()));

@@ -10,6 +10,7 @@ import io.scheduleddb.cli.terminal.JsonDocuments;
 import io.scheduleddb.cli.terminal.JsonFields;
 import io.scheduleddb.cli.terminal.Listing;
 import io.scheduleddb.cli.terminal.ResultPrinter;
+import io.scheduleddb.cli.terminal.SourceValue;
 import io.scheduleddb.cli.terminal.TableColumn;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonObject;
@@ -113,11 +114,8 @@ public final class SimulateCommand {
     if (file == null) {
       return JsonValue.EMPTY_JSON_OBJECT;
     }
-    List<JsonValue> documents = DocumentFile.read(file, invocation.terminal());
-    if (documents.size() == 1 && documents.getFirst() instanceof JsonObject job) {
-      return JobDocuments.editable(job);
-    }
-    throw CliException.badData(file + " must contain exactly one job");
+    List<SourceValue> documents = DocumentFile.parse(file, invocation.terminal());
+    return JobDocuments.editable(DocumentFile.single(documents, file, "job").object("a job"));
   }
 
   private static void outages(JsonObjectBuilder job, Invocation invocation) {

@@ -7,19 +7,12 @@ public final class CellText {
 
   /// Replaces control characters and line breaks with spaces.
   public static String clean(String text) {
-    return text.chars().anyMatch(CellText::isControl)
+    return text.codePoints().anyMatch(ControlCharacters::contains)
         ? text.codePoints()
-            .map(each -> isControl(each) ? ' ' : each)
+            .map(each -> ControlCharacters.contains(each) ? ' ' : each)
             .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
             .toString()
         : text;
-  }
-
-  private static boolean isControl(int character) {
-    return Character.isISOControl(character)
-        || Character.getType(character) == Character.FORMAT
-        || character == '\u2028'
-        || character == '\u2029';
   }
 
   /// Returns the number of terminal columns that a text occupies.

@@ -16,6 +16,9 @@ public final class CliException extends RuntimeException {
   /// EX_UNAVAILABLE: the server is unreachable or temporarily unavailable.
   public static final int UNAVAILABLE = 69;
 
+  /// EX_SOFTWARE: the CLI itself failed.
+  public static final int INTERNAL = 70;
+
   private final int exitCode;
 
   public CliException(int exitCode, String message) {

@@ -1,20 +1,17 @@
 package io.scheduleddb.cli.terminal;
 
 import jakarta.json.JsonObject;
-import jakarta.json.stream.JsonGenerator;
 import java.io.PrintStream;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /// Streams a list of any length in the requested format.
 public final class ResultPrinter implements AutoCloseable {
   private static final int CHECKED_EVERY = 500;
+  private static final String ITEM_INDENT = " ".repeat(8);
 
   private final OutputFormat format;
   private final PrintStream out;
   private final Listing listing;
   private final TableWriter table;
-  private @Nullable JsonGenerator json;
   private boolean empty = true;
   private long count;
 
@@ -31,8 +28,8 @@ public final class ResultPrinter implements AutoCloseable {
   /// Prints a single document in a machine-readable format.
   public static void document(OutputFormat format, JsonObject document, PrintStream out) {
     switch (format) {
-      case YAML -> out.print(YamlDocuments.write(YamlDocuments.plain(document)));
-      case JSONL, NAME -> out.println(document);
+      case YAML -> out.print(YamlDocuments.write(document));
+      case JSONL, NAME -> out.println(JsonDocuments.compact(document));
       case JSON, TABLE, WIDE -> out.print(JsonDocuments.pretty(document));
     }
   }
@@ -40,15 +37,18 @@ public final class ResultPrinter implements AutoCloseable {
   public void add(JsonObject item) {
     switch (format) {
       case TABLE, WIDE -> table.add(item);
-      case JSON -> json().write(item);
-      case JSONL -> out.println(item);
+      case JSON -> {
+        out.print(empty ? jsonStart() : ",");
+        out.print(("\n" + JsonDocuments.pretty(item).strip()).replace("\n", "\n" + ITEM_INDENT));
+      }
+      case JSONL -> out.println(JsonDocuments.compact(item));
       case YAML -> {
         if (empty) {
           out.println(listing.name() + ":");
         }
-        out.print(YamlDocuments.write(List.of(YamlDocuments.plain(item))));
+        out.print(YamlDocuments.write(JsonDocuments.JSON.createArrayBuilder().add(item).build()));
       }
-      case NAME -> out.println(listing.word(item));
+      case NAME -> out.println(CellText.clean(listing.word(item)));
     }
     empty = false;
     if (++count % CHECKED_EVERY == 0 && out.checkError()) {
@@ -56,12 +56,8 @@ public final class ResultPrinter implements AutoCloseable {
     }
   }
 
-  private JsonGenerator json() {
-    if (json == null) {
-      json = JsonDocuments.generator(out);
-      json.writeStartObject().writeStartArray(listing.name());
-    }
-    return json;
+  private String jsonStart() {
+    return "{\n    \"" + listing.name() + "\": [";
   }
 
   /// Prints the buffered items.
@@ -78,10 +74,7 @@ public final class ResultPrinter implements AutoCloseable {
   @Override
   public void close() {
     switch (format) {
-      case JSON -> {
-        json().writeEnd().writeEnd().flush();
-        out.println();
-      }
+      case JSON -> out.println((empty ? jsonStart() : "") + "\n    ]\n}");
       case YAML -> {
         if (empty) {
           out.println(listing.name() + ": []");
