@@ -185,6 +185,25 @@ class CatchUpTest {
     }
   }
 
+  @Test
+  void aBacklogThatExceedsTheBufferDoesNotSpillThatOfAnotherNamespace() {
+    Simulation.Limits limits = new Simulation.Limits(Duration.ofSeconds(10), 16, 4, 500, 40);
+    try (Simulation simulation = new Simulation(directory, 1, limits)) {
+      simulation.advance(Duration.ofSeconds(1));
+      Quota hourly = new Quota(0, null, new Queue.Rate(1, Duration.ofHours(1)), 0);
+      simulation.apply(new Command.PutNamespace(new NamespaceName("team"), hourly));
+      for (int i = 0; i < 100; i++) {
+        simulation.apply(JobSamples.once("team/job" + i, in(-60)));
+      }
+      simulation.advance(Duration.ofSeconds(1));
+      for (int i = 0; i < 100; i++) {
+        simulation.apply(JobSamples.once("job" + i, in(-60)));
+      }
+      simulation.advance(Duration.ofSeconds(10));
+      assertEquals(101, simulation.deliveries().size());
+    }
+  }
+
   static Stream<Quota> callQuotas() {
     Queue.Rate hourly = new Queue.Rate(1, Duration.ofHours(1));
     return Stream.of(new Quota(0, null, hourly, 0), new Quota(0, null, null, 1));

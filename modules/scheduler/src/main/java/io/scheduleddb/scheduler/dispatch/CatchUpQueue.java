@@ -51,7 +51,6 @@ final class CatchUpQueue {
     /// The lanes that can release an entry, in round-robin order.
     private final SequencedSet<Lane> readyLanes = new LinkedHashSet<>();
 
-    private int waiting;
     private int released;
 
     Host(String name) {
@@ -99,7 +98,6 @@ final class CatchUpQueue {
     Lane lane = host.lanes.computeIfAbsent(namespace, _ -> new Lane(host, namespace));
     if (lane.queue.putIfAbsent(entry, isPaced) == null) {
       waiting.put(entry, lane);
-      host.waiting++;
       updateReadiness(lane);
     }
   }
@@ -114,7 +112,6 @@ final class CatchUpQueue {
     allowed -= first.getValue() ? 1 : 0;
     SlotEntry entry = first.getKey();
     waiting.remove(entry);
-    lane.host.waiting--;
     takePermit(entry, lane);
     return entry;
   }
@@ -205,7 +202,6 @@ final class CatchUpQueue {
     Lane lane = waiting.remove(entry);
     if (lane != null) {
       lane.queue.remove(entry);
-      lane.host.waiting--;
       updateReadiness(lane);
     }
     ended(entry);
@@ -231,10 +227,11 @@ final class CatchUpQueue {
     return first == null || first.getValue() ? null : first.getKey().at();
   }
 
-  /// Returns the number of waiting entries of a host.
-  int waiting(String host) {
+  /// Returns the number of waiting entries in one lane.
+  int waiting(String host, NamespaceName namespace) {
     Host at = hosts.get(host);
-    return at == null ? 0 : at.waiting;
+    Lane lane = at == null ? null : at.lanes.get(namespace);
+    return lane == null ? 0 : lane.queue.size();
   }
 
   /// Returns the total number of waiting entries.

@@ -354,7 +354,7 @@ public final class DueEntryProcessor {
       }
       case DispatchDecision.CatchUp(boolean isPaced) -> {
         String host = host(job);
-        if (spilled.keeps(entry, host)) {
+        if (spilled.keepsForCatchUp(entry, host, job.id().namespace())) {
           entries.catchUp(entry, host, job.id().namespace(), isPaced);
         }
       }

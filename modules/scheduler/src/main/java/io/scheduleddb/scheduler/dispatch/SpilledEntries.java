@@ -31,6 +31,10 @@ final class SpilledEntries {
   /// limited as if they were waiting for this host.
   private static final String SEARCHES = "searches ";
 
+  /// The prefix of a pseudo-host for each lane of the [CatchUpQueue], followed by the namespace, a
+  /// space and the host. One namespace's backlog therefore never spills that of another.
+  private static final String LANE = "lane ";
+
   private final DeferredSearches searches;
   private final SchedulerOptions options;
   private final SlotReader slotReader;
@@ -79,6 +83,15 @@ final class SpilledEntries {
     return searches.size(namespace) == 0 || keeps(entry, SEARCHES + namespace);
   }
 
+  /// Returns whether an entry may wait in memory in the catch-up queue; see [#keeps].
+  boolean keepsForCatchUp(SlotEntry entry, String host, NamespaceName namespace) {
+    return keeps(entry, lane(host, namespace));
+  }
+
+  private static String lane(String host, NamespaceName namespace) {
+    return LANE + namespace + " " + host;
+  }
+
   private int room(String host) {
     int waiting = callLimiter.waiting() + entries.catchUp().waiting() + searches.size();
     return options.maxBuffered() - waiting - waiting(host);
@@ -88,7 +101,11 @@ final class SpilledEntries {
     if (host.startsWith(SEARCHES)) {
       return searches.size(new NamespaceName(host.substring(SEARCHES.length())));
     }
-    return callLimiter.waiting(host) + entries.catchUp().waiting(host);
+    if (host.startsWith(LANE)) {
+      String[] parts = host.split(" ", 3);
+      return entries.catchUp().waiting(parts[2], new NamespaceName(parts[1]));
+    }
+    return callLimiter.waiting(host);
   }
 
   /// Loads a spilled entry back into memory after its job has changed, because the job may now have
@@ -168,9 +185,12 @@ final class SpilledEntries {
     String search = SEARCHES + job.id().namespace();
     Target target = job.spec().target();
     // A job without a URL waits for no host.
-    return wanted.containsKey(search)
-        ? search
-        : callLimiter.scopeOf(job, target.isCalled() ? HostLimiter.host(target.url()) : "", wanted);
+    String host = target.isCalled() ? HostLimiter.host(target.url()) : "";
+    String lane = lane(host, job.id().namespace());
+    if (wanted.containsKey(search)) {
+      return search;
+    }
+    return wanted.containsKey(lane) ? lane : callLimiter.scopeOf(job, host, wanted);
   }
 
   private void keepSlots() {

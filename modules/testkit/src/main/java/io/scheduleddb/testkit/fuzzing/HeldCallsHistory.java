@@ -39,6 +39,10 @@ final class HeldCallsHistory implements AutoCloseable {
   /// Long enough to deliver every job at the lowest catch-up rate, one call per second.
   private static final Duration DRAIN_TIME = Duration.ofSeconds(120);
 
+  /// A queue of waiting entries takes up to half of the free buffer, rounded up. The held namespace
+  /// has three such queues, which would leave nothing of a buffer of only a few entries.
+  private static final int MIN_BUFFERED_ENTRIES = 16;
+
   private final Random random;
   private final SimulatedCluster cluster;
   private final SimulationTrace trace;
@@ -61,7 +65,7 @@ final class HeldCallsHistory implements AutoCloseable {
                 Duration.ofSeconds(10),
                 clocks,
                 _ -> new MemoryJobStore(files),
-                schedulers,
+                withMinimumBuffer(schedulers),
                 random.nextBoolean()));
     cluster.receiver =
         (_, call) -> {
@@ -69,6 +73,21 @@ final class HeldCallsHistory implements AutoCloseable {
           promise.arrived(call);
           return new SimulatedCourier.Answer(200, Duration.ofMillis(random.nextInt(300)));
         };
+  }
+
+  private static SchedulerFactory withMinimumBuffer(SchedulerFactory schedulers) {
+    return (limits, store, clock, random) ->
+        schedulers.create(
+            new SchedulerFactory.Limits(
+                limits.node(),
+                limits.slotGap(),
+                limits.calls(),
+                limits.callsPerHost(),
+                Math.max(MIN_BUFFERED_ENTRIES, limits.buffered()),
+                limits.catchUpRate()),
+            store,
+            clock,
+            random);
   }
 
   /// Runs the history of a seed, if it has one.
