@@ -3472,6 +3472,7 @@ components:
         endorses: {type: string, description: The peer ID of the node that this node supports as the cluster's founder}
         leader: {type: string, description: The HTTP address of the leader}
         members: {type: array, items: {type: string}}
+        member_addresses: {type: array, items: {type: string}, description: The HTTP addresses of the members. Older versions omit it}
         time: {type: string, format: date-time}
         log_format: {type: integer, format: int32, description: The newest log format that the node can read. Older versions omit it}
     JoinRequest:

@@ -125,7 +125,8 @@ public final class MemberClusterService implements ClusterService, AutoCloseable
         view == null ? null : leader(view),
         view == null ? Set.of() : ids(view),
         clock.instant(),
-        LogFormat.NEWEST);
+        LogFormat.NEWEST,
+        view == null ? Set.of() : addresses(view));
   }
 
   private static Stage stage(MembershipState state) {
@@ -137,6 +138,13 @@ public final class MemberClusterService implements ClusterService, AutoCloseable
 
   private @Nullable String leader(ClusterView view) {
     return view.leads() ? self.peer().httpAddress() : view.leaderAddress();
+  }
+
+  private static Set<String> addresses(ClusterView view) {
+    return view.members().stream()
+        .map(Member::httpAddress)
+        .filter(Objects::nonNull)
+        .collect(Collectors.toSet());
   }
 
   private static Set<String> ids(ClusterView view) {

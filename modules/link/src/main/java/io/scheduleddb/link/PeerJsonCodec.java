@@ -72,7 +72,10 @@ final class PeerJsonCodec {
           object.getString("leader", null),
           strings(object.getJsonArray("members")),
           Instant.parse(object.getString("time")),
-          object.getInt("log_format", LogFormat.FIRST));
+          object.getInt("log_format", LogFormat.FIRST),
+          object.containsKey("member_addresses")
+              ? strings(object.getJsonArray("member_addresses"))
+              : Set.of());
     } catch (RuntimeException e) {
       // A missing, mistyped or malformed field can cause many kinds of exception.
       throw new IllegalArgumentException("not a node status: " + e.getMessage(), e);

@@ -29,6 +29,8 @@ import io.scheduleddb.link.LinkOptions;
 import io.scheduleddb.scheduler.Scheduler;
 import io.scheduleddb.server.config.Configuration;
 import io.scheduleddb.server.config.ModuleOptionsFactory;
+import io.scheduleddb.server.config.TlsSettings;
+import io.scheduleddb.server.credentials.KnownNodes;
 import io.scheduleddb.server.data.DataDirectory;
 import io.scheduleddb.server.data.DiskCapacity;
 import io.scheduleddb.server.data.DiskWatch;
@@ -81,6 +83,7 @@ final class Node implements AutoCloseable {
   private final StoreVerifier verifier;
   private final PeerLink link;
   private final Peer self;
+  private final @Nullable KnownNodes knownNodes;
   private final Discovery discovery;
   private final MemberClusterService clusterService;
   private final DiskWatch diskWatch;
@@ -99,6 +102,11 @@ final class Node implements AutoCloseable {
   private Node(ModuleOptionsFactory options, FailStop exit) {
     this.options = options;
     Configuration configuration = options.configuration();
+    TlsSettings tls = configuration.tls();
+    if (tls != null) {
+      tls.validate().forEach(LOG::warning);
+    }
+    knownNodes = tls == null ? null : tls.node().knownNodes();
     DataDirectory found = DataDirectory.open(configuration);
     failStop = new DamageRecorder(found.quarantine(), exit);
     options.warnIfFewFiles();
@@ -119,7 +127,8 @@ final class Node implements AutoCloseable {
     store = replica.store();
     verifier = new StoreVerifier(store, failStop);
     self = options.self(directory.peer(), RaftPort.of(configuration, directory), web.port());
-    discovery = options.discovery(self);
+    Discovery strategy = options.discovery(self);
+    discovery = knownNodes == null ? strategy : knownNodes.observe(strategy);
     clusterService =
         new MemberClusterService(
             options.identity(self),
@@ -263,6 +272,9 @@ final class Node implements AutoCloseable {
             RandomGenerator.getDefault(),
             new TemporarySqliteStores(directory.scratch()));
     RatisReplicator replicator = startLog(whole.stateMachine(), state, isFull(hint));
+    if (knownNodes != null) {
+      knownNodes.follow(() -> replicator.view().members(), link::self);
+    }
     directory.standing().markLogStarted();
     HttpCourier courier = new HttpCourier(options.courier(clock));
     SecretKeyWatch secretKeys =

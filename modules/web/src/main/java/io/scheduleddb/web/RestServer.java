@@ -2,6 +2,7 @@ package io.scheduleddb.web;
 
 import io.helidon.metrics.api.MeterRegistry;
 import io.helidon.webserver.WebServer;
+import io.scheduleddb.api.access.AccessMode;
 import io.scheduleddb.api.cluster.ClusterService;
 import io.scheduleddb.api.namespace.TenantShares;
 import io.scheduleddb.api.service.NodeServices;
@@ -11,6 +12,7 @@ import io.scheduleddb.api.telemetry.Tracing;
 import io.scheduleddb.web.access.AccessControl;
 import io.scheduleddb.web.access.Authenticator;
 import io.scheduleddb.web.access.KeylessRequests;
+import io.scheduleddb.web.access.PeerGuard;
 import io.scheduleddb.web.body.BodyLimits;
 import io.scheduleddb.web.connection.ConnectionDrain;
 import io.scheduleddb.web.connection.StallWatch;
@@ -19,6 +21,7 @@ import io.scheduleddb.web.endpoint.MetricsEndpoint;
 import io.scheduleddb.web.endpoint.SessionEndpoints;
 import io.scheduleddb.web.endpoint.SigningKeyEndpoints;
 import io.scheduleddb.web.endpoint.TestClockEndpoints;
+import io.scheduleddb.web.http.BrowserGuard;
 import io.scheduleddb.web.http.Endpoint;
 import io.scheduleddb.web.http.HttpMeters;
 import io.scheduleddb.web.http.PublicLinks;
@@ -27,6 +30,7 @@ import io.scheduleddb.web.http.RequestMemory;
 import io.scheduleddb.web.http.RequestTraces;
 import io.scheduleddb.web.http.RequestWork;
 import io.scheduleddb.web.http.Routes;
+import io.scheduleddb.web.observe.CertificateMeters;
 import io.scheduleddb.web.observe.Gauges;
 import io.scheduleddb.web.observe.MeterFactory;
 import io.scheduleddb.web.observe.Meters;
@@ -34,6 +38,7 @@ import io.scheduleddb.web.observe.NodeChecks;
 import io.scheduleddb.web.observe.NodeLifecycle;
 import io.scheduleddb.web.observe.ProcessMeters;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 
@@ -62,6 +67,13 @@ public final class RestServer implements AutoCloseable {
     MeterFactory meterFactory = new MeterFactory(registry);
     telemetry = Meters.in(meterFactory);
     ProcessMeters.register(meterFactory);
+    WebOptions.Tls tls = options.tls();
+    for (CertificateRole role : CertificateRole.values()) {
+      CertificateMeters.register(
+          meterFactory,
+          role.name().toLowerCase(Locale.ROOT),
+          () -> tls == null ? null : tls.certificates().apply(role));
+    }
     checks = new NodeChecks(lifecycle, options.limits().readyLag());
     Gauges gauges = new Gauges(meterFactory, lifecycle, checks, options.version());
     AccessControl control = control(options, meterFactory);
@@ -80,6 +92,11 @@ public final class RestServer implements AutoCloseable {
             routes,
             lifecycle,
             control,
+            new BrowserGuard(
+                options.browsers().hosts(),
+                options.browsers().origins(),
+                control.mode() == AccessMode.REQUIRED),
+            new PeerGuard(tls == null ? null : tls.peers()),
             new HttpMeters(meterFactory),
             new RequestTraces(tracing),
             new Semaphore(options.limits().requests()),

@@ -2,11 +2,14 @@ package io.scheduleddb.web;
 
 import io.scheduleddb.api.access.AccessMode;
 import io.scheduleddb.api.access.IdentityProvider;
+import io.scheduleddb.api.cluster.PeerVerifier;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 /// @param tls null for plain HTTP
 /// @param signingKeys supplies the JSON Web Keys with which receivers verify calls, each as a map
 ///   of its members
+/// @param browsers the hosts and origins from which browsers may use the API
 public record WebOptions(
     String host,
     int port,
@@ -35,7 +39,8 @@ public record WebOptions(
     @Nullable String publicUrl,
     Limits limits,
     @Nullable Tls tls,
-    Supplier<List<Map<String, String>>> signingKeys) {
+    Supplier<List<Map<String, String>>> signingKeys,
+    Browsers browsers) {
 
   /// Creates options for plain HTTP without signing keys.
   public WebOptions(
@@ -47,26 +52,69 @@ public record WebOptions(
       Path folder,
       @Nullable String publicUrl,
       Limits limits) {
-    this(host, port, node, version, access, folder, publicUrl, limits, null, List::of);
+    this(
+        host,
+        port,
+        node,
+        version,
+        access,
+        folder,
+        publicUrl,
+        limits,
+        null,
+        List::of,
+        Browsers.DEFAULT);
   }
 
   /// Returns a copy with the given TLS settings; null selects plain HTTP.
   public WebOptions over(@Nullable Tls other) {
     return new WebOptions(
-        host, port, node, version, access, folder, publicUrl, limits, other, signingKeys);
+        host, port, node, version, access, folder, publicUrl, limits, other, signingKeys, browsers);
   }
 
   /// Returns a copy with the given signing keys.
   public WebOptions signing(Supplier<List<Map<String, String>>> keys) {
-    return new WebOptions(host, port, node, version, access, folder, publicUrl, limits, tls, keys);
+    return new WebOptions(
+        host, port, node, version, access, folder, publicUrl, limits, tls, keys, browsers);
+  }
+
+  /// Returns a copy that serves the given hosts and origins.
+  public WebOptions allowing(Browsers other) {
+    return new WebOptions(
+        host, port, node, version, access, folder, publicUrl, limits, tls, signingKeys, other);
+  }
+
+  /// The hosts and origins from which browsers may use the API.
+  ///
+  /// @param hosts the names that are served besides `localhost` and IP addresses, in lowercase and
+  ///   each with an optional leading `*.`; null to serve any name
+  /// @param origins the other origins whose pages may make changes
+  public record Browsers(@Nullable Set<String> hosts, Set<String> origins) {
+    public static final Browsers DEFAULT = new Browsers(null, Set.of());
+
+    public Browsers {
+      hosts = hosts == null ? null : Set.copyOf(hosts);
+      origins = Set.copyOf(origins);
+    }
   }
 
   /// The API's TLS settings.
   ///
   /// @param context this node's certificate and its trust store
   /// @param clients whether clients present a certificate
-  /// @param nodes whether other nodes must present a certificate
-  public record Tls(SSLContext context, AccessMode clients, boolean nodes) {}
+  /// @param peers recognizes the certificates of other nodes; null if they needn't present one
+  /// @param certificates returns the certificate that currently has a role, or null
+  public record Tls(
+      SSLContext context,
+      AccessMode clients,
+      @Nullable PeerVerifier peers,
+      Function<CertificateRole, @Nullable X509Certificate> certificates) {
+
+    /// Returns whether other nodes must present a certificate.
+    public boolean nodes() {
+      return peers != null;
+    }
+  }
 
   /// The authentication settings.
   ///

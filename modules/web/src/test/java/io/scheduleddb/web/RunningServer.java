@@ -92,6 +92,12 @@ public final class RunningServer implements AutoCloseable {
     return new RunningServer(access, WebOptions.Limits.DEFAULT, Tracing.NONE).serve();
   }
 
+  /// Returns a serving server without API keys for the given hosts and origins.
+  static RunningServer allowing(WebOptions.Browsers browsers) {
+    WebOptions options = options(WebOptions.Access.open(TOKEN), WebOptions.Limits.DEFAULT);
+    return new RunningServer(options.allowing(browsers), Tracing.NONE).serve();
+  }
+
   /// Returns a serving server that traces its requests.
   public static RunningServer telling(Tracing tracing) {
     WebOptions.Access open = WebOptions.Access.open(TOKEN);

@@ -49,7 +49,8 @@ final class StreamedResponseTest {
   }
 
   private static void checkEveryRoute(@Nullable SSLContext tls) throws IOException {
-    WebOptions.Tls options = tls == null ? null : new WebOptions.Tls(tls, AccessMode.OFF, false);
+    WebOptions.Tls options =
+        tls == null ? null : new WebOptions.Tls(tls, AccessMode.OFF, null, _ -> null);
     try (RunningServer server = RunningServer.streaming(options)) {
       Client client = new Client(server.rest.port(), tls);
       server.cluster.snapshot = SNAPSHOT.getBytes(ISO_8859_1);

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// @param members the peer IDs of the members that it knows
 /// @param time the current time on its clock
 /// @param logFormat the newest log format that it can read; see `LogFormat`
+/// @param memberAddresses the HTTP addresses of those members; empty for nodes of release 1.0
 public record PeerStatus(
     Peer peer,
     String clusterName,
@@ -29,7 +30,8 @@ public record PeerStatus(
     @Nullable String leader,
     Set<String> members,
     Instant time,
-    int logFormat) {
+    int logFormat,
+    Set<String> memberAddresses) {
 
   /// A node's membership stage.
   public enum Stage {
@@ -43,5 +45,32 @@ public record PeerStatus(
 
   public PeerStatus {
     members = Set.copyOf(members);
+    memberAddresses = Set.copyOf(memberAddresses);
+  }
+
+  /// Creates a status without the members' addresses.
+  public PeerStatus(
+      Peer peer,
+      String clusterName,
+      @Nullable UUID cluster,
+      Duration slotGap,
+      Stage stage,
+      @Nullable String endorses,
+      @Nullable String leader,
+      Set<String> members,
+      Instant time,
+      int logFormat) {
+    this(
+        peer,
+        clusterName,
+        cluster,
+        slotGap,
+        stage,
+        endorses,
+        leader,
+        members,
+        time,
+        logFormat,
+        Set.of());
   }
 }

@@ -4,6 +4,7 @@ import io.scheduleddb.api.cluster.DiscoveryStrategy;
 import io.scheduleddb.api.job.JobNotices;
 import io.scheduleddb.scheduler.config.EarlyPurge;
 import io.scheduleddb.tracing.TracingOptions;
+import io.scheduleddb.web.WebOptions;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import java.util.Locale;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// @param node the node's unique, stable name
 /// @param dataDirectory the directory for all data
 /// @param publicUrl the base URL of the API, or null to derive it from each request
+/// @param browsers the hosts and origins from which browsers may use the API
 /// @param advertisedHost the host at which other nodes reach this node
 /// @param access the authentication settings
 /// @param tls the TLS settings, or null for plaintext connections
@@ -34,6 +37,7 @@ public record Configuration(
     String node,
     Address http,
     @Nullable String publicUrl,
+    WebOptions.Browsers browsers,
     Address raft,
     String advertisedHost,
     Path dataDirectory,
@@ -61,7 +65,7 @@ public record Configuration(
 
   /// Returns the TLS context for connections between nodes, or null if TLS is off.
   public @Nullable SSLContext link() {
-    return tls == null ? null : tls.node().context();
+    return tls == null ? null : tls.node().link();
   }
 
   /// Returns the credential for operator commands: the cluster token, otherwise the administrator's
@@ -134,26 +138,32 @@ public record Configuration(
     String host = hostName();
     TracingSettings.Read tracing = TracingSettings.read(settings);
     Cluster cluster = cluster(settings);
+    String publicUrl = PublicUrlParser.of(settings);
+    String advertisedHost = settings.text(Setting.RAFT_ADVERTISE_HOST, host, HOST);
+    List<String> ownHosts =
+        Stream.concat(Stream.of(advertisedHost), cluster.finding().peers().stream()).toList();
+    EgressSettings egress = EgressSettings.read(settings);
     return new Configuration(
         settings.text(Setting.NODE_ID, host, NODE_NAME),
         address(settings, Setting.HTTP_HOST, Setting.HTTP_PORT, 8080),
-        PublicUrlParser.of(settings),
+        publicUrl,
+        BrowserSettings.read(settings, publicUrl, ownHosts),
         address(settings, Setting.RAFT_HOST, Setting.RAFT_PORT, 7000),
-        settings.text(Setting.RAFT_ADVERTISE_HOST, host, HOST),
+        advertisedHost,
         directory(settings),
         settings.duration(Setting.SLOT_GAP, Duration.ofSeconds(10), SECOND, Duration.ofHours(1)),
         cluster,
         AccessSettings.of(settings, cluster.token(), cluster.discovery().name().equals("none")),
-        TlsSettings.read(settings),
+        TlsSettings.read(settings, advertisedHost, cluster),
         limits(settings),
-        EgressSettings.read(settings),
+        egress,
         SecretSettings.read(settings),
         NoticeSettings.read(settings),
         tracing.options(),
         new Logging(
             settings.choice(Setting.LOG_LEVEL, Level.INFO, Level.class),
             settings.choice(Setting.LOG_FORMAT, Format.TEXT, Format.class)),
-        tracing.warnings());
+        Stream.concat(tracing.warnings().stream(), egress.warnings().stream()).toList());
   }
 
   /// Port 0 selects any free port.

@@ -6,6 +6,7 @@ import io.scheduleddb.server.credentials.EgressTls;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,16 @@ public record EgressSettings(EgressRules rules, EgressProxies proxies, @Nullable
         EgressRules.of(
             preset, list(settings, Setting.EGRESS_ALLOW), list(settings, Setting.EGRESS_DENY));
     return new EgressSettings(rules, proxies(settings, Setting.EGRESS_PROXY), tls(settings));
+  }
+
+  /// Returns a warning for each ignored entry of `NO_PROXY`.
+  List<String> warnings() {
+    return proxies.ignoredEntries().stream()
+        .map(entry ->
+            "NO_PROXY: \""
+                + entry
+                + "\" is ignored, because it isn't a host, a domain or an address range")
+        .toList();
   }
 
   private static String list(SettingSource settings, Setting setting) {
@@ -56,7 +67,8 @@ public record EgressSettings(EgressRules rules, EgressProxies proxies, @Nullable
     } catch (IllegalArgumentException e) {
       // Omit the value, which may contain a password.
       throw new InvalidSettingException(
-          setting + " must be environment, or a URL such as http://user:password@proxy:3128");
+          "%s is invalid: %s. It must be environment, or a URL such as http://user:password@proxy:3128"
+              .formatted(setting, e.getMessage()));
     }
   }
 

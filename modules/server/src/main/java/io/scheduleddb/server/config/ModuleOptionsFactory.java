@@ -85,7 +85,12 @@ public record ModuleOptionsFactory(Configuration configuration, String version) 
         .over(
             tls == null
                 ? null
-                : new WebOptions.Tls(tls.node().context(), tls.clients(), tls.node().mutual()))
+                : new WebOptions.Tls(
+                    tls.node().api(),
+                    tls.clients(),
+                    tls.node().mutual() ? tls.node().apiPeers() : null,
+                    tls::certificate))
+        .allowing(configuration.browsers())
         .signing(this::publicKeys);
   }
 
@@ -198,7 +203,7 @@ public record ModuleOptionsFactory(Configuration configuration, String version) 
     TlsSettings tls = configuration.tls();
     return tls == null || !tls.node().mutual()
         ? null
-        : new ConsensusOptions.Certificates(tls.node().certificate(), tls.node().authorities());
+        : new ConsensusOptions.Certificates(tls.node().certificate(), tls.node().raftTrust());
   }
 
   public SchedulerOptions scheduler() {

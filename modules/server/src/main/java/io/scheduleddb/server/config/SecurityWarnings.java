@@ -44,6 +44,17 @@ public final class SecurityWarnings {
               + " API key; restrict the port to the nodes, or set RAFT_HOST=127.0.0.1 on a single"
               + " node");
     }
+    TlsSettings tls = configuration.tls();
+    if (tls != null
+        && tls.clients() != AccessMode.OFF
+        && !tls.node().hasClientAuthorities()
+        && tls.peerNames().isEmpty()
+        && cluster.token() == null
+        && mode != AccessMode.REQUIRED) {
+      warnings.add(
+          "clients and nodes share TLS_CA_FILE: a client whose certificate is also valid for a server can"
+              + " join the cluster; set TLS_CLIENT_CA_FILE, TLS_PEER_NAMES or CLUSTER_TOKEN");
+    }
     return warnings;
   }
 

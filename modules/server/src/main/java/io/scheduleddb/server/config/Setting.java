@@ -10,6 +10,11 @@ public enum Setting {
   NODE_ID("unique, stable name of this node; default: the host name"),
   HTTP_HOST("address to listen on for the API; default 0.0.0.0"),
   HTTP_PORT("port for the API, health checks and metrics, 0 for any free port; default 8080"),
+  HTTP_ALLOWED_HOSTS(
+      "host names that the API serves in addition to localhost, IP addresses and the node's own names;"
+          + " default: any name"),
+  HTTP_ALLOWED_ORIGINS(
+      "origins of other web pages that may make changes without an API key; default none"),
   PUBLIC_URL(
       "base URL for links in responses, such as https://example.com/jobs-api; default:"
           + " from the proxy's headers"),
@@ -66,11 +71,15 @@ public enum Setting {
   ROLES_FILE(
       "JSON file that defines and assigns roles; default: the built-in admin, editor, operator, viewer"),
   TLS_CERT_FILE("PEM file with this node's certificate chain; default none"),
-  TLS_KEY_FILE("PEM file with the private key of this node's certificate"),
+  TLS_KEY_FILE("PEM file with the private key of this node's certificate; default: TLS_CERT_FILE"),
   TLS_CA_FILE("PEM file with the CAs that sign the nodes' certificates"),
+  TLS_PEER_NAMES(
+      "names that identify a certificate as a node's; default: the hosts of the known nodes"),
+  TLS_CLIENT_CA_FILE(
+      "PEM file with CAs that sign clients' certificates, which never count as nodes; default none"),
   TLS_CLIENT_AUTH(
-      "whether clients need a certificate from a CA in TLS_CA_FILE: off, optional or required;"
-          + " default off"),
+      "whether clients need a certificate from a CA in TLS_CLIENT_CA_FILE or TLS_CA_FILE: off, optional or"
+          + " required; default off"),
   QUEUE_JOB_LIMIT("number of stored jobs at which new ones are refused; default 10000000"),
   QUEUE_STORAGE_LIMIT(
       "disk usage at which new jobs are refused, as a percentage or a size; default 80%"),

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
+import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,9 +32,11 @@ public final class EgressTls {
           new NodeCertificate(
               ReloadedFile.of(
                   "EGRESS_CLIENT_CERTS",
-                  () ->
-                      NodeCertificate.Pair.read(
-                          folder.resolve("tls.crt"), folder.resolve("tls.key")))));
+                  new CertificateRenewal(
+                      folder.resolve("tls.crt"),
+                      folder.resolve("tls.key"),
+                      CertificateRules::validity,
+                      InstantSource.system()))));
     }
     TrustManager trusted =
         authorities == null

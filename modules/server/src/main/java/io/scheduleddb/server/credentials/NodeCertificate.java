@@ -2,7 +2,6 @@ package io.scheduleddb.server.credentials;
 
 import java.io.IOException;
 import java.net.Socket;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.Principal;
@@ -10,6 +9,7 @@ import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.Signature;
 import java.security.cert.X509Certificate;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
@@ -28,12 +28,30 @@ final class NodeCertificate extends X509ExtendedKeyManager {
   /// @param chain the certificate, followed by its issuers
   record Pair(PrivateKey key, List<X509Certificate> chain) {
     static Pair read(Path certificate, Path key) throws IOException {
-      PrivateKey own = PrivateKeyParser.parse(Files.readString(key));
-      List<X509Certificate> chain = CertificateFile.read(certificate);
-      if (!belongTogether(own, chain.getFirst().getPublicKey())) {
-        throw new IllegalArgumentException("the private key doesn't match the certificate");
+      List<X509Certificate> chain = new ArrayList<>(CertificateFile.read(certificate));
+      PrivateKey own = privateKey(key);
+      for (int i = 0; i < chain.size(); i++) {
+        if (belongTogether(own, chain.get(i).getPublicKey())) {
+          // A combined file may list the issuers first, but TLS requires the node's own first.
+          chain.addFirst(chain.remove(i));
+          return new Pair(own, List.copyOf(chain));
+        }
       }
-      return new Pair(own, chain);
+      throw new InvalidCertificateException(
+          "the private key in %s doesn't match the certificate in %s".formatted(key, certificate));
+    }
+
+    private static PrivateKey privateKey(Path file) throws IOException {
+      String pem = CredentialFile.read(file);
+      if (pem.contains("ENCRYPTED PRIVATE KEY-----") || pem.contains("Proc-Type: 4,ENCRYPTED")) {
+        throw new InvalidCertificateException(
+            "the private key in " + file + " is encrypted; decrypt it with openssl pkey");
+      }
+      try {
+        return PrivateKeyParser.parse(pem);
+      } catch (IllegalArgumentException e) {
+        throw new InvalidCertificateException(file + " has no usable key: " + e.getMessage(), e);
+      }
     }
 
     /// Returns whether the keys match. They don't while a renewal has replaced only one of the two

@@ -55,8 +55,11 @@ public final class ReloadedFile<T> implements Supplier<T> {
     try {
       value = reader.read();
     } catch (IOException | IllegalArgumentException e) {
+      // Other messages may quote the content, which is secret.
+      boolean safe = e instanceof IOException || e instanceof InvalidCertificateException;
       Event.of("file-unreadable")
           .with("setting", name)
+          .with("reason", safe ? String.valueOf(e.getMessage()) : "the content is invalid")
           .warn("can't reload a file; its previous content stays in use");
     }
     last = new Reading<>(value, now);

@@ -41,6 +41,8 @@ record DevSettings(Configuration configuration, Instant now) {
   private static final Set<Setting> SUPPORTED =
       EnumSet.of(
           Setting.HTTP_HOST,
+          Setting.HTTP_ALLOWED_HOSTS,
+          Setting.HTTP_ALLOWED_ORIGINS,
           Setting.PUBLIC_URL,
           Setting.MAX_IN_FLIGHT,
           Setting.MAX_IN_FLIGHT_PER_HOST,

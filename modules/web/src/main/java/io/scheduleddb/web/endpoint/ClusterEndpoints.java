@@ -115,7 +115,13 @@ public final class ClusterEndpoints {
     }
     out.name("members").open('[');
     self.members().stream().sorted().forEach(out::text);
-    out.close(']').name("time").instant(self.time());
+    out.close(']');
+    if (!self.memberAddresses().isEmpty()) {
+      out.name("member_addresses").open('[');
+      self.memberAddresses().stream().sorted().forEach(out::text);
+      out.close(']');
+    }
+    out.name("time").instant(self.time());
     return ApiResponse.ok(out.name("log_format").number(self.logFormat()).close('}'));
   }
 
@@ -124,6 +130,7 @@ public final class ClusterEndpoints {
     PeerForm form = new PeerForm();
     FieldErrors errors = new FieldErrors();
     JOIN_READER.readBody(exchange.content().requiredText(), form, errors);
+    exchange.handler().peers().requireNode(exchange.request(), form.http);
     errors.require("peer_id", form.peer);
     errors.require("raft_address", form.raft);
     errors.require("http_address", form.http);

@@ -45,6 +45,12 @@ public record PublicLinks(@Nullable String publicUrl) {
             header.headerName(), location ? base + value : "<" + base + value.substring(1));
   }
 
+  /// Returns the host and port that proxies report, or an empty string.
+  static String forwardedAuthority(ServerRequestHeaders headers) {
+    String base = forwardedBase(headers);
+    return base.startsWith("http") ? base.split("/", 4)[2] : "";
+  }
+
   /// Returns the base that proxies report: a URL, only a path, or an empty string. If a header has
   /// several values, the first is from the proxy nearest to the client.
   private static String forwardedBase(ServerRequestHeaders headers) {

@@ -22,6 +22,8 @@ import io.scheduleddb.api.store.Snapshots;
 import io.scheduleddb.api.telemetry.Tracing;
 import io.scheduleddb.web.access.AccessControl;
 import io.scheduleddb.web.access.AccessRights;
+import io.scheduleddb.web.access.PeerGuard;
+import io.scheduleddb.web.access.Permission;
 import io.scheduleddb.web.body.BodyLimits;
 import io.scheduleddb.web.body.MemoryPool;
 import io.scheduleddb.web.connection.ClientConnection;
@@ -40,6 +42,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param lifecycle the node's lifecycle state
 /// @param control authenticates and authorizes requests
+/// @param browsers rejects the requests of other sites' web pages
+/// @param peers rejects clients' certificates on the routes for nodes
 /// @param clients limits the number of client requests in flight
 /// @param tenants each tenant's share of those requests
 /// @param folder the directory in which large bodies are spooled
@@ -47,6 +51,8 @@ public record RequestHandler(
     Routes routes,
     NodeLifecycle lifecycle,
     AccessControl control,
+    BrowserGuard browsers,
+    PeerGuard peers,
     HttpMeters meters,
     RequestTraces traces,
     Semaphore clients,
@@ -65,6 +71,10 @@ public record RequestHandler(
 
   /// The prefix of messages between nodes, which keep their connections until the server stops.
   private static final String LINK = "/cluster/link/";
+
+  /// This endpoint checks the caller's certificate itself, because the caller isn't a member yet
+  /// and names its address in the body.
+  private static final String JOIN = "POST /join";
 
   private static final Header NO_SNIFF =
       HeaderValues.createCached("X-Content-Type-Options", "nosniff");
@@ -128,6 +138,7 @@ public record RequestHandler(
       MemoryPool.Part part,
       MemoryPool.Part sending) {
     try {
+      browsers.check(request.prologue().method().text(), request.headers());
       if (match == null) {
         return ProblemWriter.answer(
             Problem.of(Problem.Kind.NOT_FOUND, "no resource exists at this path"), path);
@@ -227,6 +238,10 @@ public record RequestHandler(
             endpoint);
     if (endpoint.access() != Endpoint.Access.FREE) {
       ReadYourWrites.await(request, exchange.parts().replicator());
+    }
+    // Checked only once the node is serving, because it doesn't know its members earlier.
+    if (endpoint.permission() == Permission.NODE && !endpoint.route().equals(JOIN)) {
+      peers.requireNode(request, null);
     }
     if (rights.key() != null && endpoint.isWrite()) {
       // The leader applies a forwarded write without knowing its key.

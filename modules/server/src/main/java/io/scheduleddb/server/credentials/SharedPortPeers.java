@@ -1,0 +1,45 @@
+package io.scheduleddb.server.credentials;
+
+import io.scheduleddb.api.cluster.PeerVerifier;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.List;
+import javax.net.ssl.X509TrustManager;
+import org.jspecify.annotations.Nullable;
+
+/// Recognizes nodes on an API port that also trusts the clients' CAs.
+///
+/// The issuer is determined during the handshake and remembered. Verifying it for each request
+/// would break a long-lived connection when its certificate expires or its CA is removed, although
+/// the peer has long had a new one. Thread-safe.
+final class SharedPortPeers implements PeerVerifier {
+  private static final int MAX_CERTIFICATES = 1024;
+
+  private final X509TrustManager nodeAuthorities;
+  private final PeerCertificates peers;
+  private final RecentSet<X509Certificate> issuedForNodes =
+      new RecentSet<>(MAX_CERTIFICATES, Duration.ofDays(3_650), System::nanoTime);
+
+  SharedPortPeers(X509TrustManager nodeAuthorities, PeerCertificates peers) {
+    this.nodeAuthorities = nodeAuthorities;
+    this.peers = peers;
+  }
+
+  /// Notes whether the certificate of a handshake comes from one of the nodes' CAs.
+  void classify(List<X509Certificate> chain) {
+    try {
+      nodeAuthorities.checkClientTrusted(chain.toArray(new X509Certificate[0]), "UNKNOWN");
+      issuedForNodes.add(chain.getFirst());
+    } catch (CertificateException e) {
+      // The certificate is a client's, which may use all other routes.
+    }
+  }
+
+  @Override
+  public @Nullable String rejectionReason(List<X509Certificate> chain, @Nullable String joining) {
+    return issuedForNodes.contains(chain.getFirst())
+        ? peers.rejectionReason(chain, joining)
+        : peers.refuse(chain.getFirst(), "it wasn't issued by a CA in TLS_CA_FILE");
+  }
+}
