@@ -7,6 +7,7 @@ import java.io.DataOutputStream;
 import java.io.Externalizable;
 import java.io.IOException;
 import java.io.ObjectInput;
+import java.io.ObjectInputFilter;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutput;
 import java.io.ObjectOutputStream;
@@ -22,6 +23,10 @@ import org.jspecify.annotations.Nullable;
 /// obtains that proxy and lets it do the encoding. Input from a file reaches only the proxy, which
 /// reads numbers; it is never given to an [ObjectInputStream].
 final class ZoneRulesCodec {
+  /// Replaces the JVM-wide filter, with which Helidon rejects all classes once it has started.
+  private static final ObjectInputFilter ONLY_ZONE_RULES =
+      ObjectInputFilter.Config.createFilter("java.time.zone.*;!*");
+
   private ZoneRulesCodec() {}
 
   static byte[] encode(ZoneRules rules) throws IOException {
@@ -40,8 +45,9 @@ final class ZoneRulesCodec {
       try (ObjectOutputStream out = new ObjectOutputStream(bytes)) {
         out.writeObject(proxy);
       }
-      return (ZoneRules)
-          new ObjectInputStream(new ByteArrayInputStream(bytes.toByteArray())).readObject();
+      ObjectInputStream in = new ObjectInputStream(new ByteArrayInputStream(bytes.toByteArray()));
+      in.setObjectInputFilter(ONLY_ZONE_RULES);
+      return (ZoneRules) in.readObject();
     } catch (ClassNotFoundException | IOException | RuntimeException e) {
       throw new IOException("the rules of a zone are damaged", e);
     }
