@@ -12,9 +12,11 @@ COPY . .
 RUN --mount=type=cache,target=/root/.m2 scripts/build && test -s target/scheduled-db/lib/scheduled-db.aot
 
 FROM ${BASE}
+# A new value bypasses the build cache, so that the image gets the current CA certificates.
+ARG PACKAGES_DATE
 # chattr (e2fsprogs) makes Raft votes survive a power failure. busybox provides wget and nslookup for debugging.
 RUN apt-get update && \
-    apt-get install --yes --no-install-recommends busybox e2fsprogs && \
+    apt-get install --yes --no-install-recommends busybox ca-certificates e2fsprogs && \
     rm -rf /var/lib/apt/lists/* /var/cache/apt/* /var/log/apt /var/log/dpkg.log && \
     ln -s busybox /bin/wget && ln -s busybox /bin/nslookup && \
     ln -s /opt/scheduled-db/bin/scheduled-db /usr/local/bin/ && \

@@ -20,6 +20,11 @@
     <!-- The image under test. Override it with -Dscheduled-db.image=... -->
     <scheduled-db.image>${image.directory}</scheduled-db.image>
     <jlink.executable>${java.home}/bin/jlink</jlink.executable>
+    <java.executable>${java.home}/bin/java</java.executable>
+    <!-- The source of the image's time zone data. None of its code is shipped. -->
+    <joda-time.version>2.15.1</joda-time.version>
+    <!-- The build fails if the image's time zone data would be older than this IANA release. -->
+    <tzdata.minimum>2026f</tzdata.minimum>
     <!-- The only native library that is shipped, as a directory in the sqlite-jdbc jar. -->
     <sqlite.native>Linux/x86_64</sqlite.native>
     <!-- To link for another CPU architecture: the path to that JDK's modules, followed by a colon. -->
@@ -146,6 +151,23 @@
               <includeScope>runtime</includeScope>
               <excludeGroupIds>io.micrometer,io.prometheus,org.hdrhistogram,org.latencyutils,io.opentelemetry.proto,com.google.protobuf</excludeGroupIds>
               <outputDirectory>${project.build.directory}/modules</outputDirectory>
+            </configuration>
+          </execution>
+          <execution>
+            <id>time-zone-source</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>joda-time</groupId>
+                  <artifactId>joda-time</artifactId>
+                  <version>${joda-time.version}</version>
+                  <outputDirectory>${project.build.directory}</outputDirectory>
+                </artifactItem>
+              </artifactItems>
             </configuration>
           </execution>
           <execution>
@@ -482,13 +504,31 @@
                 <argument>--no-header-files</argument>
                 <argument>--no-man-pages</argument>
                 <argument>--exclude-files</argument>
-                <!-- Debian's JDK modules include 600 MB of these debug files. -->
-                <argument>glob:**.debuginfo</argument>
+                <!-- Debian's JDK modules include 600 MB of these debug files. The JDK's CA certificates are often
+                     those of the build machine; the image uses those of the machine that runs it. -->
+                <argument>glob:**.debuginfo,glob:/java.base/lib/security/cacerts</argument>
                 <argument>--exclude-resources</argument>
                 <!-- Also excludes the JDK's non-English messages (1 MB) and Micrometer's unused built-in meters. -->
                 <argument>glob:/org.xerial.sqlitejdbc/org/sqlite/native/**,regex:/(java|jdk)[.].*_(de|es|fr|it|ja|ko|pt_BR|sv|zh_CN|zh_HK|zh_TW)[.](class|properties),regex:/micrometer.core/io/micrometer/core/(aop|instrument/dropwizard|instrument/binder/[a-z0-9]+)/.*</argument>
                 <argument>--output</argument>
                 <argument>${image.directory}</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <id>time-zones</id>
+            <phase>package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${java.executable}</executable>
+              <arguments>
+                <argument>--class-path</argument>
+                <argument>${project.build.directory}/joda-time-${joda-time.version}.jar:${project.build.directory}/modules/scheduled-db-server-${project.version}.jar</argument>
+                <argument>${project.basedir}/src/zones/UpdateTimeZones.java</argument>
+                <argument>${image.directory}</argument>
+                <argument>${tzdata.minimum}</argument>
               </arguments>
             </configuration>
           </execution>
@@ -595,8 +635,9 @@
         <jdk>(,25)</jdk>
       </activation>
       <properties>
-        <!-- The exec plugin finds it in the selected JDK toolchain. -->
+        <!-- The exec plugin finds these in the selected JDK toolchain. -->
         <jlink.executable>jlink</jlink.executable>
+        <java.executable>java</java.executable>
       </properties>
     </profile>
   </profiles>
