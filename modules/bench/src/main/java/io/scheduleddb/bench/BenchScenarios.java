@@ -15,8 +15,9 @@ import java.util.function.IntFunction;
 
 /// The basic benchmarks of a node or cluster.
 final class BenchScenarios {
-  /// A prime, so that its multiples visit each job once. It is close to a billion divided by the
-  /// golden ratio, so consecutive multiples are far apart.
+  /// The step by which [#recurring] shuffles its jobs: the i-th job created is `i * STRIDE % jobs`.
+  /// It is prime, so each job occurs once. It is close to a billion divided by the golden ratio, so
+  /// consecutive jobs are far apart.
   private static final long STRIDE = 618_034_003;
 
   private final BenchOptions options;
@@ -25,12 +26,13 @@ final class BenchScenarios {
     this.options = options;
   }
 
-  /// Measures single creates, sequential on each connection: `--connections --seconds --warmup`.
+  /// Measures requests that create one job each, with one request in flight per connection.
+  /// Options: `--connections --seconds --warmup`.
   CreatesResult creates() throws IOException, InterruptedException, TimeoutException {
     int connections = options.number("connections", 64);
     String json = jobDueTomorrow();
     try (BenchCluster nodes = BenchCluster.start(options)) {
-      // With few connections, JIT compilation would take minutes.
+      // Warm up with at least 64 connections; with few, the JIT compiler would need minutes.
       RequestLoop.postFor(nodes, json, Math.max(64, connections), options.number("warmup", 5));
       nodes.limited();
       CpuTime server = nodes.cpu();
@@ -43,7 +45,8 @@ final class BenchScenarios {
     }
   }
 
-  /// Measures sequential batches: `--jobs --warmup` (a number of jobs).
+  /// Measures batches that are sent one at a time. Options: `--jobs` and `--warmup`, both numbers
+  /// of jobs.
   BatchesResult batches() throws IOException, InterruptedException, TimeoutException {
     int jobs = options.number("jobs", 200_000);
     String json = jobDueTomorrow();
@@ -61,7 +64,8 @@ final class BenchScenarios {
     return BenchCluster.job("", Instant.now().plus(1, ChronoUnit.DAYS), "http://127.0.0.1:9/");
   }
 
-  /// Measures a burst due at one instant: `--jobs --ahead` (seconds) `--warmup` (deliveries).
+  /// Measures the delivery of many jobs that are due at the same instant. Options: `--jobs`,
+  /// `--ahead` (seconds until they are due) and `--warmup` (a number of deliveries).
   BurstResult deliveries() throws IOException, InterruptedException, TimeoutException {
     int jobs = options.number("jobs", 20_000);
     try (BenchCluster nodes = BenchCluster.start(options);
@@ -93,7 +97,8 @@ final class BenchScenarios {
     }
   }
 
-  /// Measures lateness among many pending jobs: `--rate --spread --pending --ahead --warmup`.
+  /// Measures how late calls start while many other jobs are stored. Options: `--rate --spread
+  /// --pending --ahead --warmup`.
   LatenessResult lateness() throws IOException, InterruptedException, TimeoutException {
     int rate = options.number("rate", 200);
     int jobs = rate * options.number("spread", 60);
@@ -128,10 +133,10 @@ final class BenchScenarios {
     return Math.round(Median.of(readings));
   }
 
-  /// Measures recurring jobs that become due in rotation: `--rate --seconds --jobs --warmup`. No
-  /// job is due twice during the measurement, but each execution computes and stores the next one.
-  /// The jobs are created out of due order, so consecutive executions are scattered across the
-  /// store.
+  /// Measures recurring jobs that become due one after another. Options: `--rate --seconds --jobs
+  /// --warmup`. No job is due twice during the measurement, but each execution computes and stores
+  /// the next one. The jobs are created out of due order, so consecutive executions are scattered
+  /// across the store.
   String recurring() throws IOException, InterruptedException, TimeoutException {
     int rate = options.number("rate", 2_000);
     int jobs = options.number("jobs", 1_000_000);

@@ -8,12 +8,13 @@ import java.util.Map;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 
-/// A curve that can be measured.
+/// One line of a chart, and the benchmark that measures its points.
 ///
 /// @param name its name on the command line
 /// @param label its legend in the chart, without commas
 /// @param places its x values
-/// @param processors the CPUs that a point needs per unit of x, or 0 if it uses all available
+/// @param processors the CPUs that the nodes need per unit of x, such as 0.3 per node, or 0 if they
+///   have no CPU limit
 record ChartCurve(
     String name, String label, List<Integer> places, double processors, Measurement measurement) {
   private static final Picture DELIVERIES =
@@ -45,7 +46,7 @@ record ChartCurve(
   @FunctionalInterface
   interface Measurement {
     /// Returns the point's value for each chart.
-    Map<Picture, Double> at(int place, BenchOptions options)
+    Map<Picture, Double> at(int x, BenchOptions options)
         throws IOException, InterruptedException, TimeoutException;
   }
 
@@ -58,22 +59,22 @@ record ChartCurve(
             "db-scheduler on PostgreSQL with 0.3 of a processor for each machine",
             List.of(1, 3, 5),
             0.3,
-            (place, options) ->
+            (x, options) ->
                 burst(
                     DELIVERIES,
-                    PeerBenchmark.deliveries(options.with("nodes", place).with("quota", 30)))),
+                    PeerBenchmark.deliveries(options.with("nodes", x).with("quota", 30)))),
         limits(
             "limits-deliveries",
             "deliveries",
-            (place, options) ->
-                burst(LIMITS, new BenchScenarios(options.with("quota", place)).deliveries())),
+            (x, options) ->
+                burst(LIMITS, new BenchScenarios(options.with("quota", x)).deliveries())),
         limits(
             "limits-creates",
             "single creates on 64 connections",
-            (place, options) ->
+            (x, options) ->
                 creates(
                     LIMITS,
-                    new BenchScenarios(options.with("quota", place).with("warmup", 10)).creates())),
+                    new BenchScenarios(options.with("quota", x).with("warmup", 10)).creates())),
         creates("creates-1", "one node", 1),
         creates("creates-3", "three nodes on the same machine", 3),
         new ChartCurve(
@@ -90,11 +91,10 @@ record ChartCurve(
         label,
         IntStream.rangeClosed(1, 5).boxed().toList(),
         quota / 100.0,
-        (place, options) ->
+        (x, options) ->
             burst(
                 DELIVERIES,
-                new BenchScenarios(options.with("nodes", place).with("quota", quota))
-                    .deliveries()));
+                new BenchScenarios(options.with("nodes", x).with("quota", quota)).deliveries()));
   }
 
   private static Map<Picture, Double> burst(Picture picture, BurstResult result) {
@@ -112,13 +112,13 @@ record ChartCurve(
         label,
         List.of(1, 10, 100, 1_000),
         0,
-        (place, options) ->
+        (x, options) ->
             creates(
                 CREATES,
                 new BenchScenarios(
                         options
                             .with("nodes", nodes)
-                            .with("connections", place)
+                            .with("connections", x)
                             .with("warmup", nodes == 1 ? 20 : 150))
                     .creates()));
   }
@@ -128,22 +128,22 @@ record ChartCurve(
     return Map.of(picture, result.perSecond());
   }
 
-  private static Map<Picture, Double> stored(int place, BenchOptions options)
+  private static Map<Picture, Double> stored(int x, BenchOptions options)
       throws IOException, InterruptedException, TimeoutException {
-    LatenessResult result = new BenchScenarios(options.with("pending", place)).lateness();
+    LatenessResult result = new BenchScenarios(options.with("pending", x)).lateness();
     System.out.print(result);
     return Map.of(
         LATENESS, result.arrivals().lateness().at(99) / 1e3, MEMORY, result.memory() / 1e6);
   }
 
   /// Returns why a point must be skipped, or an empty string if it can be measured.
-  String rejectionReason(int place, BenchOptions options) throws IOException {
+  String rejectionReason(int x, BenchOptions options) throws IOException {
     int machine = Runtime.getRuntime().availableProcessors();
-    if (place * processors >= machine) {
-      return "nothing of the %d processors would be left for the receiver".formatted(machine);
+    if (x * processors >= machine) {
+      return "the nodes would use all %d CPUs and leave none for the receiver".formatted(machine);
     }
-    if (place >= TEN_MILLION && !options.has("ten-million")) {
-      return "it takes long: --ten-million";
+    if (x >= TEN_MILLION && !options.has("ten-million")) {
+      return "this point is slow; pass --ten-million to measure it";
     }
     String missing = name.startsWith("peer") ? PeerBenchmark.missing() : null;
     return missing == null ? "" : missing;

@@ -52,23 +52,23 @@ final class ChartScenario {
         save();
       }
     }
-    return "pictures and tables are in " + folder + System.lineSeparator();
+    return "charts and tables are in " + folder + System.lineSeparator();
   }
 
-  private void measure(ChartCurve curve, int place) throws IOException, InterruptedException {
-    System.out.printf("%s at %d%n", curve.name(), place);
-    String rejectionReason = curve.rejectionReason(place, options);
+  private void measure(ChartCurve curve, int x) throws IOException, InterruptedException {
+    System.out.printf("%s at %d%n", curve.name(), x);
+    String rejectionReason = curve.rejectionReason(x, options);
     if (!rejectionReason.isEmpty()) {
       System.out.println("skipped     " + rejectionReason);
       return;
     }
     try {
-      Map<Picture, Double> measured = curve.measurement().at(place, options);
+      Map<Picture, Double> measured = curve.measurement().at(x, options);
       Map<Picture, Map<Double, List<Double>>> all =
           runs.computeIfAbsent(curve, _ -> new HashMap<>());
       measured.forEach((picture, value) ->
           all.computeIfAbsent(picture, _ -> new TreeMap<>())
-              .computeIfAbsent((double) place, _ -> new ArrayList<>())
+              .computeIfAbsent((double) x, _ -> new ArrayList<>())
               .add(value));
     } catch (IllegalStateException | TimeoutException e) {
       // The other points are still useful.

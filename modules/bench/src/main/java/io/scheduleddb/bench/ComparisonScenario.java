@@ -62,7 +62,7 @@ final class ComparisonScenario {
     for (String name : options.text("figures", String.join(",", ALL.keySet())).split(",")) {
       Measurement measurement = ALL.get(name);
       if (measurement == null) {
-        throw new IllegalArgumentException("--figures are some of " + ALL.keySet());
+        throw new IllegalArgumentException("--figures must be a subset of " + ALL.keySet());
       }
       Map<String, List<Double>> before = new LinkedHashMap<>();
       Map<String, List<Double>> now = new LinkedHashMap<>();

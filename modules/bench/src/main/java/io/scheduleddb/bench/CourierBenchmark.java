@@ -16,18 +16,19 @@ import java.util.Locale;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// Measures only the courier, which calls a sink in another process: `--calls --at-once`.
+/// Measures the HTTP client ([HttpCourier]) without a node, by calling a [SinkServer] in another
+/// process. Options: `--calls --at-once`.
 final class CourierBenchmark {
   private final Courier courier =
       new HttpCourier(CourierOptions.defaults("bench", InstantSource.system()));
   private final Target target;
-  private final Semaphore free;
-  private final int atOnce;
+  private final Semaphore permits;
+  private final int concurrency;
   private final AtomicInteger failed = new AtomicInteger();
 
-  private CourierBenchmark(String url, int atOnce) {
-    this.atOnce = atOnce;
-    this.free = new Semaphore(atOnce);
+  private CourierBenchmark(String url, int concurrency) {
+    this.concurrency = concurrency;
+    this.permits = new Semaphore(concurrency);
     this.target =
         new Target(
             url, "POST", List.of(), "{\"n\":1}", Target.Body.ENVELOPE, Duration.ofSeconds(30));
@@ -52,7 +53,7 @@ final class CourierBenchmark {
           "courier     %.0f calls/s (%d at once), failed %d%n"
               + "            CPU %.1f us per call, sink %.1f us per call%n",
           calls / seconds,
-          bench.atOnce,
+          bench.concurrency,
           bench.failed.get(),
           own / calls * 1e6,
           sinkCpu.seconds() / calls * 1e6);
@@ -63,7 +64,7 @@ final class CourierBenchmark {
 
   private void make(int calls) throws InterruptedException {
     for (int i = 0; i < calls; i++) {
-      free.acquire();
+      permits.acquire();
       courier.deliver(
           new Courier.Delivery(
               new JobId("b" + i), false, target, Instant.EPOCH, 1, "w" + i, 1, null),
@@ -71,11 +72,11 @@ final class CourierBenchmark {
             if (result.errorType() != null) {
               failed.incrementAndGet();
             }
-            free.release();
+            permits.release();
           });
     }
-    free.acquire(atOnce);
-    free.release(atOnce);
+    permits.acquire(concurrency);
+    permits.release(concurrency);
   }
 
   /// Starts this program as a sink, which prints its URL as its first line.

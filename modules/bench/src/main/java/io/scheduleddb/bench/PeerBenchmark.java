@@ -24,8 +24,8 @@ final class PeerBenchmark implements AutoCloseable {
 
   private record Instance(Process process, Writer input, BufferedReader output) {
     /// Sends a command and waits for it to finish.
-    void order(String order) throws IOException {
-      input.write(order + "\n");
+    void send(String command) throws IOException {
+      input.write(command + "\n");
       input.flush();
       awaitReady();
     }
@@ -33,7 +33,7 @@ final class PeerBenchmark implements AutoCloseable {
     void awaitReady() throws IOException {
       String line = output.readLine();
       if (!"ready".equals(line)) {
-        throw new IllegalStateException("an instance of db-scheduler said " + line);
+        throw new IllegalStateException("unexpected output from db-scheduler: " + line);
       }
     }
   }
@@ -47,7 +47,7 @@ final class PeerBenchmark implements AutoCloseable {
     if (PostgresServer.programs() == null) {
       return "PostgreSQL isn't installed";
     }
-    return classPath().isEmpty() ? "db-scheduler isn't there" : null;
+    return classPath().isEmpty() ? "db-scheduler isn't on the class path" : null;
   }
 
   /// Returns db-scheduler's class path, which `scripts/bench` gets from Maven.
@@ -116,7 +116,7 @@ final class PeerBenchmark implements AutoCloseable {
   private void create(String prefix, int jobs, Instant due, SinkServer sink) throws IOException {
     instances
         .getFirst()
-        .order("%s %d %d %s".formatted(prefix, jobs, due.toEpochMilli(), sink.url()));
+        .send("%s %d %d %s".formatted(prefix, jobs, due.toEpochMilli(), sink.url()));
   }
 
   private void limit(int percent) throws IOException {

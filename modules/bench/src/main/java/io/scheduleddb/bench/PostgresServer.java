@@ -74,17 +74,17 @@ final class PostgresServer implements AutoCloseable {
     List<String> command = new ArrayList<>(isRoot() ? AS_NOBODY : List.of());
     command.add(programs.resolve(program).toString());
     command.addAll(List.of(arguments));
-    Path said = Files.createTempFile("bench-postgres", ".log");
+    Path output = Files.createTempFile("bench-postgres", ".log");
     Process process =
         new ProcessBuilder(command)
             .directory(data.toFile())
             .redirectErrorStream(true)
-            .redirectOutput(said.toFile())
+            .redirectOutput(output.toFile())
             .start();
     if (process.waitFor() != 0) {
-      throw new IllegalStateException(program + " failed: " + Files.readString(said));
+      throw new IllegalStateException(program + " failed: " + Files.readString(output));
     }
-    Files.delete(said);
+    Files.delete(output);
   }
 
   String url() {

@@ -30,7 +30,7 @@ final class RequestLoop implements AutoCloseable {
   private int sent;
   private int accepted;
   private int refused;
-  private int underWay;
+  private int inFlight;
   private String firstRefusal = "";
 
   /// The result of a run.
@@ -87,7 +87,7 @@ final class RequestLoop implements AutoCloseable {
     for (int i = 0; i < connections; i++) {
       open(ports.get(i % ports.size()));
     }
-    while (underWay > 0) {
+    while (inFlight > 0) {
       selector.select();
       Iterator<SelectionKey> keys = selector.selectedKeys().iterator();
       while (keys.hasNext()) {
@@ -110,7 +110,7 @@ final class RequestLoop implements AutoCloseable {
     }
     if (isComplete(connection.response)) {
       count(connection);
-      underWay--;
+      inFlight--;
       if (sent < count && System.nanoTime() < stopNanos) {
         send(key, connection);
       }
@@ -121,7 +121,7 @@ final class RequestLoop implements AutoCloseable {
     connection.response.clear();
     connection.unsent = requests.apply(sent++);
     connection.sentNanos = System.nanoTime();
-    underWay++;
+    inFlight++;
     write(key, connection);
   }
 

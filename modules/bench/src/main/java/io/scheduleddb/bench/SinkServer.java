@@ -24,7 +24,7 @@ final class SinkServer implements AutoCloseable {
   private static final byte[] OK = ascii("HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n");
   private static final int REQUEST_LIMIT = 8192;
   private static final int BACKLOG = 4096;
-  private static final Duration STRAGGLERS = Duration.ofSeconds(60);
+  private static final Duration LATE_CALL_TIMEOUT = Duration.ofSeconds(60);
 
   private final Selector selector = Selector.open();
   private final ServerSocketChannel server = ServerSocketChannel.open();
@@ -40,7 +40,7 @@ final class SinkServer implements AutoCloseable {
   /// The number of jobs, after which the job numbers wrap around.
   private volatile int jobs = Integer.MAX_VALUE;
 
-  /// A copy of [#count] that publishes all earlier records to other threads.
+  /// A volatile copy of [#count]. Writing it makes the recorded calls visible to other threads.
   private volatile int arrivals;
 
   private volatile boolean closing;
@@ -94,7 +94,7 @@ final class SinkServer implements AutoCloseable {
 
   /// Waits for `jobs` calls, but at most a minute past `lastDue`, and then briefly for duplicates.
   void await(int jobs, Instant lastDue) throws InterruptedException {
-    Instant deadline = lastDue.plus(STRAGGLERS);
+    Instant deadline = lastDue.plus(LATE_CALL_TIMEOUT);
     CountDownLatch tick = new CountDownLatch(1);
     while (arrivals() < jobs && Instant.now().isBefore(deadline)) {
       tick.await(20, TimeUnit.MILLISECONDS);
@@ -138,7 +138,7 @@ final class SinkServer implements AutoCloseable {
       channel.close();
       return;
     }
-    answerAll(channel, buffer);
+    respondToAll(channel, buffer);
   }
 
   private static boolean receive(SocketChannel channel, ByteBuffer buffer) {
@@ -149,7 +149,7 @@ final class SinkServer implements AutoCloseable {
     }
   }
 
-  private void answerAll(SocketChannel channel, ByteBuffer buffer) throws IOException {
+  private void respondToAll(SocketChannel channel, ByteBuffer buffer) throws IOException {
     long now = nowMicros();
     int start = 0;
     while (true) {
@@ -159,7 +159,7 @@ final class SinkServer implements AutoCloseable {
       if (body < 0 || end > buffer.position()) {
         break;
       }
-      note(ByteSearch.number(buffer, body + JOB.length), now);
+      recordCall(ByteSearch.number(buffer, body + JOB.length), now);
       channel.write(ok.duplicate());
       start = end;
     }
@@ -167,7 +167,7 @@ final class SinkServer implements AutoCloseable {
     buffer.compact();
   }
 
-  private void note(int called, long micros) {
+  private void recordCall(int called, long micros) {
     int from = first;
     int job = called - from + (called < from ? jobs : 0);
     if (from < 0 || job >= times.length) {

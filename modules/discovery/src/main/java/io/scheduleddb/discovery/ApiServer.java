@@ -34,16 +34,17 @@ import java.util.concurrent.TimeoutException;
 final class ApiServer implements AutoCloseable {
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
 
-  /// The limit for a complete response, or for the start of a watch.
+  /// The timeout for a complete response, or for the response headers of a watch.
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(4);
 
   /// How long the server keeps a watch open. This also bounds how long a dead connection goes
   /// undetected.
-  static final Duration WATCH = Duration.ofSeconds(60);
+  static final Duration WATCH_DURATION = Duration.ofSeconds(60);
 
-  private static final Duration WATCH_LIMIT = WATCH.plusSeconds(10);
+  private static final Duration WATCH_TIMEOUT = WATCH_DURATION.plusSeconds(10);
 
-  /// The limit for one response, or for all events of one watch. Thousands of endpoints fit.
+  /// The maximum size of one response, or of all events of one watch. It is enough for thousands of
+  /// endpoints.
   private static final long MAX_BYTES = 16 << 20;
 
   private static final int OK = 200;
@@ -87,7 +88,7 @@ final class ApiServer implements AutoCloseable {
     HttpResponse<InputStream> response = send(path, BodyHandlers.ofInputStream());
     Executor later =
         CompletableFuture.delayedExecutor(
-            WATCH_LIMIT.toSeconds(), TimeUnit.SECONDS, Thread::startVirtualThread);
+            WATCH_TIMEOUT.toSeconds(), TimeUnit.SECONDS, Thread::startVirtualThread);
     CompletableFuture<Void> limit = CompletableFuture.runAsync(() -> close(response.body()), later);
     try (InputStream body = response.body();
         BufferedReader lines =
@@ -112,18 +113,18 @@ final class ApiServer implements AutoCloseable {
             .header("Authorization", "Bearer " + pod.token())
             .header("Accept", "application/json")
             .build();
-    HttpClient client = trusted.with(pod.authorities());
-    CompletableFuture<HttpResponse<T>> answer =
+    HttpClient client = trusted.with(pod.caCertificates());
+    CompletableFuture<HttpResponse<T>> response =
         client.sendAsync(request, BodyHandlers.limiting(body, MAX_BYTES));
     try {
-      return answer.get(RESPONSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+      return response.get(RESPONSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
       throw new IOException("no response within " + RESPONSE_TIMEOUT.toSeconds() + " s", e);
     } catch (ExecutionException e) {
       Throwable cause = Objects.requireNonNull(e.getCause());
       throw new IOException(String.valueOf(cause.getMessage()), cause);
     } finally {
-      answer.cancel(true);
+      response.cancel(true);
     }
   }
 

@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
 ///
 /// ## Failure handling
 ///
-/// - When a watch times out, the next one resumes from the last version seen. Bookmarks keep that
-///   version current while nothing changes.
+/// - When a watch times out, the next one resumes from the last version seen. The server's bookmark
+///   events keep that version current while no endpoint changes.
 /// - When the connection fails, the watch resumes after an exponential backoff.
-/// - When the version has expired (410) or the watch is rejected, the slices are listed again.
-///   Without the watch permission, this degrades to slow polling.
+/// - When the version has expired (410) or the watch is rejected, the slices are listed again. If
+///   the service account may list slices but not watch them, this amounts to slow polling.
 /// - While the API server is unreachable, the last known peers are kept. That is safe, because
 ///   discovery never changes membership.
 ///
@@ -34,7 +34,7 @@ final class EndpointWatch implements Runnable {
   private final ApiServer api;
   private final String path;
   private final EndpointSlices slices;
-  private final CountDownLatch tried = new CountDownLatch(1);
+  private final CountDownLatch firstAttemptDone = new CountDownLatch(1);
   private final CountDownLatch stopped = new CountDownLatch(1);
   private volatile Set<String> peers = Set.of();
   private volatile @Nullable String trouble;
@@ -51,7 +51,7 @@ final class EndpointWatch implements Runnable {
   /// Returns the known peers, after waiting up to `timeout` for the first list.
   Set<String> peers(Duration timeout) {
     try {
-      if (!tried.await(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
+      if (!firstAttemptDone.await(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
         trouble = "no response from the API server yet";
       }
     } catch (InterruptedException e) {
@@ -73,8 +73,8 @@ final class EndpointWatch implements Runnable {
     try {
       do {
         long begun = System.nanoTime();
-        round();
-        tried.countDown();
+        listAndWatch();
+        firstAttemptDone.countDown();
         boolean steady = System.nanoTime() - begun >= STEADY.toNanos();
         failures = steady ? 0 : Math.min(failures + 1, MAX_FAILURES);
       } while (!stopped.await(backoff().toMillis(), TimeUnit.MILLISECONDS));
@@ -84,11 +84,11 @@ final class EndpointWatch implements Runnable {
   }
 
   /// Runs one watch, preceded by a list if needed. Records failures instead of throwing them.
-  private void round() throws InterruptedException {
+  private void listAndWatch() throws InterruptedException {
     try {
       if (version == null) {
         list();
-        tried.countDown();
+        firstAttemptDone.countDown();
       }
       api.watch(watchPath(), () -> trouble = null, this::apply);
     } catch (ApiServerException e) {
@@ -112,7 +112,7 @@ final class EndpointWatch implements Runnable {
   private String watchPath() {
     return path
         + "&watch=true&allowWatchBookmarks=true&timeoutSeconds="
-        + ApiServer.WATCH.toSeconds()
+        + ApiServer.WATCH_DURATION.toSeconds()
         + "&resourceVersion="
         + version;
   }

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 /// A JGroups group over TCP that is used only for its membership view.
 ///
 /// Each member's group address embeds its API address, so no application messages are needed.
-/// Failures are detected by heartbeats instead of extra sockets, so one port is enough. Partitioned
-/// groups merge as soon as one can reach the other's seeds.
+/// Failures are detected by heartbeats instead of extra sockets, so one port is enough. After a
+/// network partition, the two halves merge as soon as one can reach a seed in the other.
 final class GossipGroup implements AutoCloseable {
   private static final String API = "http";
   private static final int CONNECT_MILLIS = 1_000;
@@ -118,12 +118,12 @@ final class GossipGroup implements AutoCloseable {
 
   /// Binds to `host`, or to all addresses if `host` is not local, as behind NAT.
   private static TCP transport(InetAddress host, int port) throws Exception {
-    boolean ours = NetworkInterface.getByInetAddress(host) != null;
+    boolean isLocal = NetworkInterface.getByInetAddress(host) != null;
     TCP tcp = new TCP();
     tcp.setSockConnTimeout(CONNECT_MILLIS);
-    tcp.setBindAddr(ours ? host : InetAddress.getByName("0.0.0.0"));
+    tcp.setBindAddr(isLocal ? host : InetAddress.getByName("0.0.0.0"));
     tcp.setBindPort(port).setPortRange(0).logDiscardMsgs(false).logDiscardMsgsVersion(false);
-    if (!ours) {
+    if (!isLocal) {
       tcp.setExternalAddr(host);
     }
     return tcp;

@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// The members of a [GossipGroup]. A background thread joins the group and keeps resolving the
-/// seeds, because a seed can return with a new address.
+/// seeds, because a seed node can restart with a new IP address.
 final class GossipPeers implements Discovery {
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
   private static final Duration REFRESH = Duration.ofSeconds(5);
@@ -18,7 +18,7 @@ final class GossipPeers implements Discovery {
   private final int port;
   private final Set<HostPort> seeds;
   private final @Nullable TokenEncryption encryption;
-  private final CountDownLatch tried = new CountDownLatch(1);
+  private final CountDownLatch firstAttemptDone = new CountDownLatch(1);
   private final CountDownLatch stopped = new CountDownLatch(1);
   private final Thread refresher;
   private volatile @Nullable GossipGroup group;
@@ -42,7 +42,7 @@ final class GossipPeers implements Discovery {
   @Override
   public Set<String> peers() {
     try {
-      if (!tried.await(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+      if (!firstAttemptDone.await(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
         return Set.of();
       }
     } catch (InterruptedException e) {
@@ -70,7 +70,7 @@ final class GossipPeers implements Discovery {
     try {
       do {
         refresh();
-        tried.countDown();
+        firstAttemptDone.countDown();
       } while (!stopped.await(REFRESH.toMillis(), TimeUnit.MILLISECONDS));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -88,8 +88,8 @@ final class GossipPeers implements Discovery {
         group = new GossipGroup(cluster, http, port, seeds, encryption);
         trouble = null;
       } else {
-        int unknown = joined.seed(seeds);
-        trouble = unknown == seeds.size() ? "none of " + seeds + " can be resolved" : null;
+        int unresolved = joined.seed(seeds);
+        trouble = unresolved == seeds.size() ? "none of " + seeds + " can be resolved" : null;
       }
     } catch (InterruptedException e) {
       throw e;
@@ -98,7 +98,8 @@ final class GossipPeers implements Discovery {
     }
   }
 
-  /// Leaves the group, so that the others notice immediately, and waits for that to finish.
+  /// Leaves the group and waits until that is done. The other members notice immediately, instead
+  /// of after missed heartbeats.
   @Override
   public void close() {
     stopped.countDown();

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The endpoints of a service, which a background thread watches, and their StatefulSet, which is
-/// read on demand.
+/// Finds peers among the endpoints of a Kubernetes service, which a background thread watches. It
+/// reads their StatefulSet on demand to determine which nodes a scale-down has removed.
 final class KubernetesPeers implements Discovery {
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
@@ -17,7 +17,7 @@ final class KubernetesPeers implements Discovery {
   private final ApiServer api;
   private final EndpointWatch watch;
   private final Thread watcher;
-  private volatile @Nullable String troubleWithSet;
+  private volatile @Nullable String statefulSetError;
 
   /// @param node this pod's name
   /// @param sets the API path of the namespace's StatefulSets
@@ -43,10 +43,10 @@ final class KubernetesPeers implements Discovery {
     }
     try {
       Optional<StatefulSet> set = StatefulSet.of(api.get(sets + "/" + name.get()));
-      troubleWithSet = null;
+      statefulSetError = null;
       return set.map(s -> s.gone(nodes)).orElse(Set.of());
     } catch (IOException | RuntimeException e) {
-      troubleWithSet = "StatefulSet " + name.get() + " can't be read: " + e.getMessage();
+      statefulSetError = "StatefulSet " + name.get() + " can't be read: " + e.getMessage();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -55,8 +55,8 @@ final class KubernetesPeers implements Discovery {
 
   @Override
   public @Nullable String trouble() {
-    String withWatch = watch.trouble();
-    return withWatch == null ? troubleWithSet : withWatch;
+    String watchError = watch.trouble();
+    return watchError == null ? statefulSetError : watchError;
   }
 
   @Override

@@ -11,13 +11,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/// Peers that are resolved on every call.
+/// Finds peers with a new DNS lookup each time that [#peers] is called.
 ///
 /// The system resolver has no configurable timeout, so a lookup runs on its own thread and the
 /// caller stops waiting when it takes too long. At most one lookup runs: while it hangs, later
 /// callers wait for the same one.
 final class LookupPeers implements Discovery {
-  /// Below the 5 s that a resolver needs to fail over, so that cluster formation is not held up.
+  /// Shorter than the 5 s after which a resolver tries its next name server, so that a dead name
+  /// server doesn't delay cluster formation.
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
   private final String name;
@@ -38,10 +39,10 @@ final class LookupPeers implements Discovery {
 
   @Override
   public Set<String> peers() {
-    Future<Set<String>> mine = running == null ? start() : running;
-    running = mine;
+    Future<Set<String>> pending = running == null ? start() : running;
+    running = pending;
     try {
-      Set<String> found = mine.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+      Set<String> found = pending.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
       running = null;
       trouble = found.isEmpty() ? name + " has no records" : null;
       return found;

@@ -46,7 +46,7 @@ record Pod(Path account, @Nullable String host, @Nullable String port, Path reso
     return Files.readString(account.resolve("token")).strip();
   }
 
-  byte[] authorities() throws IOException {
+  byte[] caCertificates() throws IOException {
     return Files.readAllBytes(account.resolve("ca.crt"));
   }
 

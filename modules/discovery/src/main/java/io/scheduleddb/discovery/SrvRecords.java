@@ -22,14 +22,14 @@ import org.jspecify.annotations.Nullable;
 record SrvRecords(String servers, String name) implements Callable<Set<String>> {
   static final String SYSTEM = "dns:";
 
-  /// The initial query timeout, which doubles with each of the tries per name server.
+  /// The timeout of the first query to a name server. It doubles with each retry.
   private static final String TIMEOUT_MILLIS = "500";
 
   private static final String TRIES = "2";
   private static final String TYPE = "SRV";
 
-  /// JNDI is the JDK's only API for SRV records. The warning concerns deserialized objects, but
-  /// only text attributes are read here.
+  /// JNDI is the JDK's only API for SRV records. Error Prone bans it because it can deserialize
+  /// remote objects, but this method reads only text attributes.
   @Override
   @SuppressWarnings("BanJNDI")
   public Set<String> call() throws NamingException {

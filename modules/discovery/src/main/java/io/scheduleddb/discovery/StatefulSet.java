@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// The part of the cluster's StatefulSet that determines which nodes were scaled away.
+/// The part of the cluster's StatefulSet that determines which nodes a scale-down has removed.
 ///
 /// @param first the lowest ordinal, `spec.ordinals.start`
 /// @param replicas the desired number of pods, `spec.replicas`

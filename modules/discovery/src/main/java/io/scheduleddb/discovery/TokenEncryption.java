@@ -23,14 +23,14 @@ import org.jspecify.annotations.Nullable;
 ///
 /// ## Why not JGroups' encryption
 ///
-/// `SYM_ENCRYPT` covers only the payload and authenticates nothing, while joins, suspicions and
-/// departures travel in headers. It also sends a digest of the key with each message. This layer
-/// wraps each message, including its headers, in another one. It uses AES-GCM (NIST SP 800-38D)
-/// with a random 96-bit nonce and a key derived from the token and the cluster name (HKDF, RFC
-/// 5869).
+/// `SYM_ENCRYPT` covers only the payload and authenticates nothing, although JGroups sends
+/// membership changes (joins, suspected failures and leaves) in headers. It also sends a digest of
+/// the key with each message. This layer wraps each message, including its headers, in another one.
+/// It uses AES-GCM (NIST SP 800-38D) with a random 96-bit nonce and a key derived from the token
+/// and the cluster name (HKDF, RFC 5869).
 ///
-/// A recorded message can be replayed. At worst, that briefly confuses the membership view; it
-/// cannot introduce an address that no token holder advertised.
+/// A recorded message can be replayed. At worst, that briefly confuses the membership view; an
+/// attacker without the token can't add an address of their own.
 final class TokenEncryption extends Protocol {
   private static final int NONCE_BYTES = 12;
   private static final int TAG_BITS = 128;

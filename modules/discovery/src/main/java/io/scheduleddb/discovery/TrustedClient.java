@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// Provides an HTTP client that trusts only the given CAs, not the JDK's defaults. Thread-safe.
 final class TrustedClient implements AutoCloseable {
   private final Duration connectTimeout;
-  private byte[] authorities = new byte[0];
+  private byte[] caCertificates = new byte[0];
   private @Nullable HttpClient client;
   private boolean closed;
 
@@ -31,21 +31,21 @@ final class TrustedClient implements AutoCloseable {
       throw new IOException("closed");
     }
     HttpClient last = client;
-    if (last != null && Arrays.equals(pem, authorities)) {
+    if (last != null && Arrays.equals(pem, caCertificates)) {
       return last;
     }
-    HttpClient made = make(pem);
+    HttpClient created = newClient(pem);
     if (last != null) {
       last.shutdown();
     }
-    authorities = pem.clone();
-    client = made;
-    return made;
+    caCertificates = pem.clone();
+    client = created;
+    return created;
   }
 
   /// Uses HTTP/1.1 so that each watch has its own connection. Bypasses proxies, because the API
   /// server is inside the cluster and must be the only recipient of the token.
-  private HttpClient make(byte[] pem) throws IOException {
+  private HttpClient newClient(byte[] pem) throws IOException {
     return HttpClient.newBuilder()
         .version(HttpClient.Version.HTTP_1_1)
         .proxy(HttpClient.Builder.NO_PROXY)

@@ -36,7 +36,7 @@ public final class CallReceiver {
         thread.setDaemon(true);
         return thread;
       });
-  private final Map<String, Function<WebhookCall, ReceiverAnswer>> answers =
+  private final Map<String, Function<WebhookCall, ReceiverAnswer>> handlers =
       new ConcurrentHashMap<>();
   private final List<ReceivedCall> calls = new ArrayList<>();
 
@@ -82,7 +82,7 @@ public final class CallReceiver {
    * the response has status 500.
    */
   public void answer(String path, Function<WebhookCall, ReceiverAnswer> answer) {
-    answers.put(path, answer);
+    handlers.put(path, answer);
   }
 
   /** Returns all calls, in the order of their responses. */
@@ -107,11 +107,11 @@ public final class CallReceiver {
     Assertions.assertEquals(
         expected,
         found.size(),
-        () -> "calls to " + path + shown(found.isEmpty() ? calls() : found));
+        () -> "calls to " + path + describe(found.isEmpty() ? calls() : found));
     return found;
   }
 
-  private static String shown(List<ReceivedCall> calls) {
+  private static String describe(List<ReceivedCall> calls) {
     if (calls.isEmpty()) {
       return " (there were none to any other path)";
     }
@@ -161,7 +161,7 @@ public final class CallReceiver {
   /** Runs the configured function, and turns its failure into status 500. */
   private ReceiverAnswer answer(String target, WebhookCall webhook) {
     try {
-      return answers.getOrDefault(path(target), call -> ReceiverAnswer.of(200)).apply(webhook);
+      return handlers.getOrDefault(path(target), call -> ReceiverAnswer.of(200)).apply(webhook);
     } catch (RuntimeException | AssertionError e) {
       return ReceiverAnswer.of(500).body(e.toString());
     }
@@ -178,7 +178,7 @@ public final class CallReceiver {
 
   /** Clears the recorded calls and the configured responses. */
   void reset() {
-    answers.clear();
+    handlers.clear();
     synchronized (calls) {
       calls.clear();
     }

@@ -74,8 +74,8 @@ final class NodeProcess {
     } catch (RuntimeException e) {
       throw new IllegalStateException(
           program
-              + " dev didn't start; see what it wrote to the standard error output. Is it a release"
-              + " that knows the command dev?",
+              + " dev didn't start; see its standard error output, and check that its release"
+              + " has the dev command.",
           e);
     }
   }

@@ -12,11 +12,14 @@ import org.jspecify.annotations.Nullable;
 final class ProgramFinder {
   static final String PROPERTY = "scheduled-db.program";
 
-  /** Deliberately outside the server's settings prefix, under which it rejects unknown names. */
+  /**
+   * This name must not start with {@code SCHEDULED_DB_}, because the server refuses to start if it
+   * finds an unknown variable with that prefix.
+   */
   static final String VARIABLE = "SCHEDULED_DB";
 
   private static final String NAME = "scheduled-db";
-  private static final Path USUAL = Path.of("/usr/bin", NAME);
+  private static final Path PACKAGE_LOCATION = Path.of("/usr/bin", NAME);
 
   private ProgramFinder() {}
 
@@ -24,41 +27,42 @@ final class ProgramFinder {
     return find(System.getProperty(PROPERTY), System::getenv);
   }
 
-  /** Uses the configured location if there is one, and only otherwise searches the path. */
+  /** Returns the configured location. Searches {@code PATH} only if none is configured. */
   static Path find(@Nullable String property, Function<String, @Nullable String> environment) {
     String variable = environment.apply(VARIABLE);
     if (property != null && !property.isBlank()) {
-      return named(property, "the system property " + PROPERTY);
+      return configuredProgram(property, "the system property " + PROPERTY);
     }
     if (variable != null && !variable.isBlank()) {
-      return named(variable, "the environment variable " + VARIABLE);
+      return configuredProgram(variable, "the environment variable " + VARIABLE);
     }
-    List<Path> places = new ArrayList<>();
+    List<Path> candidates = new ArrayList<>();
     String path = environment.apply("PATH");
     for (String folder : (path == null ? "" : path).split(File.pathSeparator)) {
       if (!folder.isEmpty()) {
-        places.add(Path.of(folder, NAME));
+        candidates.add(Path.of(folder, NAME));
       }
     }
-    places.add(USUAL);
-    return places.stream()
+    candidates.add(PACKAGE_LOCATION);
+    return candidates.stream()
         .filter(Files::isExecutable)
         .findFirst()
-        .orElseThrow(() -> new IllegalStateException(missing()));
+        .orElseThrow(() -> new IllegalStateException(notFoundMessage()));
   }
 
-  private static Path named(String place, String by) {
-    Path program = Path.of(place);
+  private static Path configuredProgram(String location, String source) {
+    Path program = Path.of(location);
     if (Files.isDirectory(program)) {
       program = program.resolve("bin").resolve(NAME);
     }
     if (!Files.isExecutable(program)) {
-      throw new IllegalStateException(by + " names \"" + place + "\", which is not an executable");
+      throw new IllegalStateException(
+          source + " names \"" + location + "\", which is not an executable");
     }
     return program;
   }
 
-  private static String missing() {
+  private static String notFoundMessage() {
     return "These tests need the program scheduled-db, which is neither on the path nor in /usr/bin."
         + " Install it, or name the file in the system property "
         + PROPERTY

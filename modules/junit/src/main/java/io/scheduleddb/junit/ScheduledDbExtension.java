@@ -42,7 +42,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  */
 public final class ScheduledDbExtension
     implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
-  /** Generous, because advancing the clock can make many calls, and each may have to time out. */
+  /** This timeout is long because one advance can make many calls, and each may time out. */
   private static final Duration ADVANCE_TIMEOUT = Duration.ofMinutes(10);
 
   private final @Nullable Instant start;

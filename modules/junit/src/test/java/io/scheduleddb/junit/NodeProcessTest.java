@@ -38,7 +38,7 @@ class NodeProcessTest {
     String message =
         assertThrows(IllegalStateException.class, () -> NodeProcess.start(program, null))
             .getMessage();
-    assertTrue(message.contains("knows the command dev"), message);
+    assertTrue(message.contains("has the dev command"), message);
   }
 
   @Test

@@ -26,10 +26,11 @@ import org.jspecify.annotations.Nullable;
 final class Download implements BodyHandler<byte[]>, AutoCloseable {
   private static final Pattern POSITION = Pattern.compile("(\\d{1,18})/(-1|\\d{1,18})");
 
-  /// The space that must remain free for the log in addition to the copy; less on a small disk.
+  /// The space that must remain free for the Raft log after the download. On a small disk, 1/32 of
+  /// the disk is enough.
   private static final long SPARE_BYTES = 32 << 20;
 
-  private static final int SPARE_PART = 32;
+  private static final int SPARE_DISK_DIVISOR = 32;
 
   private final Path path;
   private final String address;
@@ -62,7 +63,8 @@ final class Download implements BodyHandler<byte[]>, AutoCloseable {
     }
   }
 
-  /// Writes a copy to the file and yields an empty body. Reads an error response into memory.
+  /// Streams a successful response to the file, which leaves its in-memory body empty. An error
+  /// response is read into memory instead.
   @Override
   public BodySubscriber<byte[]> apply(ResponseInfo response) {
     deadline.extend(limits.silence());
@@ -74,7 +76,7 @@ final class Download implements BodyHandler<byte[]>, AutoCloseable {
 
   /// Checks the free space. Filling the disk would stop the node, whose log is on the same disk.
   private boolean hasRoom(ResponseInfo response) {
-    long spare = Math.min(SPARE_BYTES, path.toFile().getTotalSpace() / SPARE_PART);
+    long spare = Math.min(SPARE_BYTES, path.toFile().getTotalSpace() / SPARE_DISK_DIVISOR);
     long needed = response.headers().firstValueAsLong("Content-Length").orElse(0) + spare;
     long free = path.toFile().getUsableSpace();
     if (free < needed) {

@@ -41,7 +41,9 @@ public final class HttpPeerLink implements PeerLink {
   @Override
   public PeerStatus self(String address) {
     byte[] json =
-        await(ask(address, "/cluster/self", HttpRequest.Builder::GET, options.limits().self()));
+        await(
+            requestDocument(
+                address, "/cluster/self", HttpRequest.Builder::GET, options.limits().self()));
     try {
       return PeerJsonCodec.status(json);
     } catch (IllegalArgumentException e) {
@@ -51,18 +53,18 @@ public final class HttpPeerLink implements PeerLink {
 
   @Override
   public void join(String address, JoinRequest request, Duration timeout) {
-    await(ask(address, "/join", json(PeerJsonCodec.of(request)), timeout));
+    await(requestDocument(address, "/join", json(PeerJsonCodec.of(request)), timeout));
   }
 
   @Override
   public void remove(String address, String id, Duration timeout) {
     String path = "/cluster/nodes/" + PeerAddress.segment(id);
-    await(ask(address, path, HttpRequest.Builder::DELETE, timeout));
+    await(requestDocument(address, path, HttpRequest.Builder::DELETE, timeout));
   }
 
   @Override
   public void lead(String address, @Nullable String id, Duration timeout) {
-    await(ask(address, "/cluster/leader", json(PeerJsonCodec.leader(id)), timeout));
+    await(requestDocument(address, "/cluster/leader", json(PeerJsonCodec.leader(id)), timeout));
   }
 
   @Override
@@ -95,13 +97,13 @@ public final class HttpPeerLink implements PeerLink {
         request.header("Content-Type", "application/json").POST(BodyPublishers.ofString(body));
   }
 
-  private CompletableFuture<byte[]> ask(
+  private CompletableFuture<byte[]> requestDocument(
       String address, String path, Method method, Duration timeout) {
     return exchange(address, path, method, options.limits().documentBytes(), timeout);
   }
 
-  /// Sends a request, and completes with the body of a 2xx response within `timeout`. Failures are
-  /// not wrapped.
+  /// Sends a request, and completes with the body of a 2xx response within `timeout`. A failure
+  /// completes the future with the exception itself, not with a `CompletionException`.
   private CompletableFuture<byte[]> exchange(
       String address, String path, Method method, int limit, Duration timeout) {
     HttpRequest request;
@@ -117,14 +119,14 @@ public final class HttpPeerLink implements PeerLink {
         exchange
             .copy()
             .orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS)
-            .whenComplete((response, thrown) -> settle(result, address, response, thrown));
+            .whenComplete((response, thrown) -> complete(result, address, response, thrown));
     // After a timeout or a cancellation, abort the exchange and close its connection.
     var _ = result.whenComplete((body, thrown) -> exchange.cancel(true));
     return result;
   }
 
   /// Completes a request. It is called exactly once, however the request ended.
-  private void settle(
+  private void complete(
       CompletableFuture<byte[]> result,
       String address,
       @Nullable HttpResponse<byte[]> response,

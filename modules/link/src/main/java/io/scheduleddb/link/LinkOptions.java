@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 ///   HTTP
 public record LinkOptions(@Nullable String token, Limits limits, @Nullable SSLContext tls) {
 
-  /// Limits that keep a faulty or foreign node from tying up memory or a thread indefinitely.
+  /// Limits that keep a faulty node, or another server at its address, from tying up memory or a
+  /// thread indefinitely.
   ///
   /// @param connect the connect timeout; it is short, because nodes are close together and an
   ///   unreachable node blocks the caller

@@ -43,9 +43,9 @@ final class PeerResponses {
 
   /// Converts the reason for a missing response to a [PeerLinkException].
   ///
-  /// Only a failure to connect proves that nothing was sent. A persistent connection that closes
-  /// before the response may have carried the request. The HTTP client itself never retries a
-  /// `POST` or `DELETE`.
+  /// Only a failure to connect proves that the request wasn't sent. If a persistent connection
+  /// closes before the response arrives, the other node may have received the request. The HTTP
+  /// client itself never retries a `POST` or `DELETE`.
   static PeerLinkException failure(String address, Throwable thrown) {
     Throwable cause =
         thrown instanceof CompletionException && thrown.getCause() != null

@@ -48,16 +48,17 @@ public record PrometheusTestConfig(
 
   /// Writes the configuration and rules to `folder`, and returns the configuration file.
   ///
-  /// @param own the address of the Prometheus that will read it
-  public Path write(Path folder, String own) throws IOException {
+  /// @param ownAddress the address of the Prometheus that will read it
+  public Path write(Path folder, String ownAddress) throws IOException {
     Files.createDirectories(folder.resolve("rules"));
     for (Path file : shipped.ruleFiles()) {
-      Files.writeString(folder.resolve("rules").resolve(file.getFileName()), hasty(file));
+      Files.writeString(
+          folder.resolve("rules").resolve(file.getFileName()), withoutForClauses(file));
     }
-    return Files.writeString(folder.resolve("prometheus.yml"), config(own));
+    return Files.writeString(folder.resolve("prometheus.yml"), config(ownAddress));
   }
 
-  private String config(String own) {
+  private String config(String ownAddress) {
     Map<String, Object> config = YamlTree.read(MonitoringFiles.text(shipped.config()));
     String time = interval.toMillis() + "ms";
     Map<String, Object> global = YamlTree.map(config, "global");
@@ -71,7 +72,7 @@ public record PrometheusTestConfig(
     for (Map<String, Object> job : YamlTree.maps(config, "scrape_configs")) {
       String name = YamlTree.text(job, "job_name");
       if (name.equals("prometheus")) {
-        job.put("static_configs", List.of(Map.of("targets", List.of(own))));
+        job.put("static_configs", List.of(Map.of("targets", List.of(ownAddress))));
       } else {
         replaceDiscovery(job, pods.getOrDefault(name, List.of()));
       }
@@ -87,7 +88,7 @@ public record PrometheusTestConfig(
   }
 
   /// Returns a file's rules, changed so that alerts fire as soon as their condition holds.
-  private static String hasty(Path file) {
+  private static String withoutForClauses(Path file) {
     Map<String, Object> rules = new HashMap<>(YamlTree.read(MonitoringFiles.text(file)));
     YamlTree.maps(rules, "groups").stream()
         .flatMap(group -> YamlTree.maps(group, "rules").stream())

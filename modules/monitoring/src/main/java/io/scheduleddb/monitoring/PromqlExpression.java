@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 /// A PromQL expression, parsed just enough to find the series that it selects.
 public record PromqlExpression(String text) {
   /// Matches grouping labels, matching labels and time ranges.
-  private static final Pattern ASIDE =
+  private static final Pattern LABEL_LISTS_AND_RANGES =
       Pattern.compile(
           "\\b(by|without|on|ignoring|group_left|group_right)\\s*\\([^)]*\\)|\\[[^\\]]*\\]");
 
@@ -18,12 +18,12 @@ public record PromqlExpression(String text) {
 
   private static final Set<String> OPERATORS = Set.of("and", "or", "unless", "bool", "offset");
 
-  /// Returns the selectors, such as `up{job="prometheus"}`. The expression works only if each
-  /// matches some series.
+  /// Returns the selectors, such as `up{job="prometheus"}`. Tests check that each matches a series,
+  /// because a misspelled selector silently matches nothing.
   public Set<String> selectors() {
     Set<String> selectors = new LinkedHashSet<>();
     SELECTOR
-        .matcher(ASIDE.matcher(text).replaceAll(" "))
+        .matcher(LABEL_LISTS_AND_RANGES.matcher(text).replaceAll(" "))
         .results()
         .filter(match -> !OPERATORS.contains(match.group(1)))
         .map(MatchResult::group)

@@ -5,7 +5,8 @@ import io.scheduleddb.api.TraceContext;
 import io.scheduleddb.api.delivery.Grant;
 import io.scheduleddb.api.telemetry.Tracing;
 
-/// The span from proposing a slot's grant until the grant is committed.
+/// The span of a grant, the log entry that lets the leader deliver a slot. It lasts from the
+/// proposal until the entry is committed.
 record GrantingSpan(Span span) implements Tracing.Granting {
   @Override
   public TraceContext context() {

@@ -5,7 +5,8 @@ import io.opentelemetry.api.trace.StatusCode;
 import io.scheduleddb.api.TraceContext;
 import io.scheduleddb.api.telemetry.Tracing;
 
-/// The span of an API request. The conventions for servers do not count a 4xx status as an error.
+/// The span of an API request. OpenTelemetry's conventions for HTTP servers do not count a 4xx
+/// status as an error.
 record RequestSpan(Span span) implements Tracing.Request {
   @Override
   public TraceContext context() {

@@ -14,7 +14,8 @@ import io.scheduleddb.api.telemetry.Tracing;
 import java.time.Duration;
 import java.time.Instant;
 
-/// The span of an attempt. The conventions for clients count any status from 400 as an error.
+/// The span of an attempt. OpenTelemetry's conventions for HTTP clients count a status of 400 or
+/// higher as an error.
 ///
 /// @param at when the attempt was due to start
 record SendingSpan(Span span, Instant at) implements Tracing.Sending {
@@ -48,9 +49,9 @@ record SendingSpan(Span span, Instant at) implements Tracing.Sending {
     }
     ErrorType error = result.errorType();
     if (error != null) {
-      boolean answered = error == ErrorType.HTTP_ERROR;
+      boolean hasResponse = error == ErrorType.HTTP_ERROR;
       span.setAttribute(
-          SpanAttributes.ERROR, answered ? Integer.toString(result.httpStatus()) : error.text());
+          SpanAttributes.ERROR, hasResponse ? Integer.toString(result.httpStatus()) : error.text());
       span.setStatus(StatusCode.ERROR);
     }
     span.end();

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// OpenTelemetry's batch processor is similar, but reports dropped spans only as a metric, and
 /// delays shutdown even when the collector is down.
 final class SpanQueue implements SpanProcessor {
-  /// Half a second's worth at about 8,000 spans per second; at most 4 MB.
+  /// Holds the spans of half a second at about 8,000 spans per second, which take at most 4 MB.
   static final int CAPACITY = 4_096;
 
   static final int BATCH = 512;
@@ -40,7 +40,8 @@ final class SpanQueue implements SpanProcessor {
   private static final Duration WARNING_INTERVAL = Duration.ofMinutes(1);
   private static final Logger LOG = Logger.getLogger("scheduled-db.tracing");
 
-  /// Silenced, because it logs a stack trace for each failure. This class logs one line instead.
+  /// The logger of OpenTelemetry's exporter. It is silenced because it logs a stack trace for each
+  /// failure. This class logs one line instead.
   private static final Logger EXPORTER =
       Logger.getLogger("io.opentelemetry.exporter.otlp.internal.HttpExporter");
 
@@ -131,8 +132,8 @@ final class SpanQueue implements SpanProcessor {
 
   private void warn(String why) {
     long now = System.nanoTime();
-    boolean lately = warnedAt != null && now - warnedAt < WARNING_INTERVAL.toNanos();
-    if (lost.get() > 0 && !lately) {
+    boolean warnedRecently = warnedAt != null && now - warnedAt < WARNING_INTERVAL.toNanos();
+    if (lost.get() > 0 && !warnedRecently) {
       warnedAt = now;
       LOG.log(Level.WARNING, "{0} spans were lost in total: {1}", new Object[] {lost.get(), why});
     }

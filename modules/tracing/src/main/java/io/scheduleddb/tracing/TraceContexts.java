@@ -8,8 +8,8 @@ import io.opentelemetry.context.Context;
 import io.scheduleddb.api.TraceContext;
 import org.jspecify.annotations.Nullable;
 
-/// Converts between [TraceContext] and OpenTelemetry's contexts, without using its thread-local
-/// one.
+/// Converts between [TraceContext] and OpenTelemetry's contexts, without using OpenTelemetry's
+/// thread-local context.
 final class TraceContexts {
   private TraceContexts() {}
 

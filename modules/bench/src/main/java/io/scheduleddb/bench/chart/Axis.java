@@ -9,7 +9,7 @@ import java.util.List;
 /// @param from the lowest value, which must be positive on a logarithmic scale
 /// @param to the highest value
 record Axis(String title, double from, double to, Scale scale) {
-  private static final int MOST_TICKS = 6;
+  private static final int MAX_TICKS = 6;
 
   /// Returns an axis that covers all values.
   static Axis over(String title, double lowest, double highest, Scale scale) {
@@ -27,7 +27,7 @@ record Axis(String title, double from, double to, Scale scale) {
   }
 
   /// Returns a value's position, from 0 at the start of the axis to 1 at its end.
-  double place(double value) {
+  double position(double value) {
     return scale == Scale.LOGARITHMIC
         ? Math.log(value / from) / Math.log(to / from)
         : (value - from) / (to - from);
@@ -47,9 +47,9 @@ record Axis(String title, double from, double to, Scale scale) {
 
   /// Returns a tick spacing of 1, 2 or 5 times a power of ten that limits the number of ticks.
   private static double step(double span) {
-    double power = Math.pow(10, Math.floor(Math.log10(span / MOST_TICKS)));
+    double power = Math.pow(10, Math.floor(Math.log10(span / MAX_TICKS)));
     for (int factor : new int[] {1, 2, 5}) {
-      if (span / (factor * power) <= MOST_TICKS) {
+      if (span / (factor * power) <= MAX_TICKS) {
         return factor * power;
       }
     }

@@ -17,7 +17,7 @@ record LineChart(String title, Axis x, Axis y, Map<String, NavigableMap<Double, 
   private static final int ROW = 20;
   private static final int HEIGHT = 280;
 
-  /// The colors also differ in brightness.
+  /// The curves' colors, which differ in brightness as well as in hue.
   private static final List<String> COLORS =
       List.of("#3b82f6", "#e8710a", "#16a34a", "#b45be0", "#8b949e");
 
@@ -53,7 +53,7 @@ record LineChart(String title, Axis x, Axis y, Map<String, NavigableMap<Double, 
   private void grid(StringBuilder svg, int top) {
     int bottom = top + HEIGHT;
     for (double tick : y.ticks()) {
-      double at = bottom - HEIGHT * y.place(tick);
+      double at = bottom - HEIGHT * y.position(tick);
       line(svg, LEFT, at, RIGHT, at);
       text(svg, "", LEFT - 8, at + 4, "end", Axis.label(tick));
     }
@@ -67,7 +67,7 @@ record LineChart(String title, Axis x, Axis y, Map<String, NavigableMap<Double, 
   }
 
   private double across(double value) {
-    return LEFT + (RIGHT - LEFT) * x.place(value);
+    return LEFT + (RIGHT - LEFT) * x.position(value);
   }
 
   private static void legend(StringBuilder svg, int at, String color, String name) {
@@ -82,7 +82,7 @@ record LineChart(String title, Axis x, Axis y, Map<String, NavigableMap<Double, 
     StringBuilder dots = new StringBuilder();
     points.forEach((over, value) -> {
       double left = across(over);
-      double down = top + HEIGHT * (1 - y.place(value));
+      double down = top + HEIGHT * (1 - y.position(value));
       path.append(path.isEmpty() ? "M" : " L")
           .append(number(left))
           .append(' ')
