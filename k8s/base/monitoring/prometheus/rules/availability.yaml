@@ -132,3 +132,17 @@ groups:
           description: >-
             It responded with /problems/internal, which indicates a bug in Scheduled-DB. See the node's log.
           runbook: docs/alerts.md#scheduleddbinternalerrors
+
+      # The second condition gives short-lived certificates time for their regular renewal.
+      - alert: ScheduledDbCertificateExpiring
+        expr: |
+          (scheduled_db_certificate_expiry_timestamp_seconds > 0) - time() < 14 * 86400
+          and scheduled_db_certificate_expiry_timestamp_seconds - time()
+          < (scheduled_db_certificate_expiry_timestamp_seconds - scheduled_db_certificate_start_timestamp_seconds) / 4
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: A TLS certificate ({{ $labels.certificate }}) of node {{ $labels.node }} has not been renewed
+          description: "The time left until it expires is {{ $value | humanizeDuration }}."
+          runbook: docs/alerts.md#scheduleddbcertificateexpiring

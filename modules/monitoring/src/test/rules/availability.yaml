@@ -313,3 +313,33 @@ tests:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 23m
         exp_samples: []
+  - name: certificates expire
+    interval: 1m
+    input_series:
+      # 13 of 90 days are left.
+      - {series: 'scheduled_db_certificate_start_timestamp_seconds{namespace="p",job="scheduled-db",node="late",certificate="node"}', values: '-6652800x20'}
+      - {series: 'scheduled_db_certificate_expiry_timestamp_seconds{namespace="p",job="scheduled-db",node="late",certificate="node"}', values: '1123200x20'}
+      # It expired at the first second.
+      - {series: 'scheduled_db_certificate_start_timestamp_seconds{namespace="p",job="scheduled-db",node="expired",certificate="node"}', values: '-86400x20'}
+      - {series: 'scheduled_db_certificate_expiry_timestamp_seconds{namespace="p",job="scheduled-db",node="expired",certificate="node"}', values: '1x20'}
+      # It is renewed after five minutes.
+      - {series: 'scheduled_db_certificate_start_timestamp_seconds{namespace="p",job="scheduled-db",node="renewed",certificate="node"}', values: '-6652800x4 0x15'}
+      - {series: 'scheduled_db_certificate_expiry_timestamp_seconds{namespace="p",job="scheduled-db",node="renewed",certificate="node"}', values: '1123200x4 7776000x15'}
+      # 8 of 24 hours are left.
+      - {series: 'scheduled_db_certificate_start_timestamp_seconds{namespace="p",job="scheduled-db",node="short",certificate="node"}', values: '-57600x20'}
+      - {series: 'scheduled_db_certificate_expiry_timestamp_seconds{namespace="p",job="scheduled-db",node="short",certificate="node"}', values: '28800x20'}
+      # 15 days of ten years are left.
+      - {series: 'scheduled_db_certificate_start_timestamp_seconds{namespace="p",job="scheduled-db",node="long",certificate="ca"}', values: '-314064000x20'}
+      - {series: 'scheduled_db_certificate_expiry_timestamp_seconds{namespace="p",job="scheduled-db",node="long",certificate="ca"}', values: '1296000x20'}
+      # The node has no certificate.
+      - {series: 'scheduled_db_certificate_start_timestamp_seconds{namespace="p",job="scheduled-db",node="plain",certificate="node"}', values: '0x20'}
+      - {series: 'scheduled_db_certificate_expiry_timestamp_seconds{namespace="p",job="scheduled-db",node="plain",certificate="node"}', values: '0x20'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing",alertname="ScheduledDbCertificateExpiring"})
+        eval_time: 9m
+        exp_samples: []
+      - expr: count by (alertname, node) (ALERTS{alertstate="firing",alertname="ScheduledDbCertificateExpiring"})
+        eval_time: 11m
+        exp_samples:
+          - {labels: '{alertname="ScheduledDbCertificateExpiring",node="late"}', value: 1}
+          - {labels: '{alertname="ScheduledDbCertificateExpiring",node="expired"}', value: 1}

@@ -8,6 +8,8 @@ tests:
     input_series:
       # n1
       - {series: 'up{namespace="prod",job="prod-scheduled-db",node="n1"}', values: '1x39 0x3 1x196'}
+      - {series: 'scheduled_db_certificate_start_timestamp_seconds{namespace="prod",job="prod-scheduled-db",node="n1",certificate="node"}', values: '0x39 stale _x3 0x196'}
+      - {series: 'scheduled_db_certificate_expiry_timestamp_seconds{namespace="prod",job="prod-scheduled-db",node="n1",certificate="node"}', values: '7776000x39 stale _x3 7776000x196'}
       - {series: 'scheduled_db_members{namespace="prod",job="prod-scheduled-db",node="n1"}', values: '3x39 stale _x3 3x196'}
       - {series: 'scheduled_db_voters{namespace="prod",job="prod-scheduled-db",node="n1"}', values: '3x39 stale _x3 3x196'}
       - {series: 'scheduled_db_ready{namespace="prod",job="prod-scheduled-db",node="n1"}', values: '1x39 stale _x3 1x196'}

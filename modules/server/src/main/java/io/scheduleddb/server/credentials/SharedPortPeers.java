@@ -38,6 +38,10 @@ final class SharedPortPeers implements PeerVerifier {
 
   @Override
   public @Nullable String rejectionReason(List<X509Certificate> chain, @Nullable String joining) {
+    if (!issuedForNodes.contains(chain.getFirst())) {
+      // Its CA may have been added to the nodes' CAs since the handshake.
+      classify(chain);
+    }
     return issuedForNodes.contains(chain.getFirst())
         ? peers.rejectionReason(chain, joining)
         : peers.refuse(chain.getFirst(), "it wasn't issued by a CA in TLS_CA_FILE");
