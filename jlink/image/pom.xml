@@ -59,11 +59,6 @@
     </dependency>
     <dependency>
       <groupId>io.scheduleddb</groupId>
-      <artifactId>client</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.scheduleddb</groupId>
       <artifactId>junit</artifactId>
       <scope>test</scope>
     </dependency>

@@ -22,6 +22,10 @@
       <artifactId>scheduled-db-api</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.scheduleddb</groupId>
+      <artifactId>client</artifactId>
+    </dependency>
+    <dependency>
       <groupId>jakarta.json</groupId>
       <artifactId>jakarta.json-api</artifactId>
     </dependency>

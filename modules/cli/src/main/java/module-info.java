@@ -3,6 +3,7 @@
 module io.scheduleddb.cli {
   requires info.picocli;
   requires io.scheduleddb.api;
+  requires io.scheduleddb.client;
   requires jakarta.json;
   requires java.net.http;
   requires jdk.httpserver;

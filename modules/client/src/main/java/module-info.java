@@ -1,8 +1,13 @@
 /** The Java client for Scheduled-DB: creates and manages jobs, and verifies their calls. */
 @org.jspecify.annotations.NullMarked
+@SuppressWarnings("module") // The command-line client is compiled later.
 module io.scheduleddb.client {
   requires java.net.http;
   requires static org.jspecify;
 
   exports io.scheduleddb.client;
+  exports io.scheduleddb.client.http to
+      io.scheduleddb.cli;
+  exports io.scheduleddb.client.signature to
+      io.scheduleddb.cli;
 }

@@ -45,6 +45,7 @@ final class Requests {
                 request.headers(),
                 request.content(),
                 request.isRepeatable(),
+                /* isStreamed= */ false,
                 request.timeLimitOr(standard),
                 request.isBatch() ? BatchResult::isOpen : answer -> false));
     CompletableFuture<T> value = new CompletableFuture<>();

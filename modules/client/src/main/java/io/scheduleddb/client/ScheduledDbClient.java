@@ -1,6 +1,7 @@
 package io.scheduleddb.client;
 
 import io.scheduleddb.client.http.NodeClient;
+import io.scheduleddb.client.http.RetryLimits;
 import io.scheduleddb.client.http.ServerTrust;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -206,20 +207,11 @@ public final class ScheduledDbClient {
 
     /** Creates the client. */
     public ScheduledDbClient build() {
-      HttpClient.Builder http =
-          HttpClient.newBuilder()
-              .version(HttpClient.Version.HTTP_1_1)
-              .followRedirects(HttpClient.Redirect.NEVER)
-              .connectTimeout(CONNECT_TIMEOUT);
-      if (tls != null) {
-        http.sslContext(tls);
-      } else if (nodes.stream().allMatch(each -> each.getScheme().equals("http"))) {
-        http.sslContext(ServerTrust.none());
-      }
+      HttpClient http = NodeClient.newHttpClient(nodes, tls, CONNECT_TIMEOUT);
       String path = namespace.equals(DEFAULT) ? "" : "/namespaces/" + namespace;
       List<URI> urls = nodes.stream().map(each -> URI.create(each + path)).toList();
       return new ScheduledDbClient(
-          new Requests(new NodeClient(http.build(), urls, headers), timeLimit));
+          new Requests(new NodeClient(http, urls, headers, RetryLimits.NONE), timeLimit));
     }
   }
 }

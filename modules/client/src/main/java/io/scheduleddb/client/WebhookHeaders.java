@@ -1,5 +1,6 @@
 package io.scheduleddb.client;
 
+import io.scheduleddb.client.signature.SignatureCheck;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.function.Function;
@@ -40,10 +41,7 @@ final class WebhookHeaders {
   String get(String name) {
     String value = find.apply(name);
     if (value == null) {
-      throw new WebhookException(
-          "the call has no header "
-              + name
-              + ": it isn't from Scheduled-DB, or a proxy removed the header");
+      throw new WebhookException(SignatureCheck.missingHeader(name));
     }
     return value;
   }

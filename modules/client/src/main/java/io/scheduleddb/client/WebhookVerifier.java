@@ -1,8 +1,10 @@
 package io.scheduleddb.client;
 
+import io.scheduleddb.client.signature.SignatureCheck;
+import io.scheduleddb.client.signature.SignatureKey;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -24,15 +26,11 @@ import org.jspecify.annotations.Nullable;
  * framework provide the body as {@code byte[]}.
  */
 public final class WebhookVerifier {
-  private static final Duration TOLERANCE = Duration.ofMinutes(5);
-
-  private final List<SignatureKey> keys;
-  private final Duration tolerance;
+  private final SignatureCheck check;
   private final Clock clock;
 
-  private WebhookVerifier(List<SignatureKey> keys, Duration tolerance, Clock clock) {
-    this.keys = keys;
-    this.tolerance = tolerance;
+  private WebhookVerifier(SignatureCheck check, Clock clock) {
+    this.check = check;
     this.clock = clock;
   }
 
@@ -45,7 +43,7 @@ public final class WebhookVerifier {
    * @throws IllegalArgumentException if a key is malformed
    */
   public static WebhookVerifier of(String... keys) {
-    return of(List.of(keys).stream().map(SignatureKey::of).toList());
+    return new WebhookVerifier(SignatureCheck.of(List.of(keys)), Clock.systemUTC());
   }
 
   /**
@@ -60,24 +58,24 @@ public final class WebhookVerifier {
    * @throws IllegalArgumentException if the set contains no key that signs calls
    */
   public static WebhookVerifier of(JsonObject keySet) {
-    return of(SignatureKey.of(keySet));
-  }
-
-  private static WebhookVerifier of(List<SignatureKey> keys) {
-    if (keys.isEmpty()) {
-      throw new IllegalArgumentException("at least one verification key is required");
-    }
-    return new WebhookVerifier(keys, TOLERANCE, Clock.systemUTC());
+    List<SignatureKey> keys =
+        keySet.objects("keys").stream()
+            .filter(each -> each.string("crv").orElse("").equals("Ed25519"))
+            .map(each ->
+                SignatureKey.ed25519(Base64.getUrlDecoder().decode(each.string("x").orElse(""))))
+            .toList();
+    return new WebhookVerifier(
+        new SignatureCheck(keys, SignatureCheck.DEFAULT_TOLERANCE), Clock.systemUTC());
   }
 
   /** Returns a copy with a different maximum age for calls. The default is 5 minutes. */
   public WebhookVerifier tolerance(Duration most) {
-    return new WebhookVerifier(keys, most, clock);
+    return new WebhookVerifier(new SignatureCheck(check.keys(), most), clock);
   }
 
   /** Returns a copy that uses another clock, for tests with recorded calls. */
   public WebhookVerifier clock(Clock other) {
-    return new WebhookVerifier(keys, tolerance, other);
+    return new WebhookVerifier(check, other);
   }
 
   /**
@@ -103,40 +101,16 @@ public final class WebhookVerifier {
   }
 
   private WebhookCall verify(byte[] body, WebhookHeaders headers) {
-    String signatures = headers.find("webhook-signature");
-    if (signatures == null) {
-      throw new WebhookException(
-          "the call isn't signed: give the job, its queue or the nodes a signing_secret");
-    }
-    String id = headers.get("webhook-id");
-    String time = headers.get("webhook-timestamp");
-    checkTime(time);
-    String head = id + "." + time + ".";
-    List<String> given = List.of(signatures.trim().split(" +"));
-    if (!isSigned(given, head, body)) {
-      throw new WebhookException(SignatureDiagnosis.of(keys, given, head, body));
+    String rejection =
+        check.rejectionReason(
+            headers.find("webhook-id"),
+            headers.find("webhook-timestamp"),
+            headers.find("webhook-signature"),
+            body,
+            clock.instant());
+    if (rejection != null) {
+      throw new WebhookException(rejection);
     }
     return WebhookCall.read(body, headers);
-  }
-
-  private void checkTime(String time) {
-    if (!time.matches("\\d{1,12}")) {
-      throw new WebhookException(
-          "webhook-timestamp is not a Unix time in seconds: \"" + time + "\"");
-    }
-    Duration age = Duration.between(Instant.ofEpochSecond(Long.parseLong(time)), clock.instant());
-    if (age.abs().compareTo(tolerance) > 0) {
-      throw new WebhookException(
-          "the call was sent %d seconds %s, but the tolerance is %d seconds: it is a replay, or a clock is wrong"
-              .formatted(
-                  age.abs().toSeconds(),
-                  age.isNegative() ? "in the future" : "ago",
-                  tolerance.toSeconds()));
-    }
-  }
-
-  private boolean isSigned(List<String> given, String head, byte[] body) {
-    return keys.stream()
-        .anyMatch(key -> given.stream().anyMatch(each -> key.hasSigned(each, head, body)));
   }
 }

@@ -39,7 +39,14 @@ class ClientArchitectureTest {
             .map(Requires::modifiers)
             .collect(toSet()));
     assertEquals(
-        Set.of(client.name()), client.exports().stream().map(Exports::source).collect(toSet()));
+        Set.of(client.name()),
+        client.exports().stream()
+            .filter(each -> !each.isQualified())
+            .map(Exports::source)
+            .collect(toSet()));
+    assertEquals(
+        Set.of("io.scheduleddb.cli"),
+        client.exports().stream().flatMap(each -> each.targets().stream()).collect(toSet()));
   }
 
   @Test

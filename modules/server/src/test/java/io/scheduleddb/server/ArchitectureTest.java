@@ -50,6 +50,7 @@ class ArchitectureTest {
             "discovery",
             "identity",
             "cli",
+            "client",
             "cluster",
             "link",
             "tracing",
@@ -99,8 +100,8 @@ class ArchitectureTest {
     assertEquals(Set.of("java.base"), requiredBy(ALL.get(OURS + "api")));
   }
 
-  /// One exception: the scheduler depends on the schedule module, which is pure logic and not an
-  /// adapter.
+  /// Two exceptions: the scheduler depends on the schedule module, which is pure logic and not an
+  /// adapter, and the CLI is built on the Java client.
   @Test
   void modulesOtherThanTheServerDependOnlyOnTheApi() {
     assertAll(
@@ -109,7 +110,14 @@ class ArchitectureTest {
             .flatMap(d -> requiredBy(d).stream().map(r -> Map.entry(d.name(), r)))
             .filter(arrow -> arrow.getValue().startsWith(OURS))
             .filter(arrow -> !arrow.equals(Map.entry(OURS + "scheduler", OURS + "schedule")))
+            .filter(arrow -> !arrow.equals(Map.entry(OURS + "cli", OURS + "client")))
             .map(arrow -> () -> assertEquals(OURS + "api", arrow.getValue(), arrow.getKey())));
+  }
+
+  @Test
+  void onlyTheCliUsesTheClientWhichNeedsOnlyTheJdk() {
+    assertEquals(Set.of(OURS + "cli"), ownersOf(r -> r.equals(OURS + "client")));
+    assertEquals(Set.of("java.base", "java.net.http"), requiredBy(ALL.get(OURS + "client")));
   }
 
   @Test

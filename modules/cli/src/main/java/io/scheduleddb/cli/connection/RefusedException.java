@@ -1,8 +1,15 @@
 package io.scheduleddb.cli.connection;
 
 import io.scheduleddb.cli.terminal.CliException;
+import io.scheduleddb.cli.terminal.JsonDocuments;
+import io.scheduleddb.cli.terminal.JsonFields;
 import io.scheduleddb.cli.terminal.SourceValue;
+import io.scheduleddb.client.http.HttpResult;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonValue;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /// A rejected request. The message usually comes from the server.
 public final class RefusedException extends RuntimeException {
@@ -16,10 +23,38 @@ public final class RefusedException extends RuntimeException {
   private final int status;
   private final transient List<FieldError> errors;
 
-  RefusedException(int status, String detail, List<FieldError> errors) {
+  private RefusedException(int status, String detail, List<FieldError> errors) {
     super(detail, null, false, false);
     this.status = status;
     this.errors = List.copyOf(errors);
+  }
+
+  /// Returns the exception for an error response. Its message lists each field if several are
+  /// invalid.
+  ///
+  /// @param advice what the user can do about it; may be empty
+  static RefusedException of(HttpResult.Answer response, String advice) {
+    JsonObject problem = problem(response.body());
+    List<FieldError> errors = FieldError.of(problem);
+    String detail =
+        errors.size() > 1
+            ? errors.stream().map(FieldError::text).collect(Collectors.joining("; "))
+            : JsonFields.text(problem, "detail");
+    if (detail.isEmpty()) {
+      detail = "the server responded with status " + response.status() + " and no explanation";
+    }
+    return new RefusedException(
+        response.status(), advice.isEmpty() ? detail : detail + ". " + advice, errors);
+  }
+
+  private static JsonObject problem(byte[] body) {
+    try {
+      JsonValue problem = JsonDocuments.read(new String(body, StandardCharsets.UTF_8), "response");
+      return problem instanceof JsonObject object ? object : JsonValue.EMPTY_JSON_OBJECT;
+    } catch (CliException e) {
+      // A proxy's error page adds nothing to the status.
+      return JsonValue.EMPTY_JSON_OBJECT;
+    }
   }
 
   /// Returns an exception for a conflict with the server's state that the CLI itself detected.

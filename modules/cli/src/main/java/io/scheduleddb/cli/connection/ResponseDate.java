@@ -1,6 +1,6 @@
 package io.scheduleddb.cli.connection;
 
-import java.net.http.HttpResponse;
+import java.net.http.HttpHeaders;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
@@ -11,8 +11,8 @@ public final class ResponseDate {
   private ResponseDate() {}
 
   /// Returns the response's date, or null if it is missing or invalid.
-  public static @Nullable Instant of(HttpResponse<?> response) {
-    String date = response.headers().firstValue("Date").orElse("");
+  public static @Nullable Instant of(HttpHeaders headers) {
+    String date = headers.firstValue("Date").orElse("");
     try {
       return date.isEmpty()
           ? null

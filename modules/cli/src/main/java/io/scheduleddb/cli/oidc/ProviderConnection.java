@@ -1,9 +1,9 @@
 package io.scheduleddb.cli.oidc;
 
+import io.scheduleddb.cli.connection.CaFile;
 import io.scheduleddb.cli.connection.LostConnection;
 import io.scheduleddb.cli.connection.ResponseDate;
 import io.scheduleddb.cli.connection.ServerAnswer;
-import io.scheduleddb.cli.connection.ServerTrust;
 import io.scheduleddb.cli.terminal.CliException;
 import io.scheduleddb.cli.terminal.JsonDocuments;
 import io.scheduleddb.cli.terminal.JsonFields;
@@ -53,7 +53,7 @@ public final class ProviderConnection implements AutoCloseable {
             .followRedirects(HttpClient.Redirect.NEVER)
             .connectTimeout(CONNECT_TIMEOUT);
     if (authorities != null) {
-      builder.sslContext(ServerTrust.withPlatform(authorities));
+      builder.sslContext(CaFile.withPlatform(authorities));
     }
     client = builder.build();
   }
@@ -189,7 +189,7 @@ public final class ProviderConnection implements AutoCloseable {
           "the identity provider %s returned status %d for %s"
               .formatted(registration.issuer(), status, response.uri().getPath()));
     }
-    return new ServerAnswer(status, "", ResponseDate.of(response), body);
+    return new ServerAnswer(status, "", ResponseDate.of(response.headers()), body);
   }
 
   /// Parses a body. Returns an empty object if it is not JSON or is absent, as after a revocation.

@@ -5,6 +5,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.scheduleddb.cli.terminal.CellText;
 import io.scheduleddb.cli.terminal.Terminal;
+import io.scheduleddb.client.signature.SignatureCheck;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
@@ -21,7 +22,7 @@ final class CommandReceiver implements AutoCloseable {
   private static final int MAX_BODY_BYTES = 1 << 20;
 
   private final Map<String, ListedCommand> commands;
-  private final WebhookVerifier verifier;
+  private final SignatureCheck signatureCheck;
   private final Terminal terminal;
   private final CommandRuns runs = new CommandRuns();
   private final ReplayGuard replays = new ReplayGuard();
@@ -30,11 +31,11 @@ final class CommandReceiver implements AutoCloseable {
   CommandReceiver(
       InetSocketAddress address,
       Map<String, ListedCommand> commands,
-      WebhookVerifier verifier,
+      SignatureCheck signatureCheck,
       Terminal terminal)
       throws IOException {
     this.commands = Map.copyOf(commands);
-    this.verifier = verifier;
+    this.signatureCheck = signatureCheck;
     this.terminal = terminal;
     server = HttpServer.create(address, 0);
     server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
@@ -53,7 +54,7 @@ final class CommandReceiver implements AutoCloseable {
       String id = headers.getFirst("webhook-id");
       String timestamp = headers.getFirst("webhook-timestamp");
       String rejection =
-          verifier.rejectionReason(
+          signatureCheck.rejectionReason(
               id, timestamp, headers.getFirst("webhook-signature"), body, terminal.now());
       String name = exchange.getRequestURI().getPath().replaceFirst("^/", "");
       ListedCommand command = commands.get(name);

@@ -7,6 +7,8 @@ import io.scheduleddb.cli.terminal.CountText;
 import io.scheduleddb.cli.terminal.DocumentFile;
 import io.scheduleddb.cli.terminal.Terminal;
 import io.scheduleddb.cli.terminal.TextFile;
+import io.scheduleddb.client.signature.SignatureCheck;
+import io.scheduleddb.client.signature.SignatureKey;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -41,9 +43,9 @@ public final class RunCommandsCommand {
     String config = required("--config", invocation);
     Map<String, ListedCommand> commands =
         ListedCommand.read(DocumentFile.read(config, terminal), config);
-    WebhookVerifier verifier = verifier(required("--secret-file", invocation), terminal);
+    SignatureCheck signatureCheck = signatureCheck(required("--secret-file", invocation), terminal);
     String address = invocation.option("--listen", "127.0.0.1:" + DEFAULT_PORT);
-    try (var receiver = new CommandReceiver(address(address), commands, verifier, terminal)) {
+    try (var receiver = new CommandReceiver(address(address), commands, signatureCheck, terminal)) {
       terminal.say(CountText.of(commands.size(), "command") + ", on port " + receiver.port());
       // Block until the process is terminated.
       new CountDownLatch(1).await();
@@ -64,20 +66,20 @@ public final class RunCommandsCommand {
     return value;
   }
 
-  private static WebhookVerifier verifier(String file, Terminal terminal) {
+  private static SignatureCheck signatureCheck(String file, Terminal terminal) {
     List<String> secrets =
         TextFile.read(file, terminal).lines().map(String::strip).filter(s -> !s.isEmpty()).toList();
     try {
-      if (secrets.isEmpty()) {
-        throw new IllegalArgumentException("no secrets");
+      if (!secrets.stream().allMatch(each -> each.startsWith(SignatureKey.SECRET_PREFIX))) {
+        throw new IllegalArgumentException("not a secret");
       }
-      return new WebhookVerifier(secrets);
+      return SignatureCheck.of(secrets);
     } catch (IllegalArgumentException e) {
       // The message must not reveal the file's contents.
       throw CliException.usage(
           file
               + " must contain one secret per line: "
-              + WebhookVerifier.PREFIX
+              + SignatureKey.SECRET_PREFIX
               + " followed by base64");
     }
   }

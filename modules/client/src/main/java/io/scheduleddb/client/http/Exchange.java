@@ -54,6 +54,9 @@ final class Exchange {
   /** The last response in which a node reported an exceeded quota. */
   private HttpResult.@Nullable Answer limit;
 
+  /** The last response in which a node or proxy asked for a retry. */
+  private HttpResult.@Nullable Answer lastRefusal;
+
   private volatile @Nullable CompletableFuture<?> current;
 
   Exchange(NodeClient client, HttpCall call) {
@@ -104,7 +107,7 @@ final class Exchange {
     URI asked = client.nodes().get(node);
     long before = client.index().seen();
     Duration limit = attemptTimeout();
-    CompletableFuture<HttpResponse<byte[]>> sent = client.send(asked, call, limit);
+    CompletableFuture<HttpResponse<ResponseBody>> sent = client.send(asked, call, limit);
     tries++;
     current = sent;
     if (result.isCancelled()) {
@@ -125,7 +128,10 @@ final class Exchange {
   }
 
   private void ended(
-      URI asked, @Nullable HttpResponse<byte[]> answer, @Nullable Throwable thrown, long before) {
+      URI asked,
+      @Nullable HttpResponse<ResponseBody> answer,
+      @Nullable Throwable thrown,
+      long before) {
     client.turns().end();
     try {
       if (answer != null) {
@@ -148,13 +154,14 @@ final class Exchange {
     return Duration.ofNanos(isShared ? Math.min(left, call.timeLimit().toNanos() / 3 + 1) : left);
   }
 
-  private void answered(URI asked, HttpResponse<byte[]> response, long before) {
+  private void answered(URI asked, HttpResponse<ResponseBody> response, long before) {
     client.index().received(call, response.headers(), before);
     int status = response.statusCode();
     HttpResult.Answer answer =
         new HttpResult.Answer(asked, status, response.headers(), response.body(), mayHaveArrived);
     if (UNAVAILABLE.contains(status) || status == TOO_MANY) {
-      failures.put(asked, RefusalText.of(status, response.body()));
+      failures.put(asked, RefusalText.of(status, answer.body()));
+      lastRefusal = answer;
       mayHaveArrived |= status != TOO_MANY;
     } else if (call.isOpen().test(answer)) {
       open = answer;
@@ -198,7 +205,11 @@ final class Exchange {
       permanentlyFailed.add(asked);
     }
     cause = failure.cause();
-    next();
+    if (client.retryLimits().retriesWithoutResponse()) {
+      next();
+    } else {
+      giveUp();
+    }
   }
 
   private void next() {
@@ -210,7 +221,8 @@ final class Exchange {
     int nodes = client.nodes().size();
     node = (node + 1) % nodes;
     boolean isSafe = call.isRepeatable() || !mayHaveArrived;
-    if (!isSafe || isLate(pauseMs) || permanentlyFailed.size() == nodes) {
+    boolean isAllowed = client.retryLimits().allowAnother(tries, pauseMs);
+    if (!isSafe || !isAllowed || isLate(pauseMs) || permanentlyFailed.size() == nodes) {
       giveUp();
     } else if (pauseMs == 0) {
       ask();
@@ -233,7 +245,9 @@ final class Exchange {
     failures.forEach((each, reason) -> all.add(new HttpResult.Failure(each, reason)));
     HttpResult.Answer last = open == null && !mayHaveArrived ? limit : open;
     result.complete(
-        last == null ? new HttpResult.Silence(all, tries, mayHaveArrived, cause) : last);
+        last == null
+            ? new HttpResult.Silence(all, tries, mayHaveArrived, cause, lastRefusal)
+            : last);
   }
 
   /**

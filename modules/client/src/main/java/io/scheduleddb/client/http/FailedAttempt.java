@@ -16,8 +16,10 @@ import javax.net.ssl.SSLHandshakeException;
  * @param mayHaveArrived whether the node may have received the request
  * @param isPermanent whether retrying is pointless
  */
-record FailedAttempt(String reason, boolean mayHaveArrived, boolean isPermanent, Throwable cause) {
-  static FailedAttempt of(Throwable thrown) {
+public record FailedAttempt(
+    String reason, boolean mayHaveArrived, boolean isPermanent, Throwable cause) {
+  /** Classifies an exception from the JDK's HTTP client. */
+  public static FailedAttempt of(Throwable thrown) {
     Throwable cause = thrown;
     while (cause instanceof CompletionException && cause.getCause() != null) {
       cause = cause.getCause();

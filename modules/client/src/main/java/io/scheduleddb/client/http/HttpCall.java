@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param target the path and query, which are appended to a node's URL
  * @param body null if there is none
  * @param isRepeatable whether the request is safe to send more than once
+ * @param isStreamed whether a successful response is returned before its body has arrived; the time
+ *     limit then doesn't cover the body
  * @param timeLimit the limit for all attempts together
  * @param isOpen detects a valid but incomplete response, after which the request must be resent
  */
@@ -20,5 +22,17 @@ public record HttpCall(
     Map<String, String> headers,
     byte @Nullable [] body,
     boolean isRepeatable,
+    boolean isStreamed,
     Duration timeLimit,
-    Predicate<HttpResult.Answer> isOpen) {}
+    Predicate<HttpResult.Answer> isOpen) {
+
+  /** Returns a repeatable request whose response is streamed. */
+  public static HttpCall streamed(
+      String method,
+      String target,
+      Map<String, String> headers,
+      byte @Nullable [] body,
+      Duration timeLimit) {
+    return new HttpCall(method, target, headers, body, true, true, timeLimit, answer -> false);
+  }
+}

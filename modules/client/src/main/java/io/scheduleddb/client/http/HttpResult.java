@@ -12,17 +12,28 @@ public sealed interface HttpResult {
    *
    * @param followsLostResponse whether an earlier attempt got no response and may have succeeded
    */
-  record Answer(URI node, int status, HttpHeaders headers, byte[] body, boolean followsLostResponse)
-      implements HttpResult {}
+  record Answer(
+      URI node, int status, HttpHeaders headers, ResponseBody content, boolean followsLostResponse)
+      implements HttpResult {
+    /** Returns the body of a response that is not streamed. */
+    public byte[] body() {
+      return content.bytes();
+    }
+  }
 
   /**
    * No node served the request within the time limit.
    *
    * @param failures the last failure of each node, in the order tried
    * @param mayHaveArrived whether a node may have applied the request anyway
+   * @param lastRefusal the last response that asked for a retry, or null if there was none
    */
   record Silence(
-      List<Failure> failures, int tries, boolean mayHaveArrived, @Nullable Throwable cause)
+      List<Failure> failures,
+      int tries,
+      boolean mayHaveArrived,
+      @Nullable Throwable cause,
+      @Nullable Answer lastRefusal)
       implements HttpResult {}
 
   /** The last failure of one node. */

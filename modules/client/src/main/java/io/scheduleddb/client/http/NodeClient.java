@@ -5,12 +5,13 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
 
 /** Sends requests to a cluster, in which any node can serve any request. */
 public final class NodeClient {
@@ -22,6 +23,7 @@ public final class NodeClient {
   private final HttpClient http;
   private final List<URI> nodes;
   private final Map<String, String> headers;
+  private final RetryLimits retryLimits;
   private final LogIndex index = new LogIndex();
   private final PermitQueue turns = new PermitQueue(MAX_IN_FLIGHT);
 
@@ -34,12 +36,34 @@ public final class NodeClient {
    * @param nodes the base URLs, which include a proxy's path prefix
    * @param headers sent with every request
    */
-  public NodeClient(HttpClient http, List<URI> nodes, Map<String, String> headers) {
+  public NodeClient(
+      HttpClient http, List<URI> nodes, Map<String, String> headers, RetryLimits retryLimits) {
     this.http = http;
     this.nodes = List.copyOf(nodes);
     this.headers = Map.copyOf(headers);
+    this.retryLimits = retryLimits;
     // Spreads clients over the nodes.
     preferred = ThreadLocalRandom.current().nextInt(nodes.size());
+  }
+
+  /**
+   * Creates an HTTP client for these nodes.
+   *
+   * @param tls null to use the default trust store
+   */
+  public static HttpClient newHttpClient(
+      List<URI> nodes, @Nullable SSLContext tls, Duration connectTimeout) {
+    HttpClient.Builder http =
+        HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .followRedirects(HttpClient.Redirect.NEVER)
+            .connectTimeout(connectTimeout);
+    if (tls != null) {
+      http.sslContext(tls);
+    } else if (nodes.stream().allMatch(each -> each.getScheme().equals("http"))) {
+      http.sslContext(ServerTrust.none());
+    }
+    return http.build();
   }
 
   /**
@@ -54,6 +78,10 @@ public final class NodeClient {
 
   List<URI> nodes() {
     return nodes;
+  }
+
+  RetryLimits retryLimits() {
+    return retryLimits;
   }
 
   PermitQueue turns() {
@@ -72,7 +100,7 @@ public final class NodeClient {
     preferred = node;
   }
 
-  CompletableFuture<HttpResponse<byte[]>> send(URI node, HttpCall call, Duration limit) {
+  CompletableFuture<HttpResponse<ResponseBody>> send(URI node, HttpCall call, Duration limit) {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create(node + call.target()))
             .timeout(limit)
@@ -84,6 +112,6 @@ public final class NodeClient {
     headers.forEach(request::setHeader);
     call.headers().forEach(request::setHeader);
     index.send(call, request);
-    return http.sendAsync(request.build(), BodyHandlers.ofByteArray());
+    return http.sendAsync(request.build(), ResponseBody.handler(call.isStreamed()));
   }
 }

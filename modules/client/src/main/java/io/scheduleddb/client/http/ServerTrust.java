@@ -8,9 +8,12 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
+import java.util.ArrayList;
+import java.util.List;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the TLS contexts that verify servers. */
@@ -19,21 +22,40 @@ public final class ServerTrust {
 
   /** Returns a context that trusts only the certificate authorities in a PEM file. */
   public static SSLContext of(Path authorities) {
+    return of(authorities, List.of());
+  }
+
+  /** Returns a context that trusts the authorities in a PEM file and those of the platform. */
+  public static SSLContext withPlatform(Path authorities) {
+    List<Certificate> platform = new ArrayList<>();
     try {
-      KeyStore store = KeyStore.getInstance("PKCS12");
-      store.load(null, null);
-      int count = 0;
-      for (Certificate each :
-          CertificateFactory.getInstance("X.509")
-              .generateCertificates(new ByteArrayInputStream(Files.readAllBytes(authorities)))) {
-        store.setCertificateEntry("ca-" + count++, each);
+      for (TrustManager each : managers(null)) {
+        if (each instanceof X509TrustManager manager) {
+          platform.addAll(List.of(manager.getAcceptedIssuers()));
+        }
       }
-      if (count == 0) {
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("cannot load the platform's CA certificates", e);
+    }
+    return of(authorities, platform);
+  }
+
+  private static SSLContext of(Path authorities, List<Certificate> others) {
+    try {
+      List<Certificate> all =
+          new ArrayList<>(
+              CertificateFactory.getInstance("X.509")
+                  .generateCertificates(new ByteArrayInputStream(Files.readAllBytes(authorities))));
+      if (all.isEmpty()) {
         throw new IllegalArgumentException(authorities + " has no certificate");
       }
-      TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
-      factory.init(store);
-      return context(factory.getTrustManagers());
+      all.addAll(others);
+      KeyStore store = KeyStore.getInstance("PKCS12");
+      store.load(null, null);
+      for (Certificate each : all) {
+        store.setCertificateEntry("ca-" + store.size(), each);
+      }
+      return context(managers(store));
     } catch (IOException | GeneralSecurityException e) {
       throw new IllegalArgumentException(authorities + " has no certificates that can be read", e);
     }
@@ -42,12 +64,19 @@ public final class ServerTrust {
   /**
    * Returns a context that trusts nothing, so that plain HTTP clients skip loading the trust store.
    */
-  public static SSLContext none() {
+  static SSLContext none() {
     try {
       return context(new TrustManager[0]);
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("no TLS in this runtime", e);
     }
+  }
+
+  /** Returns the trust managers for a store, or for the platform's if it is null. */
+  private static TrustManager[] managers(@Nullable KeyStore store) throws GeneralSecurityException {
+    TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
+    factory.init(store);
+    return factory.getTrustManagers();
   }
 
   private static SSLContext context(TrustManager @Nullable [] trust)

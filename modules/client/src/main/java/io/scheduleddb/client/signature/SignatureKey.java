@@ -1,4 +1,4 @@
-package io.scheduleddb.client;
+package io.scheduleddb.client.signature;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -10,12 +10,11 @@ import java.security.Signature;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.Base64;
 import java.util.HexFormat;
-import java.util.List;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /** A key that verifies signatures: a shared secret or a public key. */
-sealed interface SignatureKey {
+public sealed interface SignatureKey {
   String SECRET_PREFIX = "whsec_";
   String PUBLIC_PREFIX = "whpk_";
 
@@ -43,14 +42,8 @@ sealed interface SignatureKey {
         "invalid verification key: expected whsec_ or whpk_ followed by base64");
   }
 
-  static List<SignatureKey> of(JsonObject keySet) {
-    return keySet.objects("keys").stream()
-        .filter(each -> each.string("crv").orElse("").equals("Ed25519"))
-        .map(each -> ed25519(Base64.getUrlDecoder().decode(each.string("x").orElse(""))))
-        .toList();
-  }
-
-  private static SignatureKey ed25519(byte[] point) {
+  /** Returns the public key with these 32 bytes. */
+  static SignatureKey ed25519(byte[] point) {
     try {
       byte[] encoded = new byte[Ed25519Key.HEAD.length + point.length];
       System.arraycopy(Ed25519Key.HEAD, 0, encoded, 0, Ed25519Key.HEAD.length);

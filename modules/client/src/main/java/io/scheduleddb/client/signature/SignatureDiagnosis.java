@@ -1,4 +1,4 @@
-package io.scheduleddb.client;
+package io.scheduleddb.client.signature;
 
 import io.scheduleddb.client.json.JsonReader;
 import io.scheduleddb.client.json.JsonWriter;

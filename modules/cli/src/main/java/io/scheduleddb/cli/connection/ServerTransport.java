@@ -1,0 +1,126 @@
+package io.scheduleddb.cli.connection;
+
+import io.scheduleddb.cli.terminal.CliException;
+import io.scheduleddb.client.http.HttpCall;
+import io.scheduleddb.client.http.HttpResult;
+import io.scheduleddb.client.http.NodeClient;
+import io.scheduleddb.client.http.RetryLimits;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+
+/// Sends authenticated requests through the Java client's transport, and turns failures into the
+/// CLI's exceptions.
+final class ServerTransport implements AutoCloseable {
+  /// On a busy machine, a new process can take seconds to open its first connection, especially
+  /// with TLS.
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
+
+  /// Exceeds the slowest normal request, such as a bulk change of 1,000 jobs.
+  private static final Duration TIME_LIMIT = Duration.ofMinutes(2);
+
+  /// The attempts outlast a failover, which takes up to two seconds. A wrong address fails at once.
+  private static final RetryLimits RETRIES = new RetryLimits(6, Duration.ofSeconds(10), false);
+
+  private static final int UNAUTHORIZED = 401;
+  private static final int TOO_MANY_REQUESTS = 429;
+
+  private final URI url;
+  private final Credentials credentials;
+  private final HttpClient http;
+  private final NodeClient nodes;
+
+  ServerTransport(ServerSettings settings, Credentials credentials) {
+    this.url = settings.url();
+    this.credentials = credentials;
+    List<URI> urls = List.of(URI.create(url.toString().replaceFirst("/+$", "")));
+    Path authorities = url.getScheme().equals("https") ? settings.authorities() : null;
+    http =
+        NodeClient.newHttpClient(
+            urls, authorities == null ? null : CaFile.alone(authorities), CONNECT_TIMEOUT);
+    nodes = new NodeClient(http, urls, Map.of(), RETRIES);
+  }
+
+  /// Returns the successful response, whose body is streamed. If the token is rejected, renews it
+  /// and retries once.
+  ///
+  /// @throws RefusedException if the server rejects the request
+  HttpResult.Answer send(
+      String method, String target, Map<String, String> headers, @Nullable String body) {
+    HttpResult.Answer answer = await(call(method, target, headers, body));
+    if (answer.status() == UNAUTHORIZED && credentials.renew()) {
+      answer = await(call(method, target, headers, body));
+    }
+    if (answer.status() / 100 != 2) {
+      String advice = answer.status() == UNAUTHORIZED ? credentials.advice() : "";
+      throw RefusedException.of(answer, advice);
+    }
+    return answer;
+  }
+
+  private HttpCall call(
+      String method, String target, Map<String, String> headers, @Nullable String body) {
+    Map<String, String> all = new HashMap<>(headers);
+    String token = credentials.token();
+    if (token != null) {
+      all.put("Authorization", "Bearer " + token);
+    }
+    byte[] bytes = body == null ? null : body.getBytes(StandardCharsets.UTF_8);
+    return HttpCall.streamed(method, target, all, bytes, TIME_LIMIT);
+  }
+
+  private HttpResult.Answer await(HttpCall call) {
+    CompletableFuture<HttpResult> result = nodes.send(call);
+    try {
+      return switch (result.get()) {
+        case HttpResult.Answer answer -> answer;
+        case HttpResult.Silence silence -> throw unserved(silence);
+      };
+    } catch (ExecutionException e) {
+      throw lost(e.getCause() == null ? e : e.getCause());
+    } catch (InterruptedException e) {
+      result.cancel(true);
+      Thread.currentThread().interrupt();
+      throw new CliException(CliException.UNAVAILABLE, "interrupted");
+    }
+  }
+
+  private RuntimeException unserved(HttpResult.Silence silence) {
+    if (silence.cause() != null) {
+      return lost(silence.cause());
+    }
+    HttpResult.Answer last = silence.lastRefusal();
+    if (last == null) {
+      return new CliException(CliException.UNAVAILABLE, "no response from " + url);
+    }
+    RefusedException refusal = RefusedException.of(last, "");
+    return last.status() == TOO_MANY_REQUESTS
+        ? refusal
+        : new CliException(CliException.UNAVAILABLE, url + ": " + refusal.detail());
+  }
+
+  /// Returns the exception for a connection that failed.
+  CliException lost(Throwable cause) {
+    String hint =
+        url.equals(ServerSettings.STANDARD) && !(cause instanceof SSLException)
+            ? ". To use another server, set SCHEDULED_DB_URL or --server"
+            : "";
+    return new CliException(
+        CliException.UNAVAILABLE,
+        "no response from %s: %s%s".formatted(url, LostConnection.reason(cause), hint));
+  }
+
+  @Override
+  public void close() {
+    http.shutdownNow();
+  }
+}

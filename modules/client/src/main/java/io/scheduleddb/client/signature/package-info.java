@@ -1,0 +1,2 @@
+/** Verification of Standard Webhooks signatures. */
+package io.scheduleddb.client.signature;
