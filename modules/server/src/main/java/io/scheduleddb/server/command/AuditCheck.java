@@ -1,36 +1,21 @@
 package io.scheduleddb.server.command;
 
 import io.scheduleddb.api.audit.AuditRecord;
-import io.scheduleddb.server.config.InvalidSettingException;
 import io.scheduleddb.server.process.CommandFailedException;
+import java.time.Instant;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Reads an audit log from newest to oldest and detects modifications.
 final class AuditCheck {
-  private static final Pattern LINE = Pattern.compile("(\\d{1,18}):([0-9a-f]{64})");
-
-  /// The number of the line that an earlier check printed, or 0 if none was given.
-  private final long known;
-
-  private final String knownHash;
+  private final @Nullable AuditCheckpoint known;
   private @Nullable AuditRecord newest;
   private @Nullable AuditRecord oldest;
   private long count;
-  private boolean seen;
 
-  /// @param known the last line's number and hash from an earlier check, or null
+  /// @param known the checkpoint that an earlier check printed, or null
   AuditCheck(@Nullable String known) {
-    Matcher line = LINE.matcher(known == null ? "0:" + "0".repeat(64) : known);
-    if (!line.matches()) {
-      throw new InvalidSettingException(
-          "--known: \"%s\" must be a number, a colon and a hash, as printed by this command"
-              .formatted(known));
-    }
-    this.known = Long.parseLong(line.group(1));
-    this.knownHash = line.group(2);
+    this.known = known == null ? null : AuditCheckpoint.parse(known);
   }
 
   /// Checks the next lines, newest first.
@@ -44,11 +29,8 @@ final class AuditCheck {
       } else if (next.number() != line.number() + 1 || !next.follows(line.hash())) {
         throw changed("line " + next.number() + " doesn't follow line " + line.number());
       }
-      if (line.number() == known) {
-        seen = true;
-        if (!line.hash().equals(knownHash)) {
-          throw changed("line " + line.number() + " now has the hash " + line.hash());
-        }
+      if (known != null && line.number() == known.number() && !line.hash().equals(known.hash())) {
+        throw changed("line " + line.number() + " now has the hash " + line.hash());
       }
       oldest = line;
       count++;
@@ -62,10 +44,11 @@ final class AuditCheck {
 
   /// Returns the report, after all lines have been read.
   ///
+  /// @param cutoff the time before which the retention removes lines
   /// @throws CommandFailedException if a line is missing or modified
-  String result() {
-    if (known > (newest == null ? 0 : newest.number())) {
-      throw changed("line " + known + " is missing");
+  String result(Instant cutoff) {
+    if (known != null && known.number() > (newest == null ? 0 : newest.number())) {
+      throw changed("line " + known.number() + " is missing");
     }
     if (newest == null || oldest == null) {
       return "The audit log is empty.\n";
@@ -73,13 +56,51 @@ final class AuditCheck {
     if (oldest.number() == 1 && !oldest.follows("")) {
       throw changed("line 1 doesn't match its hash");
     }
-    String noted =
-        known == 0
+    String comparison = known == null ? "" : compare(known, oldest, cutoff);
+    boolean isAnchored =
+        oldest.number() == 1 || (known != null && oldest.number() == known.number() + 1);
+    String caveat =
+        isAnchored
             ? ""
-            : seen
-                ? "Line " + known + " is unchanged.\n"
-                : "Line " + known + " is no longer retained and can't be compared.\n";
-    return "%d lines, from %d to %d: the hash chain is intact.\n%sTo compare later: --known %d:%s\n"
-        .formatted(count, oldest.number(), newest.number(), noted, newest.number(), newest.hash());
+            : "The content of line %d can't be verified, because the line before it is gone.\n"
+                .formatted(oldest.number());
+    return "%d lines, from %d to %d: the hash chain is intact.\n%s%sTo compare later: --known %s\n"
+        .formatted(
+            count,
+            oldest.number(),
+            newest.number(),
+            caveat,
+            comparison,
+            AuditCheckpoint.of(newest, oldest).text());
+  }
+
+  private static String compare(AuditCheckpoint known, AuditRecord oldest, Instant cutoff) {
+    AuditCheckpoint.Times times = known.times();
+    if (oldest.number() <= known.number()) {
+      if (times != null && oldest.number() > times.oldest()) {
+        requireExpired(times.oldest(), times.oldestAt(), cutoff);
+      }
+      return "Line " + known.number() + " is unchanged.\n";
+    }
+    if (times == null) {
+      throw new CommandFailedException(
+          CommandFailedException.BAD_DATA,
+          ("line %d of the audit log is missing, and --known has no time to show that AUDIT_RETENTION"
+                  + " explains it; if the line is older than that, verify without --known and store the new value")
+              .formatted(known.number()));
+    }
+    requireExpired(known.number(), times.newestAt(), cutoff);
+    if (oldest.number() == known.number() + 1 && !oldest.follows(known.hash())) {
+      throw changed("line " + oldest.number() + " doesn't follow line " + known.number());
+    }
+    return "Line " + known.number() + " is no longer retained and can't be compared.\n";
+  }
+
+  private static void requireExpired(long number, Instant at, Instant cutoff) {
+    if (!at.isBefore(cutoff)) {
+      throw changed(
+          "line %d of %s is missing, but AUDIT_RETENTION removes only lines from before %s"
+              .formatted(number, at, cutoff));
+    }
   }
 }

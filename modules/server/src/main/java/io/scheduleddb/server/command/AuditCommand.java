@@ -8,6 +8,8 @@ import io.scheduleddb.server.config.Configuration;
 import io.scheduleddb.server.config.InvalidSettingException;
 import io.scheduleddb.server.process.CommandFailedException;
 import java.net.URI;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -50,7 +52,8 @@ public final class AuditCommand {
         page = client.read(node, page.next());
         check.read(page.records());
       }
-      return check.result();
+      Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
+      return check.result(now.minus(configuration.limits().auditRetention()));
     } catch (ProblemException e) {
       throw CommandFailedException.refused(node + " refused to return its audit log", e.problem());
     } catch (PeerLinkException e) {

@@ -18,6 +18,9 @@ import org.junit.jupiter.api.Test;
 class AuditCheckTest {
   private static final Instant AT = Instant.parse("2026-05-04T08:15:00.120Z");
 
+  /// The time before which lines may have been purged.
+  private Instant cutoff = AT;
+
   private static AuditEntry entry(String subject) {
     AuditedRequest request = new AuditedRequest("billing", "k1", "10.0.0.7", "DELETE /jobs/{id}");
     return new AuditEntry(request, subject, AuditEntry.Result.DONE, 1);
@@ -34,14 +37,14 @@ class AuditCheckTest {
     return log;
   }
 
-  private static String check(@Nullable String known, List<AuditRecord> log) {
+  private String check(@Nullable String known, List<AuditRecord> log) {
     AuditCheck check = new AuditCheck(known);
     check.read(log.subList(0, log.size() / 2));
     check.read(log.subList(log.size() / 2, log.size()));
-    return check.result();
+    return check.result(cutoff);
   }
 
-  private static String refusal(@Nullable String known, List<AuditRecord> log) {
+  private String refusal(@Nullable String known, List<AuditRecord> log) {
     return String.valueOf(
         assertThrows(CommandFailedException.class, () -> check(known, log)).getMessage());
   }
@@ -52,12 +55,10 @@ class AuditCheckTest {
     String last = "5:" + log.getFirst().hash();
     assertEquals(
         "5 lines, from 1 to 5: the hash chain is intact.\nTo compare later: --known %s\n"
-            .formatted(last),
+            .formatted(last + "@1777882505,1@1777882501"),
         check(null, log));
     assertTrue(check(last, log).contains("Line 5 is unchanged."));
     assertTrue(check(null, log.subList(0, 2)).startsWith("2 lines, from 4 to 5"), "purged");
-    String old = "2:" + log.get(3).hash();
-    assertTrue(check(old, log.subList(0, 2)).contains("Line 2 is no longer retained"));
     assertEquals("The audit log is empty.\n", check(null, List.of()));
   }
 
@@ -87,5 +88,52 @@ class AuditCheckTest {
     }
     assertTrue(refusal(known, anew).contains("line 5 now has the hash"));
     assertThrows(InvalidSettingException.class, () -> new AuditCheck("5"));
+  }
+
+  /// Returns the checkpoint that a check of `log` prints.
+  private String checkpoint(List<AuditRecord> log) {
+    return check(null, log).replaceFirst("(?s).*--known (\\S+)\n", "$1");
+  }
+
+  @Test
+  void aMissingKnownLineIsAcceptedOnlyAfterItsRetention() {
+    String known = checkpoint(log(6));
+    List<AuditRecord> rest = log(12).subList(0, 4);
+    assertTrue(refusal(known, rest).contains("line 6 of 2026-05-04T08:15:06Z is missing"));
+    cutoff = AT.plusSeconds(7);
+    assertTrue(check(known, rest).contains("Line 6 is no longer retained"));
+  }
+
+  @Test
+  void backdatingARewrittenLogDoesNotExplainTheMissingLine() {
+    List<AuditRecord> forged = new ArrayList<>();
+    AuditRecord last = log(8).getFirst();
+    for (int i = 0; i < 3; i++) {
+      last = AuditRecord.after(last, Instant.EPOCH, entry("another"));
+      forged.addFirst(last);
+    }
+    assertTrue(refusal(checkpoint(log(6)), forged).contains("line 6 of "));
+    assertTrue(refusal("6:" + log(6).getFirst().hash(), forged).contains("--known has no time"));
+  }
+
+  @Test
+  void detectsLinesThatWereRemovedFromTheStartTooEarly() {
+    String known = checkpoint(log(6));
+    List<AuditRecord> rest = log(12).subList(0, 11);
+    assertTrue(refusal(known, rest).contains("line 1 of "));
+    cutoff = AT.plusSeconds(2);
+    String report = check(known, rest);
+    assertTrue(
+        report.contains("Line 6 is unchanged") && report.contains("line 2 can't be verified"),
+        report);
+  }
+
+  @Test
+  void theLineAfterAnExpiredKnownLineMustFollowIt() {
+    cutoff = AT.plusSeconds(7);
+    AuditRecord seventh = log(7).getFirst();
+    AuditRecord changed = new AuditRecord(7, seventh.at(), entry("other"), seventh.hash());
+    assertTrue(
+        refusal(checkpoint(log(6)), List.of(changed)).contains("line 7 doesn't follow line 6"));
   }
 }
