@@ -20,6 +20,9 @@ info:
     type, more than 32 levels of nesting, or a parameter without a value. Only `dry_run` and `atomic` can appear without
     a value, which means true.
 
+    **Warnings.** A successful response can have `Warning` headers of the form `299 - "text"`, for example if a job or
+    queue refers to a secret that doesn't exist.
+
     **Compatibility.** Later releases may add response fields, and add values to fields whose values are listed here.
     Clients must ignore what they don't recognize.
   license:
@@ -1432,6 +1435,7 @@ paths:
       tags: [secrets]
       operationId: deleteSecret
       summary: Delete a secret, which fails later calls that need it
+      description: If jobs, queues or the node's settings still refer to the secret, `Warning` headers name them.
       responses:
         '204':
           description: The resource was deleted
@@ -1570,12 +1574,18 @@ paths:
       tags: [secrets]
       operationId: listSigningKeys
       summary: Get the public keys for verifying calls and tokens
+      parameters:
+        - name: tokens
+          in: query
+          description: Return only the keys that can sign tokens, which are the RSA keys if there are any
+          schema: {type: boolean, default: false}
       responses:
         '200':
           description: A JSON Web Key Set, which is empty if the cluster has no signing keys
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SigningKeys'}
+        '400': {$ref: '#/components/responses/Problem'}
   /.well-known/openid-configuration:
     get:
       tags: [secrets]
@@ -3004,6 +3014,7 @@ components:
         use: {type: string, example: sig}
         crv: {type: string, description: The curve. Only EdDSA keys have `crv` and `x`, example: Ed25519}
         x: {type: string}
+        whpk: {type: string, description: An EdDSA key in the form of Standard Webhooks}
         n: {type: string, description: The modulus. Only RSA keys have `n` and `e`}
         e: {type: string}
     SigningKeys:
@@ -3019,6 +3030,7 @@ components:
       properties:
         issuer: {type: string}
         jwks_uri: {type: string}
+        claims_supported: {type: array, items: {type: string}}
     NamespaceName: {type: string, pattern: '^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$'}
     NamespaceRequest:
       type: object
@@ -3104,7 +3116,7 @@ components:
           description: |
             The namespaces in which the key is valid, or `*` for all. If omitted, it is valid in `default`, or
             everywhere with the scope `admin`. A key created within a namespace is valid only there
-        expires_at: {type: string, format: date-time, description: 'When the key expires. If omitted, it never expires'}
+        expires_at: {type: string, format: date-time, description: 'When the key expires, at the latest together with the requesting key. If omitted, it expires with that key, or never'}
     Scope: {type: string, x-extensible-enum: [read, write, trigger, admin], description: '`read`, `write`, `trigger` or `admin`. `trigger` allows starting calls outside the schedule, and `admin` allows everything'}
     Key:
       type: object

@@ -1,5 +1,6 @@
 package io.scheduleddb.delivery;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.Courier.Delivery;
 import io.scheduleddb.api.job.Target.Header;
 import java.nio.charset.StandardCharsets;
@@ -7,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
+import java.util.UUID;
 
 /// Issues the tokens that identify the calling job to receivers that trust this cluster as an
 /// identity provider.
@@ -29,6 +31,11 @@ final class OidcTokenIssuer {
       throw new MalformedTargetException(
           "oidc_audience needs SIGNING_KEY_FILE and PUBLIC_URL, which this node doesn't have");
     }
+    // The audience may have been reserved after the job was stored.
+    String reserved = options.audiences().rejectionReason(audience, delivery.job().namespace());
+    if (reserved != null) {
+      throw new MalformedTargetException(reserved);
+    }
     // Prefers RSA, because fewer receivers support Ed25519.
     SigningKey key =
         known.stream()
@@ -37,19 +44,26 @@ final class OidcTokenIssuer {
             .orElse(known.getFirst());
     String head =
         "{\"alg\":%s,\"typ\":\"JWT\",\"kid\":%s}".formatted(json(key.algorithm()), json(key.id()));
-    long second = now.getEpochSecond();
-    String claims =
-        "{\"iss\":%s,\"sub\":%s,\"aud\":%s,\"iat\":%d,\"exp\":%d}"
-            .formatted(
-                json(issuer),
-                json(delivery.job().value()),
-                json(audience),
-                second,
-                second + TOKEN_LIFETIME.toSeconds());
+    String claims = claims(delivery, issuer, audience, now.getEpochSecond());
     String content = url64(head.getBytes(StandardCharsets.UTF_8));
     content += "." + url64(claims.getBytes(StandardCharsets.UTF_8));
     byte[] signature = Signatures.sign(key, content.getBytes(StandardCharsets.US_ASCII));
     return List.of(new Header("Authorization", "Bearer " + content + "." + url64(signature)));
+  }
+
+  private static String claims(Delivery delivery, String issuer, String audience, long second) {
+    // A job with a concurrency key but no queue has a queue without a name.
+    String queue = delivery.queue() == null ? "" : NamespaceName.local(delivery.queue());
+    return "{\"iss\":%s,\"sub\":%s,\"aud\":%s,\"iat\":%d,\"exp\":%d,\"jti\":%s,\"namespace\":%s%s}"
+        .formatted(
+            json(issuer),
+            json(delivery.job().value()),
+            json(audience),
+            second,
+            second + TOKEN_LIFETIME.toSeconds(),
+            json(UUID.randomUUID().toString()),
+            json(delivery.job().namespace().value()),
+            queue.isEmpty() ? "" : ",\"queue\":" + json(queue));
   }
 
   private static String json(String text) {

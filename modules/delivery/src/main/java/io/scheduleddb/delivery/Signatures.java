@@ -1,8 +1,8 @@
 package io.scheduleddb.delivery;
 
+import io.scheduleddb.api.secret.SigningSecretText;
 import java.security.GeneralSecurityException;
 import java.security.Signature;
-import java.util.Base64;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -10,17 +10,13 @@ import javax.crypto.spec.SecretKeySpec;
 final class Signatures {
   private static final String HMAC = "HmacSHA256";
 
-  /// The prefix of a Standard Webhooks secret.
-  private static final String PREFIX = "whsec_";
-
   private Signatures() {}
 
   /// @param secret base64, with or without `whsec_`
   static byte[] hmac(String secret, byte[] content) {
-    String text = secret.startsWith(PREFIX) ? secret.substring(PREFIX.length()) : secret;
     try {
       Mac mac = Mac.getInstance(HMAC);
-      mac.init(new SecretKeySpec(Base64.getDecoder().decode(text), HMAC));
+      mac.init(new SecretKeySpec(SigningSecretText.key(secret), HMAC));
       return mac.doFinal(content);
     } catch (IllegalArgumentException e) {
       throw new MalformedTargetException("the secret that signs the call isn't base64");

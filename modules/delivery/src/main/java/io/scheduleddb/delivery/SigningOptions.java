@@ -1,5 +1,6 @@
 package io.scheduleddb.delivery;
 
+import io.scheduleddb.api.access.TokenAudiences;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -7,8 +8,15 @@ import org.jspecify.annotations.Nullable;
 /// The keys with which the cluster authenticates its calls.
 ///
 /// @param issuer the issuer of tokens; null if tokens are disabled
-/// @param keys the cluster's keys, newest first
-public record SigningOptions(@Nullable String issuer, Supplier<List<SigningKey>> keys) {
+/// @param keys the cluster's keys; of each algorithm, the first signs tokens
+/// @param audiences the audiences that are reserved for some namespaces
+public record SigningOptions(
+    @Nullable String issuer, Supplier<List<SigningKey>> keys, TokenAudiences audiences) {
   /// The options of a cluster without keys.
   public static final SigningOptions NONE = new SigningOptions(null, List::of);
+
+  /// Creates options in which no audience is reserved.
+  public SigningOptions(@Nullable String issuer, Supplier<List<SigningKey>> keys) {
+    this(issuer, keys, TokenAudiences.NONE);
+  }
 }

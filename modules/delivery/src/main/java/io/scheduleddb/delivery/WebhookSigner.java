@@ -13,10 +13,14 @@ import java.util.List;
 final class WebhookSigner {
   private static final String SIGNATURE = "webhook-signature";
 
+  /// Bounds the size of the header and the time to sign a call.
+  private static final int MAX_KEYS = 10;
+
   private WebhookSigner() {}
 
-  /// Returns the Standard Webhooks 1.0.0 signature header: `v1` for each secret, and `v1a` for the
-  /// newest Ed25519 key. Returns no header if there is neither.
+  /// Returns the Standard Webhooks 1.0.0 signature header: `v1` for each secret, and `v1a` for each
+  /// Ed25519 key, so that receivers can switch to a new key one at a time. Returns no header if
+  /// there is neither.
   static List<Header> signature(
       Delivery delivery, byte[] body, Instant now, List<SigningKey> keys) {
     byte[] head =
@@ -29,8 +33,8 @@ final class WebhookSigner {
     }
     keys.stream()
         .filter(key -> key.algorithm().equals(SigningKey.ED25519))
-        .findFirst()
-        .ifPresent(key -> all.add("v1a," + base64(Signatures.sign(key, content))));
+        .limit(MAX_KEYS)
+        .forEach(key -> all.add("v1a," + base64(Signatures.sign(key, content))));
     return all.isEmpty() ? List.of() : List.of(new Header(SIGNATURE, String.join(" ", all)));
   }
 

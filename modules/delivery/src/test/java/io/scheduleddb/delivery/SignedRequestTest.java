@@ -1,14 +1,19 @@
 package io.scheduleddb.delivery;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.nimbusds.jose.crypto.RSASSAVerifier;
+import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import com.standardwebhooks.Webhook;
 import com.standardwebhooks.exceptions.WebhookVerificationException;
+import io.scheduleddb.api.access.TokenAudiences;
 import io.scheduleddb.api.delivery.Courier;
+import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.job.Target.Header;
 import io.scheduleddb.delivery.egress.EgressProxies;
@@ -34,6 +39,9 @@ class SignedRequestTest {
   /// The real time, because the verifiers check the timestamp.
   private final Instant now = Instant.now();
 
+  private String job = "job-1";
+  private String queue;
+
   private record Sent(Map<String, List<String>> headers, String body) {
     HttpHeaders all() {
       return HttpHeaders.of(headers, (_, _) -> true);
@@ -54,7 +62,20 @@ class SignedRequestTest {
             Target.Body.RAW,
             Calls.LONG,
             proof);
-    Courier.Delivery delivery = Calls.delivery(target).with(target, secrets);
+    Courier.Delivery delivery =
+        new Courier.Delivery(
+            new JobId(job),
+            false,
+            target,
+            Calls.DUE,
+            2,
+            "msg_1",
+            77,
+            null,
+            queue,
+            secrets,
+            List.of(),
+            true);
     byte[] bytes = OutgoingRequest.of(delivery, now, "test", signed, EgressProxies.NONE).bytes();
     String text = new String(bytes, StandardCharsets.UTF_8);
     int end = text.indexOf("\r\n\r\n");
@@ -133,5 +154,56 @@ class SignedRequestTest {
     assertThrows(MalformedTargetException.class, () -> sent(proof, List.of(), SigningOptions.NONE));
     assertEquals(
         "Basic eA==", sent(Target.Proof.NONE, List.of(), SigningOptions.NONE).one("authorization"));
+  }
+
+  @Test
+  void whileAKeyIsReplacedReceiversVerifyWithEither() throws Exception {
+    KeyPair[] pairs = {pair("Ed25519"), pair("Ed25519")};
+    Sent call = sent(Target.Proof.NONE, List.of(), keys("EdDSA", pairs));
+    String[] signatures = call.one("webhook-signature").split(" ");
+    String content =
+        call.one("webhook-id") + "." + call.one("webhook-timestamp") + "." + call.body();
+    assertEquals(pairs.length, signatures.length);
+    for (int i = 0; i < pairs.length; i++) {
+      Signature verifier = Signature.getInstance("Ed25519");
+      verifier.initVerify(pairs[i].getPublic());
+      verifier.update(content.getBytes(StandardCharsets.UTF_8));
+      assertTrue(
+          verifier.verify(Base64.getDecoder().decode(signatures[i].substring("v1a,".length()))));
+    }
+  }
+
+  private JWTClaimsSet claims(SigningOptions options) throws Exception {
+    Sent call = sent(new Target.Proof(null, "https://a.test"), List.of(), options);
+    return SignedJWT.parse(call.one("authorization").substring("Bearer ".length()))
+        .getJWTClaimsSet();
+  }
+
+  @Test
+  void aTokenNamesTheNamespaceAndTheQueueAndIsUnique() throws Exception {
+    SigningOptions options = keys("EdDSA", pair("Ed25519"));
+    JWTClaimsSet plain = claims(options);
+    assertEquals("default", plain.getClaim("namespace"));
+    assertNull(plain.getClaim("queue"));
+    assertNotEquals(plain.getJWTID(), claims(options).getJWTID());
+    job = "billing/invoice";
+    queue = "billing/mail";
+    assertEquals("billing", claims(options).getClaim("namespace"));
+    assertEquals("mail", claims(options).getClaim("queue"));
+    queue = "billing/";
+    assertNull(claims(options).getClaim("queue"));
+  }
+
+  @Test
+  void aStoredJobGetsNoTokenForTheAudienceOfAnotherNamespace() throws Exception {
+    var options =
+        new SigningOptions(
+            ISSUER,
+            keys("EdDSA", pair("Ed25519")).keys(),
+            TokenAudiences.parse("billing=https://a.test"));
+    job = "shop/refund";
+    assertThrows(MalformedTargetException.class, () -> claims(options));
+    job = "billing/refund";
+    assertEquals("billing/refund", claims(options).getSubject());
   }
 }

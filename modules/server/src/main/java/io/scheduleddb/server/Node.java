@@ -303,7 +303,8 @@ final class Node implements AutoCloseable {
             this::storage,
             replicator.linkHandler(),
             snapshots,
-            clock));
+            clock,
+            options.calls()));
   }
 
   private RatisReplicator startLog(StateMachine stateMachine, MembershipState state, boolean full) {

@@ -124,7 +124,7 @@ final class Endpoints {
         Endpoint.get("/secrets", paged, SecretEndpoints::list),
         Endpoint.get("/audit", AuditEndpoints.QUERY, AuditEndpoints::list)
             .needing(Permission.ADMIN),
-        Endpoint.free("/signing-keys", signingKeys::list),
+        Endpoint.free("/signing-keys", Set.of("tokens"), signingKeys::list),
         Endpoint.free("/.well-known/openid-configuration", signingKeys::configuration),
         Endpoint.get("/namespaces", paged, NamespaceEndpoints::list).needing(Permission.NAMESPACES),
         Endpoint.get("/namespaces/{name}", consistency, NamespaceEndpoints::get)

@@ -1,5 +1,6 @@
 package io.scheduleddb.web;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.job.Queue;
@@ -43,7 +44,13 @@ public final class InMemoryQueues implements QueueService {
     return put(settings(name), false).queue();
   }
 
-  private Queue settings(String name) {
+  @Override
+  public List<Queue> settings(NamespaceName namespace) {
+    return queues.values().stream().filter(queue -> namespace.has(queue.name())).toList();
+  }
+
+  @Override
+  public Queue settings(String name) {
     return queues.getOrDefault(name, Queue.unlimited(name));
   }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.access.AccessMode;
+import io.scheduleddb.api.service.CallSettings;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
@@ -16,10 +17,14 @@ record KeyedClient(RunningServer server, String key) implements AutoCloseable {
 
   /// Starts a server that requires keys, and returns its administrator.
   static KeyedClient administrator() {
+    return administrator(CallSettings.NONE);
+  }
+
+  static KeyedClient administrator(CallSettings calls) {
     var access =
         new WebOptions.Access(
             RunningServer.TOKEN, Set.of(), AccessMode.REQUIRED, false, () -> List.of(ADMIN), null);
-    return new KeyedClient(RunningServer.guarded(access), ADMIN);
+    return new KeyedClient(RunningServer.guarded(access, calls), ADMIN);
   }
 
   /// Creates a key with the given fields besides its name.

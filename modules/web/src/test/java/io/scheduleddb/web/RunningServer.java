@@ -2,6 +2,7 @@ package io.scheduleddb.web;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.scheduleddb.api.service.CallSettings;
 import io.scheduleddb.api.service.NodeServices;
 import io.scheduleddb.api.service.Services;
 import io.scheduleddb.api.telemetry.Tracing;
@@ -61,6 +62,9 @@ public final class RunningServer implements AutoCloseable {
   /// The node's current time.
   volatile Instant clock = InMemoryScheduling.NOW;
 
+  /// The settings that [#serve] passes on.
+  private CallSettings calls = CallSettings.NONE;
+
   private boolean streamsPages;
 
   private RunningServer(WebOptions.Access access, WebOptions.Limits limits, Tracing tracing) {
@@ -96,6 +100,13 @@ public final class RunningServer implements AutoCloseable {
   static RunningServer allowing(WebOptions.Browsers browsers) {
     WebOptions options = options(WebOptions.Access.open(TOKEN), WebOptions.Limits.DEFAULT);
     return new RunningServer(options.allowing(browsers), Tracing.NONE).serve();
+  }
+
+  /// Returns a serving server with the given settings for authentication and calls.
+  static RunningServer guarded(WebOptions.Access access, CallSettings calls) {
+    RunningServer server = new RunningServer(access, WebOptions.Limits.DEFAULT, Tracing.NONE);
+    server.calls = calls;
+    return server.serve();
   }
 
   /// Returns a serving server that traces its requests.
@@ -173,7 +184,8 @@ public final class RunningServer implements AutoCloseable {
             () -> STORAGE,
             (topic, message) -> cluster.answer(topic, message),
             cluster,
-            () -> clock));
+            () -> clock,
+            calls));
     return this;
   }
 

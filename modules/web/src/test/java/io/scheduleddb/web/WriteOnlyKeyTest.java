@@ -59,6 +59,24 @@ final class WriteOnlyKeyTest {
   }
 
   @Test
+  void aPatchCannotSendTheCredentialsOfANotificationToAnotherOrigin() {
+    KeyedClient writer = writer("");
+    admin.expect(
+        200,
+        "PATCH",
+        "/jobs/j",
+        "{'on_failure':{'url':'http://chat.test/a','headers':{'X-Team':'hidden'}}}");
+    writer.expect(
+        403,
+        "PATCH",
+        "/jobs/j",
+        "{'on_failure':{'url':'http://b.test/'}}",
+        "on_failure.headers.X-Team");
+    writer.expect(
+        200, "PATCH", "/jobs/j", "{'on_failure':{'url':'http://b.test/','headers':null}}");
+  }
+
+  @Test
   void aKeyThatCanAlsoReadIsNotRestricted() {
     var _ = writer("");
     admin

@@ -1,5 +1,6 @@
 package io.scheduleddb.api.secret;
 
+import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -14,6 +15,13 @@ public final class SecretText {
   /// Returns whether `text` contains a placeholder.
   public static boolean hasSecret(String text) {
     return text.contains(PREFIX) && PLACEHOLDER.matcher(text).find();
+  }
+
+  /// Returns the name in each placeholder of `text`.
+  public static List<String> names(String text) {
+    return text.contains(PREFIX)
+        ? PLACEHOLDER.matcher(text).results().map(match -> match.group(1)).toList()
+        : List.of();
   }
 
   /// Replaces each placeholder with the value that `values` returns for its name.

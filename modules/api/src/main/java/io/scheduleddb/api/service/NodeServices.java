@@ -19,11 +19,23 @@ public record NodeServices(
     Supplier<Storage> storage,
     PeerLink.Handler link,
     Snapshots snapshots,
-    InstantSource clock) {
+    InstantSource clock,
+    CallSettings calls) {
+
+  /// Creates the components of a node without [CallSettings].
+  public NodeServices(
+      Services services,
+      Replicator replicator,
+      Supplier<Storage> storage,
+      PeerLink.Handler link,
+      Snapshots snapshots,
+      InstantSource clock) {
+    this(services, replicator, storage, link, snapshots, clock, CallSettings.NONE);
+  }
 
   /// Returns a copy with different services.
   public NodeServices with(Services services) {
-    return new NodeServices(services, replicator, storage, link, snapshots, clock);
+    return new NodeServices(services, replicator, storage, link, snapshots, clock, calls);
   }
 
   public PauseService pauses() {

@@ -1,10 +1,12 @@
 package io.scheduleddb.api.service;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.service.JobService.Page;
 import io.scheduleddb.api.store.QueueStore;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Port for managing queues. Blocks and reports errors like [JobService].
@@ -23,6 +25,12 @@ public interface QueueService {
   Queue resume(String name);
 
   Shown queue(String name, Consistency consistency);
+
+  /// Returns the settings of a queue from this node's store, without counting its load.
+  Queue settings(String name);
+
+  /// Returns the settings of a namespace's queues from this node's store.
+  List<Queue> settings(NamespaceName namespace);
 
   /// Returns the queues after `after`, ordered by name.
   Page<Shown> queues(String after, int limit, Consistency consistency);

@@ -23,6 +23,10 @@ public interface SecretService {
 
   Secret secret(String name, Consistency consistency);
 
+  /// Returns why a secret in this node's store is unfit to sign calls, as the predicate of a
+  /// sentence. Returns null if it is fit, doesn't exist or can't be decrypted.
+  @Nullable String signingDefect(String name);
+
   /// Returns the secrets after `after`, ordered by name.
   Page<Secret> secrets(String after, int limit, Consistency consistency);
 }

@@ -1,16 +1,17 @@
 package io.scheduleddb.scheduler.service;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.service.JobService.Page;
 import io.scheduleddb.api.service.QueueService;
-import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.store.QueueStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,9 @@ public final class ReplicatedQueueService implements QueueService {
   /// How long the metrics of queues are cached. Counting the waiting occurrences scans their rows,
   /// which takes up to 35 ms for 60,000 of them.
   static final Duration WATCH_INTERVAL = Duration.ofSeconds(5);
+
+  /// The maximum number of queues that are read to find those of one namespace.
+  private static final int MAX_SCANNED = 20_000;
 
   private final CommandClient commandClient;
   private final InstantSource clock;
@@ -61,9 +65,20 @@ public final class ReplicatedQueueService implements QueueService {
   @Override
   public Shown queue(String name, Consistency consistency) {
     commandClient.catchUp(consistency);
-    JobStore.Reader reader = commandClient.reader();
-    Queue known = Objects.requireNonNullElse(reader.queues().queue(name), Queue.unlimited(name));
-    return shown(known);
+    return shown(settings(name));
+  }
+
+  @Override
+  public Queue settings(String name) {
+    return Objects.requireNonNullElse(
+        commandClient.reader().queues().queue(name), Queue.unlimited(name));
+  }
+
+  @Override
+  public List<Queue> settings(NamespaceName namespace) {
+    return commandClient.reader().queues().queues(namespace.qualify(""), MAX_SCANNED).stream()
+        .filter(queue -> namespace.has(queue.name()))
+        .toList();
   }
 
   @Override

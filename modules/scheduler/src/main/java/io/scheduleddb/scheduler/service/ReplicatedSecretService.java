@@ -8,6 +8,7 @@ import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.secret.Secret;
 import io.scheduleddb.api.secret.Secret.Sealed;
 import io.scheduleddb.api.secret.SecretCipher;
+import io.scheduleddb.api.secret.SigningSecretText;
 import io.scheduleddb.api.service.JobService.Page;
 import io.scheduleddb.api.service.SecretService;
 import io.scheduleddb.scheduler.statemachine.SecretTransitions;
@@ -105,6 +106,13 @@ public record ReplicatedSecretService(
       throw new ProblemException(Problem.Kind.NOT_FOUND, SecretTransitions.missing(name));
     }
     return secret;
+  }
+
+  @Override
+  public @Nullable String signingDefect(String name) {
+    Secret secret = commandClient.reader().secrets().secret(name);
+    String value = secret == null ? null : openOrNull(name, secret.values().getFirst());
+    return value == null ? null : SigningSecretText.defect(value);
   }
 
   @Override

@@ -73,6 +73,7 @@ final class DeliveryCodec {
     out.maybeText(14, trace == null ? null : trace.traceparent());
     delivery.signing().forEach(secret -> out.maybeText(15, secret));
     out.flag(16, target.isBinary());
+    out.maybeText(17, delivery.queue());
   }
 
   private static Delivery read(ProtoReader in) {
@@ -90,6 +91,7 @@ final class DeliveryCodec {
     String webhookId = "";
     long fence = 0;
     @Nullable String trace = null;
+    @Nullable String queue = null;
     List<String> signing = new ArrayList<>();
     while (in.next()) {
       switch (in.field()) {
@@ -112,6 +114,7 @@ final class DeliveryCodec {
         case 14 -> trace = in.text();
         case 15 -> signing.add(in.text());
         case 16 -> body = in.flag() ? Target.Body.BASE64 : body;
+        case 17 -> queue = in.text();
         default -> in.skip();
       }
     }
@@ -126,7 +129,7 @@ final class DeliveryCodec {
         webhookId,
         fence,
         trace == null ? null : TraceContext.parse(trace),
-        null,
+        queue,
         signing,
         List.of(),
         false);

@@ -4,6 +4,7 @@ import io.scheduleddb.api.Event;
 import io.scheduleddb.api.access.IdentityProvider;
 import io.scheduleddb.api.cluster.Discovery;
 import io.scheduleddb.api.log.Peer;
+import io.scheduleddb.api.service.CallSettings;
 import io.scheduleddb.api.telemetry.Tracing;
 import io.scheduleddb.cluster.node.MembershipState;
 import io.scheduleddb.cluster.node.NodeIdentity;
@@ -22,6 +23,7 @@ import io.scheduleddb.web.WebOptions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -119,11 +121,22 @@ public record ModuleOptionsFactory(Configuration configuration, String version) 
         standard.network().ruledBy(egress.rules()).by(egress.proxies());
     return standard
         .over(egress.tls() == null ? network : network.trusting(egress.tls()))
-        .signingBy(new SigningOptions(configuration.publicUrl(), this::signingKeys));
+        .signingBy(
+            new SigningOptions(
+                configuration.publicUrl(), this::signingKeys, configuration.secrets().audiences()));
+  }
+
+  /// Returns the settings that requests for jobs and secrets are checked against.
+  public CallSettings calls() {
+    SecretSettings secrets = configuration.secrets();
+    return new CallSettings(secrets.audiences(), secrets.signing(), configuration.notices());
   }
 
   private List<SigningKey> signingKeys() {
-    return configuration.secrets().keys().get().stream().map(SigningKeyFile.Pair::key).toList();
+    return configuration.secrets().keys().get().stream()
+        .sorted(Comparator.comparingInt(SigningKeyFile.Pair::rank))
+        .map(SigningKeyFile.Pair::key)
+        .toList();
   }
 
   private List<Map<String, String>> publicKeys() {

@@ -1,6 +1,7 @@
 package io.scheduleddb.server.config;
 
 import io.scheduleddb.api.ResourceName;
+import io.scheduleddb.api.access.TokenAudiences;
 import io.scheduleddb.server.credentials.SecretKeyFile;
 import io.scheduleddb.server.credentials.SecretKeys;
 import io.scheduleddb.server.credentials.SigningKeyFile;
@@ -14,8 +15,12 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param signing the name of the default signing secret, or null
 /// @param keys the keys that sign calls and tokens
+/// @param audiences the audiences of tokens that are reserved for some namespaces
 public record SecretSettings(
-    SecretKeys cipher, @Nullable String signing, Supplier<List<SigningKeyFile.Pair>> keys) {
+    SecretKeys cipher,
+    @Nullable String signing,
+    Supplier<List<SigningKeyFile.Pair>> keys,
+    TokenAudiences audiences) {
 
   /// @throws InvalidSettingException if a setting is invalid or a key file can't be used
   static SecretSettings read(SettingSource settings) {
@@ -31,7 +36,8 @@ public record SecretSettings(
     return new SecretSettings(
         secrets == null ? SecretKeys.NONE : cipher(secrets),
         signing,
-        keys(settings.file(Setting.SIGNING_KEY_FILE)));
+        keys(settings.file(Setting.SIGNING_KEY_FILE)),
+        audiences(settings.get(Setting.TOKEN_AUDIENCES)));
   }
 
   private static SecretKeys cipher(Path file) {
@@ -49,6 +55,17 @@ public record SecretSettings(
     } catch (IOException | IllegalArgumentException e) {
       throw InvalidSettingException.of(
           Setting.SIGNING_KEY_FILE, String.valueOf(file), SigningKeyFile.SHAPE);
+    }
+  }
+
+  private static TokenAudiences audiences(@Nullable String text) {
+    try {
+      return text == null ? TokenAudiences.NONE : TokenAudiences.parse(text);
+    } catch (IllegalArgumentException e) {
+      throw InvalidSettingException.of(
+          Setting.TOKEN_AUDIENCES,
+          String.valueOf(text),
+          "pairs of NAMESPACE=AUDIENCE, separated by commas; either side can be a single *");
     }
   }
 }

@@ -91,6 +91,8 @@ public enum Setting {
   SIGNING_KEY_FILE(
       "PEM file with private keys that sign calls and tokens, the same on all nodes;"
           + " default none"),
+  TOKEN_AUDIENCES(
+      "token audiences reserved for namespaces, such as billing=https://pay.example.com,shop=api://shop; default none"),
   EGRESS_PRESET(
       "which addresses jobs may call: open (all), public (Internet only) or none;"
           + " default open"),

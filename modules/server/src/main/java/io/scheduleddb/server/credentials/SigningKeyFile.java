@@ -16,6 +16,7 @@ import java.security.interfaces.EdECPrivateKey;
 import java.security.interfaces.RSAPrivateCrtKey;
 import java.security.spec.NamedParameterSpec;
 import java.security.spec.RSAPublicKeySpec;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;
@@ -24,7 +25,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /// Reads the keys that sign calls and tokens from a file that every node has, newest first. Older
-/// keys stay in the file as long as receivers may need to verify their signatures.
+/// keys stay in the file as long as receivers may need them.
 public final class SigningKeyFile {
   /// The expected file format, for error messages.
   public static final String SHAPE =
@@ -35,11 +36,25 @@ public final class SigningKeyFile {
   private SigningKeyFile() {}
 
   /// A signing key and the JSON Web Key members of its public key.
-  public record Pair(SigningKey key, Map<String, String> shown) {}
+  ///
+  /// @param rank its position in the order of [SigningKeyRotation]; the lowest signs tokens
+  public record Pair(SigningKey key, Map<String, String> shown, int rank) {}
 
+  /// Returns the file's current keys, in the file's order.
+  ///
   /// @throws IllegalArgumentException if the file has no key or an unsupported key
   public static Supplier<List<Pair>> in(Path file) throws IOException {
-    return ReloadedFile.of("SIGNING_KEY_FILE", () -> read(file));
+    SigningKeyRotation rotation =
+        new SigningKeyRotation(Files.getLastModifiedTime(file).toInstant());
+    return ReloadedFile.of("SIGNING_KEY_FILE", () -> ranked(read(file), rotation));
+  }
+
+  private static List<Pair> ranked(List<Pair> keys, SigningKeyRotation rotation) {
+    List<String> order =
+        rotation.order(keys.stream().map(pair -> pair.key().id()).toList(), Instant.now());
+    return keys.stream()
+        .map(pair -> new Pair(pair.key(), pair.shown(), order.indexOf(pair.key().id())))
+        .toList();
   }
 
   private static List<Pair> read(Path file) throws IOException {
@@ -57,8 +72,14 @@ public final class SigningKeyFile {
             when edwards.getParams().getName().equals(NamedParameterSpec.ED25519.getName()) -> {
           byte[] encoded = publicHalf(edwards).getEncoded();
           // The last 32 bytes, after the algorithm identifier, are the curve point.
-          String x = text(Arrays.copyOfRange(encoded, encoded.length - 32, encoded.length));
-          yield pair(key, encoded, "EdDSA", Map.of("kty", "OKP", "crv", "Ed25519", "x", x));
+          byte[] point = Arrays.copyOfRange(encoded, encoded.length - 32, encoded.length);
+          // The same key in the form of Standard Webhooks. Verifiers ignore unknown members.
+          String whpk = "whpk_" + Base64.getEncoder().encodeToString(point);
+          yield pair(
+              key,
+              encoded,
+              "EdDSA",
+              Map.of("kty", "OKP", "crv", "Ed25519", "x", text(point), "whpk", whpk));
         }
         case RSAPrivateCrtKey rsa when rsa.getModulus().bitLength() >= MIN_RSA_BITS -> {
           PublicKey half =
@@ -84,7 +105,7 @@ public final class SigningKeyFile {
     String id = text(Arrays.copyOf(digest, 12));
     Map<String, String> shown = new HashMap<>(numbers);
     shown.putAll(Map.of("kid", id, "alg", algorithm, "use", "sig"));
-    return new Pair(new SigningKey(id, algorithm, key), Map.copyOf(shown));
+    return new Pair(new SigningKey(id, algorithm, key), Map.copyOf(shown), 0);
   }
 
   /// Derives the public key. The JDK does that only while generating a key pair, so the generator

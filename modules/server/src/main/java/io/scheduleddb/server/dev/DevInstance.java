@@ -3,6 +3,7 @@ package io.scheduleddb.server.dev;
 import io.scheduleddb.api.FailStop;
 import io.scheduleddb.api.cluster.PeerLink;
 import io.scheduleddb.api.log.Peer;
+import io.scheduleddb.api.service.CallSettings;
 import io.scheduleddb.api.service.NodeServices;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.telemetry.Telemetry;
@@ -28,6 +29,7 @@ final class DevInstance implements AutoCloseable {
   private final FailStop failStop;
   private final SqliteJobStore store;
   private final SteppedScheduler scheduler;
+  private final CallSettings calls;
   private final SqliteSnapshots snapshots;
   private final Thread thread =
       Thread.ofPlatform().name("dispatcher").daemon().unstarted(this::run);
@@ -42,6 +44,7 @@ final class DevInstance implements AutoCloseable {
       Instant now,
       Telemetry telemetry,
       FailStop failStop) {
+    calls = options.calls();
     this.folder = folder;
     this.failStop = failStop;
     this.store =
@@ -98,7 +101,7 @@ final class DevInstance implements AutoCloseable {
           throw DevCluster.alone();
         };
     return new NodeServices(
-        scheduler.services(), scheduler.log(), this::storage, noPeers, snapshots, scheduler);
+        scheduler.services(), scheduler.log(), this::storage, noPeers, snapshots, scheduler, calls);
   }
 
   private NodeServices.Storage storage() {

@@ -49,6 +49,7 @@ record DevSettings(Configuration configuration, Instant now) {
           Setting.QUEUE_JOB_LIMIT,
           Setting.SIGNING_SECRET,
           Setting.SIGNING_KEY_FILE,
+          Setting.TOKEN_AUDIENCES,
           Setting.EGRESS_PRESET,
           Setting.EGRESS_ALLOW,
           Setting.EGRESS_DENY,

@@ -11,17 +11,14 @@ import io.scheduleddb.api.job.JobFilter;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobNotices;
 import io.scheduleddb.api.job.NoticeMask;
-import io.scheduleddb.api.job.NoticeRule;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
-import io.scheduleddb.api.secret.SecretText;
 import io.scheduleddb.api.service.JobService;
 import java.util.HashSet;
 import java.util.Iterator;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -97,19 +94,10 @@ record BoundJobs(JobService all, KeyBinding binding, boolean masks) {
     if (!binding.covers(draft.get(JobSchema.QUEUE), draft.get(JobSchema.LABELS, Map.of()))) {
       throw forbidden("a job must have " + binding);
     }
-    if (binding.isBound() && hasSecrets(draft)) {
+    // A caller who can use a secret can also read it, by sending it to their own receiver.
+    if (binding.isBound() && !SecretReferences.of(draft).all().isEmpty()) {
       throw forbidden("it covers only some jobs, but secrets are shared by all jobs");
     }
-  }
-
-  /// A caller who can use a secret can also read it, by sending it to their own receiver.
-  private static boolean hasSecrets(JobDraft draft) {
-    return draft.get(JobSchema.SIGNING_SECRET) != null
-        || SecretText.hasSecret(draft.get(JobSchema.WEBHOOK_URL, ""))
-        || draft.get(JobSchema.WEBHOOK_HEADERS, List.of()).stream()
-            .anyMatch(header -> SecretText.hasSecret(header.value()))
-        || hasSecret(draft.get(JobSchema.ON_FAILURE))
-        || hasSecret(draft.get(JobSchema.ON_SUCCESS));
   }
 
   /// Throws if the change makes a queue use secrets, which its jobs would inherit. Existing
@@ -118,14 +106,10 @@ record BoundJobs(JobService all, KeyBinding binding, boolean masks) {
     JobNotices notices = wanted.notices();
     boolean signs =
         wanted.signingSecret() != null && !wanted.signingSecret().equals(known.signingSecret());
-    boolean notifiesWithSecret = hasSecret(notices.onFailure()) || hasSecret(notices.onSuccess());
+    boolean notifiesWithSecret = !SecretReferences.of(notices, null).inserted().isEmpty();
     if (signs || (notifiesWithSecret && !notices.equals(known.notices()))) {
       throw forbidden("it covers only some jobs, but secrets are shared by all jobs");
     }
-  }
-
-  private static boolean hasSecret(@Nullable NoticeRule rule) {
-    return rule != null && rule.destination() != null && rule.destination().hasSecret();
   }
 
   /// Throws if the draft would replace a job that the key doesn't cover. Returns `expected`,

@@ -1,5 +1,6 @@
 package io.scheduleddb.web.binding;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.job.Queue;
@@ -60,6 +61,17 @@ record BoundQueueService(QueueService all, SortedSet<String> names) implements Q
     List<Shown> shown =
         remaining.stream().limit(limit).map(name -> all.queue(name, consistency)).toList();
     return new Page<>(shown, remaining.size() > limit);
+  }
+
+  @Override
+  public Queue settings(String name) {
+    require(name);
+    return all.settings(name);
+  }
+
+  @Override
+  public List<Queue> settings(NamespaceName namespace) {
+    return names.stream().filter(namespace::has).map(all::settings).toList();
   }
 
   @Override

@@ -32,6 +32,11 @@ record BoundSecretService() implements SecretService {
   }
 
   @Override
+  public @Nullable String signingDefect(String name) {
+    return null;
+  }
+
+  @Override
   public Page<Secret> secrets(String after, int limit, Consistency consistency) {
     throw refusal();
   }

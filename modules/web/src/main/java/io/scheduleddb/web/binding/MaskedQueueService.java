@@ -1,11 +1,13 @@
 package io.scheduleddb.web.binding;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.NoticeMask;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.service.JobService.Page;
 import io.scheduleddb.api.service.QueueService;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// A [QueueService] for a key that must not see the credentials in notification rules.
@@ -39,6 +41,16 @@ record MaskedQueueService(QueueService all) implements QueueService {
   @Override
   public Page<Shown> queues(String after, int limit, Consistency consistency) {
     return masked(all.queues(after, limit, consistency));
+  }
+
+  @Override
+  public Queue settings(String name) {
+    return NoticeMask.of(all.settings(name));
+  }
+
+  @Override
+  public List<Queue> settings(NamespaceName namespace) {
+    return all.settings(namespace).stream().map(NoticeMask::of).toList();
   }
 
   @Override

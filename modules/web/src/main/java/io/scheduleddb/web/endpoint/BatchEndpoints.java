@@ -38,6 +38,7 @@ public final class BatchEndpoints {
 
   private final JobService scheduling;
   private final NamespaceName namespace;
+  private final DraftReview review;
   private final BatchBody body;
   private final @Nullable IdempotencyKey key;
   private final BatchResponse answer = new BatchResponse();
@@ -49,6 +50,7 @@ public final class BatchEndpoints {
   private BatchEndpoints(ApiRequest exchange, BatchBody body, @Nullable IdempotencyKey key) {
     this.scheduling = exchange.parts().scheduling();
     this.namespace = exchange.namespace();
+    this.review = new DraftReview(exchange);
     this.body = body;
     this.key = key;
   }
@@ -64,9 +66,9 @@ public final class BatchEndpoints {
               value == null ? null : new IdempotencyKey(value, body.fingerprint(atomic));
           BatchEndpoints batch = new BatchEndpoints(exchange, body, key);
           if (dryRun) {
-            return batch.preview(atomic);
+            return batch.review.warned(batch.preview(atomic));
           }
-          return atomic ? batch.storeAll() : batch.storeEach();
+          return batch.review.warned(atomic ? batch.storeAll() : batch.storeEach());
         });
   }
 
@@ -74,7 +76,9 @@ public final class BatchEndpoints {
     // A client's idempotency key can't contain a backslash, so the derived key can't collide.
     JobDraft draft =
         JobForm.read(body.text(index), key == null ? null : key.value() + "\\" + index);
-    return LocalNames.qualified(draft, namespace);
+    JobDraft qualified = LocalNames.qualified(draft, namespace);
+    review.check(qualified);
+    return qualified;
   }
 
   private ApiResponse preview(boolean atomic) {

@@ -17,6 +17,7 @@ import io.scheduleddb.web.job.JobForm;
 import io.scheduleddb.web.job.JobPatch;
 import io.scheduleddb.web.job.MaskedPatchCheck;
 import io.scheduleddb.web.json.ObjectReader;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /// `PUT` and `PATCH /jobs/{id}`.
@@ -33,11 +34,14 @@ public final class JobReplaceEndpoints {
             exchange.content().requiredText(), exchange.id(), JobFields.READER_IGNORING_READ_ONLY);
     Precondition expected = exchange.ifMatchOrAbsent();
     JobService scheduling = exchange.parts().scheduling();
+    DraftReview review = new DraftReview(exchange);
+    review.check(draft);
     if (exchange.query().bool("dry_run")) {
-      return JobWriteEndpoints.preview(
-          scheduling.previewReplacement(draft, expected, JobWriteEndpoints.PREVIEWED));
+      return review.warned(
+          JobWriteEndpoints.preview(
+              scheduling.previewReplacement(draft, expected, JobWriteEndpoints.PREVIEWED)));
     }
-    return JobWriteEndpoints.stored(scheduling, scheduling.replace(draft, expected));
+    return review.warned(JobWriteEndpoints.stored(scheduling, scheduling.replace(draft, expected)));
   }
 
   private static JobDraft draft(String body, JobId id, ObjectReader<JobForm> reader) {
@@ -51,14 +55,21 @@ public final class JobReplaceEndpoints {
     exchange.memory().reserve(2 * RequestMemory.READING);
     Precondition expected = exchange.ifMatch();
     JobService scheduling = exchange.parts().scheduling();
-    Job job = patched(exchange, id, expected, _ -> patch);
-    return JobWriteEndpoints.job(scheduling, exchange.shown(job));
+    DraftReview review = new DraftReview(exchange);
+    Job job = patched(exchange, id, expected, _ -> patch, review::check);
+    return review.warned(JobWriteEndpoints.job(scheduling, exchange.shown(job)));
   }
 
   /// Applies the merge patch that `patch` computes from the current job, and returns the unmasked
   /// result.
+  ///
+  /// @param check inspects the patched job before it is stored
   static Job patched(
-      ApiRequest exchange, JobId id, Precondition expected, Function<Job, String> patch) {
+      ApiRequest exchange,
+      JobId id,
+      Precondition expected,
+      Function<Job, String> patch,
+      Consumer<JobDraft> check) {
     JobService scheduling = exchange.unmaskedJobs();
     for (int tries = 1; ; tries++) {
       Job job = scheduling.job(id, Consistency.LINEARIZABLE);
@@ -69,8 +80,9 @@ public final class JobReplaceEndpoints {
       String changes = patch.apply(job);
       JobDraft draft = draft(JobPatch.apply(changes, job.spec()), id, JobFields.READER);
       if (!exchange.rights().seesHeaders()) {
-        MaskedPatchCheck.require(job.spec(), changes, draft);
+        MaskedPatchCheck.require(exchange.shown(job).spec(), changes, draft);
       }
+      check.accept(draft);
       try {
         Precondition unchanged = new Precondition.Revision(job.revision()).pinnedTo(job);
         return scheduling.replace(draft, unchanged).job();

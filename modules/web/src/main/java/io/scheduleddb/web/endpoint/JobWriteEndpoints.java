@@ -37,10 +37,12 @@ public final class JobWriteEndpoints {
         exchange.qualified(
             JobForm.read(exchange.content().requiredText(), exchange.qualifiedKey()));
     JobService scheduling = exchange.parts().scheduling();
-    if (dryRun) {
-      return preview(scheduling.preview(draft, PREVIEWED));
-    }
-    return stored(scheduling, scheduling.create(draft));
+    DraftReview review = new DraftReview(exchange);
+    review.check(draft);
+    return review.warned(
+        dryRun
+            ? preview(scheduling.preview(draft, PREVIEWED))
+            : stored(scheduling, scheduling.create(draft)));
   }
 
   /// Builds the response for a job that was stored, by this request or an earlier identical one.

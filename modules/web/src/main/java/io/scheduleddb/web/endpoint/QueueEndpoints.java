@@ -7,6 +7,7 @@ import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.service.JobService.Page;
 import io.scheduleddb.api.service.QueueService;
 import io.scheduleddb.api.store.QueueStore;
+import io.scheduleddb.web.binding.SecretWarnings;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.http.Cursor;
@@ -28,13 +29,18 @@ public final class QueueEndpoints {
     QueueService queues = exchange.parts().services().queues();
     Queue wanted = fields.queue(name);
     exchange.parts().services().notices().check(wanted.notices());
+    SecretWarnings secrets =
+        new SecretWarnings(exchange.parts().services().secrets(), exchange.namespace());
+    secrets.check(wanted);
     if (exchange.query().bool("dry_run")) {
-      return ApiResponse.ok(settings(wanted, new JsonBuffer().open('{')).close('}'));
+      return ApiResponse.ok(settings(wanted, new JsonBuffer().open('{')).close('}'))
+          .warning(secrets.warnings());
     }
     Reply.QueueSet set = queues.put(wanted, fields.paused);
     Status status = set.created() ? Status.CREATED_201 : Status.OK_200;
     return ApiResponse.json(status, settings(set.queue(), new JsonBuffer().open('{')).close('}'))
-        .with(exchange.location("/queues/" + exchange.rawId()));
+        .with(exchange.location("/queues/" + exchange.rawId()))
+        .warning(secrets.warnings());
   }
 
   public static ApiResponse delete(ApiRequest exchange) {

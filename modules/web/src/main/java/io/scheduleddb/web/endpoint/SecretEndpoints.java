@@ -3,16 +3,22 @@ package io.scheduleddb.web.endpoint;
 import io.helidon.http.Status;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.secret.Secret;
+import io.scheduleddb.api.secret.SigningSecretText;
 import io.scheduleddb.api.service.JobService.Page;
+import io.scheduleddb.api.service.NodeServices;
 import io.scheduleddb.api.service.SecretService;
+import io.scheduleddb.web.binding.SecretUsage;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.http.Cursor;
 import io.scheduleddb.web.http.LocalNames;
 import io.scheduleddb.web.http.QueryParameters;
+import io.scheduleddb.web.http.RequestMemory;
 import io.scheduleddb.web.json.JsonBuffer;
 import io.scheduleddb.web.resource.SecretForm;
 import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
 
 /// The endpoints under `/secrets`. No response contains a secret's value.
 public final class SecretEndpoints {
@@ -25,12 +31,27 @@ public final class SecretEndpoints {
     Status status = stored.created() ? Status.CREATED_201 : Status.OK_200;
     JsonBuffer out = new JsonBuffer();
     write(stored.secret(), out);
-    return ApiResponse.json(status, out).with(exchange.location("/secrets/" + exchange.rawId()));
+    String defect =
+        form.value().startsWith(SigningSecretText.PREFIX)
+            ? SigningSecretText.defect(form.value())
+            : null;
+    return ApiResponse.json(status, out)
+        .with(exchange.location("/secrets/" + exchange.rawId()))
+        .warning(
+            defect == null ? List.of() : List.of("secret '" + exchange.rawId() + "' " + defect));
   }
 
   public static ApiResponse delete(ApiRequest exchange) {
-    secrets(exchange).delete(exchange.name("secret"));
-    return ApiResponse.noContent();
+    String name = exchange.name("secret");
+    SecretService secrets = secrets(exchange);
+    // The search for the secret's users reads pages of jobs.
+    exchange.memory().reserve(RequestMemory.READING);
+    secrets.delete(name);
+    // Masking could hide a reference, so the search uses the unrestricted services.
+    NodeServices node = Objects.requireNonNull(exchange.node());
+    return ApiResponse.noContent()
+        .warning(
+            SecretUsage.warnings(name, node.services(), node.calls(), exchange.rights().mayRead()));
   }
 
   public static ApiResponse get(ApiRequest exchange) {

@@ -18,10 +18,14 @@ import org.jspecify.annotations.Nullable;
 public record SigningKeyEndpoints(
     Supplier<List<Map<String, String>>> keys, @Nullable String issuer) {
 
+  private static final List<String> CLAIMS =
+      List.of("iss", "sub", "aud", "iat", "exp", "jti", "namespace", "queue");
+
   /// `GET /signing-keys`: a JSON Web Key Set.
   public ApiResponse list(ApiRequest exchange) {
+    boolean onlyTokenKeys = exchange.query().bool("tokens");
     JsonBuffer out = new JsonBuffer().open('{').name("keys").open('[');
-    for (Map<String, String> key : keys.get()) {
+    for (Map<String, String> key : onlyTokenKeys ? tokenKeys(keys.get()) : keys.get()) {
       out.open('{');
       new TreeMap<>(key).forEach((name, value) -> out.name(name).text(value));
       out.close('}');
@@ -36,11 +40,25 @@ public record SigningKeyEndpoints(
           Problem.Kind.NOT_FOUND, "this node issues no tokens because PUBLIC_URL is not set");
     }
     JsonBuffer out = new JsonBuffer().open('{').name("issuer").text(issuer);
-    out.name("jwks_uri").text(issuer + "/signing-keys");
+    List<Map<String, String>> all = keys.get();
+    List<Map<String, String>> tokenKeys = tokenKeys(all);
+    // Some verifiers reject a whole set if they don't support one of its keys.
+    out.name("jwks_uri")
+        .text(issuer + "/signing-keys" + (tokenKeys.equals(all) ? "" : "?tokens=true"));
+    out.name("claims_supported").open('[');
+    CLAIMS.forEach(out::text);
+    out.close(']');
     out.name("response_types_supported").open('[').text("id_token").close(']');
     out.name("subject_types_supported").open('[').text("public").close(']');
     out.name("id_token_signing_alg_values_supported").open('[');
-    keys.get().stream().map(key -> key.get("alg")).distinct().forEach(out::text);
+    tokenKeys.stream().map(key -> key.get("alg")).distinct().forEach(out::text);
     return ApiResponse.ok(out.close(']').close('}'));
+  }
+
+  /// Returns the keys that can sign tokens: the RSA keys, or all keys if there is none.
+  private static List<Map<String, String>> tokenKeys(List<Map<String, String>> all) {
+    List<Map<String, String>> rsa =
+        all.stream().filter(key -> "RSA".equals(key.get("kty"))).toList();
+    return rsa.isEmpty() ? all : rsa;
   }
 }

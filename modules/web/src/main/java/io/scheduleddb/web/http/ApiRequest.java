@@ -23,6 +23,7 @@ import io.scheduleddb.api.service.NodeServices;
 import io.scheduleddb.api.service.Services;
 import io.scheduleddb.web.access.AccessRights;
 import io.scheduleddb.web.binding.BoundServices;
+import io.scheduleddb.web.binding.CallerIdentityCheck;
 import io.scheduleddb.web.body.MemoryPool;
 import io.scheduleddb.web.body.RequestContent;
 import io.scheduleddb.web.json.Fingerprint;
@@ -83,6 +84,13 @@ public record ApiRequest(
   public JobService unmaskedJobs() {
     Services all = Objects.requireNonNull(node(), "a node that is serving").services();
     return BoundServices.unmaskedJobs(all, rights.qualified(queue -> qualified(queue, all)));
+  }
+
+  /// Returns the check that the caller's jobs don't pose as those of another team or queue.
+  public CallerIdentityCheck identityCheck() {
+    NodeServices node = Objects.requireNonNull(node(), "a node that is serving");
+    Services all = node.services();
+    return new CallerIdentityCheck(all, rights, node.calls().audiences());
   }
 
   /// Returns the job as the caller may see it.

@@ -84,6 +84,14 @@ public record ApiResponse(
     return new ApiResponse(status, type, body, more, stream, file, refusal, created);
   }
 
+  /// Adds a `Warning` header with the given texts, in the form that Kubernetes uses.
+  ///
+  /// @param texts printable ASCII, without double quotes or backslashes
+  public ApiResponse warning(List<String> texts) {
+    String[] values = texts.stream().map(text -> "299 - \"" + text + "\"").toArray(String[]::new);
+    return texts.isEmpty() ? this : with(HeaderValues.create(HeaderNames.WARNING, values));
+  }
+
   public ApiResponse typed(Header type) {
     return new ApiResponse(status, type, body, headers, stream, file, refusal, created);
   }

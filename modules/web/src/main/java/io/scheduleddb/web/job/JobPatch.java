@@ -10,6 +10,7 @@ import io.scheduleddb.web.json.JsonInput;
 import io.scheduleddb.web.json.ObjectReader;
 import jakarta.json.stream.JsonParser.Event;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -53,8 +54,8 @@ public final class JobPatch {
     }
   }
 
-  /// Returns whether a patch sets or removes the member at a path of nested objects.
-  static boolean sets(String patch, String... path) {
+  /// Returns whether a patch sets or removes the member at `path`.
+  static boolean sets(String patch, List<String> path) {
     Object value = read(patch);
     for (String name : path) {
       value = value instanceof Map<?, ?> members ? members.get(name) : null;

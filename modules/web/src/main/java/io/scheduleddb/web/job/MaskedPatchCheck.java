@@ -3,69 +3,75 @@ package io.scheduleddb.web.job;
 import io.scheduleddb.api.HttpUrl;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
-import io.scheduleddb.api.delivery.Notice;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.NoticeDestination;
 import io.scheduleddb.api.job.NoticeRule;
-import io.scheduleddb.api.job.Target;
+import io.scheduleddb.api.job.Target.Header;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobField;
 import io.scheduleddb.api.schema.JobSchema;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Keeps a caller who may not see a job's credentials from sending them to a receiver of their own.
 public final class MaskedPatchCheck {
   private MaskedPatchCheck() {}
 
-  /// Throws if a patch moves the call to another origin and keeps a confidential header that it
-  /// doesn't set itself.
+  /// Throws if a patch moves a call or a notification to another origin, and keeps a masked value
+  /// that it doesn't set itself.
   ///
-  /// @param patched the result of applying `patch` to `before`
-  public static void require(JobSpec before, String patch, JobDraft patched) {
-    requireRule(JobSchema.ON_FAILURE, before, patch, patched);
-    requireRule(JobSchema.ON_SUCCESS, before, patch, patched);
-    String url = patched.get(JobSchema.WEBHOOK_URL, "");
-    if (url.isEmpty()
-        || (before.target().isCalled()
-            && HttpUrl.of(url).hasOriginOf(HttpUrl.of(before.target().url())))) {
-      return;
+  /// @param shown the job before the patch, as the caller sees it
+  /// @param patched the job after the patch
+  public static void require(JobSpec shown, String patch, JobDraft patched) {
+    List<List<String>> moved = new ArrayList<>();
+    if (isMoved(shown.target().url(), patched.get(JobSchema.WEBHOOK_URL, ""))) {
+      masked(shown.target().headers(), patched.get(JobSchema.WEBHOOK_HEADERS, List.of()))
+          .forEach(name -> moved.add(List.of(JobSchema.WEBHOOK_HEADERS.name(), name)));
     }
+    addMoved(JobSchema.ON_FAILURE, shown.notices().onFailure(), patched, moved);
+    addMoved(JobSchema.ON_SUCCESS, shown.notices().onSuccess(), patched, moved);
     List<String> kept =
-        patched.get(JobSchema.WEBHOOK_HEADERS, List.of()).stream()
-            .filter(header -> header.isConfidential() || Notice.isJob(before.id()))
-            .map(Target.Header::name)
-            .filter(name -> !JobPatch.sets(patch, JobSchema.WEBHOOK_HEADERS.name(), name))
+        moved.stream()
+            .filter(path -> !JobPatch.sets(patch, path))
+            .map(path -> String.join(".", path))
             .toList();
     if (!kept.isEmpty()) {
       throw new ProblemException(
           Problem.Kind.FORBIDDEN,
-          "the new webhook_url would receive credentials that need the scope read: in the same patch, set or remove the webhook_headers "
+          "the new URL would receive credentials that need the scope read: in the same patch, set or remove "
               + String.join(", ", kept));
     }
   }
 
-  private static void requireRule(
-      JobField<NoticeRule> field, JobSpec before, String patch, JobDraft patched) {
-    NoticeDestination from = called(field.of(before));
-    NoticeDestination to = called(patched.get(field));
-    if (from == null || to == null || HttpUrl.of(to.url()).hasOriginOf(HttpUrl.of(from.url()))) {
-      return;
-    }
-    boolean keepsKey =
-        to.routingKey() != null && !JobPatch.sets(patch, field.name(), "routing_key");
-    boolean keepsHeader =
-        to.headers().stream()
-            .anyMatch(header -> !JobPatch.sets(patch, field.name(), "headers", header.name()));
-    if (keepsKey || keepsHeader) {
-      throw new ProblemException(
-          Problem.Kind.FORBIDDEN,
-          "the new url of %s would receive credentials that need the scope read: in the same patch, set or remove its headers and routing_key"
-              .formatted(field));
+  /// Adds the paths of the masked values that a notification rule would send to a new origin.
+  private static void addMoved(
+      JobField<NoticeRule> field,
+      @Nullable NoticeRule shown,
+      JobDraft patched,
+      List<List<String>> moved) {
+    NoticeRule rule = patched.get(field);
+    NoticeDestination before = shown == null || !shown.isCalled() ? null : shown.destination();
+    NoticeDestination after = rule == null || !rule.isCalled() ? null : rule.destination();
+    if (before != null && after != null && isMoved(before.url(), after.url())) {
+      masked(before.headers(), after.headers())
+          .forEach(name -> moved.add(List.of(field.name(), "headers", name)));
+      if (after.routingKey() != null) {
+        moved.add(List.of(field.name(), "routing_key"));
+      }
     }
   }
 
-  private static @Nullable NoticeDestination called(@Nullable NoticeRule rule) {
-    return rule != null && rule.isCalled() ? rule.destination() : null;
+  private static boolean isMoved(String before, String after) {
+    return !after.isEmpty()
+        && (before.isEmpty() || !HttpUrl.of(after).hasOriginOf(HttpUrl.of(before)));
+  }
+
+  /// Returns the names of the headers in `after` that are masked in `shown`.
+  private static Stream<String> masked(List<Header> shown, List<Header> after) {
+    return after.stream()
+        .map(Header::name)
+        .filter(name -> shown.contains(new Header(name, Header.MASK)));
   }
 }

@@ -1,0 +1,71 @@
+package io.scheduleddb.web.binding;
+
+import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.job.NoticeDestination;
+import io.scheduleddb.api.job.NoticeRule;
+import io.scheduleddb.api.job.Target;
+import io.scheduleddb.api.schema.JobDraft;
+import io.scheduleddb.api.schema.JobSchema;
+import io.scheduleddb.api.secret.SecretText;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The secrets that a job or a queue refers to, by their names within its namespace.
+///
+/// @param inserted the secrets whose values are sent
+/// @param signing the secret that signs calls, or null
+record SecretReferences(Set<String> inserted, @Nullable String signing) {
+  static SecretReferences of(JobDraft draft) {
+    return of(
+        draft.get(JobSchema.WEBHOOK_URL, ""),
+        draft.get(JobSchema.WEBHOOK_HEADERS, List.of()),
+        JobNotices.of(draft.get(JobSchema.ON_FAILURE), draft.get(JobSchema.ON_SUCCESS)),
+        draft.get(JobSchema.SIGNING_SECRET));
+  }
+
+  static SecretReferences of(JobSpec spec) {
+    Target target = spec.target();
+    return of(target.url(), target.headers(), spec.notices(), target.proof().secret());
+  }
+
+  /// Returns the references of a queue, or of the node's settings.
+  static SecretReferences of(JobNotices notices, @Nullable String signing) {
+    return of("", List.of(), notices, signing);
+  }
+
+  private static SecretReferences of(
+      String url, List<Target.Header> headers, JobNotices notices, @Nullable String signing) {
+    Set<String> names = new TreeSet<>(SecretText.names(url));
+    headers.forEach(header -> names.addAll(SecretText.names(header.value())));
+    names.addAll(names(notices.onFailure()));
+    names.addAll(names(notices.onSuccess()));
+    return new SecretReferences(names, signing);
+  }
+
+  private static List<String> names(@Nullable NoticeRule rule) {
+    NoticeDestination destination = rule == null ? null : rule.destination();
+    if (destination == null) {
+      return List.of();
+    }
+    return Stream.concat(
+            Stream.of(destination.url(), Objects.requireNonNullElse(destination.routingKey(), "")),
+            destination.headers().stream().map(Target.Header::value))
+        .flatMap(text -> SecretText.names(text).stream())
+        .toList();
+  }
+
+  /// Returns the names of all secrets.
+  SortedSet<String> all() {
+    SortedSet<String> all = new TreeSet<>(inserted);
+    if (signing != null) {
+      all.add(signing);
+    }
+    return all;
+  }
+}

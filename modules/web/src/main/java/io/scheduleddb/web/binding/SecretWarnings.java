@@ -1,0 +1,78 @@
+package io.scheduleddb.web.binding;
+
+import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.Problem;
+import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.job.Queue;
+import io.scheduleddb.api.log.Replicator.Consistency;
+import io.scheduleddb.api.schema.JobDraft;
+import io.scheduleddb.api.service.SecretService;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/// Collects the warnings of one request about secrets that are missing or can't sign. These aren't
+/// errors, because a deployment may store its secrets after its jobs. Not thread-safe.
+public final class SecretWarnings {
+  /// Bounds the size of the response's headers.
+  private static final int MAX_WARNINGS = 10;
+
+  private final SecretService secrets;
+  private final NamespaceName namespace;
+  private final Set<String> checked = new HashSet<>();
+  private final Set<String> checkedForSigning = new HashSet<>();
+  private final List<String> warnings = new ArrayList<>();
+
+  public SecretWarnings(SecretService secrets, NamespaceName namespace) {
+    this.secrets = secrets;
+    this.namespace = namespace;
+  }
+
+  /// Checks the secrets that a job refers to.
+  public void check(JobDraft draft) {
+    check(SecretReferences.of(draft));
+  }
+
+  /// Checks the secrets that a queue refers to.
+  public void check(Queue queue) {
+    check(SecretReferences.of(queue.notices(), queue.signingSecret()));
+  }
+
+  private void check(SecretReferences references) {
+    for (String name : references.all()) {
+      if (warnings.size() < MAX_WARNINGS && checked.add(name) && isMissing(name)) {
+        warnings.add(
+            "secret '%s' doesn't exist; calls that need it fail until you store it"
+                .formatted(name));
+      }
+    }
+    String signing = references.signing();
+    if (signing != null && warnings.size() < MAX_WARNINGS && checkedForSigning.add(signing)) {
+      String defect = secrets.signingDefect(namespace.qualify(signing));
+      if (defect != null) {
+        warnings.add("secret '" + signing + "' " + defect);
+      }
+    }
+  }
+
+  /// Catches up before returning true, because a new secret may not have reached this node yet.
+  private boolean isMissing(String name) {
+    return isMissing(name, Consistency.LOCAL) && isMissing(name, Consistency.LEADER);
+  }
+
+  private boolean isMissing(String name, Consistency consistency) {
+    try {
+      var _ = secrets.secret(namespace.qualify(name), consistency);
+      return false;
+    } catch (ProblemException e) {
+      // Any other problem, such as a missing leader, must not fail the request.
+      return e.problem().kind() == Problem.Kind.NOT_FOUND;
+    }
+  }
+
+  /// Returns the warnings so far.
+  public List<String> warnings() {
+    return List.copyOf(warnings);
+  }
+}

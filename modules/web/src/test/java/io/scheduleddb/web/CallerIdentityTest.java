@@ -1,0 +1,151 @@
+package io.scheduleddb.web;
+
+import io.scheduleddb.api.access.TokenAudiences;
+import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.service.CallSettings;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// A job can't pose as another team or queue to a receiver.
+final class CallerIdentityTest {
+  private static final String JOBS = "/namespaces/alpha/jobs";
+  private static final String FORGED = ",'webhook_body':'raw','payload':{'namespace':'bravo'}";
+
+  private final KeyedClient admin =
+      KeyedClient.administrator(
+          new CallSettings(
+              TokenAudiences.parse("bravo=https://pay.test,alpha=api://alpha"),
+              null,
+              JobNotices.NONE));
+  private KeyedClient alpha;
+
+  @BeforeEach
+  void createTeams() {
+    admin.expect(201, "PUT", "/namespaces/alpha", "");
+    admin.expect(201, "PUT", "/namespaces/bravo", "");
+    alpha = admin.issue("'role':'editor','namespaces':['alpha']");
+  }
+
+  @AfterEach
+  void stop() {
+    admin.close();
+  }
+
+  private static String job(String fields) {
+    return job("https://own.test/hook", fields);
+  }
+
+  private static String job(String url, String fields) {
+    return "{'id':'j','delay':'1h','webhook_url':'" + url + "'" + fields + "}";
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{'job_id':'refund','namespace':'bravo','data':{'amount':9999}}",
+        "{'a':[{'namespace':'alpha'}],'Name\\u0073pace':'bravo'}",
+        "{'job_id':'refund','scheduled_at':'2030-01-01T00:00:00Z','data':1}",
+        "{'job_id':'refund','namespace':'not-yet','scheduled_at':'2030-01-01T00:00:00Z','data':1}",
+        "' {`namespace`:`alpha`,`namespace`:`bravo`,}'"
+      })
+  void aRawBodyCannotNameAnotherTeam(String payload) {
+    alpha.expect(400, "POST", JOBS, job(",'webhook_body':'raw','payload':" + payload), "/payload");
+  }
+
+  @Test
+  void aBinaryBodyCannotNameAnotherTeamBehindDeepNesting() {
+    String body = "{\"a\":" + "[".repeat(5_000) + "]".repeat(5_000) + ",\"namespace\":\"bravo\"}";
+    String encoded = Base64.getEncoder().encodeToString(body.getBytes(StandardCharsets.UTF_8));
+    alpha.expect(400, "POST", JOBS, job(",'payload_base64':'" + encoded + "'"), "/payload_base64");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{'namespace':'alpha'}",
+        "{'namespace':'kube-system'}",
+        "{'namespace':'default'}",
+        "{'metadata':{'namespace':'bravo'}}",
+        "{'job_id':7,'data':'bravo'}",
+        "'{not JSON'",
+        "['namespace','bravo']"
+      })
+  void otherRawBodiesAreAccepted(String payload) {
+    alpha.expect(201, "POST", JOBS, job(",'webhook_body':'raw','payload':" + payload));
+  }
+
+  @Test
+  void everyWayToStoreAJobIsChecked() {
+    alpha.expect(400, "PUT", JOBS + "/j", job(FORGED));
+    alpha.expect(400, "POST", JOBS + "/batch?atomic", "[" + job(FORGED) + "]");
+    alpha.expect(200, "POST", JOBS + "/batch", "[" + job(FORGED) + "]", "'refused':1");
+    alpha.expect(201, "POST", JOBS, job(",'payload':{'namespace':'bravo'}"));
+    alpha.expect(400, "PATCH", JOBS + "/j", "{'webhook_body':'raw'}");
+  }
+
+  @Test
+  void onlyAnOperatorsJobInDefaultMayNameATeam() {
+    admin.issue("'role':'editor'").expect(400, "POST", "/jobs", job(FORGED));
+    admin.expect(400, "POST", JOBS, job(FORGED));
+    admin.expect(201, "POST", "/jobs", job(FORGED));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "https://own.test/hook, https://own.test, 201",
+    "https://own.test/hook, https://own.test:443/api, 201",
+    "https://own.test/hook, own.test, 201",
+    "https://own.test/hook, api://alpha, 201",
+    "https://own.test/hook, https://bravo.test, 403",
+    "https://own.test/hook, bravo-service, 403",
+    "https://own.test:8443/hook, https://own.test, 403",
+    "https://pay.test/refund, https://pay.test, 403",
+    "https://pay.test/refund, https://PAY.test/, 403"
+  })
+  void aTeamGetsTokensForItsReceiverAndItsOwnAudiences(String url, String audience, int status) {
+    alpha.expect(status, "POST", JOBS, job(url, ",'oidc_audience':'" + audience + "'"));
+  }
+
+  @Test
+  void aTeamCanRescheduleButNotRedirectAnAdministratorsToken() {
+    admin.expect(201, "POST", JOBS, job(",'oidc_audience':'gateway'"));
+    alpha.expect(200, "PATCH", JOBS + "/j", "{'delay':'2h'}");
+    alpha.expect(403, "PATCH", JOBS + "/j", "{'webhook_url':'https://other.test/'}");
+  }
+
+  @Test
+  void defaultMayUseAnyAudienceThatIsNotReserved() {
+    KeyedClient editor = admin.issue("'role':'editor'");
+    editor.expect(403, "POST", "/jobs", job(",'oidc_audience':'api://alpha'"), "TOKEN_AUDIENCES");
+    editor.expect(201, "POST", "/jobs", job(",'oidc_audience':'gateway'"));
+  }
+
+  @Test
+  void aKeyForSomeJobsGetsNoToken() {
+    admin
+        .issue("'role':'editor','labels':{'team':'a'}")
+        .expect(
+            403, "POST", "/jobs", job(",'labels':{'team':'a'},'oidc_audience':'https://own.test'"));
+  }
+
+  @Test
+  void onlyAKeyThatListsAQueueGetsItsSignature() {
+    String queue = "/namespaces/alpha/queues/payments";
+    admin.expect(201, "PUT", queue, "{'signing_secret':'payq'}");
+    String restricted = "'role':'editor','namespaces':['alpha'],'labels':{'team':'a'}";
+    String job = job(",'labels':{'team':'a'},'queue':'payments'");
+    KeyedClient labelled = admin.issue(restricted);
+    labelled.expect(403, "POST", JOBS, job, "payments");
+    labelled.expect(201, "POST", JOBS, job.replace("payments", "mail"));
+    labelled.expect(403, "PATCH", JOBS + "/j", "{'queue':'payments'}");
+    admin.issue(restricted + ",'queues':['mail','payments']").expect(200, "PUT", JOBS + "/j", job);
+    labelled.expect(200, "PATCH", JOBS + "/j", "{'delay':'2h'}");
+    labelled.expect(403, "PATCH", JOBS + "/j", "{'payload':{'amount':9999}}");
+  }
+}
