@@ -36,21 +36,21 @@ public final class TestAuthority {
 
   /// Issues or replaces a node's certificate for `127.0.0.1`, and returns the node's TLS settings.
   public Map<String, String> certify(String node) throws IOException, InterruptedException {
+    return certify(node, "subjectAltName=IP:127.0.0.1,DNS:localhost");
+  }
+
+  /// Like [#certify(String)], with the given extensions in the syntax of `openssl -addext`.
+  public Map<String, String> certify(String node, String... extensions)
+      throws IOException, InterruptedException {
     Path certificate = folder.resolve(node + ".crt");
     Path key = folder.resolve(node + ".key");
-    request(
-        List.of(
-            "-CA",
-            certificate().toString(),
-            "-CAkey",
-            key().toString(),
-            "-addext",
-            "subjectAltName=IP:127.0.0.1,DNS:localhost",
-            "-keyout",
-            key + ".new",
-            "-out",
-            certificate + ".new"),
-        node);
+    List<String> options =
+        new ArrayList<>(List.of("-CA", certificate().toString(), "-CAkey", key().toString()));
+    options.addAll(List.of("-keyout", key + ".new", "-out", certificate + ".new"));
+    for (String extension : extensions) {
+      options.addAll(List.of("-addext", extension));
+    }
+    request(options, node);
     Files.move(Path.of(key + ".new"), key, StandardCopyOption.REPLACE_EXISTING);
     Files.move(Path.of(certificate + ".new"), certificate, StandardCopyOption.REPLACE_EXISTING);
     return Map.of(
