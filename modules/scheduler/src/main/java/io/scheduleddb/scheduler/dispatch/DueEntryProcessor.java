@@ -354,7 +354,7 @@ public final class DueEntryProcessor {
       }
       case DispatchDecision.CatchUp(boolean isPaced) -> {
         String host = host(job);
-        if (spilled.keepsForCatchUp(entry, host, job.id().namespace())) {
+        if (spilled.keeps(entry, host, job.id().namespace())) {
           entries.catchUp(entry, host, job.id().namespace(), isPaced);
         }
       }
@@ -395,7 +395,7 @@ public final class DueEntryProcessor {
     Invariant.check(!now.isBefore(entry.at()), "a call started before its scheduled time", entry);
     String full = callLimiter.enter(flight);
     if (full != null) {
-      if (spilled.keeps(entry, full)) {
+      if (spilled.keeps(entry, full, flight.job().id().namespace())) {
         entries.awaitPermit(entry, full);
       }
       return null;

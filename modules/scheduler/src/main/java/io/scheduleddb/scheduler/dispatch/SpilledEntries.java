@@ -31,8 +31,8 @@ final class SpilledEntries {
   /// limited as if they were waiting for this host.
   private static final String SEARCHES = "searches ";
 
-  /// The prefix of a pseudo-host for each lane of the [CatchUpQueue], followed by the namespace, a
-  /// space and the host. One namespace's backlog therefore never spills that of another.
+  /// Entries that wait for a real host are spilled per namespace, so that one namespace's backlog
+  /// never spills that of another. This prefix is followed by the namespace, a space and the host.
   private static final String LANE = "lane ";
 
   private final DeferredSearches searches;
@@ -64,8 +64,13 @@ final class SpilledEntries {
     this.callLimiter = callLimiter;
   }
 
-  /// Returns whether an entry may wait for `host` in memory. If not, spills it to the store.
-  boolean keeps(SlotEntry entry, String host) {
+  /// Returns whether an entry may wait in memory for `scope`, which is a host or a namespace's call
+  /// limit. If not, spills it to the store.
+  boolean keeps(SlotEntry entry, String scope, NamespaceName namespace) {
+    return keeps(entry, NamespaceLimiter.isNamespace(scope) ? scope : lane(scope, namespace));
+  }
+
+  private boolean keeps(SlotEntry entry, String host) {
     if (room(host) > 0) {
       return true;
     }
@@ -83,11 +88,6 @@ final class SpilledEntries {
     return searches.size(namespace) == 0 || keeps(entry, SEARCHES + namespace);
   }
 
-  /// Returns whether an entry may wait in memory in the catch-up queue; see [#keeps].
-  boolean keepsForCatchUp(SlotEntry entry, String host, NamespaceName namespace) {
-    return keeps(entry, lane(host, namespace));
-  }
-
   private static String lane(String host, NamespaceName namespace) {
     return LANE + namespace + " " + host;
   }
@@ -103,7 +103,8 @@ final class SpilledEntries {
     }
     if (host.startsWith(LANE)) {
       String[] parts = host.split(" ", 3);
-      return entries.catchUp().waiting(parts[2], new NamespaceName(parts[1]));
+      return callLimiter.waiting(parts[2])
+          + entries.catchUp().waiting(parts[2], new NamespaceName(parts[1]));
     }
     return callLimiter.waiting(host);
   }
@@ -186,11 +187,9 @@ final class SpilledEntries {
     Target target = job.spec().target();
     // A job without a URL waits for no host.
     String host = target.isCalled() ? HostLimiter.host(target.url()) : "";
-    String lane = lane(host, job.id().namespace());
-    if (wanted.containsKey(search)) {
-      return search;
-    }
-    return wanted.containsKey(lane) ? lane : callLimiter.scopeOf(job, host, wanted);
+    return wanted.containsKey(search)
+        ? search
+        : callLimiter.scopeOf(job, lane(host, job.id().namespace()), wanted);
   }
 
   private void keepSlots() {
