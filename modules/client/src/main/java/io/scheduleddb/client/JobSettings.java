@@ -150,6 +150,16 @@ public abstract class JobSettings<T extends JobSettings<T>> {
     return set("on_failure", Map.of("url", url, "after", after));
   }
 
+  /** Sets the rule for notifications about failures and recoveries. */
+  public T onFailure(NotificationRule rule) {
+    return set("on_failure", rule.fields(true));
+  }
+
+  /** Sets the rule for notifications about completed executions. */
+  public T onSuccess(NotificationRule rule) {
+    return set("on_success", rule.fields(false));
+  }
+
   /** Sets the URL that is notified whenever an execution completes. */
   public T onSuccess(String url) {
     return set("on_success", url);

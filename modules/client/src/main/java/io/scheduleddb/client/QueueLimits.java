@@ -42,6 +42,16 @@ public final class QueueLimits {
     return set("signing_secret", name);
   }
 
+  /** Sets the rule for the failures and recoveries of jobs that have none of their own. */
+  public QueueLimits onFailure(NotificationRule rule) {
+    return set("on_failure", rule.fields(true));
+  }
+
+  /** Sets the rule for the completed executions of jobs that have none of their own. */
+  public QueueLimits onSuccess(NotificationRule rule) {
+    return set("on_success", rule.fields(false));
+  }
+
   /** Sets any other field of the queue. */
   public QueueLimits set(String name, @Nullable Object value) {
     fields.put(name, value);

@@ -42,12 +42,14 @@ public final class ScheduledDbClient {
   private final Jobs jobs;
   private final Executions executions;
   private final Queues queues;
+  private final Notifications notifications;
 
   private ScheduledDbClient(Requests requests) {
     this.requests = requests;
     jobs = new Jobs(new AsyncJobs(requests));
     executions = new Executions(new AsyncExecutions(requests));
     queues = new Queues(new AsyncQueues(requests));
+    notifications = new Notifications(new AsyncNotifications(requests));
   }
 
   /**
@@ -83,6 +85,11 @@ public final class ScheduledDbClient {
   /** Returns the operations on queues. */
   public Queues queues() {
     return queues;
+  }
+
+  /** Returns the operations that send test notifications. */
+  public Notifications notifications() {
+    return notifications;
   }
 
   /**

@@ -1,0 +1,19 @@
+package io.scheduleddb.client;
+
+/** The service that receives a notification, which determines the request's body. */
+public enum NotificationFormat {
+  /** A CloudEvent in HTTP binary mode, for your own program. This is the default. */
+  CLOUDEVENTS,
+  /** A message for an incoming webhook of Slack. */
+  SLACK,
+  /** An Adaptive Card for a workflow of Microsoft Teams. */
+  TEAMS,
+  /** A message for a webhook of Discord. */
+  DISCORD,
+  /** A message for a webhook of Google Chat. */
+  GOOGLE_CHAT,
+  /** An event for PagerDuty's Events API v2. It is only for failures, and needs a routing key. */
+  PAGERDUTY,
+  /** An alert for Prometheus Alertmanager. It is only for failures. */
+  ALERTMANAGER
+}

@@ -1,0 +1,73 @@
+package io.scheduleddb.client;
+
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Where and how notifications are sent. The URL after its host, header values and the routing key
+ * can refer to secrets as {@code {secret:NAME}}.
+ *
+ * <p>In a {@link JobChange}, a rule replaces the job's previous one. The exception is a rule with
+ * headers: they are merged into the previous headers.
+ */
+public final class NotificationRule {
+  private final String url;
+  private final Map<String, String> headers = new LinkedHashMap<>();
+  private @Nullable NotificationFormat format;
+  private @Nullable String routingKey;
+  private @Nullable Integer after;
+
+  private NotificationRule(String url) {
+    this.url = url;
+  }
+
+  /** Creates a rule that sends CloudEvents to a URL. */
+  public static NotificationRule to(String url) {
+    return new NotificationRule(url);
+  }
+
+  /** Sets the service that the URL belongs to. */
+  public NotificationRule format(NotificationFormat service) {
+    format = service;
+    return this;
+  }
+
+  /** Adds a request header. */
+  public NotificationRule header(String name, String value) {
+    headers.put(name, value);
+    return this;
+  }
+
+  /** Sets the integration key for {@link NotificationFormat#PAGERDUTY}. */
+  public NotificationRule routingKey(String key) {
+    routingKey = key;
+    return this;
+  }
+
+  /** Reports a recurring job only after this many consecutive failed executions. */
+  public NotificationRule after(int failures) {
+    after = failures;
+    return this;
+  }
+
+  /** Returns the fields of the destination. Unset ones are null, so that a patch removes them. */
+  Map<String, @Nullable Object> destination() {
+    Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+    fields.put("url", url);
+    fields.put("format", format == null ? null : format.name().toLowerCase(Locale.ROOT));
+    fields.put("headers", headers.isEmpty() ? null : new LinkedHashMap<>(headers));
+    fields.put("routing_key", routingKey);
+    return fields;
+  }
+
+  /** Returns the value of {@code on_failure}, or of {@code on_success} if not {@code failures}. */
+  Map<String, @Nullable Object> fields(boolean failures) {
+    Map<String, @Nullable Object> fields = destination();
+    if (failures || after != null) {
+      fields.put("after", after);
+    }
+    return fields;
+  }
+}
