@@ -26,7 +26,8 @@ public final class AsyncNotifications {
   }
 
   /** Runs {@link Notifications#testQueue} asynchronously. */
-  public CompletableFuture<NotificationTestResult> testQueue(String name, RequestOption... options) {
+  public CompletableFuture<NotificationTestResult> testQueue(
+      String name, RequestOption... options) {
     return send(Map.of("queue", name), options);
   }
 

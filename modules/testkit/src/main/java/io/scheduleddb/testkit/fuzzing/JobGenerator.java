@@ -2,6 +2,8 @@ package io.scheduleddb.testkit.fuzzing;
 
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.NoticeDestination;
+import io.scheduleddb.api.job.NoticeFormat;
 import io.scheduleddb.api.job.NoticeRule;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Misfire;
@@ -141,14 +143,28 @@ final class JobGenerator {
   private void notifications(JobValues job, boolean once) {
     if (random.nextInt(3) == 0) {
       int after = once ? 1 : 1 + random.nextInt(2);
-      job.set(JobSchema.ON_FAILURE, new NoticeRule(SeenNotification.URL, after));
+      job.set(JobSchema.ON_FAILURE, new NoticeRule(after, destination(job, true)));
     }
     if (random.nextInt(once ? 3 : 25) == 0) {
-      job.set(JobSchema.ON_SUCCESS, new NoticeRule(SeenNotification.URL));
+      job.set(JobSchema.ON_SUCCESS, new NoticeRule(1, destination(job, false)));
     }
     if (!once && random.nextInt(4) == 0) {
       job.set(JobSchema.PAUSE_AFTER_FAILURES, 1L + random.nextInt(3));
     }
+  }
+
+  /// Selects a format and headers by the job's ID, so that a replacement keeps them. The chat
+  /// formats are scheduled exactly like CloudEvents.
+  private static NoticeDestination destination(JobValues job, boolean failures) {
+    String url = SeenNotification.URL;
+    List<Target.Header> headers =
+        List.of(new Target.Header(SeenNotification.CUSTOM_HEADER + "Team", "a=b & c/d"));
+    return switch (Math.floorMod(job.get(JobSchema.ID, "").hashCode(), failures ? 5 : 3)) {
+      case 2 -> new NoticeDestination(url, NoticeFormat.CLOUDEVENTS, headers, null);
+      case 3 -> new NoticeDestination(url, NoticeFormat.PAGERDUTY, List.of(), "routing-key");
+      case 4 -> new NoticeDestination(url, NoticeFormat.ALERTMANAGER, headers, null);
+      default -> new NoticeDestination(url);
+    };
   }
 
   /// Assigns a queue, concurrency key and priority to about half of the jobs.

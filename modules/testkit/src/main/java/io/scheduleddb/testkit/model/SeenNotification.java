@@ -1,34 +1,91 @@
 package io.scheduleddb.testkit.model;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.delivery.Courier.Delivery;
+import io.scheduleddb.api.job.NoticeDestination;
+import io.scheduleddb.api.job.NoticeFormat;
+import io.scheduleddb.api.job.Target.Header;
+import io.scheduleddb.testkit.cluster.Json;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// A notification as its receiver sees it.
 ///
-/// @param id the CloudEvents id, which stays the same across retries
+/// @param id stays the same across retries
 /// @param event `completed`, `failed`, `missed`, `paused`, `recovered` or `digest`
 /// @param job the id of the job; null for a digest
-/// @param time when the execution ended, by the log's time
-public record SeenNotification(String id, String event, @Nullable String job, Instant time) {
+/// @param time when the execution ended, by the log's time; for PagerDuty's `resolve`, which has no
+///   time, when the notification was created
+/// @param destination the format, custom headers and routing key of the request
+public record SeenNotification(
+    String id, String event, @Nullable String job, Instant time, NoticeDestination destination) {
   /// The address that all simulated jobs notify.
   public static final String URL = "http://notifications.test/";
+
+  /// The prefix of the names of custom headers.
+  public static final String CUSTOM_HEADER = "X-";
 
   public static boolean isNotification(Delivery delivery) {
     return delivery.target().url().equals(URL);
   }
 
   public static SeenNotification of(Delivery delivery) {
-    Map<String, String> headers = new HashMap<>();
+    Map<String, @Nullable Object> headers = new HashMap<>();
     delivery.target().headers().forEach(header -> headers.put(header.name(), header.value()));
-    String type = Objects.requireNonNull(headers.get("ce-type"));
+    if (headers.containsKey("ce-type")) {
+      String type = text(headers, "ce-type");
+      return new SeenNotification(
+          text(headers, "ce-id"),
+          type.substring(type.lastIndexOf('.') + 1),
+          Json.text(headers, "ce-subject"),
+          Instant.parse(text(headers, "ce-time")),
+          destination(delivery, NoticeFormat.CLOUDEVENTS, null));
+    }
+    String body = Objects.requireNonNull(delivery.target().payload());
+    return body.startsWith("[")
+        ? alert(delivery, Json.object(body.substring(1, body.length() - 1)))
+        : pagerDutyEvent(delivery, Json.object(body));
+  }
+
+  private static SeenNotification alert(Delivery delivery, Map<String, @Nullable Object> alert) {
+    Map<String, @Nullable Object> labels = Json.child(alert, "labels");
+    String job = Json.text(labels, "job_id");
+    boolean firing = alert.containsKey("startsAt");
     return new SeenNotification(
-        Objects.requireNonNull(headers.get("ce-id")),
-        type.substring(type.lastIndexOf('.') + 1),
-        headers.get("ce-subject"),
-        Instant.parse(Objects.requireNonNull(headers.get("ce-time"))));
+        delivery.webhookId(),
+        firing ? text(Json.child(alert, "annotations"), "event") : "recovered",
+        job == null ? null : new NamespaceName(text(labels, "job_namespace")).qualify(job),
+        Instant.parse(text(alert, firing ? "startsAt" : "endsAt")),
+        destination(delivery, NoticeFormat.ALERTMANAGER, null));
+  }
+
+  private static SeenNotification pagerDutyEvent(
+      Delivery delivery, Map<String, @Nullable Object> event) {
+    String[] key = text(event, "dedup_key").split(":", 3);
+    Map<String, @Nullable Object> payload = Json.child(event, "payload");
+    boolean trigger = text(event, "event_action").equals("trigger");
+    return new SeenNotification(
+        delivery.webhookId(),
+        trigger ? text(payload, "class") : "recovered",
+        key[1].equals("job") ? key[2] : null,
+        trigger ? Instant.parse(text(payload, "timestamp")) : delivery.due(),
+        destination(delivery, NoticeFormat.PAGERDUTY, text(event, "routing_key")));
+  }
+
+  private static NoticeDestination destination(
+      Delivery delivery, NoticeFormat format, @Nullable String routingKey) {
+    List<Header> custom =
+        delivery.target().headers().stream()
+            .filter(header -> header.name().startsWith(CUSTOM_HEADER))
+            .toList();
+    return new NoticeDestination(URL, format, custom, routingKey);
+  }
+
+  private static String text(Map<String, @Nullable Object> object, String name) {
+    return Objects.requireNonNull(Json.text(object, name), name);
   }
 }

@@ -31,6 +31,7 @@ final class AllPromises {
         new RedeliveriesAreMade(),
         new FailingJobsArePaused(),
         new NotificationsArrive(),
+        new AlertsStayInOrder(),
         new SecretsStayCurrent(),
         new BulkActionsHitTheirJobs(),
         new PausesAsWanted());

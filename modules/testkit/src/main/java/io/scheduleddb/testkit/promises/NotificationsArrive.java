@@ -1,5 +1,6 @@
 package io.scheduleddb.testkit.promises;
 
+import io.scheduleddb.api.job.JobNotices;
 import io.scheduleddb.api.job.NoticeRule;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.log.Command;
@@ -77,6 +78,7 @@ final class NotificationsArrive extends Promise {
       if (history.isStored() && !history.requests().mayBeDeleted()) {
         Expected job = expected.getOrDefault(history, new Expected());
         checkNoneInvented(job, history);
+        checkDestinations(history);
         // A namespace's quota can reject notifications.
         if (history.id().namespace().isDefault()) {
           checkNoneLost(job, history);
@@ -102,16 +104,37 @@ final class NotificationsArrive extends Promise {
     }
   }
 
+  private void checkDestinations(JobHistory history) {
+    JobNotices rules = history.spec().notices();
+    for (SeenNotification each : received.values()) {
+      NoticeRule rule = each.event().equals("completed") ? rules.onSuccess() : rules.onFailure();
+      check(
+          !history.id().value().equals(each.job())
+              || (rule != null && each.destination().equals(rule.destination())),
+          "the format, headers or routing key differ from the rule",
+          each,
+          history);
+    }
+  }
+
   private void checkNoneLost(Expected job, JobHistory history) {
     List<Instant> successes = times(history, "completed");
     check(successes.size() == job.successes.size(), "a success is lost", successes, history);
     // A digest stands for many failures and recoveries, and doesn't name them all.
-    if (received.values().stream().noneMatch(each -> each.event().equals("digest"))) {
+    if (needsEveryAlert(history)
+        || received.values().stream().noneMatch(each -> each.event().equals("digest"))) {
       int alarms = times(history, "failed", "missed", "paused").size();
       check(alarms >= job.leastAlarms, "a failure is lost", alarms, job.leastAlarms, history);
       int recoveries = times(history, "recovered").size();
       check(recoveries >= job.leastRecoveries, "a recovery is lost", recoveries, history);
     }
+  }
+
+  /// The alerts of a recurring job are never part of a digest.
+  private static boolean needsEveryAlert(JobHistory history) {
+    return history.recurring()
+        && history.spec().notices().destinations().stream()
+            .anyMatch(destination -> destination.format().opensAlerts());
   }
 
   private List<Instant> times(JobHistory history, String... events) {

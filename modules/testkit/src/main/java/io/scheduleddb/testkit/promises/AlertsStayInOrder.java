@@ -1,0 +1,57 @@
+package io.scheduleddb.testkit.promises;
+
+import io.scheduleddb.api.job.Job;
+import io.scheduleddb.api.log.Command;
+import io.scheduleddb.api.log.LogEntry;
+import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.testkit.model.SeenNotification;
+import io.scheduleddb.testkit.simulation.SimulatedNode;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// An alerting service receives the notifications about a job in the order of the log, including
+/// their retries. A failure that arrived after its recovery would leave the alert open. Only a
+/// notification that a user redelivers is exempt.
+final class AlertsStayInOrder extends Promise {
+  /// Captures the log index of the event and the number of the job. Overflow jobs don't match.
+  private static final Pattern ID = Pattern.compile("notice-(\\d+)-(\\d+)-\\d+");
+
+  private final Map<Long, Long> newestIndexByJob = new HashMap<>();
+
+  private final Set<String> redelivered = new HashSet<>();
+
+  @Override
+  void applied(SimulatedNode node, LogEntry entry, List<Reply> replies) {
+    for (Command command : entry.commands()) {
+      if (command instanceof Command.RedeliverOccurrences redeliver) {
+        for (Command.Recorded occurrence : redeliver.occurrences()) {
+          Job job = node.reader().job(occurrence.job());
+          if (job != null) {
+            redelivered.add(job.id().name());
+          }
+        }
+      }
+    }
+  }
+
+  @Override
+  void notified(SeenNotification notification) {
+    Matcher id = ID.matcher(notification.id());
+    if (notification.destination().format().opensAlerts()
+        && notification.job() != null
+        && id.find()) {
+      long index = Long.parseLong(id.group(1));
+      long newest = newestIndexByJob.merge(Long.valueOf(id.group(2)), index, Math::max);
+      check(
+          index == newest || redelivered.contains(id.group()),
+          "an alert arrived after a newer one",
+          notification,
+          newest);
+    }
+  }
+}
