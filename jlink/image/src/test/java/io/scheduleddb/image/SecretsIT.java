@@ -62,6 +62,8 @@ class SecretsIT {
                 Map.of(
                     "SECRETS_KEY_FILE",
                     key.toString(),
+                    "TOKEN_AUDIENCES",
+                    "billing=pay",
                     "LOG_LEVEL",
                     "debug",
                     "SLOT_GAP",
@@ -75,6 +77,11 @@ class SecretsIT {
           "{\"id\":\"often\",\"interval\":\"PT1S\",\"webhook_url\":\"http://127.0.0.1:%d/bot{secret:billing}\","
                   .formatted(receiver.getAddress().getPort())
               + "\"webhook_headers\":{\"Authorization\":\"Bearer {secret:billing}\"}}";
+      assertEquals(
+          403,
+          node.api()
+              .post("/jobs", job.replaceFirst("\\{", "{\"oidc_audience\":\"pay\","))
+              .status());
       assertEquals(201, node.api().post("/jobs", job).status());
       NodeUnderTest.until(() -> calls.size() >= 6 && !collector.spans("deliver").isEmpty());
       assertTrue(calls.getFirst().contains("/bot" + SECRET), calls.getFirst());

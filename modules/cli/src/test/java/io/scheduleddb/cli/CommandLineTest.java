@@ -27,6 +27,9 @@ abstract class CommandLineTest {
   /// Overrides the response to the first occurrence of a request.
   final Map<String, String> first = new HashMap<>();
 
+  /// The `Warning` headers of every response.
+  final List<String> warnings = new ArrayList<>();
+
   final List<String> requests = new ArrayList<>();
   final Map<String, String> environment = new HashMap<>();
   final List<String> keys = new ArrayList<>();
@@ -61,6 +64,7 @@ abstract class CommandLineTest {
     boolean plain = said.startsWith("{");
     byte[] bytes = (plain ? said : said.substring(4)).getBytes(StandardCharsets.UTF_8);
     exchange.getResponseHeaders().set("Retry-After", "0");
+    warnings.forEach(warning -> exchange.getResponseHeaders().add("Warning", warning));
     exchange.sendResponseHeaders(
         plain ? 200 : Integer.parseInt(said.substring(0, 3)), bytes.length);
     exchange.getResponseBody().write(bytes);

@@ -27,6 +27,7 @@ public final class ServerConnection implements AutoCloseable {
   private final Credentials credentials;
   private final ServerTransport transport;
   private final NamespaceCheck namespace;
+  private ServerWarnings warnings = new ServerWarnings(_ -> {});
 
   /// Creates a connection that authenticates with the API key in the settings, if any.
   public ServerConnection(ServerSettings settings) {
@@ -38,6 +39,11 @@ public final class ServerConnection implements AutoCloseable {
     this.credentials = credentials;
     this.namespace = new NamespaceCheck(this, settings.namespace());
     this.transport = new ServerTransport(settings, credentials);
+  }
+
+  /// Passes the server's warnings to `sink`. Must be called before the first request.
+  public void onWarning(Consumer<String> sink) {
+    warnings = new ServerWarnings(sink);
   }
 
   /// @throws RefusedException if the server rejects the request
@@ -72,6 +78,7 @@ public final class ServerConnection implements AutoCloseable {
   }
 
   private ServerAnswer answer(HttpResult.Answer response) {
+    warnings.report(response.headers());
     String revision = response.headers().firstValue("ETag").orElse("");
     try (InputStream in = response.content().stream()) {
       byte[] bytes = in.readAllBytes();

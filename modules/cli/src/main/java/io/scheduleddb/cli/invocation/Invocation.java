@@ -144,6 +144,7 @@ public final class Invocation implements AutoCloseable {
           target.key() == null
               ? new ServerConnection(target, new RefreshingCredentials(target, terminal))
               : new ServerConnection(target);
+      server.onWarning(text -> terminal.say("Warning: " + text));
     }
     return server;
   }
