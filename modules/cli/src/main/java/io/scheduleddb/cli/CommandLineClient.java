@@ -6,6 +6,7 @@ import io.scheduleddb.cli.connection.RefusedException;
 import io.scheduleddb.cli.importer.ImportCommands;
 import io.scheduleddb.cli.invocation.Action;
 import io.scheduleddb.cli.invocation.Invocation;
+import io.scheduleddb.cli.invocation.TimeArgument;
 import io.scheduleddb.cli.receiver.RunCommandsCommand;
 import io.scheduleddb.cli.terminal.CliException;
 import io.scheduleddb.cli.terminal.ClientVariables;
@@ -109,7 +110,7 @@ public final class CommandLineClient {
   }
 
   int run(List<String> words, Terminal terminal) {
-    List<String> arguments = LeadingOptions.moveAfterCommand(words);
+    List<String> arguments = TimeArgument.joinOffsets(LeadingOptions.moveAfterCommand(words));
     CommandLine parser =
         new CommandLine(root(arguments.getFirst()))
             .setExpandAtFiles(false)

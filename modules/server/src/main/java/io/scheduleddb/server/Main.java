@@ -86,7 +86,7 @@ public final class Main {
     String first = words.isEmpty() ? "" : words.getFirst();
     if (first.equals(DEV)) {
       dev(words.subList(1, words.size()));
-    } else if (isClientCommand(first)) {
+    } else if (isClientCommand(first) || isAuditList(words)) {
       runClient(words);
     } else if (words.contains("--help") || first.equals("-h")) {
       System.out.print(help());
@@ -103,6 +103,11 @@ public final class Main {
     return first.startsWith("-")
         ? CommandLineClient.takes(first)
         : !first.isEmpty() && !OPERATOR_COMMANDS.contains(first);
+  }
+
+  /// `audit list` belongs to the command-line client, unlike `audit verify`.
+  private static boolean isAuditList(List<String> words) {
+    return words.size() > 1 && words.subList(0, 2).equals(List.of("audit", "list"));
   }
 
   /// Runs a command of the command-line client.

@@ -30,6 +30,11 @@ public final class CommandTree {
     all.put("watch", CommandTree::watch);
     group("keys", "Manage API keys.", KeyCommands::all, all);
     group("secrets", "Manage encrypted secrets.", SecretCommands::all, all);
+    group(
+        "audit",
+        "List the audit log. To check its integrity, use audit verify.",
+        AuditCommands::all,
+        all);
     all.put("namespaces", NamespaceCommands::command);
     group(
         "cluster", "Show nodes, remove a node or transfer leadership.", ClusterCommands::all, all);

@@ -10,17 +10,46 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Resolves times on the command line. Times with an offset are passed to the server, which accepts
 /// many formats.
 public final class TimeArgument {
-  private static final DateTimeFormatter LOCAL =
-      DateTimeFormatter.ofPattern("uuuu-MM-dd['T'][' ']HH:mm[:ss]");
+  private static final String CLOCK = "\\d\\d:\\d\\d(?::\\d\\d(?:\\.\\d+)?)?";
+
+  /// A date and time as commands print it, with an optional offset.
+  private static final Pattern PRINTED =
+      Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)(?:T| +)(" + CLOCK + ") *(Z|[+-]\\d\\d:\\d\\d)?");
 
   private TimeArgument() {}
+
+  /// Joins each negative offset to the time before it, so that it isn't parsed as an option.
+  public static List<String> joinOffsets(List<String> words) {
+    List<String> joined = new ArrayList<>();
+    for (String word : words) {
+      boolean follows = !joined.isEmpty() && joined.getLast().matches(".*" + CLOCK);
+      joined.add(follows && word.matches("-\\d\\d:\\d\\d") ? joined.removeLast() + word : word);
+    }
+    return joined;
+  }
+
+  /// Returns whether a text is a date or time without an offset.
+  public static boolean isLocal(String text) {
+    return local(text) != null;
+  }
+
+  /// Resolves a time in the job's time zone, or a duration before now.
+  public static String pastOfJob(String text, String id, Invocation invocation) {
+    return isLocal(text) || text.equals("now")
+        ? ofJob(text, id, invocation)
+        : past(text, invocation);
+  }
 
   /// Resolves a time for a job. Without an offset, it is in the job's time zone.
   public static String ofJob(String text, String id, Invocation invocation) {
@@ -29,7 +58,7 @@ public final class TimeArgument {
     }
     LocalDateTime local = local(text);
     if (local == null) {
-      return text;
+      return iso(text);
     }
     String zone =
         JsonFields.text(invocation.server().get(RequestUrl.of("jobs", id)).body(), "time_zone");
@@ -65,17 +94,25 @@ public final class TimeArgument {
   public static String inZoneOfUser(String text, Invocation invocation) {
     LocalDateTime local = local(text);
     if (local == null) {
-      return text;
+      return iso(text);
     }
     Instant at = local.atZone(invocation.terminal().zone()).toInstant();
     return at.toString();
+  }
+
+  /// Converts a printed time to ISO 8601, and returns any other text unchanged.
+  private static String iso(String text) {
+    Matcher time = PRINTED.matcher(text.strip());
+    return time.matches()
+        ? time.group(1) + "T" + time.group(2) + Objects.requireNonNullElse(time.group(3), "")
+        : text;
   }
 
   private static @Nullable LocalDateTime local(String text) {
     try {
       return text.length() == 10
           ? LocalDate.parse(text).atStartOfDay()
-          : LocalDateTime.parse(text, LOCAL);
+          : LocalDateTime.parse(iso(text));
     } catch (DateTimeParseException e) {
       return null;
     }

@@ -43,6 +43,11 @@ public final class JobChangeCommands {
       this.verb = verb;
       this.done = done;
     }
+
+    /// Returns whether the job can't store a reason, so that only a bulk request accepts one.
+    boolean logsReason() {
+      return this == DELETE || this == MOVE;
+    }
   }
 
   public static List<CommandSpec> all() {
@@ -52,6 +57,7 @@ public final class JobChangeCommands {
         selecting(Change.RETRY, "Start pending retries now, with the same webhook-id.")
             .examples("scheduled-db jobs retry invoice-42", "scheduled-db jobs retry --retrying")
             .asks(invocation -> run(Change.RETRY, invocation)),
+        BackfillCommand.command(),
         command(Change.PAUSE, "Pause jobs. They make no calls until they are resumed.")
             .option("--until", "TIME", "resume automatically at this time, or after this duration")
             .examples(
@@ -71,7 +77,8 @@ public final class JobChangeCommands {
   }
 
   private static CommandBuilder command(Change change, String description) {
-    return selecting(change, description).option("--reason", "TEXT", "reason to record");
+    String help = change.logsReason() ? "reason to write to the server's log" : "reason to record";
+    return selecting(change, description).option("--reason", "TEXT", help);
   }
 
   private static CommandBuilder selecting(Change change, String description) {
@@ -144,6 +151,10 @@ public final class JobChangeCommands {
   }
 
   private static void one(Change change, String id, Invocation invocation) {
+    if (change.logsReason() && invocation.has("--reason")) {
+      oneWithLoggedReason(change, id, invocation);
+      return;
+    }
     JsonObjectBuilder body = JsonDocuments.JSON.createObjectBuilder();
     add(body, "reason", invocation.option("--reason"));
     switch (change) {
@@ -160,6 +171,16 @@ public final class JobChangeCommands {
         }
       }
       case RETRY, RESUME, CANCEL -> post(id, change, body, invocation);
+    }
+  }
+
+  private static void oneWithLoggedReason(Change change, String id, Invocation invocation) {
+    JsonObject body = bulkBody(change, List.of(id), invocation);
+    JsonObject result =
+        invocation.server().send("POST", RequestUrl.of("jobs", "bulk"), body).body();
+    List<JsonObject> refusals = JsonFields.objects(result, "refusals");
+    if (!refusals.isEmpty()) {
+      throw RefusedException.conflict(JsonFields.text(refusals.getFirst(), "detail"));
     }
   }
 

@@ -1,18 +1,37 @@
 package io.scheduleddb.cli.job;
 
+import io.scheduleddb.api.job.Target;
 import io.scheduleddb.cli.connection.RequestUrl;
 import io.scheduleddb.cli.invocation.Invocation;
 import io.scheduleddb.cli.terminal.CellText;
+import io.scheduleddb.cli.terminal.JsonDocuments;
 import io.scheduleddb.cli.terminal.JsonFields;
 import io.scheduleddb.cli.terminal.ResultPrinter;
 import io.scheduleddb.cli.terminal.Terminal;
 import io.scheduleddb.cli.terminal.TimeText;
+import io.scheduleddb.cli.terminal.YamlDocuments;
 import jakarta.json.JsonObject;
+import jakarta.json.JsonObjectBuilder;
+import java.util.ArrayList;
 import java.util.List;
 
 /// Prints a human-readable description of a job, with its next and most recent executions.
 final class JobDescription {
   private static final int EXECUTIONS_SHOWN = 5;
+  private static final int ATTEMPTS_SHOWN = 3;
+  private static final String HEADERS = "webhook_headers";
+
+  /// The fields that the summary shows in full.
+  private static final List<String> SUMMARIZED =
+      List.of(
+          "id",
+          "name",
+          "description",
+          "webhook_url",
+          "webhook_method",
+          "queue",
+          "labels",
+          "exclude_calendars");
 
   private final Invocation invocation;
   private final Terminal terminal;
@@ -22,7 +41,22 @@ final class JobDescription {
     this.terminal = invocation.terminal();
   }
 
+  /// Prints a summary and the most recent executions.
   void print(JsonObject job) {
+    summary(job);
+    history(JsonFields.text(job, "id"));
+  }
+
+  /// Also prints the other settings, and the failed attempts of those executions.
+  void printInFull(JsonObject job) {
+    summary(job);
+    settings(job);
+    for (JsonObject execution : history(JsonFields.text(job, "id"))) {
+      failedAttempts(execution);
+    }
+  }
+
+  private void summary(JsonObject job) {
     String id = JsonFields.text(job, "id");
     line("Id", id);
     line("Namespace", JsonFields.text(job, "namespace"));
@@ -39,7 +73,39 @@ final class JobDescription {
     line("Labels", JsonFields.pairs(job, "labels"));
     line("Created", TimeText.local(JsonFields.instant(job, "created_at"), terminal.zone()));
     next(id);
-    history(id);
+  }
+
+  private void settings(JsonObject job) {
+    JsonObject settings = JsonDocuments.without(JobDocuments.editable(job), SUMMARIZED);
+    JsonObjectBuilder shown = JsonDocuments.JSON.createObjectBuilder(settings);
+    if (settings.get(HEADERS) instanceof JsonObject headers) {
+      JsonObjectBuilder masked = JsonDocuments.JSON.createObjectBuilder();
+      headers.forEach((name, value) -> masked.add(name, masked(name, JsonFields.text(value))));
+      shown.add(HEADERS, masked);
+    }
+    terminal.show("Settings:");
+    YamlDocuments.write(shown.build()).lines().forEach(line -> terminal.show("  " + line));
+  }
+
+  /// Descriptions are pasted into tickets, so they omit credentials.
+  private static String masked(String name, String value) {
+    Target.Header header = new Target.Header(CellText.clean(name), CellText.clean(value));
+    return header.isConfidential() ? Target.Header.MASK : value;
+  }
+
+  private void failedAttempts(JsonObject execution) {
+    List<JsonObject> failed = AttemptText.failed(execution);
+    if (failed.isEmpty()) {
+      return;
+    }
+    int omitted = Math.max(0, failed.size() - ATTEMPTS_SHOWN);
+    terminal.out().println();
+    terminal.show(
+        "Failed attempts for %s%s:"
+            .formatted(
+                TimeText.local(JsonFields.instant(execution, "scheduled_at"), terminal.zone()),
+                omitted == 0 ? "" : " (the last " + ATTEMPTS_SHOWN + " of " + failed.size() + ")"));
+    failed.stream().skip(omitted).forEach(attempt -> AttemptText.print(attempt, terminal));
   }
 
   private static String status(JsonObject job) {
@@ -67,15 +133,20 @@ final class JobDescription {
     }
   }
 
-  private void history(String id) {
+  /// Prints the most recent executions and returns them.
+  private List<JsonObject> history(String id) {
     terminal.out().println();
     ResultPrinter printer =
         new ResultPrinter(
             invocation.format(), terminal.out(), JobListing.executions(terminal, false));
     RequestUrl url = RequestUrl.of("jobs", id, "executions");
-    if (invocation.server().forEach(url, "executions", EXECUTIONS_SHOWN, printer::add) == 0) {
+    List<JsonObject> executions = new ArrayList<>();
+    invocation.server().forEach(url, "executions", EXECUTIONS_SHOWN, executions::add);
+    executions.forEach(printer::add);
+    if (executions.isEmpty()) {
       terminal.out().println("No executions yet.");
     }
     printer.flush();
+    return executions;
   }
 }

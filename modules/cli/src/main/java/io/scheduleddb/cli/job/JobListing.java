@@ -111,13 +111,7 @@ final class JobListing {
   }
 
   private static String message(JsonObject execution) {
-    JsonObject attempt = last(execution);
-    for (String name : List.of("error_message", "response_excerpt")) {
-      String text = JsonFields.text(attempt, name);
-      if (!text.isEmpty()) {
-        return truncate(text, 80);
-      }
-    }
-    return JsonFields.text(execution, "reason");
+    String summary = AttemptText.summary(last(execution));
+    return summary.isEmpty() ? JsonFields.text(execution, "reason") : truncate(summary, 80);
   }
 }

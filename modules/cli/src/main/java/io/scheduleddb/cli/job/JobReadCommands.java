@@ -3,7 +3,6 @@ package io.scheduleddb.cli.job;
 import io.scheduleddb.cli.connection.RequestUrl;
 import io.scheduleddb.cli.invocation.CommandBuilder;
 import io.scheduleddb.cli.invocation.Invocation;
-import io.scheduleddb.cli.invocation.TimeArgument;
 import io.scheduleddb.cli.terminal.CliException;
 import io.scheduleddb.cli.terminal.JsonFields;
 import io.scheduleddb.cli.terminal.Listing;
@@ -16,7 +15,7 @@ import jakarta.json.JsonObject;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 
-/// `jobs list`, `get`, `next`, `explain` and `history`.
+/// `jobs list`, `get`, `describe`, `next` and `history`.
 public final class JobReadCommands {
   private JobReadCommands() {}
 
@@ -37,16 +36,16 @@ public final class JobReadCommands {
             .arguments("ID...", "job IDs", 1, Integer.MAX_VALUE)
             .printing()
             .asks(JobReadCommands::get),
+        CommandBuilder.named(
+                "describe", "Show all settings of jobs, and their recent failed attempts.")
+            .arguments("ID...", "job IDs", 1, Integer.MAX_VALUE)
+            .asks(JobReadCommands::describe),
         CommandBuilder.named("next", "Show a job's next scheduled times.")
             .arguments("ID", "job ID", 1, 1)
             .option("-n, --count", "N", "number of scheduled times (default: 10)")
             .printing()
             .asks(JobReadCommands::next),
-        CommandBuilder.named("explain", "Explain why a job did or didn't run at a given time.")
-            .arguments("ID TIME", "job ID, and a time in the job's time zone", 2, 3)
-            .printing()
-            .examples("scheduled-db jobs explain nightly-report '2026-12-24 02:00'")
-            .asks(JobReadCommands::explain),
+        ExplainCommand.command(),
         CommandBuilder.named("history", "List a job's executions, newest first.")
             .arguments("ID", "job ID", 1, 1)
             .option("--limit", "N", "maximum number of results (default: 20)")
@@ -80,6 +79,17 @@ public final class JobReadCommands {
       try (ResultPrinter printer = invocation.printer(JobListing.jobs(terminal))) {
         jobs.forEach(printer::add);
       }
+    }
+    return 0;
+  }
+
+  private static int describe(Invocation invocation) {
+    String separator = "";
+    for (String id : invocation.arguments()) {
+      JsonObject job = invocation.server().get(RequestUrl.of("jobs", JobIds.of(id))).body();
+      invocation.terminal().out().print(separator);
+      new JobDescription(invocation).printInFull(job);
+      separator = "\n\n";
     }
     return 0;
   }
@@ -120,32 +130,6 @@ public final class JobReadCommands {
         .replace('T', ' ')
         .replaceFirst("[.]000", "")
         .replaceFirst("(Z|[+-]\\d\\d:\\d\\d)$", " $1");
-  }
-
-  private static int explain(Invocation invocation) {
-    List<String> words = invocation.arguments();
-    String id = JobIds.of(words.getFirst());
-    String at = String.join("T", words.subList(1, words.size()));
-    RequestUrl url =
-        RequestUrl.of("jobs", id, "explain").with("at", TimeArgument.ofJob(at, id, invocation));
-    JsonObject response = invocation.server().get(url).body();
-    Terminal terminal = invocation.terminal();
-    if (!invocation.format().isTable()) {
-      ResultPrinter.document(invocation.format(), response, terminal.out());
-      return 0;
-    }
-    terminal.show(JsonFields.text(response, "summary"));
-    JsonFields.objects(response, "reasons")
-        .forEach(reason -> terminal.show("  - " + JsonFields.text(reason, "text")));
-    for (String neighbor : List.of("before", "after")) {
-      if (response.containsKey(neighbor)) {
-        String time = localTime(JsonFields.object(response, neighbor));
-        terminal
-            .out()
-            .println((neighbor.equals("before") ? "Last due before: " : "Next due: ") + time);
-      }
-    }
-    return 0;
   }
 
   private static int history(Invocation invocation) {

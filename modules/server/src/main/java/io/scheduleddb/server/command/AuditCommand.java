@@ -33,7 +33,7 @@ public final class AuditCommand {
             Set.of());
     if (!words.objects().equals(List.of("verify"))) {
       throw new InvalidSettingException(
-          "expected the subcommand verify: scheduled-db audit verify");
+          "expected a subcommand: scheduled-db audit verify, or scheduled-db audit list");
     }
     Map<String, String> environment = System.getenv();
     Configuration configuration = words.configuration(environment);

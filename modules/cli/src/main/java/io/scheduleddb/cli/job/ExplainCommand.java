@@ -1,0 +1,92 @@
+package io.scheduleddb.cli.job;
+
+import io.scheduleddb.cli.connection.RequestUrl;
+import io.scheduleddb.cli.invocation.CommandBuilder;
+import io.scheduleddb.cli.invocation.Invocation;
+import io.scheduleddb.cli.invocation.TimeArgument;
+import io.scheduleddb.cli.terminal.JsonFields;
+import io.scheduleddb.cli.terminal.ResultPrinter;
+import io.scheduleddb.cli.terminal.Terminal;
+import jakarta.json.JsonObject;
+import java.util.List;
+import picocli.CommandLine.Model.CommandSpec;
+
+/// `jobs explain`, which accepts a time in any form that another command prints.
+final class ExplainCommand {
+  private ExplainCommand() {}
+
+  static CommandSpec command() {
+    return CommandBuilder.named("explain", "Explain why a job did or didn't run at a given time.")
+        .arguments(
+            "ID TIME",
+            "job ID, and a time in the job's time zone or as another command printed it",
+            2,
+            4)
+        .printing()
+        .examples("scheduled-db jobs explain nightly-report '2026-12-24 02:00'")
+        .asks(ExplainCommand::run);
+  }
+
+  private static int run(Invocation invocation) {
+    List<String> words = invocation.arguments();
+    String time = String.join(" ", words.subList(1, words.size()));
+    JsonObject explanation = explanation(JobIds.of(words.getFirst()), time, invocation);
+    if (invocation.format().isTable()) {
+      print(explanation, invocation.terminal());
+    } else {
+      ResultPrinter.document(invocation.format(), explanation, invocation.terminal().out());
+    }
+    return 0;
+  }
+
+  /// A time without an offset is in the job's time zone. Tables show times in the user's zone,
+  /// however, so that one is used if it is the only one in which the job is due at that time.
+  private static JsonObject explanation(String id, String time, Invocation invocation) {
+    String inJobZone = TimeArgument.ofJob(time, id, invocation);
+    JsonObject explanation = fetch(id, inJobZone, invocation);
+    String inUserZone = TimeArgument.inZoneOfUser(time, invocation);
+    if (!TimeArgument.isLocal(time) || inUserZone.equals(inJobZone)) {
+      return explanation;
+    }
+    JsonObject alternative = fetch(id, inUserZone, invocation);
+    if (isNotDue(alternative)) {
+      return explanation;
+    }
+    Terminal terminal = invocation.terminal();
+    if (isNotDue(explanation)) {
+      terminal.say(
+          "The job isn't due at %s in its own time zone, so this explains that time in yours (%s)."
+              .formatted(time, terminal.zone()));
+      return alternative;
+    }
+    terminal.say(
+        "This explains %s in the job's time zone. For that time in yours (%s), specify %s."
+            .formatted(time, terminal.zone(), inUserZone));
+    return explanation;
+  }
+
+  private static JsonObject fetch(String id, String at, Invocation invocation) {
+    return invocation.server().get(RequestUrl.of("jobs", id, "explain").with("at", at)).body();
+  }
+
+  private static boolean isNotDue(JsonObject explanation) {
+    return JsonFields.text(explanation, "verdict").equals("not_due");
+  }
+
+  private static void print(JsonObject explanation, Terminal terminal) {
+    terminal.show(JsonFields.text(explanation, "summary"));
+    JsonFields.objects(explanation, "reasons")
+        .forEach(reason -> terminal.show("  - " + JsonFields.text(reason, "text")));
+    List<JsonObject> failed = AttemptText.failed(JsonFields.object(explanation, "execution"));
+    if (!failed.isEmpty()) {
+      terminal.show("Last failed attempt:");
+      AttemptText.print(failed.getLast(), terminal);
+    }
+    for (String neighbor : List.of("before", "after")) {
+      if (explanation.containsKey(neighbor)) {
+        String time = JobReadCommands.localTime(JsonFields.object(explanation, neighbor));
+        terminal.show((neighbor.equals("before") ? "Last due before: " : "Next due: ") + time);
+      }
+    }
+  }
+}

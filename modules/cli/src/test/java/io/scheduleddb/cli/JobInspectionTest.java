@@ -1,0 +1,149 @@
+package io.scheduleddb.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.scheduleddb.cli.terminal.Terminal;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/// Checks the commands that investigate and repair a job's history, for a user in New York.
+class JobInspectionTest extends CommandLineTest {
+  private static final String JOB =
+      """
+      {"id":"a","status":"pending","cron_expression":"0 9 * * *","time_zone":"Europe/Berlin",
+       "webhook_headers":{"Authorization":"Bearer hunter2","Accept":"text/plain"},"timeout":"PT30S"}\
+      """;
+  private static final String EXECUTION =
+      """
+      {"scheduled_at":"2026-12-24T08:00:00.000Z","outcome":"failed","attempts":[{"attempt":1,
+       "started_at":"2026-12-24T08:00:00.010Z","response_time_ms":12,"http_status":500,
+       "error_type":"http_error","error_message":"h answered 500",
+       "response_excerpt":"exit code 3\\npg_dump: \\u001b[2Jdisk full\\n"}]}\
+      """;
+  private static final String FAILED_ATTEMPT =
+      """
+        Attempt 1 at 2026-12-24 03:00:00, after 12ms: h answered 500
+          | exit code 3
+          | pg_dump:  [2Jdisk full
+      """;
+
+  private int runInNewYork(String... words) {
+    out.reset();
+    err.reset();
+    Terminal terminal =
+        new Terminal(
+            environment,
+            InputStream.nullInputStream(),
+            new PrintStream(out, true, StandardCharsets.UTF_8),
+            new PrintStream(err, true, StandardCharsets.UTF_8),
+            ZoneId.of("America/New_York"),
+            () -> Instant.parse("2026-12-25T00:00:00Z"));
+    return new CommandLineClient().run(List.of(words), terminal);
+  }
+
+  private void explains(String at, String verdict) {
+    answers.put("GET /jobs/a", JOB);
+    answers.put(
+        "GET /jobs/a/explain?at=" + URLEncoder.encode(at, StandardCharsets.UTF_8),
+        "{\"verdict\":\"%s\",\"summary\":\"%s\"}".formatted(verdict, at));
+  }
+
+  @Test
+  void historyAndDescribeShowTheResponseToAFailedAttempt() {
+    answers.put("GET /jobs/a", JOB);
+    answers.put("GET /jobs/a/next?count=5", "{}");
+    answers.put("GET /jobs/a/executions?limit=5", "{\"executions\":[" + EXECUTION + "]}");
+    assertEquals(0, runInNewYork("jobs", "history", "a", "--limit", "5"), this::err);
+    assertTrue(out().endsWith("exit code 3 pg_dump:  [2Jdisk full\n"), this::out);
+    assertEquals(0, runInNewYork("jobs", "describe", "a"), this::err);
+    assertTrue(out().endsWith("for 2026-12-24 03:00:00:\n" + FAILED_ATTEMPT), this::out);
+    assertTrue(out().contains("\n    Accept: text/plain\n  timeout: PT30S\n"), this::out);
+    assertFalse(out().contains("hunter2"), this::out);
+  }
+
+  @Test
+  void explainAcceptsPrintedTimesWithOrWithoutQuotes() {
+    explains("2026-12-24T09:00:00+01:00", "failed");
+    explains("2026-12-24T03:00:00.250-05:00", "failed");
+    explains("2026-12-24T08:00:00Z", "failed");
+    for (String time :
+        List.of(
+            "2026-12-24 09:00:00 +01:00",
+            "2026-12-24 03:00:00.250 -05:00",
+            "2026-12-24 08:00:00 Z")) {
+      assertEquals(0, runInNewYork("jobs", "explain", "a", time), this::err);
+      assertEquals(0, runInNewYork(("jobs explain a " + time).split(" ")), this::err);
+    }
+  }
+
+  @Test
+  void explainPrefersTheJobsZoneAndFallsBackToTheZoneOfTheTables() {
+    explains("2026-12-24T02:00:00Z", "not_due");
+    explains("2026-12-24T08:00:00Z", "failed");
+    explains("2026-12-24T14:00:00Z", "not_due");
+    assertEquals(0, runInNewYork("jobs", "explain", "a", "2026-12-24 09:00"), this::err);
+    assertEquals("2026-12-24T08:00:00Z\n", out());
+    assertEquals("", err());
+    assertEquals(0, runInNewYork("jobs", "explain", "a", "2026-12-24 03:00:00"), this::err);
+    assertEquals("2026-12-24T08:00:00Z\n", out());
+    assertTrue(err().contains("in yours (America/New_York)"), this::err);
+    explains("2026-12-24T02:00:00Z", "completed");
+    assertEquals(0, runInNewYork("jobs", "explain", "a", "2026-12-24 03:00:00"), this::err);
+    assertEquals("2026-12-24T02:00:00Z\n", out());
+    assertTrue(err().contains("specify 2026-12-24T08:00:00Z"), this::err);
+  }
+
+  @Test
+  void backfillContinuesUntilThePeriodIsCovered() {
+    answers.put("GET /jobs/a", JOB);
+    first.put(
+        "POST /jobs/a/backfill", "{\"taken\":9,\"left\":1,\"next_from\":\"2026-06-05T07:00:00Z\"}");
+    answers.put("POST /jobs/a/backfill", "{\"taken\":3,\"left\":0}");
+    assertEquals(0, runInNewYork("jobs", "backfill", "a", "--from", "2026-06-01", "--to", "1h"));
+    assertEquals("job/a: 12 executions queued\n", out());
+    String request = "POST /jobs/a/backfill {\"to\":\"2026-12-24T23:00:00Z\",\"from\":\"%s\"}";
+    assertEquals(
+        List.of(
+            request.formatted("2026-05-31T22:00:00Z"), request.formatted("2026-06-05T07:00:00Z")),
+        requests.subList(1, 3));
+  }
+
+  @Test
+  void auditListPassesItsFilters() {
+    answers.put(
+        "GET /audit?subject=a&from=2026-12-24T00%3A00%3A00Z&limit=100",
+        "{\"records\":[{\"at\":\"2026-12-24T08:00:00Z\",\"actor\":\"ci\",\"action\":\"POST /jobs\","
+            + "\"subject\":\"a\",\"result\":\"done\",\"count\":1}]}");
+    assertEquals(0, runInNewYork("audit", "list", "--subject", "a", "--since", "24h"), this::err);
+    assertEquals(
+        """
+        TIME                  ACTOR   ACTION       SUBJECT   RESULT   COUNT
+        2026-12-24 03:00:00   ci      POST /jobs   a         done     1
+        """,
+        out());
+  }
+
+  @Test
+  void theReasonForADeletionOrMoveReachesTheServer() {
+    answers.put("POST /jobs/bulk", "{\"done\":1}");
+    assertEquals(0, run("jobs", "delete", "a", "--reason", "obsolete"), this::err);
+    assertEquals("job/a deleted\n", out());
+    assertEquals(0, run("jobs", "move", "a", "--by", "1h", "--reason", "late"), this::err);
+    assertEquals(
+        List.of(
+            "POST /jobs/bulk {\"action\":\"delete\",\"reason\":\"obsolete\",\"ids\":[\"a\"]}",
+            "POST /jobs/bulk {\"action\":\"move\",\"reason\":\"late\",\"by\":\"1h\",\"ids\":[\"a\"]}"),
+        requests);
+    answers.put("POST /jobs/bulk", "{\"refusals\":[{\"job_id\":\"a\",\"detail\":\"not found\"}]}");
+    assertEquals(1, run("jobs", "delete", "a", "--reason", "obsolete"));
+    assertEquals("job/a: not found\n", err());
+  }
+}
