@@ -3,7 +3,7 @@
 #
 # Both metrics are 0 when another node wouldn't help: if most nodes had no threads waiting for a CPU in the last two
 # minutes, the receivers are the bottleneck. Deliveries that wait for a slow receiver, and the backlog from an outage,
-# don't count as late.
+# don't count as late. Where the kernel doesn't report that waiting time, a node's CPU time is used instead.
 rules:
   custom:
     # How long the oldest due delivery has been waiting.
@@ -18,7 +18,11 @@ rules:
         max by (<<.GroupBy>>) (scheduled_db_oldest_due_age_seconds{<<.LabelMatchers>>})
         * on (<<.GroupBy>>) (
           avg by (<<.GroupBy>>) (
-            clamp_max(rate(process_cpu_wait_seconds_total{<<.LabelMatchers>>}[2m]), 1)
+            clamp_max(
+              rate(process_cpu_wait_seconds_total{<<.LabelMatchers>>}[2m])
+              or rate(process_cpu_seconds_total{<<.LabelMatchers>>}[2m]),
+              1
+            )
           ) > bool 0.5
         )
 
@@ -38,6 +42,10 @@ rules:
         )
         * on (<<.GroupBy>>) (
           avg by (<<.GroupBy>>) (
-            clamp_max(rate(process_cpu_wait_seconds_total{<<.LabelMatchers>>}[2m]), 1)
+            clamp_max(
+              rate(process_cpu_wait_seconds_total{<<.LabelMatchers>>}[2m])
+              or rate(process_cpu_seconds_total{<<.LabelMatchers>>}[2m]),
+              1
+            )
           ) > bool 0.5
         )

@@ -60,3 +60,24 @@ tests:
     promql_expr_test:
       - {expr: DELAY, eval_time: 4m, exp_samples: [{labels: '{job="db"}', value: 0}]}
       - {expr: BACKLOG, eval_time: 4m, exp_samples: [{labels: '{job="db"}', value: 0}]}
+
+  - name: CPU time decides if the kernel doesn't report waiting time
+    interval: 15s
+    input_series:
+      - {series: 'scheduled_db_oldest_due_age_seconds{namespace="p",job="db",node="n1"}', values: '12x40'}
+      - {series: 'scheduled_db_slot_entries{namespace="p",job="db",node="n1",slot="overdue"}', values: '6000x40'}
+      - {series: 'scheduled_db_calls_in_flight{namespace="p",job="db",node="n1"}', values: '1000x40'}
+      - {series: 'process_cpu_seconds_total{namespace="p",job="db",node="n1"}', values: '0+14x20 281+1x20'}
+    promql_expr_test:
+      - {expr: DELAY, eval_time: 4m, exp_samples: [{labels: '{job="db"}', value: 12}]}
+      - {expr: BACKLOG, eval_time: 4m, exp_samples: [{labels: '{job="db"}', value: 5000}]}
+      - {expr: DELAY, eval_time: 9m, exp_samples: [{labels: '{job="db"}', value: 0}]}
+
+  - name: CPU time is ignored if the kernel reports waiting time
+    interval: 15s
+    input_series:
+      - {series: 'scheduled_db_oldest_due_age_seconds{namespace="p",job="db",node="n1"}', values: '12x20'}
+      - {series: 'process_cpu_wait_seconds_total{namespace="p",job="db",node="n1"}', values: '0+1x20'}
+      - {series: 'process_cpu_seconds_total{namespace="p",job="db",node="n1"}', values: '0+15x20'}
+    promql_expr_test:
+      - {expr: DELAY, eval_time: 4m, exp_samples: [{labels: '{job="db"}', value: 0}]}
