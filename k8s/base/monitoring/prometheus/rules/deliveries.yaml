@@ -186,3 +186,26 @@ groups:
           summary: Node {{ $labels.node }} is near its limit of calls in flight
           description: "{{ $value }} calls are in flight. At MAX_IN_FLIGHT, further calls have to wait."
           runbook: docs/alerts.md#scheduleddbinflightlimit
+
+      - alert: ScheduledDbTimeZoneDataDiffers
+        expr: count by (namespace, job) (count by (namespace, job, version) (scheduled_db_time_zone_data_info)) > 1
+        for: 1h
+        labels:
+          severity: warning
+        annotations:
+          summary: The nodes of {{ $labels.job }} have different time zone data
+          description: "{{ $value }} versions are in use, so a job's time can depend on which node schedules it."
+          runbook: docs/alerts.md#scheduleddbtimezonedatadiffers
+
+      # Rescheduling must wait until all nodes have the same data.
+      - alert: ScheduledDbJobsNeedRescheduling
+        expr: |
+          max by (namespace, job) (scheduled_db_time_zone_affected_jobs) > 0
+          unless count by (namespace, job) (count by (namespace, job, version) (scheduled_db_time_zone_data_info)) > 1
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: Jobs of {{ $labels.job }} were scheduled with outdated time zone data
+          description: "{{ $value }} jobs will next run at the wrong local time. Run: scheduled-db cluster reschedule"
+          runbook: docs/alerts.md#scheduleddbjobsneedrescheduling

@@ -169,3 +169,48 @@ tests:
         eval_time: 10m15s
         exp_samples:
           - {labels: '{alertname="ScheduledDbInFlightLimit"}', value: 1}
+  - name: one node keeps older time zone data
+    interval: 1m
+    input_series:
+      - {series: 'scheduled_db_time_zone_data_info{namespace="p",job="scheduled-db",node="n1",version="2026f"}', values: '1x70'}
+      - {series: 'scheduled_db_time_zone_data_info{namespace="p",job="scheduled-db",node="n2",version="2026f"}', values: '1x70'}
+      - {series: 'scheduled_db_time_zone_data_info{namespace="p",job="scheduled-db",node="n3",version="2026a"}', values: '1x70'}
+      - {series: 'scheduled_db_time_zone_affected_jobs{namespace="p",job="scheduled-db",node="n1"}', values: '4x70'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 59m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 61m
+        exp_samples:
+          - {labels: '{alertname="ScheduledDbTimeZoneDataDiffers"}', value: 1}
+  - name: two clusters have different time zone data
+    interval: 1m
+    input_series:
+      - {series: 'scheduled_db_time_zone_data_info{namespace="p",job="scheduled-db",node="n1",version="2026f"}', values: '1x70'}
+      - {series: 'scheduled_db_time_zone_data_info{namespace="p",job="other",node="n1",version="2026a"}', values: '1x70'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 65m
+        exp_samples: []
+  - name: jobs are rescheduled some time after a rolling update of the time zone data
+    interval: 1m
+    input_series:
+      - {series: 'scheduled_db_time_zone_data_info{namespace="p",job="scheduled-db",node="n1",version="2026f"}', values: '1x70'}
+      - {series: 'scheduled_db_time_zone_data_info{namespace="p",job="scheduled-db",node="n2",version="2026a"}', values: '1x19 stale'}
+      - {series: 'scheduled_db_time_zone_data_info{namespace="p",job="scheduled-db",node="n2",version="2026f"}', values: '_x20 1x50'}
+      - {series: 'scheduled_db_time_zone_affected_jobs{namespace="p",job="scheduled-db",node="n1"}', values: '4x39 0x30'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 29m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 31m
+        exp_samples:
+          - {labels: '{alertname="ScheduledDbJobsNeedRescheduling"}', value: 1}
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 41m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 65m
+        exp_samples: []
