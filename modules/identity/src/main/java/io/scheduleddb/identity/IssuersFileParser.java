@@ -1,14 +1,9 @@
 package io.scheduleddb.identity;
 
-import jakarta.json.Json;
 import jakarta.json.JsonArray;
-import jakarta.json.JsonConfig;
-import jakarta.json.JsonException;
 import jakarta.json.JsonObject;
-import jakarta.json.JsonReader;
 import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
-import java.io.StringReader;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,10 +25,6 @@ public final class IssuersFileParser {
       List.of(
           "issuer", "audience", "rules", "jwks_url", "jwks_file", "ca_file", "token_file", "proxy");
 
-  /// Rejects repeated names, of which all but the last would otherwise be dropped silently.
-  private static final Map<String, ?> STRICT =
-      Map.of(JsonConfig.KEY_STRATEGY, JsonConfig.KeyStrategy.NONE);
-
   private final String name;
   private final Roles roles;
 
@@ -45,14 +36,9 @@ public final class IssuersFileParser {
   /// @param roles the roles that rules may grant
   /// @throws IllegalArgumentException if the file is invalid; the message names the issuer
   public static List<MachineIssuer> parse(String json, Roles roles) {
-    try (JsonReader reader =
-        Json.createReaderFactory(STRICT).createReader(new StringReader(json))) {
-      return reader.readObject().entrySet().stream()
-          .map(each -> new IssuersFileParser(each.getKey(), roles).issuer(each.getValue()))
-          .toList();
-    } catch (JsonException | IllegalStateException e) {
-      throw new IllegalArgumentException("the issuers must be a JSON object: " + e.getMessage(), e);
-    }
+    return ConfigurationJson.read(json, "issuer").entrySet().stream()
+        .map(each -> new IssuersFileParser(each.getKey(), roles).issuer(each.getValue()))
+        .toList();
   }
 
   private MachineIssuer issuer(JsonValue value) {

@@ -3,14 +3,10 @@ package io.scheduleddb.identity;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.access.KeyBinding;
 import io.scheduleddb.api.access.Scope;
-import jakarta.json.Json;
 import jakarta.json.JsonArray;
-import jakarta.json.JsonException;
 import jakarta.json.JsonObject;
-import jakarta.json.JsonReader;
 import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
-import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
@@ -38,15 +34,9 @@ public final class RolesFileParser {
 
   /// @throws IllegalArgumentException if the file is invalid; the message names the role
   public static Roles parse(String json) {
-    try (JsonReader reader = Json.createReader(new StringReader(json))) {
-      List<Role> roles = new ArrayList<>();
-      for (Map.Entry<String, JsonValue> each : reader.readObject().entrySet()) {
-        roles.add(role(each.getKey(), each.getValue()));
-      }
-      return Roles.with(roles);
-    } catch (JsonException | IllegalStateException e) {
-      throw new IllegalArgumentException("the roles must be a JSON object: " + e.getMessage(), e);
-    }
+    List<Role> roles = new ArrayList<>();
+    ConfigurationJson.read(json, "role").forEach((name, value) -> roles.add(role(name, value)));
+    return Roles.with(roles);
   }
 
   private static Role role(String name, JsonValue value) {

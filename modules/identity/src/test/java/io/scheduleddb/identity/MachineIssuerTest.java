@@ -150,7 +150,7 @@ class MachineIssuerTest {
         "'rules': [{'claims': {'sub': 'a*b'}, 'role': 'viewer'}]    | a prefix followed by one *",
         "'rules': [{'claims': {'id': 74}, 'role': 'viewer'}]        | a string or a list of strings",
         "'rules': [{'claims': {'sub': 'a'}, 'role': 'root'}]        | unknown role \"root\"",
-        "'rules': [{'claims': {'a': 'b', 'a': 'c'}, 'role': 'viewer'}] | Duplicate key",
+        "'rules': [{'claims': {'a': 'b', 'a': 'c'}, 'role': 'viewer'}] | has the key \"a\" twice",
         "'rule': []                                                 | unknown field \"rule\"",
         "'jwks_url': 'ftp://keys'                                   | an http or https URL",
         "'ca_file': 'missing.crt'                                   | not a readable file",

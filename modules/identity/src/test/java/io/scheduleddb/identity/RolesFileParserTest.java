@@ -57,6 +57,29 @@ class RolesFileParserTest {
     assertFalse(roles.hasImplicitAdmin());
   }
 
+  private static String error(String json) {
+    return assertThrows(IllegalArgumentException.class, () -> RolesFileParser.parse(json))
+        .getMessage();
+  }
+
+  @Test
+  void noPartOfTheFileIsDroppedSilently() {
+    String role = "\"billing\": {\"scopes\": [\"read\"]}";
+    assertEquals(
+        "the role \"billing\" is defined twice (line 2)", error("{" + role + ",\n" + role + "}"));
+    assertEquals(
+        "the role \"a\" has the key \"team\" twice (line 1)",
+        error("{\"a\": {\"scopes\": \"read\", \"labels\": {\"team\": \"x\", \"team\": \"y\"}}}"));
+    assertTrue(error("{" + role + "}, \"a\": {}}").startsWith("the roles must be a JSON object"));
+  }
+
+  @Test
+  void ignoresAByteOrderMark() {
+    assertNotNull(
+        RolesFileParser.parse("\uFEFF{\"support\": {\"scopes\": [\"read\"]}}")
+            .of(Set.of("support")));
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

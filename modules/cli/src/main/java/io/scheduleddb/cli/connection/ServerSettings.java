@@ -3,9 +3,8 @@ package io.scheduleddb.cli.connection;
 import io.scheduleddb.cli.terminal.CliException;
 import io.scheduleddb.cli.terminal.ClientVariables;
 import io.scheduleddb.cli.terminal.Terminal;
-import java.io.IOException;
+import io.scheduleddb.cli.terminal.TextFile;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +42,7 @@ public record ServerSettings(
     String caFile = flags.caFile() == null ? base.caFile() : flags.caFile();
     return new ServerSettings(
         url(base.url()),
-        key == null && keyFile != null ? key(Path.of(keyFile)) : key,
+        key == null && keyFile != null ? key(keyFile, terminal) : key,
         caFile == null ? null : Path.of(caFile),
         Namespaces.checked(namespace(flags, base, terminal)));
   }
@@ -92,14 +91,15 @@ public record ServerSettings(
 
   /// Returns the first key in a file. The admin key file may contain comments, and has two keys
   /// during a rotation.
-  private static String key(Path file) {
+  private static String key(String file, Terminal terminal) {
     try {
-      return Files.readAllLines(file).stream()
+      return TextFile.read(file, terminal)
+          .lines()
           .map(String::strip)
           .filter(line -> !line.isEmpty() && !line.startsWith("#"))
           .findFirst()
           .orElse("");
-    } catch (IOException e) {
+    } catch (CliException e) {
       throw CliException.usage("cannot read the key file " + file);
     }
   }
