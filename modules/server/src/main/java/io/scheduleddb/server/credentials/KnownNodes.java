@@ -97,17 +97,15 @@ public final class KnownNodes {
         || addresses.elements().stream().anyMatch(certificate::covers);
   }
 
-  /// Asks all known nodes for their members. Blocks for up to two seconds. Returns false if the log
-  /// isn't running yet.
-  boolean refresh() {
+  /// Asks all known nodes for their members, if the log is running. Blocks for up to two seconds.
+  void refresh() {
     Function<String, PeerStatus> ask = status;
     if (ask == null) {
-      return false;
+      return;
     }
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       addresses.elements().forEach(address -> threads.execute(() -> learn(ask, address)));
     }
-    return true;
   }
 
   private void learn(Function<String, PeerStatus> ask, String address) {

@@ -9,6 +9,8 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
@@ -22,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 public final class NodeTls {
   private static final Comparator<X509Certificate> BY_EXPIRY =
       Comparator.comparing(CertificateRules::expiry);
+
+  private static final long UNKNOWN_PEER_GRACE_SECONDS = 15;
 
   private final TlsFiles files;
   private final CertificateRules rules;
@@ -60,7 +64,12 @@ public final class NodeTls {
 
     PeerCertificates peers =
         new PeerCertificates(
-            place.peerNames, knownNodes, Thread::startVirtualThread, System::nanoTime);
+            place.peerNames,
+            knownNodes,
+            Thread::startVirtualThread,
+            CompletableFuture.delayedExecutor(
+                UNKNOWN_PEER_GRACE_SECONDS, TimeUnit.SECONDS, Thread::startVirtualThread),
+            System::nanoTime);
     X509ExtendedTrustManager nodes =
         mutual() ? AuthorityFile.trusting(List.of(authorities)) : TrustedAuthorities.of(null);
     raftTrust = new InspectingTrustManager(nodes, peers::require);

@@ -26,6 +26,7 @@ final class PeerCertificates implements PeerVerifier {
   private final List<String> peerNames;
   private final KnownNodes known;
   private final Executor background;
+  private final Executor delayed;
   private final LongSupplier nanoTime;
 
   /// Avoids comparing names for every message between nodes.
@@ -36,11 +37,18 @@ final class PeerCertificates implements PeerVerifier {
   private volatile long refreshedAt;
 
   /// @param peerNames the entries of `TLS_PEER_NAMES`
+  /// @param background runs a task on another thread
+  /// @param delayed runs a task after a new member has had time to become known
   PeerCertificates(
-      List<String> peerNames, KnownNodes known, Executor background, LongSupplier nanoTime) {
+      List<String> peerNames,
+      KnownNodes known,
+      Executor background,
+      Executor delayed,
+      LongSupplier nanoTime) {
     this.peerNames = peerNames;
     this.known = known;
     this.background = background;
+    this.delayed = delayed;
     this.nanoTime = nanoTime;
     this.accepted = new RecentSet<>(MAX_CERTIFICATES, Duration.ofSeconds(5), nanoTime);
     this.logged = new RecentSet<>(MAX_CERTIFICATES, Duration.ofMinutes(1), nanoTime);
@@ -84,7 +92,7 @@ final class PeerCertificates implements PeerVerifier {
     return null;
   }
 
-  /// Logs the refusal only if the name is still unknown afterward.
+  /// Logs the refusal only if the name stays unknown, because new members are refused briefly too.
   private void refresh(X509Certificate certificate, CertificateProfile profile, String reason) {
     if (nanoTime.getAsLong() - refreshedAt < REFRESH_INTERVAL.toNanos()
         || !refreshing.compareAndSet(false, true)) {
@@ -92,9 +100,12 @@ final class PeerCertificates implements PeerVerifier {
     }
     background.execute(() -> {
       try {
-        if (known.refresh() && !known.includes(profile)) {
-          var _ = refuse(certificate, reason);
-        }
+        known.refresh();
+        delayed.execute(() -> {
+          if (!known.includes(profile)) {
+            var _ = refuse(certificate, reason);
+          }
+        });
       } finally {
         refreshedAt = nanoTime.getAsLong();
         refreshing.set(false);

@@ -62,7 +62,8 @@ class PeerCertificatesTest {
               LogFormat.NEWEST,
               Set.of("n4.test:8080"));
         });
-    return new PeerCertificates(List.of(peerNames), known, Runnable::run, () -> nanos);
+    return new PeerCertificates(
+        List.of(peerNames), known, Runnable::run, Runnable::run, () -> nanos);
   }
 
   private void addMember(String host) {
