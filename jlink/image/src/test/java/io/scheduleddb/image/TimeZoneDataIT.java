@@ -86,8 +86,9 @@ class TimeZoneDataIT {
         """
         {"id":"%s","cron_expression":"0 9 1 1 *","time_zone":"%s",
          "start_date":"2998-06-01T00:00:00Z","webhook_url":"http://127.0.0.1:9/"}
-        """;
-    ApiClient.Answer answer = api.post("/jobs", job.formatted(id, zone));
+        """
+            .formatted(id, zone);
+    ApiClient.Answer answer = api.post("/jobs", job);
     assertEquals(201, answer.status(), answer.body());
   }
 

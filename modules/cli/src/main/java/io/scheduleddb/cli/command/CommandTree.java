@@ -37,7 +37,7 @@ public final class CommandTree {
         all);
     all.put("namespaces", NamespaceCommands::command);
     group(
-        "cluster", "Show nodes, remove a node or transfer leadership.", ClusterCommands::all, all);
+        "cluster", "Manage nodes and leadership, and reschedule jobs.", ClusterCommands::all, all);
     group("deliveries", "Pause and resume all deliveries.", DeliveryCommands::all, all);
     all.put("login", LoginCommands::login);
     all.put("logout", LoginCommands::logout);
