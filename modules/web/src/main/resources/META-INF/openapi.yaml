@@ -2307,6 +2307,7 @@ components:
           description: |
             If set, each call carries an OpenID Connect token for this audience in
             `Authorization: Bearer`. Usually the receiver's URL
+        oauth2: {$ref: '#/components/schemas/OAuth2Credentials'}
         timeout: {type: string, description: 'The time limit for one attempt, from connecting to the end of the response. Range: 1 ms to 1 h. Default: `30s`'}
         retry: {$ref: '#/components/schemas/RetryRequest'}
         delivery:
@@ -2516,6 +2517,7 @@ components:
         payload_base64: {type: string}
         signing_secret: {type: string}
         oidc_audience: {type: string}
+        oauth2: {$ref: '#/components/schemas/OAuth2Credentials'}
         timeout: {type: string, example: PT30S}
         retry: {$ref: '#/components/schemas/RetryPolicy'}
         delivery: {type: string}
@@ -2813,6 +2815,20 @@ components:
         error_type: {type: string, description: As in an attempt}
         error_message: {type: string}
         response_time_ms: {type: integer, format: int64}
+    OAuth2Credentials:
+      type: object
+      additionalProperties: true
+      description: The OAuth 2.0 client credentials with which calls get an access token
+      required: [token_url, client_id, client_secret]
+      properties:
+        token_url: {type: string, description: The URL of the token endpoint}
+        client_id: {type: string, maxLength: 1024}
+        client_secret: {type: string, description: 'A reference to the stored secret that holds the client secret, as `{secret:NAME}`'}
+        client_auth: {type: string, description: '`basic` sends the client ID and secret in the `Authorization` header, and `post` in the form. Default: `basic`'}
+        scope: {type: string, maxLength: 1024, description: The space-separated scopes to request}
+        audience: {type: string, maxLength: 1024, description: 'The `audience` parameter, which Auth0 requires'}
+        resource: {type: string, maxLength: 1024, description: The `resource` parameter of RFC 8707}
+        origin: {type: string, description: 'Required for a queue, and not allowed for a job: the only scheme, host and port that get the token'}
     QueueRequest:
       type: object
       properties:
@@ -2820,6 +2836,7 @@ components:
         concurrency: {type: integer, format: int32, minimum: 1, maximum: 1000, description: The maximum number of concurrent calls. Unlimited if omitted}
         key_concurrency: {type: integer, format: int32, minimum: 1, maximum: 1000, description: 'The maximum number of concurrent jobs with the same `concurrency_key`. Default: 1'}
         signing_secret: {type: string, pattern: '^[A-Za-z0-9._~-]{1,128}$', description: The name of the secret that signs the calls of jobs that don't set their own}
+        oauth2: {$ref: '#/components/schemas/OAuth2Credentials'}
         on_failure: {$ref: '#/components/schemas/NoticeRule'}
         on_success: {$ref: '#/components/schemas/NoticeRule'}
         paused: {type: boolean, description: Whether the queue is paused. Unchanged if omitted}
@@ -2835,6 +2852,7 @@ components:
         concurrency: {type: integer, format: int32}
         key_concurrency: {type: integer, format: int32}
         signing_secret: {type: string}
+        oauth2: {$ref: '#/components/schemas/OAuth2Credentials'}
         on_failure: {$ref: '#/components/schemas/NoticeRule'}
         on_success: {$ref: '#/components/schemas/NoticeRule'}
         paused: {type: boolean}
@@ -2850,6 +2868,7 @@ components:
         concurrency: {type: integer, format: int32}
         key_concurrency: {type: integer, format: int32}
         signing_secret: {type: string}
+        oauth2: {$ref: '#/components/schemas/OAuth2Credentials'}
         on_failure: {$ref: '#/components/schemas/NoticeRule'}
         on_success: {$ref: '#/components/schemas/NoticeRule'}
         paused: {type: boolean}

@@ -162,7 +162,7 @@ CREATE TABLE queue (
   paused          INTEGER NOT NULL,
   reason          TEXT,
   next_start      INTEGER NOT NULL DEFAULT 0
-, signing_secret TEXT, on_failure TEXT, on_success TEXT, checksum INTEGER) STRICT, WITHOUT ROWID;
+, signing_secret TEXT, on_failure TEXT, on_success TEXT, checksum INTEGER, oauth2 TEXT) STRICT, WITHOUT ROWID;
 CREATE TABLE queue_hold (
   queue TEXT PRIMARY KEY,
   until INTEGER NOT NULL

@@ -142,6 +142,7 @@ function Settings({ job, payload, zone }) {
     ['Time zone', job.time_zone],
     ['Exclusion calendars', job.exclude_calendars?.join(', ')],
     ['Receiver', job.webhook_url ? html`<code>${job.webhook_method || 'POST'} ${job.webhook_url}</code>` : 'None'],
+    ['OAuth 2.0', job.oauth2 && html`Client <code>${job.oauth2.client_id}</code> at <code>${job.oauth2.token_url}</code>`],
     ['Queue', job.queue && html`<a href="#/jobs${query({ queue: job.queue })}">${job.queue}</a>`],
     ['Labels', labels.length > 0 && labels.map(label => html`
       <a class="tag" href="#/jobs${query({ label })}">${label}</a>`)],

@@ -121,6 +121,11 @@ public abstract class JobSettings<T extends JobSettings<T>> {
     return set("signing_secret", name);
   }
 
+  /** Sends an OAuth 2.0 access token with each call. The server fetches and renews it. */
+  public T oauth2(OAuth2Credentials credentials) {
+    return set("oauth2", credentials.fields());
+  }
+
   /** Sends an OpenID Connect token for this audience with each call. */
   public T oidcAudience(String audience) {
     return set("oidc_audience", audience);

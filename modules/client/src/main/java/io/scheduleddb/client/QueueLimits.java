@@ -52,6 +52,16 @@ public final class QueueLimits {
     return set("on_success", rule.fields(false));
   }
 
+  /**
+   * Sends an OAuth 2.0 access token with the calls of jobs that have no credentials of their own.
+   *
+   * @param origin the only scheme, host and port that get the token, such as {@code
+   *     https://api.example.com}
+   */
+  public QueueLimits oauth2(String origin, OAuth2Credentials credentials) {
+    return set("oauth2", credentials.with("origin", origin).fields());
+  }
+
   /** Sets any other field of the queue. */
   public QueueLimits set(String name, @Nullable Object value) {
     fields.put(name, value);

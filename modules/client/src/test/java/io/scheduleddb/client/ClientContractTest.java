@@ -25,27 +25,20 @@ class ClientContractTest {
   private static final Pattern FIELD = Pattern.compile("(?m)^        (\\w+):");
 
   private static final Map<Class<?>, Object> ARGUMENTS =
-      Map.of(
-          String.class,
-          "{}",
-          String[].class,
-          new String[] {"a"},
-          Object.class,
-          "a",
-          int.class,
-          1,
-          long.class,
-          1L,
-          Duration.class,
-          Duration.ofSeconds(1),
-          Instant.class,
-          Instant.EPOCH,
-          RetryPolicy.class,
-          new RetryPolicy(),
-          MisfirePolicy.class,
-          MisfirePolicy.SKIP,
-          OverlapPolicy.class,
-          OverlapPolicy.SKIP);
+      Map.ofEntries(
+          Map.entry(String.class, "{}"),
+          Map.entry(String[].class, new String[] {"a"}),
+          Map.entry(Object.class, "a"),
+          Map.entry(NotificationRule.class, NotificationRule.to("http://a.test/")),
+          Map.entry(byte[].class, new byte[1]),
+          Map.entry(int.class, 1),
+          Map.entry(long.class, 1L),
+          Map.entry(Duration.class, Duration.ofSeconds(1)),
+          Map.entry(Instant.class, Instant.EPOCH),
+          Map.entry(RetryPolicy.class, new RetryPolicy()),
+          Map.entry(MisfirePolicy.class, MisfirePolicy.SKIP),
+          Map.entry(OverlapPolicy.class, OverlapPolicy.SKIP),
+          Map.entry(OAuth2Credentials.class, OAuth2Credentials.of("http://id.test/", "a", "a")));
 
   @Test
   void everyMethodSetsAFieldThatTheServerTakes() throws Exception {

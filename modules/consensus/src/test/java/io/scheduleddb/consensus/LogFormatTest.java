@@ -4,12 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.codec.ProtoWriter;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.consensus.codec.CommandCodec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
@@ -89,6 +92,28 @@ class LogFormatTest {
     assertEquals(List.of(), undecided, "without `// since 4` or later");
     int newest = schema.values().stream().mapToInt(Integer::intValue).max().orElseThrow();
     assertTrue(newest <= LogFormat.NEWEST, "LogFormat.NEWEST is less than " + newest);
+  }
+
+  @Test
+  void aNamespaceDoesNotHideTheFormatOfNewerFields() {
+    for (String sample : List.of("create-job-oauth", "create-job-binary")) {
+      Command.CreateJob create = (Command.CreateJob) LogSamples.all().get(sample);
+      JobSpec own = create.spec();
+      JobSpec spec =
+          new JobSpec(
+              new JobId("billing/report"),
+              own.schedule(),
+              own.bounds(),
+              own.policies(),
+              own.target(),
+              own.retry(),
+              own.metadata(),
+              own.jitter(),
+              own.exclude(),
+              own.placement());
+      assertEquals(
+          18, LogFormat.of(new Command.CreateJob(spec, Instant.EPOCH, null, null)), sample);
+    }
   }
 
   @Test

@@ -17,6 +17,7 @@ import io.scheduleddb.api.job.JobMetadata;
 import io.scheduleddb.api.job.JobNotices;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.NoticeRule;
+import io.scheduleddb.api.job.OAuthClient;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Pause;
 import io.scheduleddb.api.job.Policies;
@@ -95,6 +96,18 @@ public final class LogSamples {
         null);
   }
 
+  private static OAuthClient oauth(String origin) {
+    return new OAuthClient(
+        "https://id.example.com/token",
+        "scheduler",
+        "{secret:billing}",
+        OAuthClient.Authentication.POST,
+        "read write",
+        "billing",
+        "urn:billing",
+        origin);
+  }
+
   private static JobSpec binary() {
     return full()
         .with(
@@ -137,6 +150,9 @@ public final class LogSamples {
     all.put("create-job-uncalled", new Command.CreateJob(uncalled(), TIME, null, null));
     all.put("create-job-signed", new Command.CreateJob(signed(), TIME, null, null));
     all.put("create-job-binary", new Command.CreateJob(binary(), TIME, null, null));
+    all.put(
+        "create-job-oauth",
+        new Command.CreateJob(full().with(TARGET.with(oauth(""))), TIME, null, null));
     all.put("create-job-name", new Command.CreateJob(named(), TIME, null, null));
     all.put("create-job-line", new Command.CreateJob(inLine(), TIME, null, null));
     all.put(
@@ -338,6 +354,20 @@ public final class LogSamples {
     all.put(
         "put-queue-telling",
         new Command.PutQueue(new Queue("mail", null, 0, 1, false, null, null, notices), false));
+    all.put(
+        "put-queue-oauth",
+        new Command.PutQueue(
+            new Queue(
+                "mail",
+                null,
+                0,
+                1,
+                false,
+                null,
+                null,
+                JobNotices.NONE,
+                oauth("https://example.com")),
+            false));
     all.put("set-default-notices", new Command.SetDefaultNotices(notices));
     all.put("set-default-notices-least", new Command.SetDefaultNotices(JobNotices.NONE));
     all.put(

@@ -21,6 +21,7 @@ final class CallContext implements AutoCloseable {
   private final Dialer dialer;
   private final TargetCheck check;
   private final ConnectionPool pool;
+  private final AccessTokenCache accessTokens = new AccessTokenCache(System::nanoTime);
   private final ScheduledThreadPoolExecutor deadlines;
 
   CallContext(CourierOptions options) {
@@ -49,6 +50,10 @@ final class CallContext implements AutoCloseable {
   /// Implements [io.scheduleddb.api.delivery.Courier#rejectionReason].
   @Nullable String rejectionReason(String url) {
     return check.rejectionReason(url);
+  }
+
+  AccessTokenCache accessTokens() {
+    return accessTokens;
   }
 
   String userAgent() {

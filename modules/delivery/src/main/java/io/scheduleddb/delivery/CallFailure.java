@@ -47,6 +47,7 @@ record CallFailure(ErrorType type, String message) {
           new CallFailure(ErrorType.CONNECTION_ERROR, receiver + ": " + messageOf(e));
       case BlockedTargetException e ->
           new CallFailure(ErrorType.BLOCKED, receiver + ": " + e.getMessage());
+      case TokenRequestException e -> e.failure();
       case MalformedTargetException e ->
           new CallFailure(ErrorType.UNKNOWN, receiver + ": " + e.getMessage());
       default ->

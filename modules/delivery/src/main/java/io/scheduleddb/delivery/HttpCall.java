@@ -3,11 +3,15 @@ package io.scheduleddb.delivery;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.Courier.Caller;
 import io.scheduleddb.api.delivery.Courier.Delivery;
+import io.scheduleddb.api.job.OAuthClient;
+import io.scheduleddb.api.job.Target.Header;
+import io.scheduleddb.api.secret.SecretMask;
 import io.scheduleddb.delivery.connection.OriginConnection;
 import io.scheduleddb.delivery.response.PartialResponse;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -33,6 +37,7 @@ final class HttpCall implements Runnable {
   private @Nullable Thread thread;
 
   private String receiver = "receiver";
+  private AccessTokenCache.@Nullable Token token;
   private boolean withheld;
   private boolean answered;
 
@@ -84,6 +89,9 @@ final class HttpCall implements Runnable {
     }
     State was = end();
     int status = response.status();
+    if (token != null) {
+      token.answered(status);
+    }
     if (thrown == null || isDecided(was)) {
       return status / 100 == 2 ? null : CallFailure.status(receiver, status);
     }
@@ -103,7 +111,7 @@ final class HttpCall implements Runnable {
   private void exchange(Instant startedAt) throws IOException, InterruptedException {
     OutgoingRequest request =
         OutgoingRequest.of(
-            delivery,
+            authorized(),
             startedAt,
             context.userAgent(),
             context.options().signing(),
@@ -126,6 +134,19 @@ final class HttpCall implements Runnable {
         connection.close();
       }
     }
+  }
+
+  /// Returns the delivery with its OAuth access token, if it needs one.
+  private Delivery authorized() throws InterruptedException {
+    OAuthClient client = delivery.target().proof().oauth();
+    if (client == null) {
+      return delivery;
+    }
+    TokenRequest request = new TokenRequest(client, context);
+    receiver = request.endpoint();
+    token = context.accessTokens().token(delivery.job().namespace(), client, request::send);
+    Header header = new Header("Authorization", "Bearer " + token.value());
+    return delivery.with(delivery.target().with(header), delivery.signing());
   }
 
   /// Sends the request, reads the response, and returns whether the connection is reusable. The
@@ -151,10 +172,15 @@ final class HttpCall implements Runnable {
         startedAt,
         endedAt,
         response.status(),
-        response.excerpt(),
+        withoutToken(response.excerpt()),
         failure == null ? null : failure.type(),
-        failure == null ? null : failure.message(),
+        failure == null ? null : withoutToken(failure.message()),
         response.retryAfter(endedAt));
+  }
+
+  /// Only the node that makes the call knows the token, so it is masked here.
+  private @Nullable String withoutToken(@Nullable String text) {
+    return text == null || token == null ? text : SecretMask.hide(text, List.of(token.value()));
   }
 
   private synchronized boolean isBegun() {

@@ -40,9 +40,16 @@ final class OutgoingRequest {
       throw new MalformedTargetException("the method can't be sent");
     }
     byte[] body = RequestBody.of(delivery, method, now);
+    return of(
+        method, url, RequestHeaders.of(delivery, body, now, userAgent, signing), body, proxies);
+  }
+
+  /// Builds a request, adding the framing and proxy headers to `own`.
+  static OutgoingRequest of(
+      String method, HttpUrl url, List<Header> own, byte[] body, EgressProxies proxies) {
     List<Header> headers = new ArrayList<>();
     headers.add(new Header("Host", url.authority()));
-    headers.addAll(RequestHeaders.of(delivery, body, now, userAgent, signing));
+    headers.addAll(own);
     if (body.length > 0 || !RequestBody.isBare(method)) {
       headers.add(new Header("Content-Length", Integer.toString(body.length)));
     }

@@ -166,7 +166,7 @@ public final class Scheduler {
         new ReplicatedRedeliveryService(commandClient, dueTimes, clock);
     InsightService insight = insight(commandClient, capacity, dueTimes);
     ReplicatedCalendarService calendars = new ReplicatedCalendarService(commandClient);
-    ReplicatedQueueService queues = new ReplicatedQueueService(commandClient, clock);
+    ReplicatedQueueService queues = new ReplicatedQueueService(commandClient, courier, clock);
     ReplicatedApiKeyService keys = new ReplicatedApiKeyService(commandClient, clock);
     ReplicatedSecretService secrets = new ReplicatedSecretService(commandClient, cipher, clock);
     ReplicatedAuditService audit = new ReplicatedAuditService(commandClient);
@@ -225,7 +225,8 @@ public final class Scheduler {
         new RetryRules(
             new Backoff(random),
             new FollowingOccurrences(reader, dueTimes),
-            new ThrottledReceivers(reader));
+            new ThrottledReceivers(reader),
+            reader);
     return new Dispatcher(
         options,
         inbox,

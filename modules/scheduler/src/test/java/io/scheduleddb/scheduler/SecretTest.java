@@ -8,6 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.Courier;
 import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.job.OAuthClient;
+import io.scheduleddb.api.job.Outcome;
+import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.Command;
@@ -17,9 +20,11 @@ import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.secret.Secret;
 import io.scheduleddb.api.secret.SecretCipher;
 import io.scheduleddb.testkit.cluster.Await;
+import io.scheduleddb.testkit.simulation.SimulatedCourier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -121,6 +126,68 @@ class SecretTest {
     assertEquals(
         List.of(List.of("2"), List.of("1")),
         simulation.deliveries().stream().map(Courier.Delivery::signing).toList());
+  }
+
+  private static OAuthClient oauth(String origin) {
+    return new OAuthClient(
+        "http://id.test/",
+        "id",
+        "{secret:client}",
+        OAuthClient.Authentication.BASIC,
+        "",
+        "",
+        "",
+        origin);
+  }
+
+  private void putQueueWithOAuth() {
+    put("client", "value", Duration.ZERO);
+    Queue queue =
+        new Queue("mail", null, 0, 1, false, null, null, JobNotices.NONE, oauth("http://a.test"));
+    simulation.askServices(services -> services.queues().put(queue, null));
+  }
+
+  private void createInQueue(String id, int second, String url, Target.Header... headers) {
+    JobDraft draft =
+        JobSamples.draft(id, in(second))
+            .with(JobSchema.QUEUE, "mail")
+            .with(JobSchema.WEBHOOK_URL, url)
+            .with(JobSchema.WEBHOOK_HEADERS, List.of(headers));
+    simulation.ask(jobs -> jobs.create(draft));
+  }
+
+  @Test
+  void aQueuesOAuthCredentialsApplyOnlyToItsOrigin() {
+    putQueueWithOAuth();
+    createInQueue("same", 3, "http://A.test:80/hook");
+    createInQueue("host", 4, "http://a.test.example/hook");
+    createInQueue("port", 5, "http://a.test:8080/hook");
+    createInQueue("own", 6, "http://a.test/hook", new Target.Header("authorization", "Basic eA=="));
+    simulation.advance(Duration.ofSeconds(10));
+    assertEquals(
+        Arrays.asList(oauth("http://a.test").withSecret("value"), null, null, null),
+        simulation.deliveries().stream().map(call -> call.target().proof().oauth()).toList());
+  }
+
+  @Test
+  void a401IsRetriedOnlyIfTheCallHadAnAccessToken() {
+    putQueueWithOAuth();
+    simulation.receiver =
+        call -> new SimulatedCourier.Answer(call.attempt() == 1 ? 401 : 200, Duration.ofMillis(3));
+    createInQueue("inherited", 3, "http://a.test/hook");
+    createInQueue("elsewhere", 3, "http://b.test/hook");
+    createInQueue(
+        "header", 3, "http://a.test/hook", new Target.Header("Authorization", "Basic eA=="));
+    JobDraft own = JobSamples.draft("own", in(3)).with(JobSchema.OAUTH2, oauth(""));
+    simulation.ask(jobs -> jobs.create(own));
+    JobDraft once =
+        own.with(JobSchema.ID, "once").with(JobSchema.DELIVERY, Policies.Guarantee.AT_MOST_ONCE);
+    simulation.ask(jobs -> jobs.create(once));
+    simulation.advance(Duration.ofMinutes(1));
+    List.of("inherited", "own")
+        .forEach(id -> assertEquals(List.of(Outcome.COMPLETED), simulation.outcomes(id), id));
+    List.of("elsewhere", "header", "once")
+        .forEach(id -> assertEquals(List.of(Outcome.FAILED), simulation.outcomes(id), id));
   }
 
   @Test

@@ -243,6 +243,38 @@ final class AccessTest {
   }
 
   @Test
+  void aKeyForSomeJobsCannotSendOAuthCredentialsAnywhere() {
+    String mail = key("{\"name\":\"mail\",\"scopes\":[\"read\",\"write\"],\"queues\":[\"mail\"]}");
+    String client =
+        "\"token_url\":\"http://id.test/\",\"client_id\":\"c\",\"client_secret\":\"{secret:c}\"";
+    String job =
+        "{\"id\":\"a\",\"delay\":\"1h\",\"queue\":\"mail\",\"webhook_url\":\"http://a.test/\",\"oauth2\":{"
+            + client
+            + "}}";
+    assertEquals(403, ask(mail, "POST", "/jobs", job).statusCode());
+    assertEquals(201, ask(ADMIN, "POST", "/jobs", job).statusCode());
+    assertEquals(
+        403, ask(mail, "PATCH", "/jobs/a", "{\"webhook_url\":\"http://b.test/\"}").statusCode());
+
+    String queue = "{\"oauth2\":{\"origin\":\"http://a.test\"," + client + "}}";
+    assertEquals(403, ask(mail, "PUT", "/queues/mail", queue).statusCode());
+    assertEquals(201, ask(ADMIN, "PUT", "/queues/mail", queue).statusCode());
+    assertEquals(200, ask(mail, "PUT", "/queues/mail", queue).statusCode());
+    assertEquals(
+        403, ask(mail, "PUT", "/queues/mail", queue.replace("a.test", "b.test")).statusCode());
+
+    String team =
+        key("{\"name\":\"team\",\"scopes\":[\"read\",\"write\"],\"labels\":{\"team\":\"a\"}}");
+    String inQueue =
+        "{\"id\":\"b\",\"delay\":\"1h\",\"queue\":\"mail\",\"labels\":{\"team\":\"a\"},\"webhook_url\":\"http://a.test/\"}";
+    assertEquals(403, ask(team, "POST", "/jobs", inQueue).statusCode());
+    assertEquals(201, ask(mail, "POST", "/jobs", inQueue).statusCode());
+    assertEquals(200, ask(team, "PATCH", "/jobs/b", "{\"delay\":\"2h\"}").statusCode());
+    assertEquals(
+        403, ask(team, "PATCH", "/jobs/b", "{\"webhook_method\":\"DELETE\"}").statusCode());
+  }
+
+  @Test
   void whileKeysAreOptionalRequestsWithoutOneAreCounted() {
     restart(AccessMode.OPTIONAL);
     assertEquals(200, get(null, "/jobs"));

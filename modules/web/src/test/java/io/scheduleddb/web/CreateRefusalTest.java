@@ -161,6 +161,7 @@ final class CreateRefusalTest {
         row("on_success", "[]", "a URL, or an object with url"),
         row("pause_after_failures", "0", "from 1 to 1000"),
         row("payload_base64", "\"a b\"", "not valid base64"),
+        row("oauth2", "1", "an object with token_url"),
         row("oidc_audience", "\" \"", "must not be empty"),
         row("concurrency_key", "\" \"", "must not be empty"),
         row("concurrency_key", text(257), "at most 256"),

@@ -145,6 +145,8 @@ public record JobSpec(
     for (Target.Header header : target.headers()) {
       length += header.name().length() + header.value().length();
     }
+    OAuthClient oauth = target.proof().oauth();
+    length += oauth == null ? 0 : oauth.length();
     Exclusions own = exclude.own();
     return length + (own == null ? 0 : own.length());
   }

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// @param reason the user's reason for the latest pause, or null
 /// @param signingSecret the name of the secret that signs its jobs' calls, or null
 /// @param notices the notification rules for its jobs
+/// @param oauth the credentials for its jobs' access tokens, or null
 public record Queue(
     String name,
     @Nullable Rate rate,
@@ -22,7 +23,8 @@ public record Queue(
     boolean paused,
     @Nullable String reason,
     @Nullable String signingSecret,
-    JobNotices notices) {
+    JobNotices notices,
+    @Nullable OAuthClient oauth) {
   /// The maximum value of `concurrency` and `keyConcurrency`.
   public static final int MAX_CONCURRENCY = 1_000;
 
@@ -32,6 +34,19 @@ public record Queue(
         keyConcurrency >= 1 && keyConcurrency <= MAX_CONCURRENCY,
         "key concurrency",
         keyConcurrency);
+  }
+
+  /// Creates a queue without OAuth credentials.
+  public Queue(
+      String name,
+      @Nullable Rate rate,
+      int concurrency,
+      int keyConcurrency,
+      boolean paused,
+      @Nullable String reason,
+      @Nullable String signingSecret,
+      JobNotices notices) {
+    this(name, rate, concurrency, keyConcurrency, paused, reason, signingSecret, notices, null);
   }
 
   /// Creates a queue with no signing secret and no notification rules.
@@ -71,6 +86,6 @@ public record Queue(
   /// Returns a paused or resumed copy.
   public Queue paused(boolean paused, @Nullable String reason) {
     return new Queue(
-        name, rate, concurrency, keyConcurrency, paused, reason, signingSecret, notices);
+        name, rate, concurrency, keyConcurrency, paused, reason, signingSecret, notices, oauth);
   }
 }

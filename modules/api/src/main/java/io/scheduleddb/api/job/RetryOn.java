@@ -61,6 +61,13 @@ public record RetryOn(List<String> causes) {
     return causes.stream().anyMatch(cause -> matches(cause, error, status));
   }
 
+  /// Returns whether the given failure is retried if the call carried an OAuth access token. The
+  /// default then includes 401, because the next attempt has a new token.
+  public boolean includesWithToken(ErrorType error, int status) {
+    return includes(error, status)
+        || (error == ErrorType.HTTP_ERROR && status == 401 && causes.contains(USUAL));
+  }
+
   private static boolean matches(String cause, ErrorType error, int status) {
     if (cause.equals(USUAL)) {
       return isRetriedByDefault(error, status);

@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The HTTP request that a job makes. If there is no URL, each occurrence completes at its
@@ -42,8 +43,15 @@ public record Target(
   ///
   /// @param secret the name of the signing secret; null to use the default
   /// @param audience the audience of the OpenID Connect token to send; null to send no token
-  public record Proof(@Nullable String secret, @Nullable String audience) {
+  /// @param oauth the credentials for an access token; null to use those of the queue, if any
+  public record Proof(
+      @Nullable String secret, @Nullable String audience, @Nullable OAuthClient oauth) {
     public static final Proof NONE = new Proof(null, null);
+
+    /// Creates settings without OAuth credentials.
+    public Proof(@Nullable String secret, @Nullable String audience) {
+      this(secret, audience, null);
+    }
   }
 
   /// A request header.
@@ -115,6 +123,18 @@ public record Target(
   /// Returns whether the payload is base64 instead of JSON.
   public boolean isBinary() {
     return body == Body.BASE64;
+  }
+
+  /// Returns a copy with one more header.
+  public Target with(Header header) {
+    List<Header> more = Stream.concat(headers.stream(), Stream.of(header)).toList();
+    return new Target(url, method, more, payload, body, timeout, proof);
+  }
+
+  /// Returns a copy with these OAuth credentials.
+  public Target with(@Nullable OAuthClient oauth) {
+    Proof other = new Proof(proof.secret, proof.audience, oauth);
+    return new Target(url, method, headers, payload, body, timeout, other);
   }
 
   /// Returns whether the job makes a call.

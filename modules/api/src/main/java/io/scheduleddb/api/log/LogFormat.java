@@ -34,7 +34,7 @@ import io.scheduleddb.api.secret.SecretText;
 /// | 15 | a replaced job continues even if its next occurrence was already waiting; `max_occurrences` doesn't count a missed occurrence, even if the job had advanced past it |
 /// | 16 | a conditionally rescheduled job is recomputed if one of its calendars changed in the meantime; a paused job without a next occurrence gets one when its schedule allows it again; cancelling ends a waiting redelivery, even right after the preceding call |
 /// | 17 | a reopened occurrence gets no outcome when the schedule skips over it |
-/// | 18 | release 1.1: retrying now; the cluster-wide delivery pause; a rotation keeps all earlier secrets and tokens that are still valid; byte quotas, per-namespace counts and notices at a quota; early purging; commands tied to the job that was read; a fence per call; overlap policies for one-time jobs; formats and headers of notifications; `payload_base64` |
+/// | 18 | release 1.1: retrying now; the cluster-wide delivery pause; a rotation keeps all earlier secrets and tokens that are still valid; byte quotas, per-namespace counts and notices at a quota; early purging; commands tied to the job that was read; a fence per call; overlap policies for one-time jobs; formats and headers of notifications; `payload_base64`; OAuth client credentials |
 ///
 /// Every addition to `log.proto`, and every change to the effect of a command, needs a format. A
 /// release closes the newest format; until then, all changes share it. The number appears here and
@@ -82,6 +82,7 @@ public final class LogFormat {
           Command.DeferOccurrence _,
           Command.ReplaceOccurrences _ ->
           3;
+      case Command.PutQueue put when put.queue().oauth() != null -> 18;
       case Command.PutQueue put -> {
         int secret = put.queue().signingSecret() == null ? 6 : 11;
         yield put.queue().notices().equals(JobNotices.NONE) ? secret : of(put.queue().notices());
@@ -126,7 +127,7 @@ public final class LogFormat {
       return of(spec.notices());
     }
     if (!spec.id().namespace().isDefault()) {
-      return 13;
+      return Math.max(13, JobSchema.since(spec));
     }
     int target = !spec.target().isCalled() ? 10 : hasSecrets(spec.target()) ? 11 : FIRST;
     int overlap =

@@ -2,6 +2,7 @@ package io.scheduleddb.api.schema;
 
 import io.scheduleddb.api.codec.ProtoEnums;
 import io.scheduleddb.api.job.NoticeRule;
+import io.scheduleddb.api.job.OAuthClient;
 import io.scheduleddb.api.job.RetryOn;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.schedule.Exclusions;
@@ -72,6 +73,9 @@ public sealed interface FieldType<T> {
   ///
   /// @param counts whether the rule can have a failure threshold
   record Notice(boolean counts) implements FieldType<NoticeRule> {}
+
+  /// OAuth 2.0 client credentials.
+  record OAuth() implements FieldType<OAuthClient> {}
 
   /// The failures to retry.
   record Causes() implements FieldType<RetryOn> {}

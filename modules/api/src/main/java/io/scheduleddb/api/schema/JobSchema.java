@@ -10,6 +10,7 @@ import static io.scheduleddb.api.schema.JobPart.TARGET;
 import io.scheduleddb.api.codec.ProtoEnums;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.NoticeRule;
+import io.scheduleddb.api.job.OAuthClient;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
@@ -401,6 +402,16 @@ public final class JobSchema {
           """
           If set, each call carries an OpenID Connect token for this audience in
           `Authorization: Bearer`. Usually the receiver's URL\
+          """);
+
+  public static final JobField<OAuthClient> OAUTH2 =
+      add(
+          row("oauth2", new FieldType.OAuth())
+              .from(spec -> spec.target().proof().oauth())
+              .optional(TARGET, 11, 18),
+          """
+          OAuth 2.0 client credentials. If set, each call carries an access token from `token_url`
+          in `Authorization: Bearer`. Defaults to the credentials of the queue\
           """);
 
   public static final JobField<Duration> TIMEOUT =

@@ -6,6 +6,7 @@ import io.scheduleddb.api.codec.ProtoWriter;
 import io.scheduleddb.api.codec.UnreadableMessageException;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.NoticeRule;
+import io.scheduleddb.api.job.OAuthClient;
 import io.scheduleddb.api.job.RetryOn;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.schedule.Exclusions;
@@ -129,6 +130,7 @@ public final class JobSpecCodec {
       case FieldType.Moment _ -> out.maybeTime(number, (Instant) value);
       case FieldType.Names _ -> ((List<String>) value).forEach(name -> out.maybeText(number, name));
       case FieldType.Times _ -> out.maybeText(number, ((Exclusions) value).text());
+      case FieldType.OAuth _ -> out.maybeText(number, ((OAuthClient) value).text());
       case FieldType.Causes _ -> out.maybeText(number, ((RetryOn) value).text());
       case FieldType.Notice _ -> out.maybeText(number, ((NoticeRule) value).text());
       case FieldType.Headers _ ->
@@ -229,6 +231,7 @@ public final class JobSpecCodec {
           case FieldType.Moment _ -> in.time();
           case FieldType.Names _ -> plus((List<String>) values.get(field), in.text());
           case FieldType.Times _ -> Exclusions.parse(in.text());
+          case FieldType.OAuth _ -> OAuthClient.parse(in.text());
           case FieldType.Causes _ -> RetryOn.parse(in.text());
           case FieldType.Notice _ -> NoticeRule.parse(in.text());
           case FieldType.Headers _ -> {

@@ -4,6 +4,7 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobMetadata;
 import io.scheduleddb.api.job.JobNotices;
 import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.job.OAuthClient;
 import io.scheduleddb.api.job.Policies;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.job.RetryOn;
@@ -134,9 +135,10 @@ public final class JobValues {
   private Target.Proof proof() {
     String secret = get(JobSchema.SIGNING_SECRET);
     String audience = get(JobSchema.OIDC_AUDIENCE);
-    return secret == null && audience == null
+    OAuthClient oauth = get(JobSchema.OAUTH2);
+    return secret == null && audience == null && oauth == null
         ? Target.Proof.NONE
-        : new Target.Proof(secret, audience);
+        : new Target.Proof(secret, audience, oauth);
   }
 
   private RetryPolicy retry() {

@@ -6,6 +6,7 @@ import io.scheduleddb.api.codec.SecretCodec;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.NoticeRule;
+import io.scheduleddb.api.job.OAuthClient;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.schedule.Calendar;
 import io.scheduleddb.api.schedule.Exclusions;
@@ -57,6 +58,7 @@ public final class StoredSize {
     return RESOURCE
         + utf8(queue.name())
         + utf8(queue.signingSecret())
+        + utf8(OAuthClient.textOrNull(queue.oauth()))
         + destination(queue.notices().onFailure())
         + destination(queue.notices().onSuccess());
   }

@@ -3,6 +3,7 @@ package io.scheduleddb.consensus.codec;
 import io.scheduleddb.api.codec.ProtoReader;
 import io.scheduleddb.api.codec.ProtoWriter;
 import io.scheduleddb.api.delivery.SlotEntry;
+import io.scheduleddb.api.job.OAuthClient;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.log.Command;
 import java.time.Duration;
@@ -27,6 +28,7 @@ final class QueueCommandCodec {
     out.flag(8, put.keepsPause());
     out.maybeText(9, queue.signingSecret());
     NoticeCommandCodec.write(out, 10, queue.notices());
+    out.maybeText(12, OAuthClient.textOrNull(queue.oauth()));
   }
 
   static Command readPut(ProtoReader in) {
@@ -41,6 +43,7 @@ final class QueueCommandCodec {
     @Nullable String signingSecret = null;
     @Nullable String onFailure = null;
     @Nullable String onSuccess = null;
+    @Nullable String oauth = null;
     while (in.next()) {
       switch (in.field()) {
         case 1 -> name = in.text();
@@ -54,6 +57,7 @@ final class QueueCommandCodec {
         case 9 -> signingSecret = in.text();
         case 10 -> onFailure = in.text();
         case 11 -> onSuccess = in.text();
+        case 12 -> oauth = in.text();
         default -> in.skip();
       }
     }
@@ -67,7 +71,8 @@ final class QueueCommandCodec {
             paused,
             reason,
             signingSecret,
-            NoticeCommandCodec.notices(onFailure, onSuccess)),
+            NoticeCommandCodec.notices(onFailure, onSuccess),
+            OAuthClient.parseOrNull(oauth)),
         keepsPause);
   }
 

@@ -1,6 +1,7 @@
 package io.scheduleddb.scheduler.dispatch;
 
 import io.scheduleddb.api.job.Target;
+import io.scheduleddb.api.secret.SecretMask;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;

@@ -8,10 +8,12 @@ import io.scheduleddb.api.delivery.Courier;
 import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.OAuthClient;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.secret.Secret;
 import io.scheduleddb.api.secret.SecretCipher;
+import io.scheduleddb.api.secret.SecretMask;
 import io.scheduleddb.api.secret.SecretText;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.statemachine.SecretTransitions;
@@ -39,12 +41,13 @@ public record SecretCourier(
     implements Courier {
   @Override
   public Ongoing deliver(Delivery delivery, Caller unmasked) {
-    Target target = delivery.target();
+    Queue queue = queue(delivery.queue());
+    Target target = withOAuthOf(queue, delivery.target());
     Caller caller =
         CredentialMask.applies(target)
             ? new MaskingCaller(unmasked, text -> CredentialMask.hide(text, target))
             : unmasked;
-    String signedBy = signedBy(delivery.job(), target, delivery.queue());
+    String signedBy = signedBy(delivery.job(), target, queue);
     if (signedBy == null && !hasSecrets(target)) {
       return courier.deliver(delivery, caller);
     }
@@ -67,8 +70,9 @@ public record SecretCourier(
   /// exist is an error in the job, and fails the call instead.
   @Override
   public boolean canDeliver(Job job) {
-    Target target = job.spec().target();
-    String signedBy = signedBy(job.id(), target, job.spec().placement().queue());
+    Queue queue = queue(job.spec().placement().queue());
+    Target target = withOAuthOf(queue, job.spec().target());
+    String signedBy = signedBy(job.id(), target, queue);
     if (signedBy == null && !hasSecrets(target)) {
       return true;
     }
@@ -88,33 +92,48 @@ public record SecretCourier(
         .allMatch(secret -> secret == null || cipher.canOpen(secret, clock.instant()));
   }
 
+  private @Nullable Queue queue(@Nullable String name) {
+    return name == null ? null : store.queues().queue(name);
+  }
+
+  private static Target withOAuthOf(@Nullable Queue queue, Target target) {
+    return queue == null || queue.oauth() == null
+        ? target
+        : target.with(OAuthClient.of(target, queue));
+  }
+
   /// Returns the name of the signing secret: the job's, the queue's or the node's, in that order.
   /// The first two belong to the job's namespace.
-  private @Nullable String signedBy(JobId job, Target target, @Nullable String queueName) {
+  private @Nullable String signedBy(JobId job, Target target, @Nullable Queue queue) {
     String own = target.proof().secret();
-    Queue queue = own == null && queueName != null ? store.queues().queue(queueName) : null;
-    String secret = queue == null ? own : queue.signingSecret();
+    String secret = own != null || queue == null ? own : queue.signingSecret();
     return secret == null ? signing : job.namespace().qualify(secret);
   }
 
   private static boolean hasSecrets(Target target) {
-    return SecretText.hasSecret(target.url())
+    return target.proof().oauth() != null
+        || SecretText.hasSecret(target.url())
         || target.headers().stream().anyMatch(header -> SecretText.hasSecret(header.value()));
   }
 
   private static Target filled(Target target, UnaryOperator<String> secrets) {
-    return new Target(
-        // Encode #, because it would start the URL's fragment, which is never sent.
-        SecretText.filled(target.url(), name -> secrets.apply(name).replace("#", "%23")),
-        target.method(),
-        target.headers().stream()
-            .map(header ->
-                new Target.Header(header.name(), SecretText.filled(header.value(), secrets)))
-            .toList(),
-        target.payload(),
-        target.body(),
-        target.timeout(),
-        target.proof());
+    OAuthClient oauth = target.proof().oauth();
+    Target filled =
+        new Target(
+            // Encode #, because it would start the URL's fragment, which is never sent.
+            SecretText.filled(target.url(), name -> secrets.apply(name).replace("#", "%23")),
+            target.method(),
+            target.headers().stream()
+                .map(header ->
+                    new Target.Header(header.name(), SecretText.filled(header.value(), secrets)))
+                .toList(),
+            target.payload(),
+            target.body(),
+            target.timeout(),
+            target.proof());
+    return oauth == null
+        ? filled
+        : filled.with(oauth.withSecret(SecretText.filled(oauth.clientSecret(), secrets)));
   }
 
   /// Returns the currently valid values of a secret, newest first.

@@ -3,27 +3,36 @@ package io.scheduleddb.scheduler.policy;
 import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.ErrorType;
+import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.job.OAuthClient;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Guarantee;
+import io.scheduleddb.api.job.RetryOn;
 import io.scheduleddb.api.job.RetryPolicy;
 import io.scheduleddb.api.log.Command.Verdict;
+import io.scheduleddb.api.store.JobStore;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /// Decides whether an attempt ends its occurrence or is retried.
 ///
-/// The job specifies which failures are retried ([io.scheduleddb.api.job.RetryOn]); any other
-/// failure is final. An at-most-once job is retried only if no byte of the request was sent.
+/// The job specifies which failures are retried ([RetryOn]); any other failure is final. An
+/// at-most-once job is retried only if no byte of the request was sent.
 public final class RetryRules {
   private static final int GONE = 410;
 
   private final Backoff backoff;
   private final RecurringRetryRules recurring;
   private final ThrottledReceivers throttling;
+  private final JobStore.Reader store;
 
   public RetryRules(
-      Backoff backoff, FollowingOccurrences followers, ThrottledReceivers throttling) {
+      Backoff backoff,
+      FollowingOccurrences followers,
+      ThrottledReceivers throttling,
+      JobStore.Reader store) {
+    this.store = store;
     this.backoff = backoff;
     this.recurring = new RecurringRetryRules(backoff, followers);
     this.throttling = throttling;
@@ -43,7 +52,7 @@ public final class RetryRules {
       // repeated.
       return spent ? new Verdict.Final(Outcome.UNKNOWN) : new Verdict.Retry(result.endedAt());
     }
-    if (spent || !spec.retry().on().includes(error, result.httpStatus())) {
+    if (spent || !isRetried(spec, error, result.httpStatus())) {
       return end(error, null);
     }
     int failures = throttling.failures(entry, result);
@@ -55,6 +64,21 @@ public final class RetryRules {
     return at == null || isTooOld(at, spec.retry(), entry)
         ? end(error, null)
         : new Verdict.Retry(at);
+  }
+
+  private boolean isRetried(JobSpec spec, ErrorType error, int status) {
+    RetryOn causes = spec.retry().on();
+    return causes.includes(error, status)
+        || (causes.includesWithToken(error, status) && sendsAccessToken(spec));
+  }
+
+  private boolean sendsAccessToken(JobSpec spec) {
+    String queue = spec.placement().queue();
+    // The spec of a call in flight lacks the headers, which can override the queue's credentials.
+    Job job = queue == null ? null : store.job(spec.id());
+    return queue == null || job == null
+        ? spec.target().proof().oauth() != null
+        : OAuthClient.of(job.spec().target(), store.queues().queue(queue)) != null;
   }
 
   /// Returns whether an attempt at `at` exceeds the policy's maximum age. Backfills and

@@ -5,6 +5,7 @@ import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.delivery.Courier;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.NoticeRule;
+import io.scheduleddb.api.job.OAuthClient;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.schedule.Bounds;
@@ -102,8 +103,17 @@ public final class JobAdmission {
     if (rejectionReason != null) {
       throw bad("/webhook_url", rejectionReason);
     }
+    checkTokenUrl(spec.target().proof().oauth(), courier);
     checkNotice(spec.notices().onFailure(), JobSchema.ON_FAILURE);
     checkNotice(spec.notices().onSuccess(), JobSchema.ON_SUCCESS);
+  }
+
+  /// Throws if the egress rules don't allow the token endpoint of a job or queue.
+  static void checkTokenUrl(@Nullable OAuthClient oauth, Courier courier) {
+    String rejectionReason = oauth == null ? null : courier.rejectionReason(oauth.tokenUrl());
+    if (rejectionReason != null) {
+      throw bad("/oauth2/token_url", rejectionReason);
+    }
   }
 
   private void checkNotice(@Nullable NoticeRule rule, JobField<?> field) {

@@ -1,6 +1,7 @@
 package io.scheduleddb.scheduler.service;
 
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.delivery.Courier;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Replicator.Consistency;
@@ -28,17 +29,20 @@ public final class ReplicatedQueueService implements QueueService {
   private static final int MAX_SCANNED = 20_000;
 
   private final CommandClient commandClient;
+  private final Courier courier;
   private final InstantSource clock;
   private final CachedValue<Page<Shown>> watched;
 
-  public ReplicatedQueueService(CommandClient commandClient, InstantSource clock) {
+  public ReplicatedQueueService(CommandClient commandClient, Courier courier, InstantSource clock) {
     this.commandClient = commandClient;
+    this.courier = courier;
     this.clock = clock;
     this.watched = new CachedValue<>(WATCH_INTERVAL, clock, this::watch);
   }
 
   @Override
   public Reply.QueueSet put(Queue queue, @Nullable Boolean paused) {
+    JobAdmission.checkTokenUrl(queue.oauth(), courier);
     Queue wanted = queue.paused(paused != null && paused, queue.reason());
     return (Reply.QueueSet) commandClient.submit(new Command.PutQueue(wanted, paused == null));
   }

@@ -7,6 +7,7 @@ import io.scheduleddb.api.codec.ProtoWriter;
 import io.scheduleddb.api.codec.UnreadableMessageException;
 import io.scheduleddb.api.delivery.Courier.Delivery;
 import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.OAuthClient;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.secret.SecretCipher;
 import java.time.Duration;
@@ -66,6 +67,7 @@ final class DeliveryCodec {
     out.flag(7, target.body() == Target.Body.RAW);
     out.span(8, target.timeout());
     out.maybeText(9, target.proof().audience());
+    out.maybeText(18, OAuthClient.textOrNull(target.proof().oauth()));
     out.time(10, delivery.due());
     out.number(11, delivery.attempt());
     out.text(12, delivery.webhookId());
@@ -86,6 +88,7 @@ final class DeliveryCodec {
     Target.Body body = Target.Body.ENVELOPE;
     Duration timeout = Duration.ZERO;
     @Nullable String audience = null;
+    @Nullable OAuthClient oauth = null;
     Instant due = Instant.EPOCH;
     int attempt = 0;
     String webhookId = "";
@@ -115,11 +118,13 @@ final class DeliveryCodec {
         case 15 -> signing.add(in.text());
         case 16 -> body = in.flag() ? Target.Body.BASE64 : body;
         case 17 -> queue = in.text();
+        case 18 -> oauth = OAuthClient.parse(in.text());
         default -> in.skip();
       }
     }
     Target target =
-        new Target(url, method, headers, payload, body, timeout, new Target.Proof(null, audience));
+        new Target(
+            url, method, headers, payload, body, timeout, new Target.Proof(null, audience, oauth));
     return new Delivery(
         new JobId(job),
         recurring,

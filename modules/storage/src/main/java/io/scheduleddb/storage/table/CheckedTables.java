@@ -36,7 +36,7 @@ public final class CheckedTables {
           "queue",
           "name",
           "name, starts, period_ms, concurrency, key_concurrency, paused, reason, signing_secret,"
-              + " on_failure, on_success");
+              + " on_failure, on_success, oauth2");
   public static final CheckedTable QUEUE_HOLD =
       CheckedTable.of("queue_hold", "queue", "queue, until");
   public static final CheckedTable CALENDAR =

@@ -1,6 +1,7 @@
 package io.scheduleddb.storage.table;
 
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.job.OAuthClient;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.namespace.Usage;
 import io.scheduleddb.api.store.StoredSize;
@@ -28,7 +29,7 @@ public final class QueueTable {
             paused = excluded.paused, reason = excluded.reason,
             signing_secret = excluded.signing_secret,
             on_failure = excluded.on_failure, on_success = excluded.on_success,
-            checksum = excluded.checksum\
+            oauth2 = excluded.oauth2, checksum = excluded.checksum\
           """;
 
   private static final String REMOVE = "DELETE FROM queue WHERE name = ?";
@@ -96,6 +97,7 @@ public final class QueueTable {
         .text(queue.signingSecret())
         .text(NoticeTable.text(queue.notices().onFailure()))
         .text(NoticeTable.text(queue.notices().onSuccess()))
+        .text(OAuthClient.textOrNull(queue.oauth()))
         .checksum(CheckedTables.QUEUE)
         .run();
   }
@@ -157,6 +159,7 @@ public final class QueueTable {
         row.flag(),
         row.textOrNull(),
         row.textOrNull(),
-        NoticeTable.read(row));
+        NoticeTable.read(row),
+        OAuthClient.parseOrNull(row.textOrNull()));
   }
 }

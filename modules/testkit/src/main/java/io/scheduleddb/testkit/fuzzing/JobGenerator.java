@@ -135,7 +135,10 @@ final class JobGenerator {
           JobSchema.WEBHOOK_HEADERS,
           List.of(new Target.Header(SimulatedCourier.ECHOED_HEADER, value)));
     }
-    job.set(JobSchema.SIGNING_SECRET, random.nextInt(5) == 0 ? SecretActions.NAME : null);
+    if (random.nextInt(5) == 0) {
+      job.set(JobSchema.SIGNING_SECRET, SecretActions.NAME);
+      job.set(JobSchema.OAUTH2, SecretActions.OAUTH_CLIENT);
+    }
   }
 
   /// Sets notification rules. Few jobs report every success, because each notification creates

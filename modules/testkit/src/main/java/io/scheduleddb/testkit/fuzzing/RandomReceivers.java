@@ -28,7 +28,9 @@ final class RandomReceivers {
 
   Answer receive(SimulatedNode node, Delivery delivery) {
     Answer answer =
-        cluster.trouble().isOn() ? draw(delivery.target().url()) : new Answer(200, millis(3));
+        cluster.trouble().isOn()
+            ? draw(delivery.target().url(), delivery.target().proof().oauth() != null)
+            : new Answer(200, millis(3));
     Duration timeout = delivery.target().timeout();
     if (answer.after().compareTo(timeout) > 0) {
       answer = new Answer(0, timeout);
@@ -44,7 +46,7 @@ final class RandomReceivers {
     return answer;
   }
 
-  private Answer draw(String url) {
+  private Answer draw(String url, boolean hasToken) {
     Random random = cluster.random();
     if (random.nextInt(60) == 0) {
       hanging.put(url, cluster.now().plusMillis(random.nextInt(30_000)));
@@ -54,7 +56,7 @@ final class RandomReceivers {
       return new Answer(200, Duration.between(cluster.now(), recovery));
     }
     return switch (random.nextInt(14)) {
-      case 0 -> new Answer(404, millis(3));
+      case 0 -> new Answer(hasToken ? 401 : 404, millis(3));
       case 1 -> new Answer(503, millis(random.nextInt(1_000)));
       case 2 -> new Answer(429, millis(5), millis(random.nextInt(8_000)));
       case 3 -> new Answer(0, Duration.ofDays(1));

@@ -1,5 +1,6 @@
 package io.scheduleddb.testkit.fuzzing;
 
+import io.scheduleddb.api.job.OAuthClient;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.testkit.simulation.SimulatedNode;
 import java.time.Duration;
@@ -9,6 +10,18 @@ import java.util.List;
 /// name.
 final class SecretActions {
   static final String NAME = "token";
+
+  /// Client credentials that use the secret.
+  static final OAuthClient OAUTH_CLIENT =
+      new OAuthClient(
+          "http://id.test/token",
+          "client",
+          "{secret:" + NAME + "}",
+          OAuthClient.Authentication.BASIC,
+          "",
+          "",
+          "",
+          "");
 
   private static final List<String> NAMES = List.of(NAME, RandomUsers.TEAM.qualify(NAME));
 

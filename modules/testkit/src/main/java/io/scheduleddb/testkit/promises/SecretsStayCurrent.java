@@ -1,6 +1,7 @@
 package io.scheduleddb.testkit.promises;
 
 import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.OAuthClient;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.LogEntry;
 import io.scheduleddb.api.log.Reply;
@@ -44,7 +45,8 @@ final class SecretsStayCurrent extends Promise {
     }
   }
 
-  private record Wanted(@Nullable String header, List<String> signing) {}
+  private record Wanted(
+      @Nullable String header, List<String> signing, @Nullable String clientSecret) {}
 
   @Override
   void applied(SimulatedNode node, LogEntry entry, List<Reply> replies) {
@@ -100,7 +102,18 @@ final class SecretsStayCurrent extends Promise {
               header, name -> valid(name, node, call).stream().findFirst().orElse(""));
     }
     List<String> signing = signedBy == null ? List.of() : valid(signedBy, node, call);
-    wanted.put(new Start(call), new Wanted(header, signing));
+    String clientSecret = clientSecret(call);
+    if (clientSecret != null) {
+      clientSecret =
+          SecretText.filled(
+              clientSecret, name -> valid(name, node, call).stream().findFirst().orElse(""));
+    }
+    wanted.put(new Start(call), new Wanted(header, signing, clientSecret));
+  }
+
+  private static @Nullable String clientSecret(SeenCall call) {
+    OAuthClient oauth = call.delivery().target().proof().oauth();
+    return oauth == null ? null : oauth.clientSecret();
   }
 
   private List<String> valid(String name, SimulatedNode leader, SeenCall call) {
@@ -112,7 +125,11 @@ final class SecretsStayCurrent extends Promise {
 
   @Override
   void arrived(SeenCall call, JobHistory history) {
-    Wanted sent = new Wanted(SimulatedCourier.echoed(call.delivery()), call.delivery().signing());
+    Wanted sent =
+        new Wanted(
+            SimulatedCourier.echoed(call.delivery()),
+            call.delivery().signing(),
+            clientSecret(call));
     Wanted expected = wanted.get(new Start(call));
     check(sent.equals(expected), "the call has the wrong secret values", sent, expected, call);
     boolean signs = call.delivery().target().proof().secret() != null;

@@ -4,6 +4,7 @@ import io.scheduleddb.api.delivery.Attempt.Result;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Overlap;
+import io.scheduleddb.api.job.RetryOn;
 import io.scheduleddb.api.job.RetryPolicy;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Command.Verdict;
@@ -50,8 +51,15 @@ final class TriedForLongEnough extends Promise {
   private static boolean mayEnd(Command.RecordAttempt record, JobHistory history) {
     Result result = record.attempt().result();
     RetryPolicy policy = history.spec().retry();
+    boolean renewsToken =
+        result.httpStatus() == 401
+            && history.spec().target().proof().oauth() != null
+            && policy.on().causes().contains(RetryOn.USUAL);
     boolean isFinal =
-        !policy.on().includes(Objects.requireNonNull(result.errorType()), result.httpStatus())
+        !(renewsToken
+                || policy
+                    .on()
+                    .includes(Objects.requireNonNull(result.errorType()), result.httpStatus()))
             || history.spec().policies().delivery() == Guarantee.AT_MOST_ONCE;
     int failures = history.attempts().failures(record);
     int made = record.attempt().number() - record.entry().cause().before();

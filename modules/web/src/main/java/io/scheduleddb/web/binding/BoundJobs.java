@@ -107,7 +107,8 @@ record BoundJobs(JobService all, KeyBinding binding, boolean masks) {
     boolean signs =
         wanted.signingSecret() != null && !wanted.signingSecret().equals(known.signingSecret());
     boolean notifiesWithSecret = !SecretReferences.of(notices, null).inserted().isEmpty();
-    if (signs || (notifiesWithSecret && !notices.equals(known.notices()))) {
+    boolean requestsTokens = wanted.oauth() != null && !wanted.oauth().equals(known.oauth());
+    if (signs || requestsTokens || (notifiesWithSecret && !notices.equals(known.notices()))) {
       throw forbidden("it covers only some jobs, but secrets are shared by all jobs");
     }
   }

@@ -14,6 +14,7 @@ import io.scheduleddb.api.schema.JobField;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.service.Services;
 import io.scheduleddb.web.access.AccessRights;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,7 @@ public record CallerIdentityCheck(
     String queue = draft.get(JobSchema.QUEUE);
     if (queue != null && rights.binding().isBound()) {
       requireQueueSignature(draft, queue);
+      requireQueueToken(draft, queue);
     }
   }
 
@@ -127,6 +129,25 @@ public record CallerIdentityCheck(
     }
   }
 
+  /// A key that lists the queue was given its access token on purpose.
+  private void requireQueueToken(JobDraft draft, String queue) {
+    if (rights.binding().queues().isEmpty()
+        && services.queues().settings(queue).oauth() != null
+        && !keeps(
+            draft,
+            JobSchema.QUEUE,
+            JobSchema.WEBHOOK_URL,
+            JobSchema.WEBHOOK_METHOD,
+            JobSchema.WEBHOOK_HEADERS,
+            JobSchema.WEBHOOK_BODY,
+            JobSchema.PAYLOAD,
+            JobSchema.PAYLOAD_BASE64)) {
+      throw BoundJobs.forbidden(
+          "queue \"%s\" sends an OAuth token with its calls, so the key must list it in queues"
+              .formatted(NamespaceName.local(queue)));
+    }
+  }
+
   /// Returns whether the draft replaces a job that has the same values in `fields`.
   private boolean keeps(JobDraft draft, JobField<?>... fields) {
     JobId id = draft.id();
@@ -144,6 +165,12 @@ public record CallerIdentityCheck(
 
   /// Returns a field of the draft as a stored job would show it.
   private static @Nullable Object value(JobDraft draft, JobField<?> field) {
+    if (field == JobSchema.WEBHOOK_METHOD) {
+      return draft.get(JobSchema.WEBHOOK_METHOD, "POST");
+    }
+    if (field == JobSchema.WEBHOOK_HEADERS) {
+      return draft.get(JobSchema.WEBHOOK_HEADERS, List.of());
+    }
     if (field != JobSchema.WEBHOOK_BODY) {
       return draft.get(field);
     }

@@ -4,6 +4,8 @@ import io.scheduleddb.api.job.JobNotices;
 import io.scheduleddb.api.job.JobSpec;
 import io.scheduleddb.api.job.NoticeDestination;
 import io.scheduleddb.api.job.NoticeRule;
+import io.scheduleddb.api.job.OAuthClient;
+import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
@@ -23,18 +25,24 @@ import org.jspecify.annotations.Nullable;
 record SecretReferences(Set<String> inserted, @Nullable String signing) {
   static SecretReferences of(JobDraft draft) {
     return of(
-        draft.get(JobSchema.WEBHOOK_URL, ""),
-        draft.get(JobSchema.WEBHOOK_HEADERS, List.of()),
-        JobNotices.of(draft.get(JobSchema.ON_FAILURE), draft.get(JobSchema.ON_SUCCESS)),
-        draft.get(JobSchema.SIGNING_SECRET));
+            draft.get(JobSchema.WEBHOOK_URL, ""),
+            draft.get(JobSchema.WEBHOOK_HEADERS, List.of()),
+            JobNotices.of(draft.get(JobSchema.ON_FAILURE), draft.get(JobSchema.ON_SUCCESS)),
+            draft.get(JobSchema.SIGNING_SECRET))
+        .and(draft.get(JobSchema.OAUTH2));
   }
 
   static SecretReferences of(JobSpec spec) {
     Target target = spec.target();
-    return of(target.url(), target.headers(), spec.notices(), target.proof().secret());
+    return of(target.url(), target.headers(), spec.notices(), target.proof().secret())
+        .and(target.proof().oauth());
   }
 
-  /// Returns the references of a queue, or of the node's settings.
+  static SecretReferences of(Queue queue) {
+    return of(queue.notices(), queue.signingSecret()).and(queue.oauth());
+  }
+
+  /// Returns the references of notification rules and a signing secret.
   static SecretReferences of(JobNotices notices, @Nullable String signing) {
     return of("", List.of(), notices, signing);
   }
@@ -58,6 +66,12 @@ record SecretReferences(Set<String> inserted, @Nullable String signing) {
             destination.headers().stream().map(Target.Header::value))
         .flatMap(text -> SecretText.names(text).stream())
         .toList();
+  }
+
+  private SecretReferences and(@Nullable OAuthClient oauth) {
+    Set<String> names = new TreeSet<>(inserted);
+    names.addAll(SecretText.names(oauth == null ? "" : oauth.clientSecret()));
+    return new SecretReferences(names, signing);
   }
 
   /// Returns the names of all secrets.

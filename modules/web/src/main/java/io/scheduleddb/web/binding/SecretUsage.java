@@ -89,7 +89,7 @@ public final class SecretUsage {
   private void searchQueues() {
     List<String> found = new ArrayList<>();
     for (Queue queue : services.queues().settings(namespace)) {
-      if (SecretReferences.of(queue.notices(), queue.signingSecret()).all().contains(name)) {
+      if (SecretReferences.of(queue).all().contains(name)) {
         found.add(NamespaceName.local(queue.name()));
       }
     }

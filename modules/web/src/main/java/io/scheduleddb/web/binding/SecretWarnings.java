@@ -36,7 +36,7 @@ public final class SecretWarnings {
 
   /// Checks the secrets that a queue refers to.
   public void check(Queue queue) {
-    check(SecretReferences.of(queue.notices(), queue.signingSecret()));
+    check(SecretReferences.of(queue));
   }
 
   private void check(SecretReferences references) {

@@ -16,6 +16,7 @@ import io.scheduleddb.web.http.QueryParameters;
 import io.scheduleddb.web.job.ControlForm;
 import io.scheduleddb.web.json.JsonBuffer;
 import io.scheduleddb.web.resource.NoticeFields;
+import io.scheduleddb.web.resource.OAuthFields;
 import io.scheduleddb.web.resource.QueueFields;
 import org.jspecify.annotations.Nullable;
 
@@ -113,6 +114,9 @@ public final class QueueEndpoints {
       out.name("concurrency").number(queue.concurrency());
     }
     out.name("key_concurrency").number(queue.keyConcurrency());
+    if (queue.oauth() != null) {
+      OAuthFields.write("oauth2", queue.oauth(), out);
+    }
     if (queue.signingSecret() != null) {
       out.name("signing_secret").text(queue.signingSecret());
     }

@@ -1,5 +1,6 @@
 package io.scheduleddb.web.job;
 
+import io.scheduleddb.api.job.OAuthClient;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.schema.FieldType;
 import io.scheduleddb.api.schema.JobDraft;
@@ -104,6 +105,7 @@ public final class JobForm {
     }
     checkCall(errors);
     checkBinaryPayload(errors);
+    checkOAuth(errors);
     if (times.get(JobSchema.TIMESTAMP) instanceof TimeValue.Day) {
       errors.add("/timestamp", "is a date without a time; add one, such as T09:00");
     }
@@ -152,6 +154,17 @@ public final class JobForm {
     }
   }
 
+  private void checkOAuth(FieldErrors errors) {
+    if (!isSet(JobSchema.OAUTH2)) {
+      return;
+    }
+    if (isSet(JobSchema.OIDC_AUDIENCE)) {
+      errors.add("/oauth2", "can't be combined with oidc_audience; set only one of them");
+    } else if (OAuthClient.hasAuthorization(values.get(JobSchema.WEBHOOK_HEADERS, List.of()))) {
+      errors.add("/oauth2", "can't be combined with an Authorization header in webhook_headers");
+    }
+  }
+
   private void checkBinaryPayload(FieldErrors errors) {
     if (!isSet(JobSchema.PAYLOAD_BASE64)) {
       return;
@@ -174,6 +187,8 @@ public final class JobForm {
     }
     if (isSet(JobSchema.QUEUE)) {
       errors.add("/webhook_url", "is required for a job in a queue");
+    } else if (isSet(JobSchema.OAUTH2)) {
+      errors.add("/webhook_url", "is required with oauth2");
     } else if (isSet(JobSchema.PAYLOAD_BASE64)) {
       errors.add("/webhook_url", "is required with payload_base64");
     } else if (isSet(JobSchema.WEBHOOK_METHOD)

@@ -36,6 +36,7 @@ public final class JobPatch {
       // Removing the URL also removes the other call settings.
       job.keySet().removeIf(name -> name.startsWith("webhook_"));
       job.remove("payload_base64");
+      job.remove("oauth2");
     }
     removeReplacedPayload(job, changes);
     StringBuilder merged = new StringBuilder();

@@ -1,6 +1,7 @@
 package io.scheduleddb.web.job;
 
 import io.scheduleddb.api.job.NoticeRule;
+import io.scheduleddb.api.job.OAuthClient;
 import io.scheduleddb.api.job.RetryOn;
 import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.schedule.Exclusions;
@@ -9,6 +10,7 @@ import io.scheduleddb.web.json.JsonBuffer;
 import io.scheduleddb.web.json.Scalars;
 import io.scheduleddb.web.resource.ExclusionWriter;
 import io.scheduleddb.web.resource.NoticeFields;
+import io.scheduleddb.web.resource.OAuthFields;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +56,7 @@ final class JobValueWriter {
       }
       case FieldType.Notice(boolean counts) ->
           NoticeFields.write(name, (NoticeRule) value, counts, out);
+      case FieldType.OAuth _ -> OAuthFields.write(name, (OAuthClient) value, out);
       case FieldType.Json _ -> out.name(name).raw((String) value);
       case FieldType.Text _,
           FieldType.Name _,

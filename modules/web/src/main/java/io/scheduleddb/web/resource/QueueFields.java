@@ -4,6 +4,7 @@ import static io.scheduleddb.web.json.Scalars.field;
 
 import io.scheduleddb.api.job.JobNotices;
 import io.scheduleddb.api.job.NoticeRule;
+import io.scheduleddb.api.job.OAuthClient;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.Queue.Rate;
 import io.scheduleddb.web.json.FieldErrors;
@@ -38,6 +39,8 @@ public final class QueueFields {
           field(Scalars::bool, (f, v) -> f.paused = v),
           "signing_secret",
           field(Scalars::name, (f, v) -> f.signingSecret = v),
+          "oauth2",
+          field(in -> OAuthFields.read(in, true), (f, v) -> f.oauth = v),
           "name",
           field(Scalars::name, (f, v) -> f.name = v));
 
@@ -62,6 +65,7 @@ public final class QueueFields {
   private int concurrency;
   private int keyConcurrency = 1;
   private @Nullable String signingSecret;
+  private @Nullable OAuthClient oauth;
   private @Nullable NoticeRule onFailure;
   private @Nullable NoticeRule onSuccess;
 
@@ -102,7 +106,8 @@ public final class QueueFields {
         false,
         null,
         signingSecret,
-        JobNotices.of(onFailure, onSuccess));
+        JobNotices.of(onFailure, onSuccess),
+        oauth);
   }
 
   static Rate rate(JsonInput in) {

@@ -78,6 +78,7 @@ final class OpenApiFields {
       case FieldType.Moment _ -> type("string", "format", "date-time");
       case FieldType.Address _ -> type("string", "maxLength", "2048");
       case FieldType.Times _ -> reference("Exclusions");
+      case FieldType.OAuth _ -> reference("OAuth2Credentials");
       case FieldType.Notice _ -> reference("NoticeRule");
       case FieldType.Span _, FieldType.Method _, FieldType.Bytes _ -> type("string");
       case FieldType.Headers _ -> texts(CallFields.MAX_HEADERS, CallFields.MAX_HEADER_VALUE);
@@ -157,6 +158,7 @@ final class OpenApiFields {
       case FieldType.Span _, FieldType.Interval _ -> type("string", "example", "PT30S");
       case FieldType.Moment _ -> type("string", "format", "date-time");
       case FieldType.Times _ -> reference("Exclusions");
+      case FieldType.OAuth _ -> reference("OAuth2Credentials");
       case FieldType.Notice _ -> reference("NoticeRule");
       case FieldType.Names _, FieldType.Causes _ -> type("array", "items", "{type: string}");
       case FieldType.Headers _, FieldType.Labels _ ->

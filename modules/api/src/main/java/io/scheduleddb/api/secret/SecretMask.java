@@ -1,4 +1,4 @@
-package io.scheduleddb.scheduler.dispatch;
+package io.scheduleddb.api.secret;
 
 import java.nio.charset.StandardCharsets;
 import java.util.BitSet;
@@ -7,7 +7,7 @@ import java.util.List;
 
 /// Masks secrets in a response or an error message. It finds them verbatim, URL-encoded or
 /// JSON-escaped, and when the text was truncated in the middle of one.
-final class SecretMask {
+public final class SecretMask {
   private static final String HIDDEN = "***";
 
   /// The shortest match that is masked. Masking shorter ones would garble responses, and they
@@ -19,7 +19,7 @@ final class SecretMask {
   private SecretMask() {}
 
   /// Returns `text` with `***` in place of each secret, or of each group of overlapping secrets.
-  static String hide(String text, List<String> secrets) {
+  public static String hide(String text, List<String> secrets) {
     BitSet hidden = new BitSet();
     for (String secret : secrets) {
       int[] characters = secret.codePoints().toArray();

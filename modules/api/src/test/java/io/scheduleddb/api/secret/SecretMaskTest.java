@@ -1,4 +1,4 @@
-package io.scheduleddb.scheduler.dispatch;
+package io.scheduleddb.api.secret;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
