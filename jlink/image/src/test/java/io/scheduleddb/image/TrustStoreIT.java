@@ -38,8 +38,9 @@ class TrustStoreIT {
       assertTrue(
           node.output().contains("source=" + authority.certificate() + " count=1"), node::output);
       String job =
-          "{\"id\":\"a\",\"delay\":\"0s\",\"webhook_method\":\"GET\",\"webhook_url\":\"%s/health\"}";
-      assertEquals(201, node.api().post("/jobs", job.formatted(node.url())).status());
+          "{\"id\":\"a\",\"delay\":\"0s\",\"webhook_method\":\"GET\",\"webhook_url\":\"%s/health\"}"
+              .formatted(node.url());
+      assertEquals(201, node.api().post("/jobs", job).status());
       Await.until(
           PATIENCE,
           () -> node.api().get("/jobs/a").body().contains("\"status\":\"completed\""),

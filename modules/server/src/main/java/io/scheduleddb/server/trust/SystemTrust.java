@@ -86,7 +86,7 @@ public final class SystemTrust {
 
   private static void register(Supplier<List<Certificate>> certificates) {
     Security.addProvider(new StoreProvider(certificates));
-    // NONE tells the JDK that the store has no file.
+    // NONE means that the store has no file.
     System.setProperty(STORE_PROPERTY, "NONE");
     System.setProperty(STORE_PROPERTY + "Type", TYPE);
   }

@@ -12,7 +12,7 @@ import java.util.function.LongFunction;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/// Tells the operator when stored jobs are scheduled for other times than this node's time zone
+/// Warns the operator when stored jobs are scheduled for other times than this node's time zone
 /// data gives them, as they are after an update of the data.
 ///
 /// The data changes only with a restart, so the thread `time-zone-watch` checks all jobs once the
