@@ -104,7 +104,7 @@ class AccessTokenCacheTest {
     FutureTask<AccessTokenCache.Token> second = new FutureTask<>(this::token);
     Thread waiting = Thread.ofVirtual().start(second);
     while (waiting.getState() != Thread.State.WAITING) {
-      Thread.yield();
+      Thread.onSpinWait();
     }
     assertEquals(0, requests.get());
     first.interrupt();

@@ -133,8 +133,10 @@ class MachineIssuerTest {
   @Test
   void readsKeysFromAFile() throws IOException {
     Path keys = Files.writeString(folder.resolve("keys.json"), machines.keySet());
-    String fields = "'jwks_file': '%s', 'rules': [{'claims': {'sub': 'anna'}, 'role': 'viewer'}]";
-    assertNotNull(provider(machines, fields.formatted(keys)).identify(machines.token()));
+    String fields =
+        "'jwks_file': '%s', 'rules': [{'claims': {'sub': 'anna'}, 'role': 'viewer'}]"
+            .formatted(keys);
+    assertNotNull(provider(machines, fields).identify(machines.token()));
     assertEquals(List.of(), machines.requests);
   }
 

@@ -91,12 +91,13 @@ final class TokenSessionTest {
 
   private HttpResponse<String> signIn(int tokenLength) {
     String form =
-        "{\"code\":\"%d\",\"state\":\"s\",\"memory\":\"m\",\"return_url\":\"http://a.test/\"}";
+        "{\"code\":\"%d\",\"state\":\"s\",\"memory\":\"m\",\"return_url\":\"http://a.test/\"}"
+            .formatted(tokenLength);
     return send(
         server
             .request("/session")
             .header("Content-Type", "application/json")
-            .POST(BodyPublishers.ofString(form.formatted(tokenLength))));
+            .POST(BodyPublishers.ofString(form)));
   }
 
   @Test
