@@ -177,6 +177,18 @@ groups:
             Misfire policies dropped about {{ $value | humanize }} executions in the last hour, after an outage.
           runbook: docs/alerts.md#scheduleddbmissed
 
+      - alert: ScheduledDbNotificationsFailed
+        expr: |
+          quantile by (namespace, job) (0.5, increase(scheduled_db_notifications_total{result="failed"}[1h])) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: Notifications of {{ $labels.job }} could not be delivered
+          description: >-
+            About {{ $value | humanize }} notifications failed permanently in the last hour, so job failures may have
+            gone unreported.
+          runbook: docs/alerts.md#scheduleddbnotificationsfailed
+
       - alert: ScheduledDbInFlightLimit
         expr: scheduled_db_calls_in_flight > 0.9 * scheduled_db_calls_in_flight_limit
         for: 10m

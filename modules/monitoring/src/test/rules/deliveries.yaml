@@ -111,6 +111,34 @@ tests:
         eval_time: 13m
         exp_samples:
           - {labels: '{alertname="ScheduledDbBacklogGrows"}', value: 1}
+  - name: a single notification fails
+    interval: 15s
+    input_series:
+      - {series: 'scheduled_db_notifications_total{namespace="p",job="scheduled-db",node="n1",result="failed"}', values: '0x40 1x300'}
+      - {series: 'scheduled_db_notifications_total{namespace="p",job="scheduled-db",node="n2",result="failed"}', values: '0x40 1x300'}
+      - {series: 'scheduled_db_notifications_total{namespace="p",job="scheduled-db",node="n3",result="failed"}', values: '0x40 1x300'}
+      - {series: 'scheduled_db_notifications_total{namespace="p",job="scheduled-db",node="n1",result="delivered"}', values: '0+1x340'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 9m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 11m
+        exp_samples:
+          - {labels: '{alertname="ScheduledDbNotificationsFailed"}', value: 1}
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 1h15m
+        exp_samples: []
+  - name: one node applies an old failed notification again after a restart
+    interval: 15s
+    input_series:
+      - {series: 'scheduled_db_notifications_total{namespace="p",job="scheduled-db",node="n1",result="failed"}', values: '5x40 0 1x60'}
+      - {series: 'scheduled_db_notifications_total{namespace="p",job="scheduled-db",node="n2",result="failed"}', values: '5x100'}
+      - {series: 'scheduled_db_notifications_total{namespace="p",job="scheduled-db",node="n3",result="failed"}', values: '5x100'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 15m
+        exp_samples: []
   - name: what is overdue is under way
     interval: 15s
     input_series:

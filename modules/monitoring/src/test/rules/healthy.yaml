@@ -44,6 +44,7 @@ tests:
       - {series: 'scheduled_db_occurrences_total{namespace="prod",job="prod-scheduled-db",node="n1",outcome="timeout"}', values: '0x39 stale _x3 0x196'}
       - {series: 'scheduled_db_occurrences_total{namespace="prod",job="prod-scheduled-db",node="n1",outcome="unknown"}', values: '0x39 stale _x3 0x196'}
       - {series: 'scheduled_db_occurrences_total{namespace="prod",job="prod-scheduled-db",node="n1",outcome="missed"}', values: '0x39 stale _x3 0x196'}
+      - {series: 'scheduled_db_notifications_total{namespace="prod",job="prod-scheduled-db",node="n1",result="failed"}', values: '0x39 stale _x3 0x196'}
       - {series: 'scheduled_db_attempts_total{namespace="prod",job="prod-scheduled-db",node="n1",error_type="none"}', values: '0x39 stale _x3 0x196'}
       - {series: 'scheduled_db_attempts_total{namespace="prod",job="prod-scheduled-db",node="n1",error_type="timeout"}', values: '0x39 stale _x3 0x196'}
       - {series: 'scheduled_db_lateness_seconds_bucket{namespace="prod",job="prod-scheduled-db",node="n1",le="1"}', values: '0x39 stale _x3 0x196'}
@@ -96,6 +97,7 @@ tests:
       - {series: 'scheduled_db_occurrences_total{namespace="prod",job="prod-scheduled-db",node="n2",outcome="timeout"}', values: '0x47 stale _x3 0x188'}
       - {series: 'scheduled_db_occurrences_total{namespace="prod",job="prod-scheduled-db",node="n2",outcome="unknown"}', values: '0x47 stale _x3 0x188'}
       - {series: 'scheduled_db_occurrences_total{namespace="prod",job="prod-scheduled-db",node="n2",outcome="missed"}', values: '0x47 stale _x3 0x188'}
+      - {series: 'scheduled_db_notifications_total{namespace="prod",job="prod-scheduled-db",node="n2",result="failed"}', values: '0x47 stale _x3 0x188'}
       - {series: 'scheduled_db_attempts_total{namespace="prod",job="prod-scheduled-db",node="n2",error_type="none"}', values: '0x47 stale _x3 0x188'}
       - {series: 'scheduled_db_attempts_total{namespace="prod",job="prod-scheduled-db",node="n2",error_type="timeout"}', values: '0x47 stale _x3 0x188'}
       - {series: 'scheduled_db_lateness_seconds_bucket{namespace="prod",job="prod-scheduled-db",node="n2",le="1"}', values: '0x47 stale _x3 0x188'}
@@ -148,6 +150,7 @@ tests:
       - {series: 'scheduled_db_occurrences_total{namespace="prod",job="prod-scheduled-db",node="n3",outcome="timeout"}', values: '0x55 stale _x3 0x180'}
       - {series: 'scheduled_db_occurrences_total{namespace="prod",job="prod-scheduled-db",node="n3",outcome="unknown"}', values: '0x55 stale _x3 0x180'}
       - {series: 'scheduled_db_occurrences_total{namespace="prod",job="prod-scheduled-db",node="n3",outcome="missed"}', values: '0x55 stale _x3 0x180'}
+      - {series: 'scheduled_db_notifications_total{namespace="prod",job="prod-scheduled-db",node="n3",result="failed"}', values: '0x55 stale _x3 0x180'}
       - {series: 'scheduled_db_attempts_total{namespace="prod",job="prod-scheduled-db",node="n3",error_type="none"}', values: '0x55 stale _x3 0x180'}
       - {series: 'scheduled_db_attempts_total{namespace="prod",job="prod-scheduled-db",node="n3",error_type="timeout"}', values: '0x55 stale _x3 0x180'}
       - {series: 'scheduled_db_lateness_seconds_bucket{namespace="prod",job="prod-scheduled-db",node="n3",le="1"}', values: '0x55 stale _x3 0x180'}
