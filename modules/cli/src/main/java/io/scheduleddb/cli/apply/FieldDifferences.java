@@ -10,12 +10,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /// Compares two versions of a resource field by field.
 final class FieldDifferences {
   private static final int MAX_VALUE_LENGTH = 100;
   private static final String PAYLOAD = "payload";
-  private static final String HEADERS = "webhook_headers.";
+  private static final Pattern CREDENTIAL =
+      Pattern.compile("webhook_headers\\..*|on_(failure|success)\\.(headers\\..*|routing_key)");
 
   private FieldDifferences() {}
 
@@ -66,7 +68,7 @@ final class FieldDifferences {
   /// Formats a value. Confidential headers are masked, because the output ends up in CI logs.
   private static String format(String field, JsonValue value) {
     String text = CellText.clean(JsonFields.text(value));
-    if (field.startsWith(HEADERS)
+    if (CREDENTIAL.matcher(field).matches()
         && new Target.Header(CellText.clean(field), text).isConfidential()) {
       return Target.Header.MASK;
     }

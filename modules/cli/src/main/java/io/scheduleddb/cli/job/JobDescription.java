@@ -20,6 +20,7 @@ final class JobDescription {
   private static final int EXECUTIONS_SHOWN = 5;
   private static final int ATTEMPTS_SHOWN = 3;
   private static final String HEADERS = "webhook_headers";
+  private static final String ROUTING_KEY = "routing_key";
 
   /// The fields that the summary shows in full.
   private static final List<String> SUMMARIZED =
@@ -77,14 +78,28 @@ final class JobDescription {
 
   private void settings(JsonObject job) {
     JsonObject settings = JsonDocuments.without(JobDocuments.editable(job), SUMMARIZED);
-    JsonObjectBuilder shown = JsonDocuments.JSON.createObjectBuilder(settings);
-    if (settings.get(HEADERS) instanceof JsonObject headers) {
-      JsonObjectBuilder masked = JsonDocuments.JSON.createObjectBuilder();
-      headers.forEach((name, value) -> masked.add(name, masked(name, JsonFields.text(value))));
-      shown.add(HEADERS, masked);
+    JsonObjectBuilder shown = withMaskedHeaders(settings, HEADERS);
+    for (String name : List.of("on_failure", "on_success")) {
+      if (settings.get(name) instanceof JsonObject rule) {
+        JsonObjectBuilder masked = withMaskedHeaders(rule, "headers");
+        if (rule.containsKey(ROUTING_KEY)) {
+          masked.add(ROUTING_KEY, masked(ROUTING_KEY, JsonFields.text(rule, ROUTING_KEY)));
+        }
+        shown.add(name, masked);
+      }
     }
     terminal.show("Settings:");
     YamlDocuments.write(shown.build()).lines().forEach(line -> terminal.show("  " + line));
+  }
+
+  private static JsonObjectBuilder withMaskedHeaders(JsonObject object, String field) {
+    JsonObjectBuilder shown = JsonDocuments.JSON.createObjectBuilder(object);
+    if (object.get(field) instanceof JsonObject headers) {
+      JsonObjectBuilder masked = JsonDocuments.JSON.createObjectBuilder();
+      headers.forEach((name, value) -> masked.add(name, masked(name, JsonFields.text(value))));
+      shown.add(field, masked);
+    }
+    return shown;
   }
 
   /// Descriptions are pasted into tickets, so they omit credentials.

@@ -8,6 +8,7 @@ import io.scheduleddb.cli.terminal.JsonDocuments;
 import io.scheduleddb.cli.terminal.TextFile;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonObjectBuilder;
+import jakarta.json.JsonString;
 import jakarta.json.JsonValue;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -108,9 +109,20 @@ final class JobFlags {
     result = merged(result, "webhook_headers", invocation.options("--header"), "--header");
     result = merged(result, "labels", invocation.options("--label"), "--label");
     for (String each : invocation.options("--set")) {
-      result = patched(result, each);
+      result = patched(withRuleAsObject(result.asJsonObject(), each), each);
     }
     return result.asJsonObject();
+  }
+
+  /// Expands a notification rule that is only a URL, so that setting one of its fields keeps the
+  /// URL.
+  private static JsonValue withRuleAsObject(JsonObject job, String pair) {
+    for (String rule : List.of("on_failure", "on_success")) {
+      if (pair.startsWith(rule + ".") && job.get(rule) instanceof JsonString url) {
+        return merged(job, List.of(rule, "url"), url);
+      }
+    }
+    return job;
   }
 
   private static JsonValue payload(String argument, Invocation invocation) {

@@ -36,4 +36,15 @@ class FieldDifferencesTest {
                 {"webhook_headers":{"Accept":"b","Authorization":"2","X-Key":"{secret:k}"}}
                 """)));
   }
+
+  @Test
+  void masksTheCredentialsOfANotificationRule() {
+    assertEquals(
+        List.of(
+            "+ on_failure.headers.Authorization: ********", "+ on_failure.routing_key: ********"),
+        FieldDifferences.between(
+            json("{}"),
+            json(
+                "{\"on_failure\":{\"routing_key\":\"1\",\"headers\":{\"Authorization\":\"2\"}}}")));
+  }
 }
