@@ -8,6 +8,7 @@ import { dateTime, duration, plural, relative } from './format.js';
 import { loadJob } from './job-api.js';
 import { EditJob, NewJob } from './job-form.js';
 import { indent } from './json-text.js';
+import { describeRule, loadUndeliveredOf, UndeliveredWarning } from './notifications.js';
 import { ActionButton, Empty, Loaded, Page, Panel } from './parts.js';
 import { describeSchedule } from './schedule-text.js';
 import { JobStatus } from './status.js';
@@ -26,19 +27,20 @@ export function JobPage({ route: { rest: [id], search }, can }) {
 
 /** @param {string} id */
 async function load(id) {
-  const [stored, { next }, { executions }] = await Promise.all([
+  const [stored, { next }, { executions }, undelivered] = await Promise.all([
     loadJob(id),
     get(`${jobPath(id)}/next?count=8`),
     get(`${jobPath(id)}/executions?limit=30`),
+    loadUndeliveredOf(id),
   ]);
-  return { ...stored, next, executions };
+  return { ...stored, next, executions, undelivered };
 }
 
 /** @param {{id: string, can: import('./app.js').Permissions}} props */
 function JobDetails({ id, can }) {
   const source = useData(() => load(id), [id], 5);
   const [explained, setExplained] = useState(null);
-  const content = ({ job, settings, next, executions }) => {
+  const content = ({ job, settings, next, executions, undelivered }) => {
     const zone = displayZone(job.time_zone);
     return html`
       <div class="row">
@@ -47,6 +49,7 @@ function JobDetails({ id, can }) {
         ${job.reason && html`<span class="muted">${job.reason}</span>`}
         ${job.paused_until && html`<span class="muted">until ${dateTime(job.paused_until, zone)}</span>`}
       </div>
+      <${UndeliveredWarning} jobs=${undelivered} />
       <div class="columns">
         <div class="stack">
           <${Panel} title="Details"><${Settings} job=${job} payload=${settings.get('payload')} zone=${zone} /><//>
@@ -128,10 +131,6 @@ function NextExecutions({ job, next, executions, zone }) {
     <//>`;
 }
 
-/** @param {{url?: string, after?: number}} rule */
-const notification = ({ url, after }) => html`
-  ${url ? html`<code>${url}</code>` : 'The queue\'s URL'}${after > 1 && `, after ${after} consecutive failures`}`;
-
 /** @param {{job: object, payload?: string, zone: string}} props `payload` is JSON text */
 function Settings({ job, payload, zone }) {
   const labels = Object.entries(job.labels || {}).map(([key, value]) => `${key}:${value}`);
@@ -147,8 +146,8 @@ function Settings({ job, payload, zone }) {
     ['Labels', labels.length > 0 && labels.map(label => html`
       <a class="tag" href="#/jobs${query({ label })}">${label}</a>`)],
     ['Timeout', job.timeout && duration(job.timeout)],
-    ['On failure', job.on_failure && notification(job.on_failure)],
-    ['On success', job.on_success && notification(job.on_success)],
+    ['On failure', job.on_failure && describeRule(job.on_failure)],
+    ['On success', job.on_success && describeRule(job.on_success)],
     ['Pause after', job.pause_after_failures && plural(job.pause_after_failures, 'consecutive failure')],
     ['Description', job.description],
     ['Created', dateTime(job.created_at, zone)],

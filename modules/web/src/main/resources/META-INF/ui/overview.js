@@ -5,6 +5,7 @@ import { BarChart } from './chart.js';
 import { Executions } from './executions.js';
 import { count, elapsed, plural, relative, timeOfDay } from './format.js';
 import { ALL, currentNamespace, isAll, link, linkOf } from './namespace.js';
+import { loadRecentlyUndelivered, UndeliveredWarning } from './notifications.js';
 import { Empty, Loaded, NamespaceCell, NamespaceHeader, Page, Panel, Tile } from './parts.js';
 import { useData } from './use-data.js';
 
@@ -46,26 +47,28 @@ export const loadHealth = () => get('/health').catch(error => {
 /** @param {import('./app.js').Permissions} can */
 async function load(can) {
   // The server keeps totals by status for a whole namespace. Everything else has to be counted.
-  const [health, { queues }, { executions }, pending, paused, retrying, statistics] = await Promise.all([
+  const [health, { queues }, { executions }, pending, paused, retrying, undelivered, statistics] = await Promise.all([
     loadHealth(),
     get('/queues?limit=1000'),
     get('/executions?limit=5'),
     countJobs({ status: 'pending', count: !can.all }),
     countJobs({ status: 'paused', count: !can.all }),
     countJobs({ retrying: true, count: true }),
+    loadRecentlyUndelivered(),
     can.overview ? get('/activity') : get(`/namespaces/${encodeURIComponent(currentNamespace())}`),
   ]);
-  return { health, queues, executions, counts: { pending, paused, retrying }, statistics };
+  return { health, queues, executions, counts: { pending, paused, retrying }, undelivered, statistics };
 }
 
 /** @param {import('./app.js').PageProps} props */
 export function Overview({ can }) {
   const source = useData(() => load(can), [can.overview], 5);
-  const content = ({ health, queues, executions, counts, statistics }) => {
+  const content = ({ health, queues, executions, counts, undelivered, statistics }) => {
     const { bad, text } = describeHealth(health);
     const backlogs = html`<${Backlogs} queues=${queues} />`;
     return html`
       ${!source.error && html`<div class="notice live ${bad ? 'bad' : ''}">${text}</div>`}
+      <${UndeliveredWarning} jobs=${undelivered} />
       ${can.overview
         ? html`<${Activity} activity=${statistics} counts=${counts} health=${health}>${backlogs}<//>`
         : html`<${Usage} namespace=${statistics} counts=${counts} can=${can} />${backlogs}`}

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.testkit.cluster.ApiClient;
+import io.scheduleddb.testkit.receiver.Behaviour;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -183,5 +184,21 @@ class DashboardEditingIT {
     browser.open("calendars").upload(file).sees("Replace the calendar closed?");
     assertTrue(api.get("/calendars/closed").body().contains("12-25"));
     browser.confirm("Replace").sees("was imported.").sees("0 excluded days");
+  }
+
+  @Test
+  void aNotificationRuleSurvivesEditingAndItsFailureIsShown() throws Exception {
+    node.receiver.on("/gone", Behaviour.status(404));
+    String rule =
+        "{\"url\":\"%s\",\"format\":\"slack\",\"headers\":{\"X-Team\":\"a\"},\"after\":1}"
+            .formatted(node.receiver.url("/gone"));
+    node.create("notifies", "\"interval\":\"24h\",\"on_failure\":" + rule, "/gone");
+    send("POST", "/jobs/notifies/trigger", "{}");
+    until(() -> api.get("/jobs?label=notice_of:notifies&status=failed").body().contains("notice-"));
+    browser.open("jobs/notifies?edit=1").type("Payload", PAYLOAD);
+    save();
+    assertStored("notifies", rule);
+    browser.sees("Slack: ").sees("1 notification could not be delivered.");
+    browser.open("").sees("Latest failures").sees("1 notification could not be delivered.");
   }
 }

@@ -37,8 +37,11 @@ public record NoticeJobFactory(JobStore.Reader reader, NoticeOrigin origin, bool
   /// The label that links a notification job to the job that it reports on.
   public static final String LABEL = "notice_of";
 
-  /// The label with the namespace of the job that it reports on. Every notification job has it.
-  public static final String NAMESPACE_LABEL = "notice_namespace";
+  /// The label with the namespace of the job that it reports on.
+  private static final String NAMESPACE_LABEL = "notice_namespace";
+
+  /// The label that selects all notification jobs, including digests.
+  private static final String MARKER_LABEL = "notice";
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
@@ -94,6 +97,7 @@ public record NoticeJobFactory(JobStore.Reader reader, NoticeOrigin origin, bool
     NamespaceName owner = owner(notice);
     NoticeDestination destination = notice.place().destination();
     SortedMap<String, String> labels = new TreeMap<>();
+    labels.put(MARKER_LABEL, "true");
     labels.put(NAMESPACE_LABEL, message.namespace().value());
     if (message.job() != null) {
       labels.put(LABEL, message.job().name());
