@@ -1214,7 +1214,7 @@ paths:
     put:
       tags: [namespaces]
       operationId: putNamespace
-      summary: Create a namespace or replace its quotas
+      summary: Create a namespace or replace its quotas and notification rules
       description: A quota that the body omits is unlimited.
       requestBody:
         required: false
@@ -2787,7 +2787,7 @@ components:
       additionalProperties: true
       description: Where to send notifications. A request can also give just the URL, as a string. Unless the caller has the scopes `read` and `write`, the path of the URL, the header values and the routing key are masked
       properties:
-        url: {type: string, description: 'The URL to notify. `none` turns notifications off, overriding the queue and the server. If omitted, it is inherited from them'}
+        url: {type: string, description: 'The URL to notify. `none` turns notifications off, overriding the queue, the namespace and the server. If omitted, it is inherited from them'}
         after: {type: integer, format: int32, description: 'Only in `on_failure`: the number of consecutive failed executions of a recurring job that triggers a notification, from 1 to 1000. Default: 1'}
         format: {type: string, description: 'The service that the URL belongs to: `cloudevents`, `slack`, `teams`, `discord`, `google_chat`, and in `on_failure` also `pagerduty` or `alertmanager`. Default: `cloudevents`'}
         headers: {type: object, additionalProperties: {type: string}, description: 'Additional request headers, at most 16 with 4096 characters in total. Values can contain `{secret:NAME}`'}
@@ -3060,6 +3060,8 @@ components:
         create_rate: {$ref: '#/components/schemas/QueueRate'}
         call_rate: {$ref: '#/components/schemas/QueueRate'}
         concurrency: {type: integer, format: int32, minimum: 1, maximum: 1000, description: The maximum number of concurrent calls}
+        on_failure: {$ref: '#/components/schemas/NoticeRule'}
+        on_success: {$ref: '#/components/schemas/NoticeRule'}
     NamespaceSettings:
       type: object
       additionalProperties: true
@@ -3071,6 +3073,8 @@ components:
         create_rate: {$ref: '#/components/schemas/QueueRate'}
         call_rate: {$ref: '#/components/schemas/QueueRate'}
         concurrency: {type: integer, format: int32, description: The maximum number of concurrent calls}
+        on_failure: {$ref: '#/components/schemas/NoticeRule'}
+        on_success: {$ref: '#/components/schemas/NoticeRule'}
         created_at: {type: string, format: date-time}
         updated_at: {type: string, format: date-time}
     Namespace:
@@ -3084,6 +3088,8 @@ components:
         create_rate: {$ref: '#/components/schemas/QueueRate'}
         call_rate: {$ref: '#/components/schemas/QueueRate'}
         concurrency: {type: integer, format: int32, description: The maximum number of concurrent calls}
+        on_failure: {$ref: '#/components/schemas/NoticeRule'}
+        on_success: {$ref: '#/components/schemas/NoticeRule'}
         jobs: {type: integer, format: int64, description: The number of jobs}
         bytes: {type: integer, format: int64, description: The number of bytes that count toward `max_bytes`}
         bytes_by_kind:

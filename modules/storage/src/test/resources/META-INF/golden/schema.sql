@@ -121,7 +121,7 @@ CREATE TABLE namespace (
   deleting         INTEGER NOT NULL,
   created_at       INTEGER NOT NULL,
   updated_at       INTEGER NOT NULL
-, max_bytes INTEGER NOT NULL DEFAULT 0, checksum INTEGER) STRICT, WITHOUT ROWID;
+, max_bytes INTEGER NOT NULL DEFAULT 0, checksum INTEGER, on_failure TEXT, on_success TEXT) STRICT, WITHOUT ROWID;
 CREATE TABLE namespace_usage (
   namespace INTEGER NOT NULL,
   kind      INTEGER NOT NULL,

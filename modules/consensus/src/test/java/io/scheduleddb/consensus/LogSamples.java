@@ -16,6 +16,8 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobMetadata;
 import io.scheduleddb.api.job.JobNotices;
 import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.job.NoticeDestination;
+import io.scheduleddb.api.job.NoticeFormat;
 import io.scheduleddb.api.job.NoticeRule;
 import io.scheduleddb.api.job.OAuthClient;
 import io.scheduleddb.api.job.Outcome;
@@ -255,6 +257,17 @@ public final class LogSamples {
     all.put(
         "put-namespace-bytes",
         new Command.PutNamespace(new NamespaceName("b"), new Quota(0, null, null, 0, 1L << 33)));
+    NoticeDestination pagerDuty =
+        new NoticeDestination(
+            "https://example.com/v2/enqueue",
+            NoticeFormat.PAGERDUTY,
+            List.of(new Target.Header("X-Team", "a & b")),
+            "{secret:pagerduty}");
+    JobNotices notices =
+        new JobNotices(new NoticeRule(2, pagerDuty), new NoticeRule("https://example.com/done"));
+    all.put(
+        "put-namespace-notices",
+        new Command.PutNamespace(new NamespaceName("b"), Quota.NONE, notices));
     all.put("put-namespace-least", new Command.PutNamespace(new NamespaceName("b"), Quota.NONE));
     all.put("delete-namespace", new Command.DeleteNamespace(new NamespaceName("billing"), true));
     all.put("rotate-key", new Command.RotateKey(full.id(), secret, TIME));

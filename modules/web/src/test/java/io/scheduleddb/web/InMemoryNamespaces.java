@@ -3,6 +3,7 @@ package io.scheduleddb.web;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.job.JobNotices;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
@@ -24,9 +25,9 @@ public record InMemoryNamespaces(
   }
 
   @Override
-  public Reply.NamespaceStored put(NamespaceName name, Quota quota) {
+  public Reply.NamespaceStored put(NamespaceName name, Quota quota, JobNotices notices) {
     Namespace namespace =
-        new Namespace(name, quota, false, InMemoryScheduling.NOW, InMemoryScheduling.NOW);
+        new Namespace(name, quota, false, InMemoryScheduling.NOW, InMemoryScheduling.NOW, notices);
     return new Reply.NamespaceStored(namespace, namespaces.put(name.value(), namespace) == null);
   }
 

@@ -4,7 +4,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The notification rules of a job, a queue or the cluster. The most specific rule applies.
+/// The notification rules of a job, a queue, a namespace or the cluster. The most specific rule
+/// applies.
 ///
 /// @param onFailure the rule for failures, missed occurrences and recoveries; null to inherit
 /// @param onSuccess the rule for completed occurrences; null to inherit

@@ -68,24 +68,38 @@ public record NoticeDestination(
     return String.join("&", options) + " " + url;
   }
 
+  /// Reads the result of [#text].
+  ///
+  /// @throws IllegalArgumentException if the options are malformed
   public static NoticeDestination parse(String text) {
     if (!text.startsWith(FORMAT + "=")) {
       return new NoticeDestination(text);
     }
     String[] parts = text.split(" ", 2);
+    require(parts.length == 2);
     NoticeFormat format = NoticeFormat.CLOUDEVENTS;
     String routingKey = null;
     List<Header> headers = new ArrayList<>();
     for (String option : parts[0].split("&", -1)) {
       int equals = option.indexOf('=');
+      require(equals > 0);
       String name = URLDecoder.decode(option.substring(0, equals), UTF_8);
       String value = URLDecoder.decode(option.substring(equals + 1), UTF_8);
       switch (name) {
         case FORMAT -> format = NoticeFormat.valueOf(value.toUpperCase(Locale.ROOT));
         case ROUTING_KEY -> routingKey = value;
-        default -> headers.add(new Header(name.substring(HEADER.length()), value));
+        default -> {
+          require(name.startsWith(HEADER));
+          headers.add(new Header(name.substring(HEADER.length()), value));
+        }
       }
     }
     return new NoticeDestination(parts[1], format, headers, routingKey);
+  }
+
+  private static void require(boolean wellFormed) {
+    if (!wellFormed) {
+      throw new IllegalArgumentException("the options of a notification rule are malformed");
+    }
   }
 }

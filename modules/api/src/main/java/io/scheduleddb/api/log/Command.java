@@ -339,7 +339,11 @@ public sealed interface Command {
       implements Command {}
 
   /// Creates a namespace or changes its quota.
-  record PutNamespace(NamespaceName name, Quota quota) implements Client {}
+  record PutNamespace(NamespaceName name, Quota quota, JobNotices notices) implements Client {
+    public PutNamespace(NamespaceName name, Quota quota) {
+      this(name, quota, JobNotices.NONE);
+    }
+  }
 
   /// Deletes a namespace: immediately if it is empty, otherwise incrementally.
   ///

@@ -34,7 +34,7 @@ import io.scheduleddb.api.secret.SecretText;
 /// | 15 | a replaced job continues even if its next occurrence was already waiting; `max_occurrences` doesn't count a missed occurrence, even if the job had advanced past it |
 /// | 16 | a conditionally rescheduled job is recomputed if one of its calendars changed in the meantime; a paused job without a next occurrence gets one when its schedule allows it again; cancelling ends a waiting redelivery, even right after the preceding call |
 /// | 17 | a reopened occurrence gets no outcome when the schedule skips over it |
-/// | 18 | release 1.1: retrying now; the cluster-wide delivery pause; a rotation keeps all earlier secrets and tokens that are still valid; byte quotas, per-namespace counts and notices at a quota; early purging; commands tied to the job that was read; a fence per call; overlap policies for one-time jobs; formats and headers of notifications; `payload_base64`; OAuth client credentials |
+/// | 18 | release 1.1: retrying now; the cluster-wide delivery pause; a rotation keeps all earlier secrets and tokens that are still valid; byte quotas, per-namespace counts and notices at a quota; early purging; commands tied to the job that was read; a fence per call; overlap policies for one-time jobs; formats and headers of notifications, and notification rules of namespaces; `payload_base64`; OAuth client credentials |
 ///
 /// Every addition to `log.proto`, and every change to the effect of a command, needs a format. A
 /// release closes the newest format; until then, all changes share it. The number appears here and
@@ -100,7 +100,8 @@ public final class LogFormat {
       case Command.NoteZoneData _ -> 7;
       case Command.PurgeSuccesses _ -> 18;
       case Command.HoldQueue _ -> 10;
-      case Command.PutNamespace put -> put.quota().maxBytes() == 0 ? 13 : 18;
+      case Command.PutNamespace put ->
+          put.quota().maxBytes() == 0 && put.notices().equals(JobNotices.NONE) ? 13 : 18;
       case Command.DeleteNamespace _ -> 13;
       case Command.CreateKey create -> create.key().binding().namespaces().isEmpty() ? 11 : 13;
       case Command.RotateKey _,

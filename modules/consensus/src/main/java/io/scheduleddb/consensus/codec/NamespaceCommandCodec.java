@@ -25,6 +25,7 @@ final class NamespaceCommandCodec {
     }
     out.number(5, quota.concurrency());
     out.number(6, quota.maxBytes());
+    NoticeCommandCodec.write(out, 7, put.notices());
   }
 
   private static void writeRate(ProtoWriter out, Rate rate) {
@@ -39,6 +40,8 @@ final class NamespaceCommandCodec {
     @Nullable Rate calls = null;
     int concurrency = 0;
     long maxBytes = 0;
+    @Nullable String onFailure = null;
+    @Nullable String onSuccess = null;
     while (in.next()) {
       switch (in.field()) {
         case 1 -> name = in.text();
@@ -47,11 +50,15 @@ final class NamespaceCommandCodec {
         case 4 -> calls = in.message(NamespaceCommandCodec::readRate);
         case 5 -> concurrency = in.small();
         case 6 -> maxBytes = in.number();
+        case 7 -> onFailure = in.text();
+        case 8 -> onSuccess = in.text();
         default -> in.skip();
       }
     }
     return new Command.PutNamespace(
-        new NamespaceName(name), new Quota(maxJobs, creates, calls, concurrency, maxBytes));
+        new NamespaceName(name),
+        new Quota(maxJobs, creates, calls, concurrency, maxBytes),
+        NoticeCommandCodec.notices(onFailure, onSuccess));
   }
 
   private static Rate readRate(ProtoReader in) {

@@ -5,6 +5,7 @@ import io.scheduleddb.api.job.JobNotices;
 import io.scheduleddb.api.job.NoticeDestination;
 import io.scheduleddb.api.job.NoticeRule;
 import io.scheduleddb.api.job.Queue;
+import io.scheduleddb.api.namespace.Namespace;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -15,10 +16,16 @@ import org.jspecify.annotations.Nullable;
 public record NoticeRules(NamespaceName namespace, List<JobNotices> levels, JobNotices cluster) {
 
   /// @param queue the job's queue, or null if it has none or the queue has no settings
+  /// @param settings the namespace, or null if it has no settings
   public static NoticeRules of(
-      NamespaceName namespace, JobNotices job, @Nullable Queue queue, JobNotices cluster) {
-    return new NoticeRules(
-        namespace, List.of(job, queue == null ? JobNotices.NONE : queue.notices()), cluster);
+      NamespaceName namespace,
+      JobNotices job,
+      @Nullable Queue queue,
+      @Nullable Namespace settings,
+      JobNotices cluster) {
+    JobNotices ofQueue = queue == null ? JobNotices.NONE : queue.notices();
+    JobNotices ofNamespace = settings == null ? JobNotices.NONE : settings.notices();
+    return new NoticeRules(namespace, List.of(job, ofQueue, ofNamespace), cluster);
   }
 
   /// Returns the effective `on_failure` or `on_success`, or null if no level sets it.

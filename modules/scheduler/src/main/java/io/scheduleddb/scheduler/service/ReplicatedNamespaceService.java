@@ -3,6 +3,7 @@ package io.scheduleddb.scheduler.service;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.job.JobNotices;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Replicator.Consistency;
@@ -22,8 +23,9 @@ import org.jspecify.annotations.Nullable;
 public record ReplicatedNamespaceService(CommandClient commandClient) implements NamespaceService {
 
   @Override
-  public Reply.NamespaceStored put(NamespaceName name, Quota quota) {
-    return (Reply.NamespaceStored) commandClient.submit(new Command.PutNamespace(name, quota));
+  public Reply.NamespaceStored put(NamespaceName name, Quota quota, JobNotices notices) {
+    return (Reply.NamespaceStored)
+        commandClient.submit(new Command.PutNamespace(name, quota, notices));
   }
 
   @Override

@@ -77,7 +77,12 @@ public record ReplicatedNoticeService(
   private NoticeRules rules(NamespaceName namespace, JobNotices job, @Nullable String queueName) {
     JobStore.Reader reader = commandClient.reader();
     Queue queue = queueName == null ? null : reader.queues().queue(queueName);
-    return NoticeRules.of(namespace, job, queue, reader.notices().defaults());
+    return NoticeRules.of(
+        namespace,
+        job,
+        queue,
+        reader.namespaces().namespace(namespace),
+        reader.notices().defaults());
   }
 
   /// Determines the recipient exactly as for a real notification.

@@ -48,8 +48,9 @@ public final class NamespaceTransitions {
     }
     Namespace after =
         before == null
-            ? new Namespace(put.name(), put.quota(), false, context.now(), context.now())
-            : before.with(put.quota(), context.now());
+            ? new Namespace(
+                put.name(), put.quota(), false, context.now(), context.now(), put.notices())
+            : before.with(put.quota(), put.notices(), context.now());
     namespaces.put(after);
     if (before != null
         && !Objects.equals(before.quota().createRate(), after.quota().createRate())) {

@@ -1,5 +1,6 @@
 package io.scheduleddb.scheduler.statemachine;
 
+import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.delivery.Notice;
 import io.scheduleddb.api.delivery.Notice.Kind;
@@ -16,6 +17,7 @@ import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.Streak;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Reply;
+import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import io.scheduleddb.scheduler.notice.NoticeRules;
 import java.time.Instant;
@@ -118,7 +120,9 @@ final class NoticeTransitions {
     String name = job.spec().placement().queue();
     Queue queue = name == null ? null : context.writer().queues().queue(name);
     JobNotices all = context.writer().notices().defaults();
-    return NoticeRules.of(job.id().namespace(), job.spec().notices(), queue, all);
+    NamespaceName in = job.id().namespace();
+    Namespace namespace = context.writer().namespaces().namespace(in);
+    return NoticeRules.of(in, job.spec().notices(), queue, namespace, all);
   }
 
   /// An event that may cause a notice.

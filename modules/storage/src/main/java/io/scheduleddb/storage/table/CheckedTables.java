@@ -50,7 +50,7 @@ public final class CheckedTables {
           "name",
           "name, max_jobs, create_starts, create_period_ms, call_starts, call_period_ms,"
               + " concurrency, max_bytes, deleting, created_at, updated_at, number, next_job,"
-              + " next_create");
+              + " next_create, on_failure, on_success");
   public static final CheckedTable SECRET = CheckedTable.of("secret", "name", "name, body");
   public static final CheckedTable API_KEY =
       CheckedTable.of("api_key", "id", "id, body").searchedBy("namespace");

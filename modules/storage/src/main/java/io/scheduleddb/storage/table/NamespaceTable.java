@@ -130,6 +130,8 @@ public final class NamespaceTable implements NamespaceStore.Writer {
         .number(line.number)
         .number(line.nextJob)
         .number(line.nextCreate)
+        .text(NoticeTable.text(namespace.notices().onFailure()))
+        .text(NoticeTable.text(namespace.notices().onSuccess()))
         .checksum(CheckedTables.NAMESPACE)
         .run();
   }
@@ -295,8 +297,15 @@ public final class NamespaceTable implements NamespaceStore.Writer {
   private static Line read(Row row) {
     NamespaceName name = new NamespaceName(row.verify(CheckedTables.NAMESPACE).text());
     Quota quota = new Quota(row.number(), readRate(row), readRate(row), row.code(), row.number());
-    Namespace namespace = new Namespace(name, quota, row.flag(), row.instant(), row.instant());
-    return new Line(namespace, row.number(), row.number(), row.number());
+    boolean deleting = row.flag();
+    Instant createdAt = row.instant();
+    Instant updatedAt = row.instant();
+    long number = row.number();
+    long nextJob = row.number();
+    long nextCreate = row.number();
+    Namespace namespace =
+        new Namespace(name, quota, deleting, createdAt, updatedAt, NoticeTable.read(row));
+    return new Line(namespace, number, nextJob, nextCreate);
   }
 
   private static @Nullable Rate readRate(Row row) {

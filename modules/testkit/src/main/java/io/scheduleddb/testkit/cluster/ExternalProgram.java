@@ -29,6 +29,7 @@ public enum ExternalProgram {
   NODE,
   OPENSSL,
   PROMETHEUS,
+  PROMETHEUS_ALERTMANAGER,
   PROMTOOL,
   PYTHON3,
   STRACE,

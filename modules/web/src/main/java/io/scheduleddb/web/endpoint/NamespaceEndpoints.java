@@ -4,6 +4,7 @@ import io.helidon.http.Status;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.job.NoticeMask;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.namespace.Quota;
@@ -11,12 +12,14 @@ import io.scheduleddb.api.namespace.Usage;
 import io.scheduleddb.api.service.JobService.Page;
 import io.scheduleddb.api.service.NamespaceService;
 import io.scheduleddb.api.service.NamespaceService.Shown;
+import io.scheduleddb.web.access.AccessRights;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.http.Cursor;
 import io.scheduleddb.web.http.QueryParameters;
 import io.scheduleddb.web.json.JsonBuffer;
 import io.scheduleddb.web.resource.NamespaceFields;
+import io.scheduleddb.web.resource.NoticeFields;
 import java.time.Instant;
 
 /// The endpoints that manage namespaces.
@@ -25,10 +28,11 @@ public final class NamespaceEndpoints {
 
   public static ApiResponse put(ApiRequest exchange) {
     NamespaceName name = name(exchange);
-    Quota quota = NamespaceFields.read(exchange.content().text(), name.value());
-    Reply.NamespaceStored stored = namespaces(exchange).put(name, quota);
+    NamespaceFields fields = NamespaceFields.read(exchange.content().text(), name.value());
+    exchange.parts().services().notices().check(fields.notices());
+    Reply.NamespaceStored stored = namespaces(exchange).put(name, fields.quota(), fields.notices());
     JsonBuffer out = new JsonBuffer();
-    write(stored.namespace(), out.open('{'));
+    write(stored.namespace(), exchange.rights(), out.open('{'));
     return ApiResponse.json(stored.created() ? Status.CREATED_201 : Status.OK_200, out.close('}'))
         .with(exchange.location("/namespaces/" + name));
   }
@@ -55,7 +59,8 @@ public final class NamespaceEndpoints {
       throw new ProblemException(Problem.Kind.NOT_FOUND, "there is no namespace \"" + name + "\"");
     }
     JsonBuffer out = new JsonBuffer();
-    write(namespaces(exchange).namespace(name, exchange.awaitConsistency()), out);
+    write(
+        namespaces(exchange).namespace(name, exchange.awaitConsistency()), exchange.rights(), out);
     return ApiResponse.ok(out);
   }
 
@@ -74,7 +79,7 @@ public final class NamespaceEndpoints {
         exchange,
         "namespaces",
         page,
-        NamespaceEndpoints::write,
+        (shown, out) -> write(shown, exchange.rights(), out),
         shown -> shown.namespace().name().value());
   }
 
@@ -90,8 +95,8 @@ public final class NamespaceEndpoints {
     return new NamespaceName(exchange.rawId());
   }
 
-  private static void write(Shown shown, JsonBuffer out) {
-    write(shown.namespace(), out.open('{'));
+  private static void write(Shown shown, AccessRights rights, JsonBuffer out) {
+    write(shown.namespace(), rights, out.open('{'));
     out.name("jobs").number(shown.jobs());
     out.name("bytes").number(shown.usage().total()).name("bytes_by_kind").open('{');
     for (Usage.Kind kind : Usage.Kind.values()) {
@@ -100,7 +105,7 @@ public final class NamespaceEndpoints {
     out.close('}').close('}');
   }
 
-  private static void write(Namespace namespace, JsonBuffer out) {
+  private static void write(Namespace namespace, AccessRights rights, JsonBuffer out) {
     Quota quota = namespace.quota();
     out.name("name").text(namespace.name().value());
     if (quota.maxJobs() > 0) {
@@ -114,6 +119,10 @@ public final class NamespaceEndpoints {
     if (quota.concurrency() > 0) {
       out.name("concurrency").number(quota.concurrency());
     }
+    // A key that covers only some jobs can't read the notification jobs that have these values.
+    boolean seesCredentials = rights.seesHeaders() && !rights.binding().isBound();
+    NoticeFields.write(
+        seesCredentials ? namespace.notices() : NoticeMask.of(namespace.notices()), out);
     if (namespace.deleting()) {
       out.name("deleting").bool(true);
     }

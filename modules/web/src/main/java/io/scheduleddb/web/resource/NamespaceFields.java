@@ -2,6 +2,8 @@ package io.scheduleddb.web.resource;
 
 import static io.scheduleddb.web.json.Scalars.field;
 
+import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.job.NoticeRule;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.Queue.Rate;
 import io.scheduleddb.api.namespace.Quota;
@@ -28,6 +30,10 @@ public final class NamespaceFields {
           "concurrency",
           field(
               in -> (int) Scalars.whole(in, 1, Queue.MAX_CONCURRENCY), (f, v) -> f.concurrency = v),
+          "on_failure",
+          field(in -> NoticeFields.read(in, true), (f, v) -> f.onFailure = v),
+          "on_success",
+          field(in -> NoticeFields.read(in, false), (f, v) -> f.onSuccess = v),
           "name",
           field(in -> Scalars.text(in, 63), (f, v) -> f.name = v));
 
@@ -44,9 +50,11 @@ public final class NamespaceFields {
   private @Nullable Rate createRate;
   private @Nullable Rate callRate;
   private int concurrency;
+  private @Nullable NoticeRule onFailure;
+  private @Nullable NoticeRule onSuccess;
 
   /// Parses the body for the namespace named `path`. An empty body sets no quotas.
-  public static Quota read(String json, String path) {
+  public static NamespaceFields read(String json, String path) {
     NamespaceFields fields = new NamespaceFields();
     if (!json.isEmpty()) {
       FieldErrors errors = new FieldErrors();
@@ -56,7 +64,14 @@ public final class NamespaceFields {
       }
       errors.refuse();
     }
-    return new Quota(
-        fields.maxJobs, fields.createRate, fields.callRate, fields.concurrency, fields.maxBytes);
+    return fields;
+  }
+
+  public Quota quota() {
+    return new Quota(maxJobs, createRate, callRate, concurrency, maxBytes);
+  }
+
+  public JobNotices notices() {
+    return JobNotices.of(onFailure, onSuccess);
   }
 }

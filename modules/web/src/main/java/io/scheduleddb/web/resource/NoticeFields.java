@@ -62,7 +62,7 @@ public final class NoticeFields {
     out.close('}');
   }
 
-  /// Writes the notification settings that a queue has.
+  /// Writes the notification settings that a queue or namespace has.
   public static void write(JobNotices notices, JsonBuffer out) {
     if (notices.onFailure() != null) {
       write("on_failure", notices.onFailure(), true, out);

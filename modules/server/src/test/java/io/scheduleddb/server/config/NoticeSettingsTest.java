@@ -1,0 +1,67 @@
+package io.scheduleddb.server.config;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.job.NoticeDestination;
+import io.scheduleddb.api.job.NoticeFormat;
+import io.scheduleddb.api.job.NoticeRule;
+import io.scheduleddb.api.job.Target.Header;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// The settings for the cluster's notification rules.
+class NoticeSettingsTest {
+  private static final String URL = "http://a.test/";
+
+  private static JobNotices read(String... flags) {
+    return NoticeSettings.read(new SettingSource(List.of(flags), Map.of()));
+  }
+
+  @Test
+  void readsTheFormatHeadersAndRoutingKey() {
+    List<Header> headers =
+        List.of(new Header("Authorization", "Bearer {secret:t}"), new Header("X-A", "b,c"));
+    assertEquals(
+        new JobNotices(
+            new NoticeRule(
+                1, new NoticeDestination(URL, NoticeFormat.PAGERDUTY, headers, "{secret:k}")),
+            new NoticeRule(
+                1, new NoticeDestination(URL, NoticeFormat.GOOGLE_CHAT, List.of(), null))),
+        read(
+            "--on-failure-url=" + URL,
+            "--on-failure-format=PagerDuty",
+            "--on-failure-routing-key={secret:k}",
+            "--on-failure-headers=X-A=b%2Cc,Authorization=Bearer {secret:t}",
+            "--on-success-url=" + URL,
+            "--on-success-format=google_chat"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "--on-failure-format=pagerduty | ON_FAILURE_ROUTING_KEY is required",
+        "--on-failure-routing-key=SECRET | only for the format pagerduty",
+        "--on-failure-headers=A: SECRET | name=value",
+        "--on-failure-headers=A=SECRET%0Ab | not allowed in a header",
+        "--on-failure-headers=Host=SECRET | reserved",
+        "--on-failure-headers=a=SECRET,A=SECRET | appears twice",
+        "--on-success-format=alertmanager | must be one of",
+        "--on-success-format=slack | ON_SUCCESS_FORMAT needs ON_SUCCESS_URL"
+      })
+  void rejectsAnInvalidOptionWithoutShowingCredentials(String flag, String expected) {
+    String message =
+        String.valueOf(
+            assertThrows(InvalidSettingException.class, () -> read("--on-failure-url=" + URL, flag))
+                .getMessage());
+    assertTrue(message.contains(expected), message);
+    assertFalse(message.contains("SECRET"), message);
+  }
+}
