@@ -48,5 +48,11 @@
       <artifactId>scheduled-db-schedule</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <!-- The reference implementation for tests of the Quartz importer. -->
+      <groupId>org.quartz-scheduler</groupId>
+      <artifactId>quartz</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -6,6 +6,7 @@ module io.scheduleddb.cli {
   requires io.scheduleddb.client;
   requires jakarta.json;
   requires java.net.http;
+  requires java.xml;
   requires jdk.httpserver;
   requires org.snakeyaml.engine;
   requires static org.jspecify;

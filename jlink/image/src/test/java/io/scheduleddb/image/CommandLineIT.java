@@ -126,22 +126,21 @@ class CommandLineIT {
   void aCrontabGoesOnWhereItRan() throws Exception {
     Prerequisites.require(ExternalProgram.CURL);
     int port = NodePlace.freePort();
-    write(
-        "crontab",
-        "MAILTO=root\n* * * * * echo \"to $USER\" && cat && date +\\%Y >> ran%input\n@reboot x\n");
+    write("crontab", "HOME=" + folder + "\n* * * * * cat && date +\\%Y >> ran%input\n@reboot x\n");
     String imported =
         run(
             """
             echo "whsec_$(head -c 24 /dev/urandom | base64)" > secret
             scheduled-db secrets set run-commands < secret
             scheduled-db import crontab crontab --receiver http://127.0.0.1:%d \
-              --commands commands.yaml > jobs.yaml
+              --commands commands.yaml > jobs.yaml || echo "import: $?"
             scheduled-db apply -f jobs.yaml
             """
                 .formatted(port),
             0);
     assertTrue(imported.contains("line 3 skipped: @reboot is not a schedule"), imported);
-    assertTrue(imported.endsWith("job/echo created\n"), imported);
+    assertTrue(imported.contains("import: 1\n"), imported);
+    assertTrue(imported.endsWith("job/cat created\n"), imported);
     assertEquals("600\n", run("stat -c %a commands.yaml", 0));
     Process receiver =
         shell(
@@ -153,15 +152,15 @@ class CommandLineIT {
     try {
       Path log = folder.resolve("receiver.log");
       Await.until(PATIENCE, () -> Files.readString(log).contains("on port " + port), log::toString);
-      run("scheduled-db jobs trigger echo", 0);
+      run("scheduled-db jobs trigger cat", 0);
       Await.until(
           PATIENCE,
-          () -> run("scheduled-db jobs history echo", 0).contains("completed"),
+          () -> run("scheduled-db jobs history cat", 0).contains("completed"),
           () -> "see " + log);
-      assertTrue(run("scheduled-db jobs history echo -o json", 0).contains("input"));
+      assertTrue(run("scheduled-db jobs history cat -o json", 0).contains("input"));
       assertTrue(Files.readString(folder.resolve("ran")).startsWith("20"));
       String unsigned = "curl -s -o /dev/null -w '%{http_code}' -d x http://127.0.0.1:" + port;
-      assertEquals("401", run(unsigned + "/echo", 0));
+      assertEquals("401", run(unsigned + "/cat", 0));
     } finally {
       receiver.destroy();
       receiver.waitFor();

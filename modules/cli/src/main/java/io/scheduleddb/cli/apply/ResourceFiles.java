@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Reads resources from files. A document is a job, a list of jobs, or an object with `jobs`,
 /// `queues` and `calendars`. Directories are searched recursively for JSON and YAML files.
@@ -44,6 +45,9 @@ final class ResourceFiles {
 
   private final Invocation invocation;
 
+  /// The position of the first [PartialImport] marker, or null if there is none.
+  private @Nullable String partialImport;
+
   private ResourceFiles(Invocation invocation) {
     this.invocation = invocation;
   }
@@ -60,6 +64,11 @@ final class ResourceFiles {
       }
     }
     files.findDuplicates();
+    if (files.partialImport != null && invocation.has("--prune")) {
+      files.errors.add(PartialImport.refusal(files.partialImport));
+    } else if (files.partialImport != null) {
+      terminal.say(files.partialImport + ": this is the output of an import that skipped entries");
+    }
     if (!files.errors.isEmpty()) {
       files.errors.forEach(terminal::say);
       throw CliException.badData("nothing was changed");
@@ -95,6 +104,7 @@ final class ResourceFiles {
   }
 
   private void add(SourceValue document) {
+    findPartialImport(document);
     if (!(document.value() instanceof JsonObject object)
         || LISTS.stream().noneMatch(object::containsKey)) {
       document.items().forEach(job -> collectError(() -> add(Resource.Kind.JOB, job)));
@@ -104,11 +114,21 @@ final class ResourceFiles {
       collectError(() -> addAll(kind, document.member(kind.list)));
     }
     for (String name : object.keySet()) {
-      if (!LISTS.contains(name) && !name.equals("next_cursor")) {
+      if (!LISTS.contains(name)
+          && !name.equals("next_cursor")
+          && !name.equals(PartialImport.FIELD)) {
         errors.add(
             "%s: unknown field \"%s\"; expected jobs, queues or calendars"
                 .formatted(document.member(name).position(), name));
       }
+    }
+  }
+
+  private void findPartialImport(SourceValue source) {
+    if (partialImport == null
+        && source.value() instanceof JsonObject object
+        && PartialImport.isMarked(object)) {
+      partialImport = source.position();
     }
   }
 
@@ -139,6 +159,7 @@ final class ResourceFiles {
     if (name.isEmpty()) {
       throw source.error("a " + kind.word + " is missing the required field " + kind.id);
     }
+    findPartialImport(source);
     String title = kind.word + "/" + name;
     if (kind == Resource.Kind.JOB && object.containsKey("delay")) {
       throw source
@@ -148,7 +169,7 @@ final class ResourceFiles {
     invocation.checkNamespace(object, source.position() + ": " + title);
     JsonObject body =
         kind == Resource.Kind.JOB
-            ? JobDocuments.editable(object)
+            ? JobDocuments.editable(PartialImport.unmarked(object))
             : JsonDocuments.without(object, READ_ONLY_FIELDS);
     resources.add(new Resource(kind, name, body, source));
   }

@@ -1,100 +1,135 @@
 package io.scheduleddb.cli.importer;
 
+import io.scheduleddb.cli.importer.source.CronJobImporter;
+import io.scheduleddb.cli.importer.source.CrontabImporter;
+import io.scheduleddb.cli.importer.source.DkronImporter;
+import io.scheduleddb.cli.importer.source.EventBridgeImporter;
+import io.scheduleddb.cli.importer.source.QuartzImporter;
+import io.scheduleddb.cli.importer.source.VercelImporter;
 import io.scheduleddb.cli.invocation.CommandBuilder;
 import io.scheduleddb.cli.invocation.Invocation;
 import io.scheduleddb.cli.terminal.CliException;
-import io.scheduleddb.cli.terminal.DocumentFile;
-import io.scheduleddb.cli.terminal.JsonDocuments;
-import io.scheduleddb.cli.terminal.OutputFormat;
-import io.scheduleddb.cli.terminal.PrivateFile;
-import io.scheduleddb.cli.terminal.ResultPrinter;
-import io.scheduleddb.cli.terminal.Terminal;
-import io.scheduleddb.cli.terminal.TextFile;
-import io.scheduleddb.cli.terminal.YamlDocuments;
-import jakarta.json.JsonArrayBuilder;
-import jakarta.json.JsonObjectBuilder;
-import jakarta.json.JsonValue;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 
 /// The `import` commands. They change nothing on the server; their output is input for `apply`.
 public final class ImportCommands {
+  private static final String DOCUMENTS = "YAML or JSON file";
+  private static final String ZONE = "time zone for schedules that specify none (default: %s)";
+
   private ImportCommands() {}
 
   public static CommandSpec command() {
     return CommandBuilder.group(
         "import",
         "Convert the schedules of other schedulers to jobs.",
-        List.of(
-            common(
-                    CommandBuilder.named("crontab", "Convert a crontab to jobs and print them.")
-                        .arguments("FILE", "crontab file (- for standard input)", 1, 1)
-                        .flag("--system", "entries have a user column, as in /etc/crontab"))
-                .examples(
-                    "crontab -l | scheduled-db import crontab - > jobs.yaml",
-                    "scheduled-db apply -f jobs.yaml")
-                .asks(ImportCommands::crontab),
-            documents("cronjob", "Kubernetes CronJobs")
-                .examples(
-                    "kubectl get cronjobs -o yaml | scheduled-db import cronjob - > jobs.yaml")
-                .asks(invocation ->
-                    show(
-                        new CronJobImporter(zone(invocation), target(invocation))
-                            .read(documents(invocation)),
-                        invocation)),
-            documents("dkron", "Dkron jobs")
-                .examples("curl -s dkron:8080/v1/jobs | scheduled-db import dkron - > jobs.yaml")
-                .asks(invocation ->
-                    show(
-                        new DkronImporter(zone(invocation), target(invocation))
-                            .read(documents(invocation)),
-                        invocation)),
-            documents("eventbridge", "EventBridge Scheduler schedules")
-                .examples(
-                    "aws scheduler get-schedule --name report | scheduled-db import eventbridge -"
-                        + " \\\n--receiver http://10.0.0.7:9100 --commands commands.yaml > jobs.yaml")
-                .asks(invocation ->
-                    show(
-                        new EventBridgeImporter(target(invocation)).read(documents(invocation)),
-                        invocation)),
-            CommandBuilder.named("quartz", "Convert Quartz triggers to jobs and print them.")
-                .arguments(
-                    "FILE",
-                    "JSON file with the rows of the trigger tables (- for standard input)",
-                    1,
-                    1)
-                .option(
-                    "--url",
-                    "URL",
-                    "URL to call instead of the job class, with {job} for the job name; required")
-                .option(
-                    "--zone",
-                    "ZONE",
-                    "time zone for schedules that specify none (default: your time zone)")
-                .option("-o, --output", "FORMAT", "output format: yaml or json (default: yaml)")
-                .examples(
-                    "scheduled-db import quartz triggers.json"
-                        + " --url http://billing:8080/jobs/{job} > jobs.yaml")
-                .asks(ImportCommands::quartz)));
+        List.of(crontab(), cronJob(), dkron(), eventBridge(), quartz(), vercel()));
   }
 
-  private static CommandBuilder documents(String name, String source) {
-    return common(
-        CommandBuilder.named(name, "Convert " + source + " to jobs and print them.")
-            .arguments("FILE", "YAML or JSON file (- for standard input)", 1, 1));
+  private static CommandSpec crontab() {
+    return withReceiver(importer("crontab", "a crontab", "crontab file"))
+        .flag("--system", "entries have a user column, as in /etc/crontab")
+        .option("--zone", "ZONE", ZONE.formatted("your time zone"))
+        .examples(
+            "crontab -l | scheduled-db import crontab - > jobs.yaml",
+            "scheduled-db apply -f jobs.yaml")
+        .asks(invocation -> {
+          String file = invocation.arguments().getFirst();
+          boolean system =
+              invocation.has("--system") || file.matches("(.*/)?(etc/crontab|cron\\.d/.*)");
+          return new ImportRun(invocation)
+              .run((text, result) -> new CrontabImporter(system, result).read(text));
+        });
   }
 
-  private static List<JsonValue> documents(Invocation invocation) {
-    return DocumentFile.read(invocation.arguments().getFirst(), invocation.terminal());
+  private static CommandSpec cronJob() {
+    return withReceiver(importer("cronjob", "Kubernetes CronJobs", DOCUMENTS))
+        .option("--zone", "ZONE", ZONE.formatted("UTC"))
+        .examples("kubectl get cronjobs -o yaml | scheduled-db import cronjob - > jobs.yaml")
+        .asks(invocation ->
+            new ImportRun(invocation)
+                .run((text, result) -> new CronJobImporter(result).read(text)));
   }
 
-  private static CommandBuilder common(CommandBuilder command) {
-    return command
+  private static CommandSpec dkron() {
+    return withReceiver(importer("dkron", "Dkron jobs", DOCUMENTS))
+        .option("--zone", "ZONE", ZONE.formatted("UTC"))
+        .examples("curl -s dkron:8080/v1/jobs | scheduled-db import dkron - > jobs.yaml")
+        .asks(invocation ->
+            new ImportRun(invocation).run((text, result) -> new DkronImporter(result).read(text)));
+  }
+
+  private static CommandSpec eventBridge() {
+    return withReceiver(importer("eventbridge", "EventBridge schedules and rules", DOCUMENTS))
+        .option("--url", "URL", "URL to call instead of the targets, with {job} for the name")
+        .option("--zone", "ZONE", "has no effect: schedules that specify no time zone are in UTC")
+        .examples(
+            "aws scheduler get-schedule --name report | scheduled-db import eventbridge -"
+                + " \\\n--receiver http://10.0.0.7:9100 --commands commands.yaml > jobs.yaml")
+        .asks(invocation -> {
+          ImportRun run = new ImportRun(invocation);
+          return run.run(
+              (text, result) -> new EventBridgeImporter(run.url("--url"), result).read(text));
+        });
+  }
+
+  private static CommandSpec quartz() {
+    return importer(
+            "quartz", "Quartz triggers", "XML job file, or rows of the trigger tables as JSON")
         .option(
-            "--zone", "ZONE", "time zone for schedules that specify none (default: your time zone)")
+            "--url",
+            "URL",
+            "URL to call instead of the job class, with {job} and {group}; required")
+        .option("--zone", "ZONE", ZONE.formatted("your time zone"))
+        .examples(
+            "scheduled-db import quartz quartz_jobs.xml --url 'http://billing:8080/jobs/{job}' > jobs.yaml")
+        .asks(invocation -> {
+          ImportRun run = new ImportRun(invocation);
+          return run.run((text, result) ->
+              QuartzImporter.read(
+                  text, requiredUrl(run, "http://billing:8080/jobs/{job}"), result));
+        });
+  }
+
+  private static CommandSpec vercel() {
+    return importer("vercel", "the crons of a Vercel project", "vercel.json")
+        .option("--url", "URL", "URL of the application, to which each path is appended; required")
+        .option("--secret", "NAME", "stored secret that holds CRON_SECRET (default: cron-secret)")
+        .flag("--no-secret", "send no Authorization header")
+        .examples(
+            "printf %s \"$CRON_SECRET\" | scheduled-db secrets set cron-secret",
+            "scheduled-db import vercel vercel.json --url http://web:3000 > jobs.yaml")
+        .asks(ImportCommands::vercel);
+  }
+
+  private static int vercel(Invocation invocation) {
+    ImportRun run = new ImportRun(invocation);
+    return run.run((text, result) -> {
+      if (invocation.has("--secret") && invocation.has("--no-secret")) {
+        throw CliException.usage("--secret and --no-secret cannot be used together");
+      }
+      String secret =
+          invocation.has("--no-secret") ? "" : run.secretName("--secret", "cron-secret");
+      new VercelImporter(requiredUrl(run, "http://web:3000"), secret, result).read(text);
+    });
+  }
+
+  private static String requiredUrl(ImportRun run, String example) {
+    String url = run.url("--url");
+    if (url.isEmpty()) {
+      throw CliException.usage("missing --url: specify the URL to call, such as " + example);
+    }
+    return url;
+  }
+
+  private static CommandBuilder importer(String name, String source, String file) {
+    return CommandBuilder.named(name, "Convert " + source + " to jobs and print them.")
+        .arguments("FILE", file + " (- for standard input)", 1, 1)
+        .option("-o, --output", "FORMAT", "output format: yaml or json (default: yaml)");
+  }
+
+  private static CommandBuilder withReceiver(CommandBuilder command) {
+    return command
         .option(
             "--receiver",
             "URL",
@@ -103,75 +138,6 @@ public final class ImportCommands {
             "--signing-secret",
             "NAME",
             "secret that signs calls to the receiver (default: run-commands)")
-        .option("--commands", "FILE", "write the receiver's commands to this new file")
-        .option("-o, --output", "FORMAT", "output format: yaml or json (default: yaml)");
-  }
-
-  private static String zone(Invocation invocation) {
-    return invocation.option("--zone", invocation.terminal().zone().getId());
-  }
-
-  private static CommandTarget target(Invocation invocation) {
-    return new CommandTarget(
-        invocation.option("--receiver"), invocation.option("--signing-secret", "run-commands"));
-  }
-
-  private static int crontab(Invocation invocation) {
-    String file = invocation.arguments().getFirst();
-    boolean system =
-        invocation.has("--system") || file.equals("/etc/crontab") || file.contains("/cron.d/");
-    String text = TextFile.read(file, invocation.terminal());
-    return show(
-        new CrontabImporter(system, zone(invocation), target(invocation)).read(text), invocation);
-  }
-
-  private static int quartz(Invocation invocation) {
-    String url = invocation.option("--url");
-    if (url == null) {
-      throw CliException.usage(
-          "missing --url: specify the URL to call, such as http://billing:8080/jobs/{job}");
-    }
-    return show(new QuartzImporter(zone(invocation), url).read(documents(invocation)), invocation);
-  }
-
-  private static int show(ImportResult result, Invocation invocation) {
-    Terminal terminal = invocation.terminal();
-    OutputFormat format = OutputFormat.of(invocation.option("--output", "yaml"));
-    writeCommands(result, invocation);
-    RunComparison comparison = new RunComparison(invocation.server(), terminal);
-    if (!result.jobs().isEmpty()) {
-      terminal.say("Next scheduled times, before and after the import:");
-    }
-    result.jobs().forEach(comparison::show);
-    result.notes().forEach(terminal::say);
-    JsonArrayBuilder jobs = JsonDocuments.JSON.createArrayBuilder();
-    result.jobs().forEach(each -> jobs.add(each.job()));
-    JsonObjectBuilder document = JsonDocuments.JSON.createObjectBuilder().add("jobs", jobs);
-    ResultPrinter.document(format, document.build(), terminal.out());
-    return 0;
-  }
-
-  private static void writeCommands(ImportResult result, Invocation invocation) {
-    String file = invocation.option("--commands");
-    if (result.commands().isEmpty()) {
-      return;
-    }
-    if (file == null) {
-      throw CliException.usage(
-          "missing --commands: specify a file for the commands that the receiver will run");
-    }
-    JsonObjectBuilder commands = JsonDocuments.JSON.createObjectBuilder();
-    result.commands().forEach(commands::add);
-    JsonObjectBuilder document = JsonDocuments.JSON.createObjectBuilder().add("commands", commands);
-    try {
-      Path path = Path.of(file);
-      if (Files.exists(path)) {
-        throw CliException.usage(file + " already exists");
-      }
-      // A command's environment may contain passwords.
-      PrivateFile.write(path, YamlDocuments.write(YamlDocuments.plain(document.build())));
-    } catch (IOException e) {
-      throw CliException.usage("cannot write " + file + ": " + e.getMessage());
-    }
+        .option("--commands", "FILE", "write the receiver's commands to this new file");
   }
 }

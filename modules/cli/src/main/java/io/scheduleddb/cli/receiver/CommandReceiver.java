@@ -13,7 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
-import org.jspecify.annotations.Nullable;
 
 /// Runs a command for each call, and responds with 200 if it succeeds or 500 if it fails. The body
 /// is the end of the command's output, which the server stores in the job's history.
@@ -74,9 +73,7 @@ final class CommandReceiver implements AutoCloseable {
 
   private void run(HttpExchange exchange, String name, ListedCommand command, String id)
       throws IOException {
-    @Nullable String due = exchange.getRequestHeaders().getFirst("Scheduled-Time");
-    Map<String, String> variables =
-        Map.of("WEBHOOK_ID", id, "SCHEDULED_TIME", due == null ? "" : due);
+    Map<String, String> variables = CallVariables.of(id, exchange.getRequestHeaders());
     try {
       CommandRun run = runs.result(id, () -> CommandRun.of(command, variables));
       terminal.say(id + ": exit code " + run.exitCode());

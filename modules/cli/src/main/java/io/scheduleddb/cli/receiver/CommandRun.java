@@ -5,7 +5,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /// The result of running a command.
 ///
@@ -19,6 +22,9 @@ record CommandRun(int exitCode, String output) {
   /// The exit code that shells use for a command that cannot be executed.
   private static final int NOT_STARTED = 126;
 
+  /// The exit code that timeout(1) uses.
+  private static final int TIMED_OUT = 124;
+
   /// Runs a command and waits for it to exit.
   ///
   /// @param variables environment variables in addition to the command's own
@@ -29,21 +35,55 @@ record CommandRun(int exitCode, String output) {
         new ProcessBuilder(shell, "-c", command.run()).redirectErrorStream(true);
     builder.environment().putAll(command.environment());
     builder.environment().putAll(variables);
-    if (command.directory() != null) {
-      builder.directory(new File(command.directory()));
+    String directory = command.directory();
+    if (directory != null) {
+      String home = builder.environment().getOrDefault("HOME", System.getProperty("user.home"));
+      boolean inHome = directory.equals("~") || directory.startsWith("~/");
+      builder.directory(new File(inHome ? home + directory.substring(1) : directory));
     }
     try {
-      Process process = builder.start();
+      // The JDK closes a process's output when it exits, which would kill a command that runs in
+      // the background. Like cron, cat reads until the last writer is done.
+      List<Process> pipeline =
+          ProcessBuilder.startPipeline(List.of(builder, new ProcessBuilder("cat")));
+      Process process = pipeline.getFirst();
       try {
-        feed(process, command.input());
-        String output = tail(process.getInputStream());
-        return new CommandRun(process.waitFor(), output);
+        // A command may write more than a pipe holds before it reads its input.
+        Thread.startVirtualThread(() -> feed(process, command.input(variables)));
+        AtomicBoolean killed = new AtomicBoolean();
+        Duration timeout = command.timeout();
+        if (timeout != null) {
+          Thread.startVirtualThread(() -> killAfter(timeout, pipeline, killed));
+        }
+        String output = tail(pipeline.getLast().getInputStream());
+        int exitCode = process.waitFor();
+        return killed.get()
+            ? new CommandRun(
+                TIMED_OUT, output + "\nthe command exceeded its timeout and was killed")
+            : new CommandRun(exitCode, output);
       } finally {
         process.descendants().forEach(ProcessHandle::destroy);
-        process.destroy();
+        pipeline.forEach(Process::destroy);
       }
     } catch (IOException e) {
       return new CommandRun(NOT_STARTED, String.valueOf(e.getMessage()));
+    }
+  }
+
+  private static void killAfter(Duration timeout, List<Process> pipeline, AtomicBoolean killed) {
+    Process process = pipeline.getFirst();
+    long start = System.nanoTime();
+    try {
+      if (!process.waitFor(timeout)
+          || !pipeline.getLast().waitFor(timeout.minusNanos(System.nanoTime() - start))) {
+        killed.set(true);
+        List<ProcessHandle> descendants = process.descendants().toList();
+        // Unlike Process.destroyForcibly, this leaves the output open for reading.
+        pipeline.forEach(each -> each.toHandle().destroyForcibly());
+        descendants.forEach(ProcessHandle::destroyForcibly);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
   }
 

@@ -1,12 +1,11 @@
 package io.scheduleddb.cli.receiver;
 
+import io.scheduleddb.api.DurationParser;
 import io.scheduleddb.cli.terminal.CliException;
-import io.scheduleddb.cli.terminal.JsonFields;
-import jakarta.json.JsonObject;
-import jakarta.json.JsonValue;
+import io.scheduleddb.cli.terminal.SourceValue;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -14,51 +13,97 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param run the shell command line
 /// @param input its standard input; may be empty
-/// @param directory its working directory, or null for the receiver's
+/// @param placeholders texts in the input, each with the variable whose value replaces it
+/// @param directory its working directory, or null for the receiver's; `~` is the home directory
+/// @param timeout the time after which it is killed, or null
 record ListedCommand(
-    String run, String input, Map<String, String> environment, @Nullable String directory) {
-  private static final Set<String> FIELDS = Set.of("run", "input", "environment", "directory");
+    String run,
+    String input,
+    Map<String, String> placeholders,
+    Map<String, String> environment,
+    @Nullable String directory,
+    @Nullable Duration timeout) {
+  /// The variables that describe the call.
+  static final List<String> VARIABLES =
+      List.of("WEBHOOK_ID", "SCHEDULED_TIME", "SCHEDULED_ATTEMPT");
+
+  private static final List<String> FIELDS =
+      List.of("run", "input", "placeholders", "environment", "directory", "timeout");
 
   ListedCommand {
+    placeholders = Map.copyOf(placeholders);
     environment = Map.copyOf(environment);
   }
 
   /// Returns the commands in a file, by name.
   ///
   /// @throws CliException if the file is invalid
-  static Map<String, ListedCommand> read(List<JsonValue> documents, String file) {
-    if (documents.size() != 1
-        || !(documents.getFirst() instanceof JsonObject root)
-        || !(root.get("commands") instanceof JsonObject commands)) {
+  static Map<String, ListedCommand> read(List<SourceValue> documents, String file) {
+    if (documents.size() != 1 || documents.getFirst().member("commands").isNull()) {
       throw CliException.badData(file + " must contain a \"commands\" object");
     }
+    documents.getFirst().requireKeys("the file", List.of("commands"));
+    SourceValue commands = documents.getFirst().member("commands");
     Map<String, ListedCommand> all = new TreeMap<>();
-    commands.forEach((name, value) -> all.put(name, read(name, value, file)));
+    commands
+        .object("commands")
+        .keySet()
+        .forEach(name -> all.put(name, read(name, commands.member(name))));
     return all;
   }
 
-  private static ListedCommand read(String name, JsonValue value, String file) {
-    String where = file + ": " + name;
-    if (!(value instanceof JsonObject command) || JsonFields.text(command, "run").isBlank()) {
-      throw CliException.badData(where + " is missing the required field \"run\"");
+  private static ListedCommand read(String name, SourceValue command) {
+    command.requireKeys(name, FIELDS);
+    String run = command.member("run").text("run");
+    if (run.isBlank()) {
+      throw command.error(name + " is missing the required field \"run\"");
     }
-    for (String field : command.keySet()) {
-      if (!FIELDS.contains(field)) {
-        throw CliException.badData(
-            where
-                + ": unknown field \""
-                + field
-                + "\"; expected run, input, environment or directory");
-      }
+    Map<String, String> placeholders = texts(command, "placeholders");
+    if (placeholders.containsKey("") || !VARIABLES.containsAll(placeholders.values())) {
+      throw command
+          .member("placeholders")
+          .error("each placeholder must map a text to one of " + String.join(", ", VARIABLES));
     }
-    Map<String, String> environment = new TreeMap<>();
-    JsonFields.object(command, "environment")
-        .forEach((variable, text) -> environment.put(variable, JsonFields.text(text)));
-    String directory = JsonFields.text(command, "directory");
+    String directory = command.member("directory").text("directory");
     return new ListedCommand(
-        JsonFields.text(command, "run"),
-        JsonFields.text(command, "input"),
-        environment,
-        directory.isEmpty() ? null : directory);
+        run,
+        command.member("input").text("input"),
+        placeholders,
+        texts(command, "environment"),
+        directory.isEmpty() ? null : directory,
+        timeout(command.member("timeout")));
+  }
+
+  private static Map<String, String> texts(SourceValue command, String field) {
+    SourceValue mapping = command.member(field);
+    Map<String, String> texts = new TreeMap<>();
+    if (!mapping.isNull()) {
+      mapping.object(field).keySet().forEach(key -> texts.put(key, mapping.member(key).text(key)));
+    }
+    return texts;
+  }
+
+  private static @Nullable Duration timeout(SourceValue value) {
+    if (value.isNull()) {
+      return null;
+    }
+    Duration timeout = DurationParser.parse(value.text("timeout"));
+    if (timeout == null || !timeout.isPositive()) {
+      throw value.error(
+          "timeout \"%s\" must be a positive duration, such as 1h30m"
+              .formatted(value.text("timeout")));
+    }
+    return timeout;
+  }
+
+  /// Returns the input with its placeholders replaced.
+  String input(Map<String, String> variables) {
+    String filled = input;
+    for (Map.Entry<String, String> each : placeholders.entrySet()) {
+      String value = variables.getOrDefault(each.getValue(), "");
+      // EventBridge, whose attributes these replace, writes times without milliseconds.
+      filled = filled.replace(each.getKey(), value.replaceFirst("\\.000Z$", "Z"));
+    }
+    return filled;
   }
 }

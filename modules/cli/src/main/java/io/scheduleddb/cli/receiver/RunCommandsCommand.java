@@ -42,7 +42,7 @@ public final class RunCommandsCommand {
     Terminal terminal = invocation.terminal();
     String config = required("--config", invocation);
     Map<String, ListedCommand> commands =
-        ListedCommand.read(DocumentFile.read(config, terminal), config);
+        ListedCommand.read(DocumentFile.parse(config, terminal), config);
     SignatureCheck signatureCheck = signatureCheck(required("--secret-file", invocation), terminal);
     String address = invocation.option("--listen", "127.0.0.1:" + DEFAULT_PORT);
     try (var receiver = new CommandReceiver(address(address), commands, signatureCheck, terminal)) {

@@ -1,132 +1,203 @@
 package io.scheduleddb.cli.importer;
 
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static io.scheduleddb.cli.importer.Imports.assertCommand;
+import static io.scheduleddb.cli.importer.Imports.assertJob;
+import static io.scheduleddb.cli.importer.Imports.assertMentions;
+import static io.scheduleddb.cli.importer.Imports.assertSkipped;
+import static io.scheduleddb.cli.importer.Imports.ids;
+import static io.scheduleddb.cli.importer.Imports.only;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import jakarta.json.JsonObject;
+import io.scheduleddb.cli.importer.entry.ImportResult;
+import io.scheduleddb.cli.importer.entry.ImportedJob;
+import io.scheduleddb.cli.importer.source.CrontabImporter;
+import io.scheduleddb.cli.terminal.CliException;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/// Imports realistic crontabs.
 class CrontabImporterTest {
-  private static final CommandTarget RECEIVER =
-      new CommandTarget("http://runner:9100/", "run-commands");
-
-  private static ImportResult read(String... lines) {
-    return new CrontabImporter(false, "Europe/Rome", RECEIVER)
-        .read(String.join("\n", lines) + "\n");
-  }
-
-  private static JsonObject only(ImportResult result) {
-    assertEquals(1, result.jobs().size(), () -> result.notes().toString());
-    return result.jobs().getFirst().job();
+  static ImportResult read(String... lines) {
+    return Imports.run(
+        result -> new CrontabImporter(false, result).read(String.join("\n", lines) + "\n"));
   }
 
   @Test
-  void aPasswordInAUrlBecomesAHeader() {
-    JsonObject job = only(read("@daily curl https://bob:p\\%40ss@app.example"));
-    assertEquals("app.example", job.getString("id"));
-    assertEquals("https://app.example", job.getString("webhook_url"));
-    assertEquals(
-        "Basic Ym9iOnBAc3M=", job.getJsonObject("webhook_headers").getString("Authorization"));
+  void aCallIsMadeOnceWithoutATimeLimitOrCatchingUp() {
+    ImportResult result = read("0 7 * * 1-5 curl -fsS 'http://app/rebuild?a=1' >/dev/null 2>&1");
+    assertJob(
+        """
+        {id: rebuild, cron_expression: 0 7 * * 1-5, time_zone: America/Chicago, dst_gap: null,
+         webhook_url: 'http://app/rebuild?a=1', webhook_method: GET, timeout: 1h,
+         retry: {max_attempts: 1}, overlap_policy: allow, misfire_policy: skip}
+        """,
+        only(result));
+    assertMentions("--zone", result.notes());
   }
 
   @Test
-  void aCurlCommandBecomesACall() {
-    JsonObject job =
-        only(read("0 7 * * 1-5  curl -fsS -m 10 'https://example.com/r?a=1' >/dev/null 2>&1"));
-    assertEquals(
-        "{\"id\":\"r\",\"cron_expression\":\"0 7 * * 1-5\",\"time_zone\":\"Europe/Rome\","
-            + "\"overlap_policy\":\"allow\",\"webhook_url\":\"https://example.com/r?a=1\","
-            + "\"webhook_method\":\"GET\",\"timeout\":\"10s\"}",
-        job.toString());
+  void anEntryWithAWildcardTimeFollowsTheWallClock() {
+    assertJob("{dst_gap: skip, dst_overlap: twice}", only(read("*/10 2 * * * /bin/poll")));
   }
 
   @Test
-  void anythingElseStaysACommand() {
+  void aCommandKeepsItsEnvironmentInputAndHomeDirectory() {
     ImportResult result =
         read(
             "SHELL=/bin/bash",
+            "HOME = '/srv/app'",
             "MAILTO=\"ops@example.com\"",
-            "CRON_TZ = Asia/Tokyo",
+            "CRON_TZ=Asia/Tokyo",
             "RANDOM_DELAY=30",
             "# a comment",
-            "  5 4 * * sun  /usr/local/bin/backup.sh --date=$(date +\\%F) %first%second",
-            "5 5 * * * /usr/local/bin/backup.sh");
-    JsonObject job = result.jobs().getFirst().job();
-    assertEquals("backup", job.getString("id"));
-    assertEquals("http://runner:9100/backup", job.getString("webhook_url"));
-    assertEquals("Asia/Tokyo", job.getString("time_zone"));
-    assertEquals("30m", job.getString("jitter"));
-    assertEquals(
-        "{\"run\":\"/usr/local/bin/backup.sh --date=$(date +%F)\",\"input\":\"first\\nsecond\\n\","
-            + "\"environment\":{\"SHELL\":\"/bin/bash\"}}",
-        String.valueOf(result.commands().get("backup")));
-    assertTrue(result.commands().containsKey("backup-2"), () -> result.commands().toString());
-    assertTrue(result.notes().getFirst().contains("ops@example.com"), result.notes()::toString);
+            "  5 4 * * sun  /usr/local/bin/backup.sh --date=$(date +\\%F) %first%second");
+    assertJob(
+        """
+        {id: backup, webhook_url: 'http://runner:9100/backup', signing_secret: run-commands,
+         time_zone: Asia/Tokyo, jitter: 30m, retry: {max_attempts: 1}}
+        """,
+        only(result));
+    assertCommand(
+        """
+        {run: /usr/local/bin/backup.sh --date=$(date +%F), input: "first\\nsecond\\n",
+         directory: /srv/app, environment: {SHELL: /bin/bash, HOME: /srv/app}}
+        """,
+        only(result));
+    assertMentions("line 3: no mail is sent to ops@example.com", result.notes());
+    assertMentions("line 4: CRON_TZ", result.notes());
+    assertCommand("directory: '~'", only(read("@daily pwd")));
+  }
+
+  /// The expected values are what Debian's cron 3.0pl1 passed to the shell.
+  @Test
+  void percentSignsAndBackslashesAreReadAsDebianReadsThem() {
+    ImportedJob job = only(read("@daily printf 'a\\\\b' 'c\\d' 'e\\\\\\%f'%a%b\\%c\\d"));
+    assertEquals("printf 'a\\b' 'c\\d' 'e\\%f'", job.command().getString("run"));
+    assertEquals("a\nb%c\\d\n", job.command().getString("input"));
+    assertMentions("BusyBox", job.notes());
   }
 
   @Test
-  void reportsSkippedLines() {
-    ImportResult result = read("@reboot /usr/bin/agent", "61 * * *", "@fortnightly x");
-    assertEquals(List.of(), result.jobs());
-    assertEquals(
+  void aRandomDelayIsReducedToFitBetweenExecutions() {
+    ImportedJob job = only(read("RANDOM_DELAY=30", "*/10 * * * * /bin/poll"));
+    assertJob("jitter: 5m", job);
+    assertMentions("was reduced to 5m", job.notes());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          0 24 * * * /bin/typo        | "24" is not a valid hour
+          */20 * * * * * * echo tick  | more than five time fields
+          0 0 9 * * MON-FRI /bin/open | more than five time fields
+          0 0 31 2 * /bin/never       | has no future time
+          */0 * * * * /bin/zero       | must be a positive number
+          61 * * *                    | expected five time fields
+          @reboot /usr/bin/agent      | @reboot is not a schedule
+          @fortnightly /bin/pay       | unknown macro @fortnightly
+          """)
+  void aBadLineIsSkippedAndTheOthersAreImported(String line, String reason) {
+    ImportResult result = read("@daily /bin/first", line, "@daily /bin/last");
+    assertEquals(List.of("first", "last"), ids(result));
+    assertMentions("line 2 skipped: ", result.skipped());
+    assertMentions(reason, result.skipped());
+  }
+
+  @Test
+  void aRangeThatWrapsAroundIsImportedWithANote() {
+    ImportedJob job = only(read("0 9 * * SAT-SUN /bin/weekend"));
+    assertJob("cron_expression: 0 9 * * 0,6", job);
+    assertMentions("Debian's cron doesn't run this entry", job.notes());
+  }
+
+  @Test
+  void flagsAreNotPartOfTheCommand() {
+    ImportedJob job = only(read("0 1 * * * -n -s /bin/quiet"));
+    assertCommand("run: /bin/quiet", job);
+    assertJob("overlap_policy: skip", job);
+  }
+
+  @Test
+  void aUserColumnIsReadOrPointedOut() {
+    String line = "-*/5 * * * * www-data cd /srv && ./sync.sh\n";
+    ImportedJob job = only(Imports.run(result -> new CrontabImporter(true, result).read(line)));
+    assertCommand("run: cd /srv && ./sync.sh", job);
+    assertMentions("it ran as www-data", job.notes());
+    assertMentions("--system", read(line).notes());
+    assertMentions("--system", read("@daily billing /usr/bin/php run.php").notes());
+    assertTrue(
+        read("@daily php /srv/run.php").notes().stream()
+            .noneMatch(note -> note.contains("--system")));
+    assertSkipped(
+        "expected a user",
+        Imports.run(result -> new CrontabImporter(true, result).read("@daily /bin/a b\n")));
+  }
+
+  @Test
+  void aVariableThatTheCrontabDoesNotSetIsPointedOut() {
+    ImportedJob job = only(read("@daily curl -H \"X-Key: $KEY\" http://app/jobs/settle"));
+    assertEquals("settle", job.id());
+    assertMentions("$KEY is not set in the crontab", job.notes());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '^',
+      textBlock =
+          """
+          /usr/bin/python3 /opt/invoices.py                              ^ invoices
+          cd /srv && nice -n 10 ruby2.7 bin/digest.rb >> log/cron.log    ^ digest
+          flock -n /tmp/a.lock timeout 90m php7.4 -f /var/www/purge.php  ^ purge
+          bash -lc "cd /app && bundle exec rake db:clean"                ^ rake
+          export N=`date`; echo "start $N" >> a.log && python runner.py  ^ runner
+          if [ -f .env ]; then . ./.env; fi && uv run python check.py    ^ check
+          test -x /usr/sbin/anacron || run-parts /etc/cron.daily         ^ run-parts
+          """)
+  void theIdNamesTheScript(String command, String id) {
+    assertEquals(id, only(read("@daily " + command)).id());
+  }
+
+  @Test
+  void idsDoNotDependOnTheOrderOfTheLines() {
+    List<String> lines =
         List.of(
-            "line 1 skipped: @reboot is not a schedule; use a system service instead",
-            "line 2 skipped: it is not a valid crontab entry",
-            "line 3 skipped: unknown macro @fortnightly"),
-        result.notes());
-    ImportResult alone =
-        new CrontabImporter(false, "UTC", new CommandTarget(null, "x")).read("@daily /bin/a");
-    assertTrue(alone.notes().getFirst().contains("--receiver"), alone.notes()::toString);
+            "@daily python manage.py clearsessions",
+            "@daily python manage.py reindex",
+            "0 8 * * * /bin/run",
+            "0 9 * * * /bin/run");
+    List<String> ids = ids(read(lines.toArray(String[]::new)));
+    assertEquals(List.of("manage-clearsessions", "manage-reindex"), ids.subList(0, 2));
+    assertEquals(4, ids.stream().distinct().count());
+    assertEquals(ids.reversed(), ids(read(lines.reversed().toArray(String[]::new))));
   }
 
   @Test
-  void knowsTheUsersOfASystemCrontab() {
-    ImportResult result =
-        new CrontabImporter(true, "UTC", RECEIVER)
-            .read("-*/5 * * * * www-data cd /srv && ./sync.sh\n");
-    assertEquals("*/5 * * * *", only(result).getString("cron_expression"));
-    assertTrue(result.jobs().getFirst().notes().getFirst().contains("www-data"));
+  void otherFormatsAreRejected() {
+    CliException e = assertThrows(CliException.class, () -> read("kind: CronJob", "spec: {}"));
+    assertEquals(CliException.BAD_DATA, e.exitCode());
+    assertTrue(e.text().contains("not a crontab"), e.text());
   }
 
-  /// For any input, each line is either imported or reported.
   @Test
-  void losesNoLine() {
+  void everyLineIsImportedOrSkipped() {
     Random random = new Random(4_711);
-    String[] pieces = {
-      "*",
-      "5",
-      "0-9/2",
-      "@daily",
-      "@reboot",
-      "A=b",
-      "#",
-      "%",
-      "\\%",
-      "curl",
-      "http://a/b",
-      "-f",
-      "'",
-      "\"",
-      "$(x)",
-      "/bin/x.sh",
-      "MAILTO=",
-      "\t",
-      "é"
-    };
+    String[] starts = {"@daily ", "* * * * * ", "5 4 * * ", "@daily curl ", "@daily wget ", "1"};
+    String[] pieces =
+        "*,5,0-9/2,~,L,#,%,\\%,\\,http://a/b,-f,-d,-H,--retry,-m,--,',\",$(x),$A,${,/bin/x.sh,>,/dev/null,;,\t,é, , , "
+            .split(",", -1);
     for (int i = 0; i < 2_000; i++) {
-      StringBuilder line = new StringBuilder();
+      StringBuilder line = new StringBuilder(starts[random.nextInt(starts.length)]);
       for (int j = random.nextInt(10); j >= 0; j--) {
-        line.append(pieces[random.nextInt(pieces.length)]).append(' ');
+        line.append(pieces[random.nextInt(pieces.length)]);
       }
-      ImportResult result = assertDoesNotThrow(() -> read(line.toString()), line::toString);
-      boolean nothing = line.toString().isBlank() || line.toString().strip().startsWith("#");
-      boolean variable = line.toString().matches("\\s*\\w+\\s*=.*");
-      int told = result.jobs().size() + result.notes().size();
-      assertTrue(nothing || variable || told == 1, () -> line + " -> " + result.notes());
+      ImportResult result = read("@daily /bin/first", line.toString());
+      assertEquals(2, result.jobs().size() + result.skipped().size(), line::toString);
     }
   }
 }

@@ -45,7 +45,7 @@ class CommandReceiverTest {
   }
 
   private static ListedCommand command(String run) {
-    return new ListedCommand(run, "", Map.of(), null);
+    return new ListedCommand(run, "", Map.of(), Map.of(), null, null);
   }
 
   private static int call(CommandReceiver receiver, String command) throws Exception {

@@ -3,11 +3,15 @@ package io.scheduleddb.cli.receiver;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.net.httpserver.Headers;
+import io.scheduleddb.cli.terminal.YamlDocuments;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// A command runs once per execution, however often its call arrives.
 class CommandRunsTest {
@@ -46,10 +50,44 @@ class CommandRunsTest {
   @Test
   void aCommandHasItsInputItsVariablesAndTheEndOfItsOutput() throws Exception {
     ListedCommand command =
-        new ListedCommand("cat; echo $A $WEBHOOK_ID >&2; exit 2", "in\n", Map.of("A", "b"), null);
+        new ListedCommand(
+            "cat; echo $A $WEBHOOK_ID >&2; exit 2", "in\n", Map.of(), Map.of("A", "b"), null, null);
     assertEquals(new CommandRun(2, "in\nb w\n"), CommandRun.of(command, Map.of("WEBHOOK_ID", "w")));
-    ListedCommand loud = new ListedCommand("seq 1 100000", "", Map.of(), null);
+    ListedCommand loud = new ListedCommand("seq 1 100000", "", Map.of(), Map.of(), null, null);
     String output = CommandRun.of(loud, Map.of()).output();
     assertTrue(output.endsWith("99999\n100000\n") && output.length() == 4_096, output);
+  }
+
+  private static CommandRun run(String yaml, Map<String, String> variables)
+      throws InterruptedException {
+    var documents = YamlDocuments.parse("commands: {a: {" + yaml + "}}", "test");
+    return CommandRun.of(ListedCommand.read(documents, "test").get("a"), variables);
+  }
+
+  @Test
+  void aTildeIsTheHomeDirectory(@TempDir Path home) throws Exception {
+    String yaml = "run: pwd -P, directory: '~', environment: {HOME: '" + home + "'}";
+    assertEquals(new CommandRun(0, home.toRealPath() + "\n"), run(yaml, Map.of()));
+  }
+
+  @Test
+  void placeholdersInTheInputAreFilledInWithCheckedValues() throws Exception {
+    Headers headers = new Headers();
+    headers.add("Scheduled-Time", "2027-01-04T18:00:00.000Z");
+    headers.add("Scheduled-Attempt", "1, \"admin\": true");
+    String yaml =
+        "run: cat, input: '<t> [<n>]', placeholders: {<t>: SCHEDULED_TIME, <n>: SCHEDULED_ATTEMPT}";
+    assertEquals("2027-01-04T18:00:00Z []", run(yaml, CallVariables.of("w", headers)).output());
+  }
+
+  @Test
+  void aCommandIsKilledAfterItsTimeout() throws Exception {
+    assertEquals(124, run("run: tail -f /dev/null, timeout: 50ms", Map.of()).exitCode());
+  }
+
+  @Test
+  void aCommandInTheBackgroundCanWriteAfterItsShellHasExited() throws Exception {
+    String yaml = "run: '(while kill -0 $$ 2>/dev/null; do :; done; seq 100000; echo done) &'";
+    assertTrue(run(yaml, Map.of()).output().endsWith("done\n"));
   }
 }

@@ -1,0 +1,122 @@
+package io.scheduleddb.cli.importer.source;
+
+import io.scheduleddb.cli.importer.entry.ImportResult;
+import io.scheduleddb.cli.importer.entry.ImportedIds;
+import io.scheduleddb.cli.importer.entry.ImportedJob;
+import io.scheduleddb.cli.importer.entry.Retries;
+import io.scheduleddb.cli.importer.entry.SourceFields;
+import io.scheduleddb.cli.importer.entry.SourceTimes;
+import io.scheduleddb.cli.terminal.CliException;
+import jakarta.json.JsonValue;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Imports Dkron jobs from the response to `GET /v1/jobs`. Dkron doesn't catch up after an outage.
+public final class DkronImporter {
+  private static final String EXPECTED =
+      "Dkron jobs with name, schedule and executor, as returned by GET /v1/jobs";
+
+  /// For each field of an expression, the number of values that `~` can have and the first one.
+  private static final int[][] HASH_RANGES = {{60, 0}, {60, 0}, {24, 0}, {28, 1}, {12, 1}, {7, 0}};
+
+  private final ImportResult result;
+
+  public DkronImporter(ImportResult result) {
+    this.result = result;
+  }
+
+  /// @throws CliException if the text contains no Dkron job
+  public void read(String text) {
+    List<JsonValue> jobs = SourceDocuments.read(text, EXPECTED, job -> job.has("executor"), result);
+    for (int i = 0; i < jobs.size(); i++) {
+      String name = SourceDocuments.view(jobs.get(i)).peek("name");
+      result.add(SourceDocuments.origin("job", name, i), jobs.get(i), this::convert);
+    }
+  }
+
+  private void convert(SourceFields source, ImportedJob job) {
+    source.ignore(
+        "id", "success_count", "error_count", "last_success", "last_error", "status", "next");
+    String name = source.required("name");
+    job.name(name, ImportedIds.withHash(name, name));
+    if (source.flag("disabled")) {
+      throw CliException.badData("it is disabled");
+    }
+    if (source.has("parent_job")) {
+      throw CliException.badData(
+          "it runs after " + source.text("parent_job") + " instead of on a schedule");
+    }
+    job.describe("name", source.text("displayname"), 200);
+    schedule(source, name, job);
+    job.schedule().between(time(source, "starts_at"), time(source, "expires_at"));
+    job.set("misfire_policy", "skip");
+    job.set(
+        "overlap_policy",
+        switch (source.text("concurrency")) {
+          case "forbid" -> "skip";
+          case "allow", "" -> "allow";
+          default -> throw source.invalid("concurrency", "allow or forbid");
+        });
+    if (source.flag("ephemeral")) {
+      job.schedule().limit(1);
+      job.note("it is ephemeral, so the job ends after one execution, even if that fails");
+    }
+    if (source.has("tags")) {
+      source.ignore("tags");
+      job.note(
+          "tags is not imported: Dkron ran the job on each matching node, but it now runs once");
+    }
+    SourceFields config = source.object("executor_config");
+    List<String> failures =
+        switch (source.required("executor")) {
+          case "http" -> DkronExecutors.http(config, job);
+          case "shell" -> DkronExecutors.shell(config, name, job);
+          default -> throw source.invalid("executor", "http or shell");
+        };
+    long attempts = source.count("retries", 0) + 1L;
+    job.retry(new Retries(attempts, Duration.ofMillis(500), Duration.ofSeconds(5), failures, null));
+  }
+
+  private void schedule(SourceFields source, String name, ImportedJob job) {
+    String times = source.required("schedule");
+    String zone = source.text("timezone");
+    if (times.equals("@manually")) {
+      throw CliException.badData("it runs only when triggered manually");
+    }
+    if (times.startsWith("@at ")) {
+      job.schedule().once(SourceTimes.instant(times.substring("@at ".length()), ZoneOffset.UTC));
+      return;
+    }
+    if (times.matches("@(yearly|annually|monthly|weekly|daily|midnight|hourly)")
+        && !zone.isEmpty()) {
+      job.note("Dkron ignores timezone for " + times + ", and uses the zone of its servers");
+      zone = "";
+    }
+    new GoSchedule(times.equals("@minutely") ? "0 * * * * *" : withHash(times, name), zone)
+        .applyTo(job, true, () -> result.defaultZone(ZoneId.of("UTC"), "Dkron"));
+  }
+
+  /// Replaces `~` as Dkron does, with a value derived from the sum of the name's characters.
+  private static String withHash(String times, String name) {
+    String[] words = times.split("\\s+", -1);
+    int first = words[0].matches("(CRON_)?TZ=.*") ? 1 : 0;
+    for (int i = first; i < Math.min(words.length, first + HASH_RANGES.length); i++) {
+      int[] range = HASH_RANGES[i - first];
+      long value = name.codePoints().asLongStream().sum() % range[0] + range[1];
+      words[i] = words[i].replace("~", String.valueOf(value));
+    }
+    return String.join(" ", words);
+  }
+
+  /// Returns a time, or null if it is absent or Go's zero time.
+  private static @Nullable Instant time(SourceFields source, String field) {
+    String text = source.text(field);
+    return text.isEmpty() || text.startsWith("0001-")
+        ? null
+        : SourceTimes.instant(text, ZoneOffset.UTC);
+  }
+}
