@@ -86,7 +86,9 @@ final class TriedForLongEnough extends Promise {
   private static boolean delaysNextOccurrence(
       Instant at, Instant reportedAt, Command.RecordAttempt record, JobHistory history) {
     Instant due = history.nextAfter(record.entry().due());
-    if (due == null) {
+    // Jobs are rescheduled some time after their calendar changes. Until then, a job doesn't know
+    // about an occurrence that the calendar no longer excludes.
+    if (due == null || history.mayBeExcluded(due)) {
       return false;
     }
     Instant next = due.plus(history.jitterOffset());
