@@ -180,7 +180,7 @@ function App({ signInError }) {
   const { lostAt } = useConnection();
   session.onExpired = () => renewSession().catch(reload);
 
-  // The shell has its own heartbeat. Without it, polling the session detects when the server is back.
+  // After sign-in, the shell's heartbeat detects when the server is back. Until then, the session is polled.
   const needsPolling = !user?.scopes?.length && Boolean(lostAt);
   useEffect(() => {
     const timer = needsPolling && setInterval(reload, HEARTBEAT_SECONDS * 1_000);

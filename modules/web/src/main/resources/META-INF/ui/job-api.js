@@ -64,7 +64,7 @@ export async function previewJob(json, id) {
 
 /**
  * @param {string} json
- * @param {string} formId with the body, identifies the request, so resubmitting after a lost response is safe
+ * @param {string} formId identifies the request together with the body, so resubmitting after a lost response is safe
  */
 export function createJob(json, formId) {
   let hash = 0;

@@ -144,7 +144,7 @@ export function obsoleteFields(settings, draft) {
 
 /**
  * Returns the fields that the user changed. The inputs can't represent every stored value (milliseconds, for
- * example), so the draft is compared with an unedited draft of the same job instead of the job itself.
+ * example), so the draft is compared with an unedited draft of the same job, not with the job itself.
  * @type {(settings: Fields, draft: Draft) => Fields}
  * @throws {FieldError}
  */

@@ -115,7 +115,7 @@ function matchingTargets(filter, action) {
 
 /** @param {{job: object, selected: boolean, onToggle: (() => void)|false}} props */
 function Row({ job, selected, onToggle }) {
-  // next_due of a paused job won't be delivered, and that of a retrying one-time job has already started.
+  // Hide next_due for a paused job, which won't run then, and for a retrying one-time job, which has already started.
   const hasNext = job.next_due && job.status !== 'paused' && !(job.retrying && job.type === 'one_time');
   return html`
     <tr>

@@ -57,7 +57,7 @@ class ImageRunIT {
       assertEquals(0, node.terminate(PATIENCE));
     }
     String classes = Files.readString(loaded);
-    assertTrue(classes.contains(" io.scheduleddb.server.Node "), "what is loaded is told");
+    assertTrue(classes.contains(" io.scheduleddb.server.Node "), "loaded classes are logged");
     assertFalse(classes.contains(" io.opentelemetry."), "nobody asked for traces");
   }
 

@@ -66,7 +66,7 @@ class LeaderLossIT {
     Map<Object, String> leaders = new HashMap<>();
     for (ServerProcess node : cluster.nodes()) {
       for (Map<String, @Nullable Object> line : lines(node, "leads")) {
-        assertNull(leaders.put(line.get("term"), node.node()), () -> "told twice: " + line);
+        assertNull(leaders.put(line.get("term"), node.node()), () -> "logged twice: " + line);
       }
     }
     assertTrue(leaders.size() > kills, leaders::toString);

@@ -139,7 +139,7 @@ public final class AsyncJobs {
         response -> new Occurrence(response.json()));
   }
 
-  /** See {@link Jobs#retry}. */
+  /** Runs {@link Jobs#retry} asynchronously. */
   public CompletableFuture<Job> retry(String id, RequestOption... options) {
     return requests.send(ApiRequest.post(JOBS, id, "retry").with(options).once(), AsyncJobs::job);
   }

@@ -38,7 +38,7 @@ public final class BatchResult extends ApiObject {
     return count("refused");
   }
 
-  /** Returns whether any job's result is still unknown. Resending the batch resolves it. */
+  /** Returns whether any job's result is still unknown, in which case the batch must be resent. */
   static boolean isOpen(HttpResult.Answer answer) {
     return answer.status() == 200
         && new ApiResponse(answer)

@@ -12,7 +12,7 @@ public enum BulkAction {
   CANCEL,
   /** Deletes the jobs; see {@link Jobs#delete}. */
   DELETE,
-  /** See {@link Jobs#retry}. */
+  /** Starts the jobs' pending retries now; see {@link Jobs#retry}. */
   RETRY;
 
   /** Returns whether the action is idempotent. */

@@ -33,7 +33,7 @@ final class Requests {
     return send(request, timeLimit.multipliedBy(BULK_TIME_FACTOR), reader);
   }
 
-  // The ignored futures need no handling, because both callbacks report through the result.
+  // The futures that the callbacks return can be ignored, because both callbacks complete `result`.
   @SuppressWarnings("FutureReturnValueIgnored")
   private <T> CompletableFuture<T> send(
       ApiRequest request, Duration standard, Function<ApiResponse, T> reader) {
@@ -89,7 +89,8 @@ final class Requests {
   }
 
   /**
-   * Sends a delete and returns whether the resource existed, counting an earlier attempt's delete.
+   * Sends a delete and returns whether the resource existed. If an earlier attempt got no response,
+   * a 404 also counts as "existed", because that attempt may have deleted it.
    */
   CompletableFuture<Boolean> delete(ApiRequest request) {
     return send(

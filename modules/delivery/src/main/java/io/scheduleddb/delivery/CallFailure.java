@@ -34,15 +34,15 @@ record CallFailure(ErrorType type, String message) {
 
   /// Classifies an exception from a call to `receiver`.
   ///
-  /// @param answered whether any part of a response had arrived
-  static CallFailure of(Throwable thrown, String receiver, boolean answered) {
+  /// @param responseStarted whether any part of a response had arrived
+  static CallFailure of(Throwable thrown, String receiver, boolean responseStarted) {
     return switch (thrown) {
       case UnknownHostException e ->
           new CallFailure(ErrorType.DNS_ERROR, receiver + ": the host name has no address");
       case HandshakeException e ->
           new CallFailure(ErrorType.TLS_ERROR, receiver + ": " + messageOf(e));
       case SSLException e -> new CallFailure(ErrorType.TLS_ERROR, receiver + ": " + messageOf(e));
-      case EOFException e -> closed(receiver, answered);
+      case EOFException e -> closed(receiver, responseStarted);
       case IOException e ->
           new CallFailure(ErrorType.CONNECTION_ERROR, receiver + ": " + messageOf(e));
       case BlockedTargetException e ->
@@ -55,8 +55,8 @@ record CallFailure(ErrorType type, String message) {
     };
   }
 
-  private static CallFailure closed(String receiver, boolean answered) {
-    String when = answered ? "in the middle of the response" : "before a response";
+  private static CallFailure closed(String receiver, boolean responseStarted) {
+    String when = responseStarted ? "in the middle of the response" : "before a response";
     return new CallFailure(ErrorType.CONNECTION_ERROR, receiver + ": connection closed " + when);
   }
 

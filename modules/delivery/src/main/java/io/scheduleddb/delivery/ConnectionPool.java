@@ -15,12 +15,12 @@ import org.jspecify.annotations.Nullable;
 ///
 /// ## Stale connections
 ///
-/// A receiver may close an idle connection at any time. A request written at that moment cannot be
-/// distinguished from one that was processed, so resending it within the attempt could violate
-/// at-most-once delivery. Requests are therefore never resent. Instead, the pool hands out the most
-/// recently used connection, expires connections sooner than receivers usually do, and checks each
-/// one before use. If a close still races with a request, the attempt fails and the job's retry
-/// policy applies.
+/// A receiver may close an idle connection at any time. If a request is written at that moment, the
+/// node can't tell whether the receiver processed it, so resending it within the attempt could
+/// violate at-most-once delivery. Requests are therefore never resent. Instead, the pool hands out
+/// the most recently used connection, expires connections sooner than receivers usually do, and
+/// checks each one before use. If a close still races with a request, the attempt fails and the
+/// job's retry policy applies.
 ///
 /// ## DNS changes
 ///

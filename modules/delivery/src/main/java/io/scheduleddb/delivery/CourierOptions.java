@@ -94,8 +94,8 @@ public record CourierOptions(
   }
 
   /// Returns the defaults: drain 64 KB, record 1 KB, and keep 512 idle connections for 3 s with a
-  /// maximum age of one minute. One receiver may fill the pool, because it never has more
-  /// connections than it had concurrent calls.
+  /// maximum age of one minute. There is no lower limit per receiver, because a receiver never has
+  /// more idle connections than it had concurrent calls.
   public static CourierOptions defaults(String version, InstantSource clock) {
     Reuse reuse =
         new Reuse(

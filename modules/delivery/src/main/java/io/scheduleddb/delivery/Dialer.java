@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Opens connections. Thread-safe. It has no timeout: the caller's deadline interrupts the thread.
 final class Dialer {
-  /// How long a proxied call waits for a local lookup of a name that only the proxy may know.
+  /// How long a call through a proxy waits for the local DNS lookup. It is short, because the name
+  /// may be one that only the proxy can resolve.
   private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(1);
 
   private final Resolver resolver;
@@ -70,14 +71,14 @@ final class Dialer {
     }
   }
 
-  /// @param named whether to send the server name (SNI)
-  private OriginConnection open(Origin origin, boolean named)
+  /// @param sendServerName whether to send the server name (SNI)
+  private OriginConnection open(Origin origin, boolean sendServerName)
       throws IOException, InterruptedException {
     ProxyServer proxy = proxies.of(origin.tls(), origin.host(), origin.port());
     SocketChannel channel = connect(origin, proxy);
     try {
       Socket plain = proxy == null ? channel.socket() : through(proxy, origin, channel.socket());
-      Socket socket = origin.tls() ? tls.handshake(origin, plain, named) : plain;
+      Socket socket = origin.tls() ? tls.handshake(origin, plain, sendServerName) : plain;
       return new OriginConnection(origin, channel, socket, System.nanoTime());
     } catch (IOException | RuntimeException e) {
       channel.close();

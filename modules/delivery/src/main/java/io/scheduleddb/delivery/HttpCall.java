@@ -103,7 +103,8 @@ final class HttpCall implements Runnable {
   }
 
   /// Returns whether the status decides the result even though the response is incomplete. A
-  /// response that does not finish in time is a timeout, unless it declared no length.
+  /// response that does not finish in time counts as a timeout, unless it declared no length, in
+  /// which case its end can't be detected.
   private boolean isDecided(State was) {
     return response.status() > 0 && (was != State.TIMED_OUT || response.isEndless());
   }
@@ -197,8 +198,8 @@ final class HttpCall implements Runnable {
     }
   }
 
-  /// Makes the call unabortable and clears the interrupt flag, so that reporting is not
-  /// interrupted.
+  /// Marks the call as ended, so that it can no longer be aborted. Clears the interrupt flag, so
+  /// that reporting the result is not interrupted.
   private synchronized State end() {
     State was = state;
     state = State.ENDED;

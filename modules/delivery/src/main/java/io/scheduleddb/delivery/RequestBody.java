@@ -47,8 +47,8 @@ final class RequestBody {
     return JSON.contains(name) || name.endsWith("+json");
   }
 
-  /// Needs no escaping: the payload is already JSON, and the other values have restricted
-  /// alphabets.
+  /// Wraps the payload in the JSON envelope. Nothing needs escaping, because the payload is already
+  /// JSON and the other values can't contain special characters.
   private static byte[] envelope(Delivery delivery, String payload, Instant now) {
     String type = delivery.recurring() ? "recurring" : "one_time";
     NamespaceName namespace = delivery.job().namespace();

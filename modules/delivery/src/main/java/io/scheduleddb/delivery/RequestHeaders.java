@@ -12,7 +12,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /// Builds the request headers: the job's own, and those that identify the occurrence and the trace.
-/// A job cannot override the latter or the framing headers; such values are ignored.
+/// If a job sets one of those identifying headers, or a framing header such as `Content-Length`,
+/// its value is ignored.
 final class RequestHeaders {
   /// The headers that control framing and routing, which only the HTTP client sets.
   private static final Set<String> FRAMING =

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 /// Checks a URL against the [EgressRules] before its job is stored, to reject jobs that could never
 /// work. This is only a convenience: the rules are enforced on the actual address of each call.
 final class TargetCheck {
-  /// How long a result is cached. Names are resolved only if the operator has restricted egress,
-  /// because a slow name server would delay every new job.
+  /// How long the result of a check is cached. The check resolves host names only if the operator
+  /// has restricted egress, because a slow name server would delay every new job.
   private static final Duration CACHE_TTL = Duration.ofSeconds(5);
 
   /// How long a new job waits for an unresponsive name server.

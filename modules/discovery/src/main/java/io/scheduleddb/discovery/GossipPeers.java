@@ -58,7 +58,7 @@ final class GossipPeers implements Discovery {
     if (joined == null || joined.members().size() > 1 || seeds.size() == 1) {
       return trouble;
     }
-    return "no other member of the group answers at "
+    return "no other member of the group responds at "
         + seeds
         + (encryption != null && encryption.hasRejectedMessage()
             ? ", and messages with a different CLUSTER_TOKEN were received"

@@ -18,8 +18,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Signs in browser users with the OpenID Connect authorization code flow and PKCE (RFC 7636).
 record BrowserSignIn(OidcOptions options, IssuerCache provider) {
-  /// Starts a sign-in. The browser stores the PKCE verifier, and its hash doubles as `state`, which
-  /// proves that the same browser returns.
+  /// Starts a sign-in. The browser stores the PKCE verifier. The verifier's hash is also used as
+  /// the `state` parameter, which proves that the browser that completes the sign-in is the one
+  /// that started it.
   SignIn begin(URI redirectUri) {
     ProofKey key = ProofKey.random();
     Map<String, String> query = new LinkedHashMap<>();

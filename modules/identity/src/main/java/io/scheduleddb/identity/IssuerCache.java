@@ -22,11 +22,12 @@ final class IssuerCache {
   /// How long cached keys are used while the issuer is unreachable.
   private static final long OUTAGE_NANOS = Duration.ofHours(12).toNanos();
 
-  /// The sustained rate is one fetch in this interval. It is also the delay after a failure.
+  /// On average, at most one fetch is made per interval. After a failed fetch, the next one also
+  /// waits this long.
   private static final long FETCH_INTERVAL_NANOS = Duration.ofSeconds(3).toNanos();
 
-  /// How many fetches may exceed that rate, so that a few tokens of a retired key don't delay the
-  /// first token of a new one.
+  /// How many fetches may exceed that rate, so that fetches caused by tokens with a retired key
+  /// don't delay the fetch for a newly added key.
   private static final int FETCH_BURST = 10;
 
   private final KeyLocation location;

@@ -19,7 +19,7 @@ public record MachineIssuer(
     rules = List.copyOf(rules);
   }
 
-  /// Grants a role to the tokens that match in all of the given claims.
+  /// Grants a role to a token if each of the given claims has an accepted value.
   ///
   /// @param claims the accepted values of each claim. A value that ends with `*` is a prefix
   public record Rule(Map<String, Set<String>> claims, String role) {
@@ -55,7 +55,8 @@ public record MachineIssuer(
   Identity identify(JWTClaimsSet token, Roles roles) throws InvalidTokenException {
     Rule rule = rules.stream().filter(each -> each.matches(token)).findFirst().orElse(null);
     if (rule == null) {
-      // The rules' own values stay private, because anyone may hold such a token.
+      // The message doesn't reveal the values that the rules expect, because strangers can get
+      // tokens from this issuer.
       throw new InvalidTokenException(
           "no rule of the issuer \"%s\" matches its claims: %s".formatted(name, describe(token)));
     }

@@ -24,8 +24,9 @@ public record Roles(List<Role> all, boolean hasImplicitAdmin) {
   }
 
   /// Puts `own` before the standard roles. A role with a standard role's name replaces it. If `own`
-  /// has a role for the cluster's administrators, the standard role `admin` loses its members, so
-  /// that an unrelated group with that common name grants nothing.
+  /// has a role for the cluster's administrators, no claim value grants the standard role `admin`
+  /// any more. Otherwise, an unrelated group that happens to be named "admin" would grant full
+  /// access.
   static Roles with(List<Role> own) {
     List<Role> all = new ArrayList<>(own);
     boolean hasAdministrators =

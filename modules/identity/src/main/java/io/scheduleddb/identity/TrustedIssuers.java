@@ -116,7 +116,8 @@ final class TrustedIssuers {
     return all;
   }
 
-  /// Returns the cache for an issuer. Adding one drops those of issuers that are no longer listed.
+  /// Returns the cache for an issuer. Creating a new cache also drops the caches of issuers that
+  /// are no longer configured.
   IssuerCache cache(KeyLocation location) {
     if (!caches.containsKey(location)) {
       caches.keySet().retainAll(all().stream().map(Issuer::keys).toList());

@@ -14,7 +14,8 @@ final class UserRoles {
   static Identity identify(JWTClaimsSet token, String claim, Roles roles) {
     String name = Claims.name(token);
     if (claim.equals("email") && Claims.hasUnverifiedEmail(token)) {
-      // Some providers let users enter any address.
+      // Some providers let users enter any email address, so an unverified one must not grant a
+      // role.
       return without(name, "the identity provider hasn't verified their email address");
     }
     List<String> values = Claims.texts(token, claim);

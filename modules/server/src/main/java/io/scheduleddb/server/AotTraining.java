@@ -21,7 +21,7 @@ public final class AotTraining {
           webhook_url: http://127.0.0.1:9/
       """;
 
-  /// Generous, because the first election is slow on a busy disk.
+  /// This timeout is long because the first election is slow on a busy disk.
   private static final long LEADER_TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(4);
 
   private static final List<String> COMMANDS =
@@ -59,7 +59,8 @@ public final class AotTraining {
     System.err.println("Commands were run.");
   }
 
-  /// Needs no delay between attempts, because each attempt waits for several seconds.
+  /// Waits until the node has a leader. No delay is needed between attempts, because each one
+  /// blocks for several seconds.
   private static void awaitLeader(Map<String, String> environment) {
     long start = System.nanoTime();
     while (run("jobs list", environment) != 0) {

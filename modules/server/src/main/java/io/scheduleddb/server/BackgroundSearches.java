@@ -9,8 +9,8 @@ import java.util.concurrent.Semaphore;
 /// Runs the dispatcher's expensive schedule searches on virtual threads, which share about half of
 /// a CPU.
 final class BackgroundSearches implements SearchExecutor {
-  /// A search that has read more calendar data than this needs a permit. It keeps that data in
-  /// memory even after the cache has evicted it.
+  /// A search that has read more calendar data than this needs a permit. That bounds memory use,
+  /// because a search holds its data even after the cache has evicted it.
   private static final long LARGE_BYTES = 1 << 20;
 
   private static final int MAX_LARGE_SEARCHES = 2;

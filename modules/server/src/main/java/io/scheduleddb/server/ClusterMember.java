@@ -25,13 +25,13 @@ final class ClusterMember implements AutoCloseable {
 
   /// How long a stopping leader waits for in-flight calls before it transfers leadership. This is
   /// long enough for responsive receivers, and short enough that newly due calls aren't late.
-  private static final Duration BEFORE_HANDOVER = Duration.ofSeconds(2);
+  private static final Duration WAIT_BEFORE_HANDOVER = Duration.ofSeconds(2);
 
   /// The timeout of the leadership transfer.
-  private static final Duration HANDOVER = Duration.ofSeconds(3);
+  private static final Duration HANDOVER_TIMEOUT = Duration.ofSeconds(3);
 
   /// How long a shutdown waits, after the last call has ended, for its result to reach the log.
-  private static final Duration RECORDING = Duration.ofSeconds(5);
+  private static final Duration RECORDING_TIMEOUT = Duration.ofSeconds(5);
 
   private static final int ZONE_IMPACT_PAGE_JOBS = 100;
 
@@ -74,17 +74,17 @@ final class ClusterMember implements AutoCloseable {
   }
 
   /// Stops starting deliveries and transfers leadership to another node, if there is one. Waits up
-  /// to `timeout` for in-flight deliveries and records their results. If another node leads by
-  /// then, that node repeats them instead.
+  /// to `timeout` for in-flight deliveries and records their results. If another node has become
+  /// the leader by then, the results can't be recorded, and that node repeats the calls.
   void retire(Duration timeout) {
     CompletableFuture<Void> stopped = scheduler.stop();
     if (replicator.view().leads() && hasSuccessor()) {
-      await(stopped, timeout.compareTo(BEFORE_HANDOVER) < 0 ? timeout : BEFORE_HANDOVER);
-      await(scheduler.giveBack(), RECORDING);
+      await(stopped, timeout.compareTo(WAIT_BEFORE_HANDOVER) < 0 ? timeout : WAIT_BEFORE_HANDOVER);
+      await(scheduler.giveBack(), RECORDING_TIMEOUT);
       handOver();
     }
     courier.drain(timeout);
-    if (!await(stopped, RECORDING)) {
+    if (!await(stopped, RECORDING_TIMEOUT)) {
       LOG.warning("not every delivery could be recorded; some will be repeated");
     }
   }
@@ -96,7 +96,7 @@ final class ClusterMember implements AutoCloseable {
 
   private void handOver() {
     try {
-      replicator.membership().transfer(null, HANDOVER);
+      replicator.membership().transfer(null, HANDOVER_TIMEOUT);
     } catch (ProblemException e) {
       LOG.log(Level.WARNING, "the leadership transfer failed: {0}", e.problem().detail());
     }

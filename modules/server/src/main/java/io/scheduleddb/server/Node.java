@@ -68,8 +68,8 @@ final class Node implements AutoCloseable {
   private static final Duration FORMATION_TIMEOUT = Duration.ofSeconds(15);
 
   /// How long a node that is being scaled down waits to be removed. The leader waits 10 s and then
-  /// removes nodes one at a time. If it is leaving too, its successor waits another 10 s.
-  /// Confirming the removal takes 10 s of consistent responses.
+  /// removes nodes one at a time. If the leader is also being removed, its successor waits another
+  /// 10 s. This node then needs 10 s of consistent responses from its peers to confirm its removal.
   private static final Duration REMOVAL_TIMEOUT = Duration.ofSeconds(60);
 
   private final ModuleOptionsFactory options;
@@ -161,7 +161,8 @@ final class Node implements AutoCloseable {
     node.watch.start();
     node.zoneWatch.start();
     if (!node.replica.verified()) {
-      // Damage stops the node. Until the scan has finished, each row is verified when it is read.
+      // The scan stops the node if it finds damage. Until it has finished, each row is verified
+      // when it is read.
       var _ = node.verifier.verifyInBackground();
     }
     return node;

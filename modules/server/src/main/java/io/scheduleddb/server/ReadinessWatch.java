@@ -75,11 +75,12 @@ final class ReadinessWatch implements AutoCloseable {
         Event.of("ready").info("this node is ready");
       }
     }
-    lookForRoom(shortage.get());
+    logShortageChange(shortage.get());
   }
 
-  /// Compares only whether there is a shortage, because its description changes with every byte.
-  private void lookForRoom(@Nullable String why) {
+  /// Logs the start and the end of a shortage. Its description isn't compared, because it includes
+  /// the disk usage, which changes constantly.
+  private void logShortageChange(@Nullable String why) {
     boolean now = why != null;
     if (now == full) {
       return;

@@ -41,7 +41,7 @@ class UnavailableCollectorTest {
       OtlpTracing tracing = TracingSamples.tracing(collector.url());
       tracing.granting(1, 1).granted(TracingSamples.GRANT);
       tracing.close();
-      Await.until(TIMEOUT, () -> !told.isEmpty(), () -> "nothing is told");
+      Await.until(TIMEOUT, () -> !told.isEmpty(), () -> "nothing was logged");
       assertEquals(List.of("1 spans were lost in total: the collector returned status 401"), told);
       LOG.removeHandler(listening);
     }

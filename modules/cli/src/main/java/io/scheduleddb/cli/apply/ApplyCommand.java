@@ -94,8 +94,8 @@ public final class ApplyCommand {
     terminal.out().println(title + " " + verb + (dryRun ? " (dry run)" : ""));
   }
 
-  /// Returns the IDs of the set's jobs that are not in the files. Files without any job are assumed
-  /// to be a mistake.
+  /// Returns the IDs of the set's jobs that are not in the files. Files that define no job at all
+  /// are treated as a mistake, because pruning would delete the whole set.
   private List<String> obsolete(String set, List<Resource> resources) {
     Set<String> kept =
         resources.stream()

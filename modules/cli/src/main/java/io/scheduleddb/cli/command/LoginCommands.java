@@ -29,7 +29,8 @@ final class LoginCommands {
   /// Clock skew of this much or more is reported as a possible reason for a rejected token.
   private static final Duration MAX_CLOCK_SKEW = Duration.ofSeconds(30);
 
-  /// A fixed token that cannot be renewed and offers no advice when it is rejected.
+  /// The credentials for verifying a token that was just issued. Unlike stored credentials, they
+  /// are not renewed if the server rejects them.
   private record NewToken(@Nullable String token) implements Credentials {
     @Override
     public String advice() {

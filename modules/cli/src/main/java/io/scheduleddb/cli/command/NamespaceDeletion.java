@@ -64,7 +64,8 @@ final class NamespaceDeletion {
     long lastReport = System.nanoTime();
     try {
       JsonObject namespace = invocation.server().get(url).body();
-      // Check the flag, because the namespace may be recreated between two polls.
+      // Check `deleting` instead of waiting for a 404, because the namespace may be recreated
+      // between two polls.
       while (JsonFields.isTrue(namespace, "deleting")) {
         if (System.nanoTime() - lastReport >= REPORT_INTERVAL.toNanos()) {
           lastReport = System.nanoTime();

@@ -70,7 +70,8 @@ final class RescheduleCommand {
     return dryRun || moved == listed ? 0 : CliException.REFUSED;
   }
 
-  /// Pages can be empty, because the server limits the time that it spends on each.
+  /// Passes each affected job to `action`. A page can be empty even if more follow, because the
+  /// server limits the time that it spends on each.
   private void forEachJob(boolean apply, Consumer<JsonObject> action) {
     String cursor = "";
     do {

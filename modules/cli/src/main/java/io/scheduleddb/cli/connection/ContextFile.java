@@ -58,9 +58,9 @@ public final class ContextFile {
 
   /// Returns the path of the user's context file, whether or not it exists.
   public static Path path(Terminal terminal) {
-    String said = terminal.variable(ClientVariables.CONFIG);
-    if (said != null) {
-      return Path.of(said);
+    String configured = terminal.variable(ClientVariables.CONFIG);
+    if (configured != null) {
+      return Path.of(configured);
     }
     String base = terminal.variable("XDG_CONFIG_HOME");
     String home = terminal.variable("HOME");

@@ -4,7 +4,7 @@ import io.scheduleddb.cli.terminal.JsonFields;
 import jakarta.json.JsonObject;
 import java.util.List;
 
-/// The server's objection to one field of a request.
+/// An error that the server reported for one field of a request.
 ///
 /// @param pointer the field's JSON pointer, such as `/retry/max_attempts`
 public record FieldError(String pointer, String detail) {

@@ -6,7 +6,8 @@ import jakarta.json.JsonArray;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Determines whether the selected namespace caused a rejection, and if so, lists the alternatives.
+/// Determines whether the selected namespace caused a rejection, and if so, lists the namespaces
+/// that the user can select instead.
 final class NamespaceCheck {
   /// The maximum number of namespaces in a message.
   private static final int SHOWN = 20;

@@ -54,17 +54,17 @@ public record ServerSettings(
 
   /// Resolves the namespace. Like any option, `--context` takes precedence over the variable.
   private static String namespace(Flags flags, ContextFile.Context base, Terminal terminal) {
-    String said = flags.namespace();
-    if (said == null && flags.context() != null) {
-      said = base.namespace();
+    String given = flags.namespace();
+    if (given == null && flags.context() != null) {
+      given = base.namespace();
     }
-    if (said == null) {
-      said = terminal.variable(ClientVariables.NAMESPACE);
+    if (given == null) {
+      given = terminal.variable(ClientVariables.NAMESPACE);
     }
-    if (said == null) {
-      said = base.namespace();
+    if (given == null) {
+      given = base.namespace();
     }
-    return said == null ? Namespaces.DEFAULT : said;
+    return given == null ? Namespaces.DEFAULT : given;
   }
 
   private static ContextFile.Context context(Flags flags, Terminal terminal) {
@@ -105,9 +105,9 @@ public record ServerSettings(
   }
 
   /// Parses a server address. The scheme defaults to `http`.
-  static URI url(String said) {
+  static URI url(String given) {
     try {
-      URI url = URI.create(said.contains("://") ? said : "http://" + said);
+      URI url = URI.create(given.contains("://") ? given : "http://" + given);
       boolean plain = url.getUserInfo() == null && url.getQuery() == null;
       if (List.of("http", "https").contains(url.getScheme()) && url.getHost() != null && plain) {
         return url;
@@ -116,7 +116,7 @@ public record ServerSettings(
       // Reported below.
     }
     throw CliException.usage(
-        "\"" + said + "\" must be a server URL such as https://scheduler.example.com");
+        "\"" + given + "\" must be a server URL such as https://scheduler.example.com");
   }
 
   /// Omits the key, which must never appear in a message.

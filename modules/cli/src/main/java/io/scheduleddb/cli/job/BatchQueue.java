@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
-/// The jobs that remain to be sent. A batch has the server's maximum size, or shrinks to what a
-/// rate-limited namespace is likely to accept.
+/// The jobs that remain to be sent. Batches start at the server's maximum size. If the namespace is
+/// rate-limited, they shrink to a size that it is likely to accept.
 final class BatchQueue {
   private static final int MAX_BATCH_SIZE = 10_000;
   private static final int MIN_BATCH_SIZE = 10;

@@ -21,8 +21,8 @@ import java.util.stream.Collectors;
 
 /// Creates several jobs for `jobs create`, at the rate that their namespace allows.
 final class JobBatches {
-  /// The maximum number of attempts for a batch with uncertain results. A failover takes up to two
-  /// seconds.
+  /// The maximum number of attempts for a batch with uncertain results. They are enough to outlast
+  /// a failover, which takes up to two seconds.
   private static final int MAX_ATTEMPTS = 4;
 
   private static final long RETRY_DELAY_NANOS = 1_000_000_000;
@@ -127,7 +127,8 @@ final class JobBatches {
     for (int attempt = 1; ; attempt++) {
       JsonObject response = server.send("POST", url, body, "Idempotency-Key", key).body();
       if (attempt == 1) {
-        // On a retry, "existing" would include the jobs that the first attempt created.
+        // Only the first response is counted: on a retry, "existing" would include the jobs that
+        // the first attempt created.
         existing += JsonFields.number(response, "existing");
       }
       if (attempt == MAX_ATTEMPTS || !isUncertain(response)) {

@@ -41,7 +41,8 @@ final class JobEditor {
         terminal.out().println("job/" + id + " unchanged");
         return text.equals(before) && !withoutComments(text).equals(old) ? CliException.REFUSED : 0;
       }
-      // The message takes the place of the hint, so its line numbers refer to the reopened file.
+      // When the editor reopens, an error message replaces the comment on the first line. The "#"
+      // line below stands in for it, so that the error's line numbers match that file.
       String body = withoutComments(text);
       try {
         save(id, "#\n" + body, stored.revision(), invocation);

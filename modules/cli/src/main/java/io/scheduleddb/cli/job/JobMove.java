@@ -39,7 +39,8 @@ final class JobMove {
             job.revision());
   }
 
-  /// An execution that is already due survives the move, so the job would be delivered twice.
+  /// Returns whether the job can be moved. It can't if an execution is already due, because that
+  /// execution would survive the move and the job would be delivered twice.
   private static boolean isMovable(JsonObject job, Instant due, Invocation invocation) {
     if (!JsonFields.text(job, "type").equals("one_time") || JsonFields.isTrue(job, "retrying")) {
       return false;

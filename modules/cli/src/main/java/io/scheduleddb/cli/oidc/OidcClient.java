@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 ///   does
 /// @param scope the space-separated scopes that a sign-in requests
 public record OidcClient(String issuer, String clientId, String clientSecret, String scope) {
-  /// The scopes for a server that names none.
+  /// The scopes to request if the server doesn't specify any.
   private static final String DEFAULT_SCOPE = "openid profile email";
 
   public OidcClient {

@@ -76,7 +76,7 @@ public final class ProviderConnection implements AutoCloseable {
   /// Returns the scopes to request.
   ///
   /// @param offline whether to ask for a refresh token that outlives the browser session. Google
-  ///   and Cognito issue one anyway, and reject the scope for it
+  ///   and Cognito reject the scope `offline_access`, but issue such a token anyway
   String scope(boolean offline) {
     String scope = registration.scope();
     return offline && endpoints().offlineAccess() && !scope.contains("offline_access")

@@ -15,8 +15,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /// @param exitCode 0 on success
 /// @param output the end of its combined standard output and standard error
 record CommandRun(int exitCode, String output) {
-  /// The number of bytes of output to keep. The server stores fewer; the rest is for direct
-  /// callers.
+  /// The number of bytes of output to keep. The server stores only part of them in the history; the
+  /// rest helps someone who calls the receiver by hand.
   private static final int TAIL_BYTES = 4_096;
 
   /// The exit code that shells use for a command that cannot be executed.

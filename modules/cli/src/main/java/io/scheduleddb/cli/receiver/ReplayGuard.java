@@ -7,7 +7,8 @@ import java.util.SequencedMap;
 /// cover the path, so an eavesdropper could otherwise replay a call for another command.
 /// Thread-safe.
 final class ReplayGuard {
-  /// Far more calls than arrive in the five minutes for which a signature is valid.
+  /// The number of calls to remember. Far fewer arrive in the five minutes for which a signature is
+  /// valid.
   private static final int MAX_CALLS = 10_000;
 
   private record Call(String id, String timestamp) {}

@@ -12,7 +12,8 @@ import java.util.stream.IntStream;
 ///
 /// @param line the line on which the value starts, counted from 1; for a member, the line of its
 ///   key
-/// @param contentLine the line of the members or items that `parts` omits
+/// @param contentLine the line of all members or items, if they are on one line and `parts` is
+///   empty
 /// @param parts the members by key, or the items by index; empty if all are on one line
 public record SourceValue(
     JsonValue value, String file, int line, int contentLine, Map<String, SourceValue> parts) {

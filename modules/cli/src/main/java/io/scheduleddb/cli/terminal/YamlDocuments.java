@@ -12,8 +12,9 @@ import org.snakeyaml.engine.v2.scanner.StreamReader;
 /// Reads and writes YAML 1.2, whose values match JSON's: `on` and `no` are strings. Numbers keep
 /// their spelling, and written text contains no character that a terminal would interpret.
 public final class YamlDocuments {
-  /// [TextFile] limits the size. The scanner copies a value each time it refills its buffer, so a
-  /// small buffer makes long values slow.
+  /// The parser needs no size limit, because [TextFile] enforces one. Its buffer is large: the
+  /// scanner copies a value each time it refills its buffer, so a small buffer makes long values
+  /// slow.
   private static final LoadSettings SETTINGS =
       LoadSettings.builder().setCodePointLimit(Integer.MAX_VALUE).setBufferSize(1 << 16).build();
 

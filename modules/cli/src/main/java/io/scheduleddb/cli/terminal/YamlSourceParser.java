@@ -24,7 +24,7 @@ final class YamlSourceParser {
   /// gigabytes.
   private static final long MAX_ALIASED_CHARACTERS = 32L << 20;
 
-  /// The characters that each value counts in addition to its text.
+  /// Toward that limit, each value counts as this many characters in addition to its text.
   private static final int VALUE_OVERHEAD = 8;
 
   /// @param characters the size of the value with its aliases expanded
@@ -105,7 +105,8 @@ final class YamlSourceParser {
     if (text.isEmpty() && tag.isEmpty() && scalar.getAnchor().isPresent()) {
       throw error(scalar, "the anchor has no value. " + YamlHints.quote('&'));
     }
-    // Other fields have a type, so the server knows whether such a text is a number.
+    // Only a payload is ambiguous. Other fields have a type, from which the server knows whether a
+    // value such as 01234 is a number.
     if (context.inPayload() && YamlScalars.isNonJsonNumber(text)) {
       throw error(
           scalar,

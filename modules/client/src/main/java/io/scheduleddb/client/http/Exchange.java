@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * the fields need no lock. A request that is not safe to repeat is retried only if it certainly did
  * not reach the previous node.
  */
-// Each callback starts the next step or completes the result, so no future needs handling.
+// Each callback starts the next step or completes the result, so the futures that callbacks return
+// can be ignored.
 @SuppressWarnings("FutureReturnValueIgnored")
 final class Exchange {
   private static final long FIRST_PAUSE_MS = 50;
@@ -45,7 +46,7 @@ final class Exchange {
   private int tries;
   private boolean mayHaveArrived;
   private final Set<URI> permanentlyFailed = new HashSet<>();
-  private long wantedPauseMs;
+  private long retryAfterMs;
   private @Nullable Throwable cause;
 
   /** The last response that was valid but incomplete. It is returned if no better one arrives. */
@@ -121,7 +122,8 @@ final class Exchange {
             ended(asked, answer, thrown, before);
           } else {
             sent.cancel(true);
-            // Leave the timer thread, which all timeouts share.
+            // Continue on another thread, to avoid blocking the timer thread that all timeouts
+            // share.
             result.defaultExecutor().execute(() -> ended(asked, answer, thrown, before));
           }
         });
@@ -146,12 +148,14 @@ final class Exchange {
   }
 
   /**
-   * Allows a third of the total limit if failover is possible, so a hung node cannot use it all.
+   * Returns the timeout of the next attempt. If the request can fail over, that is at most a third
+   * of its time limit, so that a hung node cannot use all of it.
    */
   private Duration attemptTimeout() {
     long left = Math.max(1, deadline - System.nanoTime());
-    boolean isShared = call.isRepeatable() && client.nodes().size() > 1;
-    return Duration.ofNanos(isShared ? Math.min(left, call.timeLimit().toNanos() / 3 + 1) : left);
+    boolean canFailOver = call.isRepeatable() && client.nodes().size() > 1;
+    return Duration.ofNanos(
+        canFailOver ? Math.min(left, call.timeLimit().toNanos() / 3 + 1) : left);
   }
 
   private void answered(URI asked, HttpResponse<ResponseBody> response, long before) {
@@ -174,12 +178,12 @@ final class Exchange {
     if (status == TOO_MANY && isProblem(response)) {
       // A quota applies on all nodes, so back off before the next attempt.
       limit = answer;
-      wantedPauseMs = wanted;
-      next(pauseMs(tries));
+      retryAfterMs = wanted;
+      next(backoffMs(tries));
       return;
     }
-    // Wait only until the first node can be retried.
-    wantedPauseMs = wantedPauseMs == 0 ? wanted : Math.min(wantedPauseMs, wanted);
+    // Keep the shortest Retry-After, so that the wait ends as soon as any node can be retried.
+    retryAfterMs = retryAfterMs == 0 ? wanted : Math.min(retryAfterMs, wanted);
     next();
   }
 
@@ -214,20 +218,20 @@ final class Exchange {
 
   private void next() {
     int nodes = client.nodes().size();
-    next(tries % nodes == 0 ? pauseMs(tries / nodes) : 0);
+    next(tries % nodes == 0 ? backoffMs(tries / nodes) : 0);
   }
 
-  private void next(long pauseMs) {
+  private void next(long backoffMs) {
     int nodes = client.nodes().size();
     node = (node + 1) % nodes;
     boolean isSafe = call.isRepeatable() || !mayHaveArrived;
-    boolean isAllowed = client.retryLimits().allowAnother(tries, pauseMs);
-    if (!isSafe || !isAllowed || isLate(pauseMs) || permanentlyFailed.size() == nodes) {
+    boolean isAllowed = client.retryLimits().allowAnother(tries, backoffMs);
+    if (!isSafe || !isAllowed || isLate(backoffMs) || permanentlyFailed.size() == nodes) {
       giveUp();
-    } else if (pauseMs == 0) {
+    } else if (backoffMs == 0) {
       ask();
     } else {
-      CompletableFuture.delayedExecutor(pauseMs, TimeUnit.MILLISECONDS).execute(this::ask);
+      CompletableFuture.delayedExecutor(backoffMs, TimeUnit.MILLISECONDS).execute(this::ask);
     }
   }
 
@@ -235,9 +239,9 @@ final class Exchange {
    * Returns whether too little time would remain after this delay. An attempt that cannot finish
    * would only make the result uncertain.
    */
-  private boolean isLate(long pauseMs) {
+  private boolean isLate(long backoffMs) {
     long leastNanos = call.timeLimit().toNanos() / 20;
-    return System.nanoTime() + pauseMs * 1_000_000 + leastNanos - deadline >= 0;
+    return System.nanoTime() + backoffMs * 1_000_000 + leastNanos - deadline >= 0;
   }
 
   private void giveUp() {
@@ -253,10 +257,10 @@ final class Exchange {
   /**
    * Returns an exponential backoff with jitter, which is at least the nodes' {@code Retry-After}.
    */
-  private long pauseMs(int round) {
+  private long backoffMs(int round) {
     long longest = Math.min(LONGEST_PAUSE_MS, FIRST_PAUSE_MS << Math.min(round, 10));
-    long pause = Math.max(wantedPauseMs, longest / 2);
-    wantedPauseMs = 0;
+    long pause = Math.max(retryAfterMs, longest / 2);
+    retryAfterMs = 0;
     return pause + ThreadLocalRandom.current().nextLong(longest / 2 + 1);
   }
 }

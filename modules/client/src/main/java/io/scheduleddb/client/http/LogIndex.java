@@ -37,7 +37,8 @@ final class LogIndex {
       return;
     }
     if (now < before && !isLocal(call)) {
-      // This kind of response is never stale, so the cluster was restored and has a new log.
+      // Only local reads can be stale, so a lower index means that the cluster was restored and has
+      // a new log.
       seen.set(now);
     } else {
       seen.accumulateAndGet(now, Math::max);

@@ -29,7 +29,8 @@ public sealed interface SignatureKey {
       if (text.startsWith(PUBLIC_PREFIX)) {
         return ed25519(Base64.getDecoder().decode(text.substring(PUBLIC_PREFIX.length())));
       }
-      // The text never appears in a message, because it may be a valid secret elsewhere.
+      // The key is never quoted in an error message, because it may be a valid secret for another
+      // service.
       String bare = text.startsWith(SECRET_PREFIX) ? text.substring(SECRET_PREFIX.length()) : text;
       byte[] secret = Base64.getDecoder().decode(bare.strip());
       if (secret.length > 0) {

@@ -87,7 +87,7 @@ class GracefulLeaveTest {
     assertFalse(left.isDone(), "it was a member at the first look");
     leaderKnows(HERE);
     assertTrue(assertTimeoutPreemptively(QUICK, left::join));
-    assertEquals(3, ticks.get(), "for ten seconds it was told the same");
+    assertEquals(3, ticks.get(), "it got the same response for ten seconds");
   }
 
   @Test

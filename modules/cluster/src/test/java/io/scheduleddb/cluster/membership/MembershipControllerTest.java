@@ -195,7 +195,7 @@ class MembershipControllerTest {
     network.gone = Set.of("s-9", "s-10");
     MembershipController controller = controller("s-0");
     pass(controller, 10);
-    assertEquals(List.of(), log.changes, "not before it was said for long enough");
+    assertEquals(List.of(), log.changes, "not before it was reported for long enough");
     pass(controller, 1);
     assertEquals(List.of("remove s-10"), log.changes, "one at a time");
     network.gone = Set.of("s-9");

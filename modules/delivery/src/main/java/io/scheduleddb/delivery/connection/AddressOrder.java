@@ -10,9 +10,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Orders the addresses of a host. It keeps the DNS order, alternates IPv4 and IPv6, and moves
-/// addresses that recently lost a connection race to the end. A dead address thus delays one call
-/// instead of every call, and the healthy ones still share the load. Thread-safe.
+/// Orders the addresses of a host. It keeps the DNS order, alternates IPv4 and IPv6, and *demotes*
+/// an address, moving it to the end, if another address recently accepted a connection sooner. A
+/// dead address thus delays one call instead of every call, and the healthy ones still share the
+/// load. Thread-safe.
 public final class AddressOrder {
   /// How long an address stays demoted.
   private static final Duration DEMOTION_TIME = Duration.ofMinutes(10);

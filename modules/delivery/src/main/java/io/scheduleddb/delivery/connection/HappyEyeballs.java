@@ -57,7 +57,7 @@ public final class HappyEyeballs {
     } finally {
       for (SocketChannel runner : runners) {
         if (winner == null || !runner.equals(winner.channel)) {
-          // This also ends the connecting thread.
+          // Closing the channel also ends the thread that is connecting it.
           runner.close();
         }
       }

@@ -45,9 +45,10 @@ public final class TlsClient {
 
   /// Starts TLS on a connection to `origin`.
   ///
-  /// @param named whether to send the server name (SNI)
+  /// @param sendServerName whether to send the server name (SNI)
   /// @throws HandshakeException if the handshake fails, in which case no request was sent
-  public SSLSocket handshake(Origin origin, Socket connection, boolean named) throws IOException {
+  public SSLSocket handshake(Origin origin, Socket connection, boolean sendServerName)
+      throws IOException {
     String host = name(origin.host());
     boolean ordinary = isOrdinary(host);
     try {
@@ -56,7 +57,7 @@ public final class TlsClient {
               context.getSocketFactory().createSocket(connection, host, origin.port(), true);
       SSLParameters parameters = socket.getSSLParameters();
       if (!Resolver.isLiteral(host)) {
-        parameters.setServerNames(named ? List.of(new Name(host)) : List.of());
+        parameters.setServerNames(sendServerName ? List.of(new Name(host)) : List.of());
       }
       parameters.setEndpointIdentificationAlgorithm(ordinary ? "HTTPS" : null);
       socket.setSSLParameters(parameters);
@@ -93,8 +94,8 @@ public final class TlsClient {
     throw new SSLPeerUnverifiedException("the certificate doesn't name " + host);
   }
 
-  /// Returns whether `name` is `host`, or a wildcard for its first label above at least two more
-  /// (RFC 9525 §6.3).
+  /// Returns whether `name` is `host`, or a wildcard that matches it, as `*.example.com` matches
+  /// `a_b.example.com`. At least two labels must follow the `*` (RFC 9525 §6.3).
   private static boolean covers(Object name, String host) {
     int dot = host.indexOf('.');
     boolean parent = dot > 0 && host.indexOf('.', dot + 1) > 0;

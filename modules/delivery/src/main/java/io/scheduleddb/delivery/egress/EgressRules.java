@@ -78,8 +78,9 @@ public final class EgressRules {
     return permitted;
   }
 
-  /// Replaces an unspecified address with the loopback address for which it was checked. The JDK
-  /// would instead connect to the address of the machine's host name, which may be denied.
+  /// Replaces `0.0.0.0` or `::` with the loopback address, which is the address that the rules
+  /// checked. The JDK would instead connect to the address of the machine's host name, which may be
+  /// denied.
   private InetSocketAddress specified(InetSocketAddress address) {
     return !denied.isEmpty() && address.getAddress().isAnyLocalAddress()
         ? new InetSocketAddress(InetAddress.getLoopbackAddress(), address.getPort())

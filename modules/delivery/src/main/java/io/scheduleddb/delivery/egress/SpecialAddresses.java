@@ -52,7 +52,8 @@ final class SpecialAddresses {
           "2001:db8::/32",
           "3fff::/20");
 
-  /// Global IPv6 addresses (unless listed above), and NAT64, which is judged by its IPv4 address.
+  /// The IPv6 ranges that can be public: global unicast, unless a range above excludes the address,
+  /// and NAT64, which is public if its embedded IPv4 address is.
   private static final List<EgressPattern> GLOBAL = patterns("2000::/3", "64:ff9b::/96");
 
   private static final EgressPattern NAT64 = EgressPattern.of("64:ff9b::/96");

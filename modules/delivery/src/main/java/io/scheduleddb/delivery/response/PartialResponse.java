@@ -5,7 +5,8 @@ import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// The part of a response that has been read so far, which still counts if the rest never arrives.
+/// The part of a response that has been read so far. Its status and excerpt are recorded even if
+/// the rest never arrives.
 public final class PartialResponse {
   private final int excerptBytes;
   private final int drainLimitBytes;

@@ -70,7 +70,7 @@ final class ResponseBody {
     return complete && left == 0;
   }
 
-  /// Returns whether only the end of the connection ends the body.
+  /// Returns whether the body has no declared length, and so ends only when the connection closes.
   boolean isEndless() {
     return left == TO_THE_END;
   }

@@ -10,8 +10,9 @@ public final class ResponseHead {
   /// How much of each header is kept, in bytes.
   private static final int MAX_FIELD_BYTES = 4096;
 
-  /// The most that common servers send, in bytes. After more, the connection is not reused.
-  private static final int ORDINARY = 16 << 10;
+  /// The largest header section that common servers send, in bytes. If a response has a larger one,
+  /// its connection is not reused.
+  private static final int MAX_REUSABLE_HEAD_BYTES = 16 << 10;
 
   private final StatusLine line;
   private boolean malformed;
@@ -39,7 +40,7 @@ public final class ResponseHead {
       head.take(field);
       field = next;
     }
-    head.malformed |= reader.count() > ORDINARY;
+    head.malformed |= reader.count() > MAX_REUSABLE_HEAD_BYTES;
     return head;
   }
 

@@ -58,7 +58,8 @@ public final class ResponseReader {
   /// `limit` bytes.
   ///
   /// @throws EOFException if the connection ends first
-  /// @throws ProtocolException if the response has too many bytes in lines
+  /// @throws ProtocolException if the response's lines together exceed
+  ///   [#MAX_LINE_BYTES_PER_RESPONSE]
   String line(int limit) throws IOException {
     String line = "";
     while (true) {

@@ -98,12 +98,13 @@ record DataSalvage(
       log.verify(applied);
       return !log.voters().isEmpty();
     } catch (IllegalStateException e) {
-      // Damaged, or the new log of a salvage that was interrupted.
+      // The log is damaged, or an interrupted salvage has already replaced it.
       return false;
     }
   }
 
-  /// Treats the store like a backup: the lost entries may have led to calls.
+  /// Replaces the log, and treats the store like a restored backup, because the lost log entries
+  /// may already have caused calls.
   private String replaceLog(SqliteJobStore store, Peer self) {
     LogPosition applied = store.applied();
     Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS);

@@ -71,7 +71,7 @@ public final class RecoverCommand {
       } else if (!intent.exists()) {
         salvage.requireIntact();
       }
-      // This data is about to be the only copy.
+      // Cancel any pending request to discard this data, because it is about to be the only copy.
       new ObsoleteData(directory.path()).keep();
       String recovery =
           salvaged.recovered() ? "" : recover(directory, intent, self, lost, failStop);

@@ -103,7 +103,8 @@ public final class RestoreCommand {
         + ForecastReport.ofFile(file, contents, temporaryFolder(settings));
   }
 
-  /// In a container, the data directory may be the only writable one.
+  /// Returns the system's temporary directory if it is writable, otherwise the data directory,
+  /// which may be the only writable directory in a container.
   private static Path temporaryFolder(SettingSource settings) {
     Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
     return Files.isWritable(temporary) ? temporary : Configuration.of(settings).dataDirectory();

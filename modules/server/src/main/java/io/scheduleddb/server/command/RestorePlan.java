@@ -60,7 +60,8 @@ public final class RestorePlan {
     return contents;
   }
 
-  /// Returns the assumed end of the old cluster, which delivered nothing that is due later.
+  /// Returns the time at which the old cluster is assumed to have stopped. It can't have delivered
+  /// anything that is due later.
   public Instant now() {
     return now;
   }

@@ -28,7 +28,7 @@ final class TracingSettings {
       "a URL such as http://collector:4318, without user, query or fragment";
 
   /// Unsupported variables that affect how the collector is contacted.
-  private static final List<String> MISLEADING =
+  private static final List<String> UNSUPPORTED_VARIABLES =
       List.of(
           "OTEL_EXPORTER_OTLP_CERTIFICATE",
           "OTEL_EXPORTER_OTLP_CLIENT_CERTIFICATE",
@@ -84,7 +84,7 @@ final class TracingSettings {
     if (endpoint == null) {
       return null;
     }
-    settings.requireUnset(MISLEADING, "traces would be sent without it");
+    settings.requireUnset(UNSUPPORTED_VARIABLES, "traces would be sent without it");
     require(Setting.OTEL_EXPORTER_OTLP_PROTOCOL, "http/protobuf");
     Map<String, String> headers = headers();
     orDefault(() -> require(Setting.OTEL_PROPAGATORS, TRACE_CONTEXT), TRACE_CONTEXT);

@@ -31,8 +31,8 @@ record CertificateRules(@Nullable Cluster cluster) {
     WRONG_HOST,
     NOT_A_PEER_NAME;
 
-    /// Returns whether no peer can accept the certificate. With the other defects, that depends on
-    /// the peers' own files and settings.
+    /// Returns whether no peer can accept the certificate. Whether a peer tolerates any other
+    /// defect depends on its own files and settings.
     boolean isFatal() {
       return this == OUTSIDE_VALIDITY || this == NOT_FOR_SERVERS || this == NOT_FOR_CLIENTS;
     }

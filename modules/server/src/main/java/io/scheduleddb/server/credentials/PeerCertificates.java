@@ -29,7 +29,8 @@ final class PeerCertificates implements PeerVerifier {
   private final Executor delayed;
   private final LongSupplier nanoTime;
 
-  /// Avoids comparing names for every message between nodes.
+  /// The recently accepted certificates, so that their names aren't compared again for every
+  /// message between nodes.
   private final RecentSet<X509Certificate> accepted;
 
   private final RecentSet<X509Certificate> logged;

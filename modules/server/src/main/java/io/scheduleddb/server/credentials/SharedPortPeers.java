@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 /// Recognizes nodes on an API port that also trusts the clients' CAs.
 ///
 /// The issuer is determined during the handshake and remembered. Verifying it for each request
-/// would break a long-lived connection when its certificate expires or its CA is removed, although
-/// the peer has long had a new one. Thread-safe.
+/// would break a long-lived connection when its certificate expires or its CA is removed, even
+/// though the peer renewed its certificate long ago. Thread-safe.
 final class SharedPortPeers implements PeerVerifier {
   private static final int MAX_CERTIFICATES = 1024;
 

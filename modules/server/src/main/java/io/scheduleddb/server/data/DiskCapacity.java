@@ -25,13 +25,15 @@ public final class DiskCapacity implements Capacity {
 
   private static final double PRESSURE_ENDS = 0.85;
 
-  /// Purging a store below this fraction of the limit can't relieve a disk that other data fills.
+  /// A store that is smaller than this fraction of the limit isn't purged. The disk is then filled
+  /// by other data, so purging wouldn't help.
   private static final double SIGNIFICANT_STORE = 0.05;
 
   /// With less free space than this, even a small store is worth purging.
   private static final long SCARCE_BYTES = 256 << 20;
 
-  /// The log and the write-ahead log can't use free pages, so this much must really be free.
+  /// The Raft log and SQLite's write-ahead log can't reuse the store's free pages, so the file
+  /// system itself must have this much free space.
   private static final long MIN_FREE_BYTES = 4 << 20;
 
   private final Supplier<Footprint> footprint;

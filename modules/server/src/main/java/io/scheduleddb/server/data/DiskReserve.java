@@ -9,8 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.SplittableRandom;
 
-/// A file that holds disk space back for the next start, so that a node whose disk filled up can
-/// start again and the operator can delete data. One thread at a time.
+/// A file that reserves disk space for the next start, so that a node whose disk filled up can
+/// start again and the operator can delete data. Not thread-safe.
 public final class DiskReserve {
   static final String FILE = "reserve";
 
@@ -19,7 +19,8 @@ public final class DiskReserve {
 
   private static final int DISK_PART = 20;
 
-  /// On a small disk it is larger, up to a sixth, because it must hold a write-ahead log.
+  /// On a small disk, the reserve still has this size, but at most a sixth of the disk, because the
+  /// released space must hold a write-ahead log.
   private static final long MIN_BYTES = 24 << 20;
 
   private static final int SMALL_DISK_PART = 6;
@@ -30,7 +31,8 @@ public final class DiskReserve {
   /// Free space that a node needs to start and to apply deletions.
   private static final long START_BYTES = 16 << 20;
 
-  /// The reserve grows only if this many times its size stays free.
+  /// The reserve is written only if the space that remains free is at least this multiple of its
+  /// size.
   private static final int FREE_PER_BYTE = 2;
 
   private static final int CHUNK_BYTES = 1 << 20;

@@ -44,7 +44,7 @@ public final class DiskWatch implements AutoCloseable {
     return watch;
   }
 
-  /// Returns the latest measurement. Any thread; doesn't block.
+  /// Returns the latest measurement. Thread-safe and non-blocking.
   public DiskCapacity.Footprint footprint() {
     return footprint;
   }

@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 
-/// `standing.properties` in the data directory. Records this node's commitments during cluster
-/// formation, its membership status, and whether it has started its log.
+/// `standing.properties` in the data directory. Records which node this one endorsed as the founder
+/// during cluster formation, its membership status, and whether it has started its log.
 public final class MembershipStateFile implements MembershipStateStore {
   private static final String LOG_STARTED = "log_started";
 

@@ -10,7 +10,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /// Records a failure that is caused by damaged data before the process exits, so that the next
-/// start rebuilds the node instead of serving that data again. Any thread.
+/// start rebuilds the node instead of serving that data again. Thread-safe.
 public final class DamageRecorder implements FailStop {
   private final Quarantine quarantine;
   private final FailStop exit;

@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
 /// data to the [Quarantine] once the [RebuildSourceSearch] allows it, and continues as a new, empty
 /// peer. Any other node keeps its data and fails with instructions.
 public final class ReplicaStartup {
-  /// Covers an election and the start of the other nodes. After that the supervisor retries.
+  /// Long enough for the other nodes to start and elect a leader. After this timeout the process
+  /// exits, and the supervisor restarts it.
   private static final Duration SEARCH_TIMEOUT = Duration.ofSeconds(30);
 
   /// A larger store would delay the start by seconds, so it is verified in the background.
@@ -92,7 +93,8 @@ public final class ReplicaStartup {
         }
         obsolete.keep();
       }
-      // The only copy is checked again, because the operator may have replaced the damaged file.
+      // A single node verifies its data again instead of trusting the record of damage, because the
+      // operator may have replaced the damaged file.
       boolean alone = isAlone(directory);
       if (alone || !quarantine.isDamaged()) {
         try {

@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 
 /// Verifies the whole store of a running node, and stops the node if the store is damaged. One scan
-/// runs at a time, and callers that wait for it share the next one. Any thread.
+/// runs at a time, and all callers that arrive during a scan share the next one. Thread-safe.
 public final class StoreVerifier {
   private static final System.Logger LOG = System.getLogger("scheduled-db");
 
@@ -61,13 +61,14 @@ public final class StoreVerifier {
     }
   }
 
-  /// Runs [#verify] on a thread of its own. A scan is native code, which would pin a carrier.
+  /// Runs [#verify] on a thread of its own. A scan is native code, which would pin the carrier
+  /// thread of a virtual thread.
   public CompletableFuture<Void> verifyInBackground() {
     return CompletableFuture.runAsync(
         this::verify, task -> Thread.ofPlatform().name("store-verifier").daemon().start(task));
   }
 
-  /// Returns snapshots and backups that are only made of a store that has just been verified.
+  /// Returns snapshots and backups that verify the store before they copy it.
   public Snapshots guard(Snapshots snapshots) {
     return new Snapshots() {
       @Override

@@ -61,8 +61,8 @@ public final class LoggingSetup {
     }
   }
 
-  /// Sets the test for whether a message is about a member that was shut down gracefully; lost
-  /// connections to such a member are logged at level `debug` only.
+  /// Sets the predicate that determines whether a message is about a member that was shut down
+  /// gracefully; lost connections to such a member are logged at level `debug` only.
   public static void stoppedMembers(Predicate<String> mentioned) {
     RATIS.stoppedMembers(mentioned);
   }

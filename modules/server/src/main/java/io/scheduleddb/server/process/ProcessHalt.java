@@ -19,7 +19,8 @@ public final class ProcessHalt implements FailStop {
     }
   }
 
-  /// Describes a failure. For one that the node detected itself, the message alone is enough.
+  /// Describes a failure. If the node detected the failure itself, returns only the message,
+  /// without the exception's class.
   static String told(Throwable cause) {
     String message = cause.getMessage();
     boolean own = cause.getClass() == IllegalStateException.class && cause.getCause() == null;

@@ -36,7 +36,8 @@ final class RatisLogFilter {
 
   private volatile Predicate<String> mentionsStoppedMember = _ -> false;
 
-  /// Sets the test for whether a message is about a member that was shut down gracefully.
+  /// Sets the predicate that determines whether a message is about a member that was shut down
+  /// gracefully.
   void stoppedMembers(Predicate<String> mentioned) {
     mentionsStoppedMember = mentioned;
   }

@@ -9,14 +9,15 @@ import java.util.stream.Collectors;
 
 /// Chooses the key that encrypts a new secret, so that the other members can decrypt it.
 ///
-/// That is the first of this node's keys among those that the most members have; during a rolling
-/// key rotation, it is the old key until every node has the new one. A majority of the voters must
-/// have it, so a node with the wrong key can neither store secrets nor keep others from doing so.
+/// Of this node's keys, it chooses the one that the most members have, and the first in the file if
+/// there is a tie. During a rolling key rotation, that is the old key until every node has the new
+/// one. A majority of the voters must have it, so a node with the wrong key can neither store
+/// secrets nor keep others from doing so.
 ///
 /// @param votes whether this node votes
 record KeyChoice(boolean votes, List<MemberKeys> others) {
   /// @param own the ids of this node's keys, in the order of its file; not empty
-  /// @throws ProblemException if no key will do
+  /// @throws ProblemException if a majority of the voters shares none of these keys
   String among(List<String> own) {
     if (!isMajority(other -> !(other instanceof MemberKeys.Unreachable))) {
       throw new ProblemException(

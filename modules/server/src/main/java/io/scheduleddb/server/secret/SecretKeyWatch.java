@@ -152,7 +152,8 @@ public final class SecretKeyWatch implements AutoCloseable {
     ClusterView view = replicator.view();
     List<MemberKeys> others = MemberKeys.ask(cluster, view, link, KEYS_TIMEOUT);
     String unreadable = scan.unreadable();
-    // If the key is lost on all nodes, replacing the secrets that it encrypted is the way out.
+    // Allow replacing an unreadable secret, which is how an operator recovers if all nodes have
+    // lost its key.
     if (unreadable != null
         && (others.stream().anyMatch(MemberKeys::canDecrypt) || !scan.isUnreadable(name))) {
       throw new ProblemException(Problem.Kind.CONFLICT, unreadable(unreadable));

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Chooses between the image's time zone data and the data that `TIME_ZONE_DATA` names.
 ///
-/// Older external data is ignored with a warning. It isn't an error, because an upgrade of the
-/// image can overtake it, and the node must still start then.
+/// Older external data is ignored with a warning. It isn't an error, because an upgrade can bring
+/// newer built-in data than the operator's, and the node must still start.
 public final class ZoneDataChoice {
   private static final Setting SETTING = Setting.TIME_ZONE_DATA;
   private static final String PROVIDER_PROPERTY = "java.time.zone.DefaultZoneRulesProvider";
@@ -100,7 +100,7 @@ public final class ZoneDataChoice {
     return outdated ? null : external;
   }
 
-  /// Makes the chosen data that of this JVM. Must be called before any time zone is used.
+  /// Makes this JVM use the chosen data. Must be called before any time zone is used.
   public void install() {
     ZoneDatabase replacement = replacement();
     if (replacement == null) {

@@ -88,7 +88,7 @@ public final class OpenApiValidator {
             ? "/components/responses/Problem"
             : operation + "/responses/" + response.statusCode();
     if (file.at(status).isMissingNode()) {
-      objections.add(method + " " + path + " isn't said to answer " + response.statusCode());
+      objections.add(method + " " + path + " has no documented status " + response.statusCode());
     } else if (!response.body().isEmpty() && !method.equals("head")) {
       String mediaType = type(response.headers().firstValue("Content-Type").orElse(""));
       String content = resolved(status) + "/content/" + escaped(mediaType);
@@ -202,7 +202,7 @@ public final class OpenApiValidator {
   private boolean isDescribed(
       String content, String type, String body, String what, List<String> objections) {
     if (file.at(content).isMissingNode()) {
-      objections.add(what + " isn't said to be " + type);
+      objections.add(what + " has no documented content type " + type);
       return false;
     }
     return type.matches("application/(.*\\+)?json") && body.length() < MAX_BODY_CHARS;

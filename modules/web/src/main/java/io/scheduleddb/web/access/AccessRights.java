@@ -73,8 +73,9 @@ public record AccessRights(
   }
 
   /// Returns the tenant whose share of a node's memory and request slots a request uses; null for
-  /// no share. A key for some namespaces is one tenant, whichever path it requests. Operators, and
-  /// clients without a key, are limited only within a team's namespace.
+  /// no share. A key that is restricted to some namespaces always counts as the same tenant,
+  /// whichever namespace it addresses. An administrator, or a client without a key, counts as the
+  /// tenant of the namespace that it addresses, and has no share in `default`.
   ///
   /// @param in the namespace of the request; null: all
   public @Nullable String tenant(@Nullable NamespaceName in) {
@@ -113,7 +114,9 @@ public record AccessRights(
         : rejectionReason;
   }
 
-  /// Keys that are created in the default namespace can grant access to all namespaces.
+  /// Returns whether the caller may manage the keys of `namespace`. A caller that is restricted to
+  /// some namespaces may not manage those of `default`, because a key that is created there can
+  /// grant access to all namespaces.
   private boolean mayManageKeys(@Nullable NamespaceName namespace) {
     return !binding.isBound()
         && !(NamespaceName.DEFAULT.equals(namespace) && binding.isOfSomeNamespaces());

@@ -9,7 +9,8 @@ import java.time.Instant;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps a caller from obtaining a key that outlives its own, or that poses as a built-in actor.
+/// Keeps a caller from obtaining a key that expires later than the caller's own, or that has the
+/// name of a built-in actor in the audit log.
 ///
 /// @param expiry when the caller's API key expires; null if it never does, or if the caller uses no
 ///   stored key

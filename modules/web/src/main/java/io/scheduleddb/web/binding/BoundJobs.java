@@ -84,7 +84,8 @@ record BoundJobs(JobService all, KeyBinding binding, boolean masks) {
     var _ = job(id, Consistency.LEADER);
   }
 
-  /// Throws unless the key covers the job. Returns `expected`, pinned to the job that was checked.
+  /// Throws unless the key covers the job. Returns `expected`, narrowed so that the change can't
+  /// affect a later job with the same ID.
   Precondition require(JobId id, Precondition expected) {
     return binding.isBound() ? expected.pinnedTo(job(id, Consistency.LEADER)) : expected;
   }

@@ -41,8 +41,8 @@ public final class BatchBody {
     return body;
   }
 
-  /// Detects an array that was sent with the wrong content type, as happens after a file is
-  /// converted. No job starts with `[`.
+  /// Detects an array that was sent with the wrong content type, as happens when a file is
+  /// converted from one format to the other. This is unambiguous, because no job starts with `[`.
   private boolean isArray() {
     int first = 0;
     while (first < bytes.limit() && " \t\r\n".indexOf(bytes.get(first)) >= 0) {

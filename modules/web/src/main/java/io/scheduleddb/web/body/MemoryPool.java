@@ -85,7 +85,8 @@ public final class MemoryPool {
     }
 
     private boolean tryResize(int wanted, Duration timeout) {
-      // A request that is larger than a share takes the whole share, and so runs alone.
+      // A request that needs more than its tenant's share takes the whole share, so the tenant's
+      // other large requests wait for it.
       int moreOfShare = Math.min(wanted, shares.share()) - Math.min(taken, shares.share());
       if (tenant != null && moreOfShare > 0 && !shares.tryAcquire(tenant, moreOfShare, timeout)) {
         return false;

@@ -71,8 +71,9 @@ public final class ClientConnection implements ServerConnection, InterruptableTa
     return connection == null || connection.drain.keepAlive(connection);
   }
 
-  /// Closes the current thread's connection once its response is complete. Helidon writes the final
-  /// chunk only after the handler has returned, so the handler must not close it by throwing.
+  /// Closes the current thread's connection once its response is complete. A handler must call this
+  /// instead of throwing an exception to close the connection, because Helidon writes the final
+  /// chunk only after the handler has returned.
   public static void closeAfterResponse() {
     ClientConnection connection = CURRENT.get();
     if (connection != null) {

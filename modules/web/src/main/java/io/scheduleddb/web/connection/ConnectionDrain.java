@@ -6,12 +6,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/// Retires clients' keep-alive connections before the server stops.
-///
-/// Closing an idle connection races with the client's next request, which is then reset; so is its
-/// retry, if the client takes another pooled connection to this node. After [#begin], every
-/// response has `Connection: close`, so a busy client gives up its connections one by one without
-/// losing a request. The connections of a quiet client are simply closed. Thread-safe.
+/// Lets clients close their keep-alive connections before the server stops. If the server closed an
+/// idle connection just as the client sent a request on it, that request would fail with a
+/// connection reset. So would its retry, if the client took another pooled connection to this node.
+/// After [#begin], every response has `Connection: close`, so a busy client gives up its
+/// connections one by one without losing a request. The connections of a quiet client are simply
+/// closed. Thread-safe.
 public final class ConnectionDrain {
   /// The drain ends when no keep-alive connection has been used for this long.
   static final Duration QUIET_PERIOD = Duration.ofSeconds(1);

@@ -85,9 +85,9 @@ record BulkChange(
     return "{\"timestamp\":\"" + Objects.requireNonNull(job.nextDue()).plus(by) + "\"}";
   }
 
-  /// An execution that is already due survives a change of schedule, so moving a job that is
-  /// running, retrying or waiting in a queue would deliver it twice. A job that was paused before
-  /// its scheduled time has no such execution.
+  /// Returns whether the job can be moved. An execution that is already due survives a change of
+  /// schedule, so moving a job that is running, retrying or waiting in a queue would deliver it
+  /// twice. A job that was paused before its scheduled time has no such execution.
   private boolean isMovable(Job job) {
     Instant due = job.nextDue();
     if (job.spec().schedule().recurring() || due == null || job.status() == JobStatus.IN_PROGRESS) {

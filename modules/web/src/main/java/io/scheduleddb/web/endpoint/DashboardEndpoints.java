@@ -68,7 +68,8 @@ public final class DashboardEndpoints {
     return redirect(exchange);
   }
 
-  /// Keeps the query, which selects the namespace in links from notifications.
+  /// Redirects to the dashboard. The query string is kept, because links in notifications use it to
+  /// select the namespace.
   private static ApiResponse redirect(ApiRequest exchange) {
     String query = exchange.request().query().rawValue();
     return ApiResponse.json(Status.FOUND_302, new JsonBuffer())

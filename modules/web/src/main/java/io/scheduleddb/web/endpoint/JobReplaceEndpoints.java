@@ -51,7 +51,8 @@ public final class JobReplaceEndpoints {
   public static ApiResponse patch(ApiRequest exchange) {
     JobId id = exchange.id();
     String patch = exchange.content().mergePatch();
-    // The current job is held as text, as a map and as a form.
+    // A patch needs extra memory, because it holds the current job three times: as text, as a map
+    // and as a parsed form.
     exchange.memory().reserve(2 * RequestMemory.READING);
     Precondition expected = exchange.ifMatch();
     JobService scheduling = exchange.parts().scheduling();

@@ -20,8 +20,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Paginates one namespace's entries, given a list of all entries sorted by qualified name.
 ///
-/// Another namespace is skipped after reading one of its entries, and reads grow only while they
-/// find wanted entries. A page therefore costs its own size plus one entry per skipped namespace.
+/// As soon as a read finds an entry of another namespace, the rest of that namespace is skipped.
+/// Reads get larger only while they return entries of the requested namespace. A page therefore
+/// costs its own size plus one entry per skipped namespace.
 final class NamespacePages {
   /// Sorts after every name in a namespace.
   private static final char LAST = '\uffff';

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 ///   and only `Host` reveals that.
 ///
 /// A page can add a custom header to a cross-origin request only after a CORS preflight, which
-/// nodes never grant. Such headers are therefore evidence against the first attack, but not against
-/// the second.
+/// nodes never grant. A custom header therefore rules out cross-site request forgery, but not DNS
+/// rebinding.
 ///
 /// @param hosts the names accepted in `Host`, in lowercase, each with an optional leading `*.`;
 ///   null to accept any
@@ -76,8 +76,9 @@ public record BrowserGuard(@Nullable Set<String> hosts, Set<String> origins, boo
       return !OWN_SITES.contains(site);
     }
     String origin = value(headers, HeaderNames.ORIGIN);
-    // A proxy may replace `Host` without reporting the original, so the dashboard's own header
-    // counts too. Its value matters, because Android's WebView adds the header to all requests.
+    // A proxy may replace `Host` without reporting the original, so the dashboard's
+    // `X-Requested-With` header is also accepted. Its value must match, because Android's WebView
+    // adds that header to all requests.
     return !origin.isEmpty()
         && !isOriginOf(origin, value(headers, HeaderNames.HOST))
         && !isOriginOf(origin, PublicLinks.forwardedAuthority(headers))
@@ -90,7 +91,8 @@ public record BrowserGuard(@Nullable Set<String> hosts, Set<String> origins, boo
         || origin.equals("https://" + authority.replaceFirst(":443$", ""));
   }
 
-  /// A browser never adds a bearer token by itself, so a page that sends a valid one is a client.
+  /// A browser never adds a bearer token by itself, so a page that sends a valid token is a
+  /// legitimate API client, not a forgery.
   private boolean isExempt(ServerRequestHeaders headers) {
     return origins.contains(value(headers, HeaderNames.ORIGIN))
         || (keysRequired && value(headers, HeaderNames.AUTHORIZATION).startsWith("bearer "));

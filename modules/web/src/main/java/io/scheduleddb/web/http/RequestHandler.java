@@ -244,7 +244,7 @@ public record RequestHandler(
       peers.requireNode(request, null);
     }
     if (rights.key() != null && endpoint.isWrite()) {
-      // The leader applies a forwarded write without knowing its key.
+      // The leader doesn't check the API key of a forwarded write, so catch up and check it here.
       exchange.catchUp(Consistency.LINEARIZABLE);
     } else if (request.headers().contains(ReadYourWrites.INDEX)) {
       exchange.confirmKey();

@@ -21,8 +21,8 @@ public record RequestMemory(MemoryPool working, MemoryPool sending) {
   }
 
   /// Moves a response's memory from the working pool to the sending pool. A streamed response waits
-  /// for memory and may be rejected. Any other is always sent, because the request may already have
-  /// taken effect.
+  /// for memory and may be rejected. Any other response is always sent, because the request may
+  /// already have taken effect.
   static ApiResponse pass(
       ApiResponse answer, MemoryPool.Part working, MemoryPool.Part sending, String path) {
     if (answer.stream() == null) {

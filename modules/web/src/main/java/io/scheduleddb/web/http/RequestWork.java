@@ -78,7 +78,8 @@ public final class RequestWork {
       check();
     }
 
-    /// A refusal is final, so the remaining jobs of a batch fail without waiting again.
+    /// Enforces the limits. Once the request has been refused, it stays refused, so the remaining
+    /// jobs of a batch fail without waiting again.
     private void check() {
       boolean isExpensive = steps > EXPENSIVE_STEPS || loadedBytes > EXPENSIVE_BYTES;
       if (isExpensive && !hasPermit && refusal == null) {

@@ -71,8 +71,9 @@ public final class Routes {
     return matching.isEmpty() ? null : new Match(matching, segments);
   }
 
-  /// The resources that match a path. Several match `/jobs/batch`, because `batch` is also a valid
-  /// job ID. Each method goes to the first resource in the table that supports it.
+  /// The resources that match a path. There can be several: `/jobs/batch` also matches
+  /// `/jobs/{id}`, because `batch` is also a valid job ID. Each method goes to the first resource
+  /// in the table that supports it.
   static final class Match {
     private final List<Resource> matching;
     private final List<String> names;

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class ExclusionCollector {
   private static final Pattern RULE = Pattern.compile("/rules/(\\d+)/.*");
 
-  /// Later times have no four-digit year.
+  /// The end of the supported range of dates. Later times have no four-digit year.
   private static final LocalDateTime END = LocalDateTime.of(10_000, 1, 1, 0, 0);
 
   /// The limits of a calendar. If a file exceeds them, as years of meetings can, past events are
@@ -35,7 +35,7 @@ final class ExclusionCollector {
 
   private static final int MAX_RULES = 200;
 
-  /// The limit before past events are dropped.
+  /// The maximum number of periods that are collected, including past ones that are dropped later.
   private static final int MAX_SPANS = 100_000;
 
   private record Span(LocalDateTime from, LocalDateTime to, EventZone place) {}

@@ -78,8 +78,9 @@ record RecurrenceRuleParts(ContentLine line, List<String> parts) {
     return until(start.date() ? time.toLocalDate().atTime(LocalTime.of(23, 59, 59)) : time);
   }
 
-  /// Returns a time within the day that starts at `instant`, or ends there or one second later, in
-  /// any zone within 12 hours of UTC.
+  /// Returns a local time on the day that `UNTIL` refers to, when the zone isn't known. `instant`
+  /// is that day's first second, or its last if its seconds are 59. Moving 12 hours into the day
+  /// gives the right date in any zone within 12 hours of UTC.
   private static LocalDateTime middle(Instant instant) {
     LocalDateTime time = LocalDateTime.ofInstant(instant, ZoneOffset.UTC);
     return time.getSecond() == 59

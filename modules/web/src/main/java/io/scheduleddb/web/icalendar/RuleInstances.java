@@ -11,11 +11,12 @@ final class RuleInstances {
   /// given as a date needs an expansion too.
   private static final int MAX_EXPANSIONS = 5_000;
 
-  /// The limit for one rule, which is more than `COUNT` allows or a calendar can store.
+  /// The maximum number of instances of one rule. `COUNT` can't exceed it, and a calendar can't
+  /// store more.
   private static final int MAX_INSTANCES_PER_RULE = 10_000;
 
   /// The total number of instances that are expanded and exceptions that are copied for one file.
-  /// The other limits multiply; this one keeps memory use to about 10 MB.
+  /// The limits above would allow millions; this one keeps memory use to about 10 MB.
   private static final int MAX_INSTANCES_PER_FILE = 100_000;
 
   /// The end of the supported range of dates.

@@ -16,8 +16,8 @@ public final class BatchResponse {
   /// The maximum number of field errors that are reported per job.
   private static final int MAX_ERRORS_PER_JOB = 5;
 
-  /// Beyond this response size, each problem has a truncated detail and no field errors, whose
-  /// pointers contain names of the client's choosing.
+  /// Once the response has this size, further problems get a truncated detail and no field errors.
+  /// Field errors can be long, because their pointers repeat field names from the request.
   private static final int ABBREVIATE_AFTER_BYTES = 4 << 20;
 
   private static final int ABBREVIATED_LENGTH = 100;

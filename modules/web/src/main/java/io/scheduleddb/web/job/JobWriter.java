@@ -48,7 +48,7 @@ public final class JobWriter {
   }
 
   /// Writes the next attempt of a job that is retrying. Other jobs get no `retrying` field, so that
-  /// a 1.0 node accepts them back in a `PUT` during a rolling upgrade.
+  /// a client can read such a job and `PUT` it to a 1.0 node during a rolling upgrade.
   public static void writeRetry(@Nullable PendingRetry retry, JsonBuffer out) {
     if (retry != null) {
       out.name("retrying").bool(true);

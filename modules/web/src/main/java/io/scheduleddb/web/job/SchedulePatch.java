@@ -10,7 +10,8 @@ final class SchedulePatch {
   private static final Set<String> ONCE = Set.of("timestamp", "delay");
   private static final Set<String> RECURRING = Set.of("cron_expression", "interval", "rrule");
 
-  /// The settings of a recurring schedule that don't carry over to a different kind.
+  /// The settings of a recurring schedule that are dropped when it changes to another kind of
+  /// schedule.
   private static final List<String> DETAILS =
       List.of("anchor", "cron_dialect", "dst_gap", "dst_overlap");
 

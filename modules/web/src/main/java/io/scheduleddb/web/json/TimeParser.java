@@ -24,7 +24,8 @@ public final class TimeParser {
       "must be an RFC 3339 date-time with an offset, or seconds since 1970";
   private static final String YEARS = "must be in the years 1970 to 9999";
 
-  /// 2000-01-01. A hint about the unit is given only if it results in a later time.
+  /// 2000-01-01. An error suggests that a number is in milliseconds or a smaller unit only if it
+  /// would then be a time after this date.
   private static final long MIN_PLAUSIBLE_SECONDS = 946_684_800;
 
   static final String SHAPE_OF_DURATION = "must be " + DurationParser.SHAPE;

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 /// The job counts and sizes of the largest namespaces. They are reported only if a namespace other
 /// than `default` exists, or if `default` has a byte quota.
 final class NamespaceGauges {
-  /// Each namespace adds a few time series per node.
+  /// Bounds the number of time series; each reported namespace adds a few per node.
   private static final int MAX_REPORTED = 100;
 
   private static final int MAX_EXAMINED = 1_000;

@@ -45,7 +45,7 @@ public record NodeChecks(NodeLifecycle lifecycle, long readyLag) {
     return ready("member", view -> view.member(view.peer()) != null);
   }
 
-  /// This node can reach a leader, or could until an election that is still in progress.
+  /// This node can reach a leader. The check keeps passing during an election of normal length.
   HealthCheck leader() {
     return ready("leader", ClusterView::hasLeaderContact);
   }

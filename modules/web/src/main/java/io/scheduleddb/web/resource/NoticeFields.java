@@ -25,10 +25,10 @@ public final class NoticeFields {
 
   private NoticeFields() {}
 
-  private static ObjectReader<NoticeFields> reader(boolean counts) {
+  private static ObjectReader<NoticeFields> reader(boolean forFailures) {
     Map<String, FieldReader<NoticeFields>> table =
         NoticeDestinationFields.table(f -> f.destination);
-    if (counts) {
+    if (forFailures) {
       table.put(
           "after",
           field(in -> (int) Scalars.whole(in, 1, NoticeRule.MOST_FAILURES), (f, v) -> f.after = v));
@@ -36,27 +36,27 @@ public final class NoticeFields {
     return new ObjectReader<>(Map.copyOf(table), Set.of());
   }
 
-  /// @param counts whether it is a rule for failures, which may have `after`
-  public static NoticeRule read(JsonInput in, boolean counts) {
+  /// @param forFailures whether it is a rule for failures, which may have `after`
+  public static NoticeRule read(JsonInput in, boolean forFailures) {
     if (in.event() == Event.VALUE_STRING) {
       return new NoticeRule(NoticeDestinationFields.url(in));
     }
     Scalars.expect(in, Event.START_OBJECT, "a URL, or an object with url");
     NoticeFields fields = new NoticeFields();
-    (counts ? COUNTING : PLAIN).readInside(in, fields);
-    NoticeDestination destination = fields.destination.destination(counts);
+    (forFailures ? COUNTING : PLAIN).readInside(in, fields);
+    NoticeDestination destination = fields.destination.destination(forFailures);
     if (destination == null && fields.after == 0) {
       throw new InvalidFieldException("must have a url");
     }
     return new NoticeRule(Math.max(fields.after, 1), destination);
   }
 
-  public static void write(String name, NoticeRule rule, boolean counts, JsonBuffer out) {
+  public static void write(String name, NoticeRule rule, boolean forFailures, JsonBuffer out) {
     out.name(name).open('{');
     if (rule.destination() != null) {
       NoticeDestinationFields.write(rule.destination(), out);
     }
-    if (counts) {
+    if (forFailures) {
       out.name("after").number(rule.after());
     }
     out.close('}');
