@@ -43,7 +43,7 @@ class AnyNodeIT {
         }
       }
       cancelsOnOneFollowerWhatTheOtherCreated(followers.getFirst(), followers.getLast(), leader);
-      assertTold(collector, followers.getFirst(), leader);
+      assertForwardingIsTraced(collector, followers.getFirst(), leader);
     }
   }
 
@@ -53,8 +53,8 @@ class AnyNodeIT {
   }
 
   /// The receiving node's trace shows where it forwarded the command and when it applied it.
-  private static void assertTold(Collector collector, ServerProcess asked, ServerProcess leader)
-      throws Exception {
+  private static void assertForwardingIsTraced(
+      Collector collector, ServerProcess asked, ServerProcess leader) throws Exception {
     NodeUnderTest.until(() -> {
       List<CollectedSpan> applied = told(collector, "apply", asked);
       return told(collector, "propose", asked).stream()

@@ -34,7 +34,7 @@ class ApiKeysIT {
   }
 
   @Test
-  void aKeyFromOneNodeIsTakenByAllAndNobodyKnowsItsSecret() throws Exception {
+  void aKeyFromOneNodeWorksOnAllNodesAndItsSecretIsNotExposed() throws Exception {
     Path file = Files.writeString(folder.resolve("admin.key"), ADMIN + "\n");
     Map<String, String> settings = Map.of("ADMIN_KEY_FILE", file.toString());
     try (ServerCluster cluster =

@@ -31,7 +31,7 @@ class AuditIT {
   }
 
   @Test
-  void tellsWhatWasDoneAndCanBeVerified() throws Exception {
+  void recordsChangesAndCanBeVerified() throws Exception {
     Path file = Files.writeString(folder.resolve("admin.key"), ADMIN + "\n");
     // As in production, backups require the cluster token and the audit log requires the key.
     Map<String, String> settings =

@@ -52,7 +52,7 @@ class BackupIT {
         cluster.awaitMembers(PATIENCE, cluster.nodes());
         assertHolds(cluster.node(3).api(), left);
         NodeUnderTest.until(() -> answered(receiver, "again").size() == 2);
-        assertGoesOn(receiver, cluster.node(2));
+        assertJobsContinue(receiver, cluster.node(2));
       }
     }
   }
@@ -136,7 +136,7 @@ class BackupIT {
 
   /// Calls that the old cluster made after the backup are repeated with a higher fence if the job
   /// allows it. The other jobs continue.
-  private static void assertGoesOn(Receiver receiver, ServerProcess node) throws Exception {
+  private static void assertJobsContinue(Receiver receiver, ServerProcess node) throws Exception {
     List<Received> again = answered(receiver, "again");
     assertEquals(again.getFirst().webhookId(), again.getLast().webhookId());
     assertTrue(again.getLast().fence() > again.getFirst().fence(), again::toString);
@@ -150,7 +150,7 @@ class BackupIT {
   }
 
   @Test
-  void goesThroughPipesAndIsRefusedWhereItDoesNotFit() throws Exception {
+  void worksThroughPipesAndRejectsAnInvalidRestore() throws Exception {
     Path backup = folder.resolve("piped.db");
     try (ServerCluster cluster = Clusters.loopback(folder.resolve("old"), 1)) {
       ServerProcess node = cluster.form(PATIENCE);

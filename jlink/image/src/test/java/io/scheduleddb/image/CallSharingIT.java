@@ -35,7 +35,7 @@ class CallSharingIT {
   @TempDir private Path folder;
 
   @Test
-  void allNodesCallAndWhatADeadOneHadIsCalledAgain() throws Exception {
+  void allNodesMakeCallsAndThoseOfAKilledNodeAreRepeated() throws Exception {
     Path key = Files.writeString(folder.resolve("secrets.key"), "0123456789abcdef".repeat(4));
     Map<String, String> settings = Map.of("SECRETS_KEY_FILE", key.toString());
     try (ServerCluster cluster = Clusters.withSteadyLeader(folder, 3, settings);

@@ -43,7 +43,7 @@ class CatchUpIT {
   @TempDir private Path folder;
 
   @Test
-  void bringsInWhoWasAwayTooLongAndWhoIsNew() throws Exception {
+  void aLaggingNodeAndANewNodeCatchUpFromASnapshot() throws Exception {
     Duration patience = PATIENCE.multipliedBy(5);
     try (ServerCluster cluster = Clusters.loopback(folder, 3)) {
       ServerProcess leader = cluster.form(PATIENCE);

@@ -83,16 +83,16 @@ final class Clusters {
   }
 
   /// Finishes a trial and asserts that no guarantee was violated.
-  static TrialReport assertKept(Trial trial) throws Exception {
+  static TrialReport assertGuaranteesHeld(Trial trial) throws Exception {
     TrialReport report = trial.finish();
     System.out.println(report.text());
     assertTrue(report.violations().isEmpty(), report::text);
     return report;
   }
 
-  /// Like [#assertKept], and also asserts that every request was served within one retry.
+  /// Like [#assertGuaranteesHeld], and also asserts that every request was served within one retry.
   static TrialReport assertAllServed(Trial trial) throws Exception {
-    TrialReport report = assertKept(trial);
+    TrialReport report = assertGuaranteesHeld(trial);
     assertEquals(0, report.failures().unserved(), report::text);
     return report;
   }

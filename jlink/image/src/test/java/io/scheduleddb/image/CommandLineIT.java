@@ -59,7 +59,7 @@ class CommandLineIT {
   }
 
   @Test
-  void theServerBecomesAsFilesSay() throws Exception {
+  void applyUpdatesTheServerToMatchTheFiles() throws Exception {
     write(
         "set/a.yaml",
         "[{id: one, interval: 1h, webhook_url: 'http://localhost:9/'},"
@@ -123,7 +123,7 @@ class CommandLineIT {
   }
 
   @Test
-  void aCrontabGoesOnWhereItRan() throws Exception {
+  void anImportedCrontabRunsOnItsOriginalMachine() throws Exception {
     Prerequisites.require(ExternalProgram.CURL);
     int port = NodePlace.freePort();
     write("crontab", "HOME=" + folder + "\n* * * * * cat && date +\\%Y >> ran%input\n@reboot x\n");

@@ -40,7 +40,7 @@ class ContainerIT {
       List.of("sh", "wget", "nslookup", "tar", "sleep", "chattr", "scheduled-db");
 
   @Test
-  void threeMakeAClusterThatOutlivesOneAndPassesTheLeadershipOn() throws Exception {
+  void threeContainersSurviveAFailureAndTransferLeadership() throws Exception {
     try (Containers containers = new Containers()) {
       List<Container> nodes = new ArrayList<>();
       for (String name : List.of("n1", "n2", "n3")) {
@@ -81,7 +81,7 @@ class ContainerIT {
   }
 
   @Test
-  void isOneProcessWithoutRightsAndHasTheCommandsOneLooksAroundWith() throws Exception {
+  void runsOneUnprivilegedProcessAndHasDebuggingCommands() throws Exception {
     try (Containers containers = new Containers()) {
       Container node = containers.start("n1", FAST);
       node.await("/health/ready", PATIENCE);
@@ -99,7 +99,7 @@ class ContainerIT {
   }
 
   @Test
-  void writesNowhereButAmongItsDataAndMissesNothing() throws Exception {
+  void writesOnlyToItsDataDirectory() throws Exception {
     try (Containers containers = new Containers()) {
       Container readOnly = containers.start("n1", FAST);
       Container writable = containers.startWritable("n2", FAST);

@@ -52,7 +52,7 @@ class ContainerLimitsIT {
   }
 
   @Test
-  void isNotKilledForItsMemoryWhenVeryManyJobsAreDueAtOneInstant() throws Exception {
+  void staysWithinItsMemoryLimitDuringALargeBurst() throws Exception {
     CountDownLatch delivered = new CountDownLatch(JOBS);
     Behaviour counting = Behaviour.counting(delivered, Behaviour.status(200));
     try (Containers containers = new Containers(UNDER_LOAD)) {

@@ -43,7 +43,7 @@ class DevNodeIT {
   static final ScheduledDbExtension scheduler = ScheduledDbExtension.startingAt(START);
 
   @BeforeEach
-  void findsNothingOfOtherTests() {
+  void hasNoDataFromOtherTests() {
     assertEquals(START, scheduler.now());
     assertEquals(List.of(), scheduler.receiver().calls());
     assertEquals(0, scheduler.client().jobs().list(new JobFilter()).count());
@@ -66,7 +66,7 @@ class DevNodeIT {
   }
 
   @Test
-  void failuresAreTriedAgainAndReceiversMayCreateJobs() {
+  void failuresAreRetriedAndReceiversMayCreateJobs() {
     scheduler.receiver().answer("/first", 503, 503, 200);
     scheduler
         .receiver()

@@ -28,13 +28,13 @@ class DiscoveryIT {
   }
 
   @Test
-  void asksForServiceRecords() throws Exception {
+  void queriesSrvRecords() throws Exception {
     String said = run("dns");
     assertEquals("[] _db._tcp.nowhere.invalid", said.substring(0, said.indexOf(" can't")));
   }
 
   @Test
-  void knowsKubernetesAndThatItIsNotThere() throws Exception {
+  void loadsTheKubernetesStrategyAndFailsOutsideAPod() throws Exception {
     assertEquals(
         "KUBERNETES_SERVICE_HOST: \"\" must be set, as it is in every pod", run("kubernetes"));
   }

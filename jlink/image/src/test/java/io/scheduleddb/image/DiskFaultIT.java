@@ -30,21 +30,21 @@ class DiskFaultIT {
   private String payload = "";
 
   @Test
-  void endsWhenTheLogCanNotBeSynced() throws Exception {
+  void exitsWhenTheLogCannotBeSynced() throws Exception {
     try (NodeUnderTest test = nodeWithAJob()) {
       endsAndLosesNothing(test, openSegment(), "fdatasync", "EIO", "cannot write the log");
     }
   }
 
   @Test
-  void endsWhenTheDiskOfTheLogIsFull() throws Exception {
+  void exitsWhenTheDiskOfTheLogIsFull() throws Exception {
     try (NodeUnderTest test = nodeWithAJob()) {
       endsAndLosesNothing(test, openSegment(), "write", "ENOSPC", "cannot write the log");
     }
   }
 
   @Test
-  void endsWhenTheDiskOfTheDatabaseIsFull() throws Exception {
+  void exitsWhenTheDiskOfTheDatabaseIsFull() throws Exception {
     try (NodeUnderTest test = nodeWithAJob()) {
       Path log = folder.resolve("data/state/scheduled.db-wal");
       endsAndLosesNothing(test, log, "pwrite64", "ENOSPC", "SQLITE_FULL");
@@ -53,7 +53,7 @@ class DiskFaultIT {
 
   /// SQLite continues after a failed WAL checkpoint, but the store must not.
   @Test
-  void endsWhenTheDatabaseCanNotTakeItsLog() throws Exception {
+  void exitsWhenAWalCheckpointFails() throws Exception {
     try (NodeUnderTest test = nodeWithAJob()) {
       payload = ",\"payload\":\"" + "x".repeat(200_000) + '"';
       Path database = folder.resolve("data/state/scheduled.db");

@@ -32,7 +32,7 @@ class FaultIT {
   @TempDir private Path folder;
 
   @Test
-  void deliversOnceWhatFellDueWhileItWasStopped() throws Exception {
+  void deliversJobsThatBecameDueDuringADowntimeOnce() throws Exception {
     try (NodeUnderTest test = new NodeUnderTest(folder)) {
       Instant first = Instant.now().plusSeconds(1);
       for (int i = 0; i < 20; i++) {
@@ -53,7 +53,7 @@ class FaultIT {
   }
 
   @Test
-  void endsInTimeWhileAReceiverHangsAndDeliversAgainUnderTheSameId() throws Exception {
+  void shutsDownDespiteAHangingReceiverAndRepeatsTheCallWithTheSameId() throws Exception {
     try (NodeUnderTest test = new NodeUnderTest(folder)) {
       CountDownLatch arrived = new CountDownLatch(1);
       Behaviour hanging = Behaviour.counting(arrived, Behaviour.hang());
@@ -93,7 +93,7 @@ class FaultIT {
   }
 
   @Test
-  void refusesToStartOnWhatIsDamagedAndStartsWhenItIsMended() throws Exception {
+  void refusesToStartWithDamagedFilesUntilTheyAreRepaired() throws Exception {
     try (NodeUnderTest test = new NodeUnderTest(folder)) {
       test.create("kept", "\"delay\":\"1h\"", "/hook");
       assertEquals(0, test.node.terminate(PATIENCE));

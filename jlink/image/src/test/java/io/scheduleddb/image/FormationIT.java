@@ -62,7 +62,7 @@ class FormationIT {
   }
 
   @Test
-  void saysWhatItWaitsForFromTheFirstSecondOn() throws Exception {
+  void reportsWhatItIsWaitingForDuringStartup() throws Exception {
     try (ServerCluster cluster = Clusters.loopback(folder, 3)) {
       ServerProcess first = cluster.node(1).start();
       Duration live = Clusters.isStrict() ? Duration.ofSeconds(10) : PATIENCE;
@@ -104,7 +104,7 @@ class FormationIT {
   /// A node with another token or cluster name can't see the cluster, and keeps waiting. A
   /// different slot gap is always an error.
   @Test
-  void takesInNobodyWithAnotherTokenNameOrSlotGap() throws Exception {
+  void admitsNoNodeWithAnotherTokenClusterNameOrSlotGap() throws Exception {
     try (ServerCluster cluster = Clusters.loopback(folder, 1)) {
       ServerProcess member = cluster.form(PATIENCE);
       List<ServerProcess> strangers =

@@ -53,7 +53,7 @@ class ImageIT {
   }
 
   @Test
-  void hasTheModulesThatWeMeantAndNoOther() throws Exception {
+  void hasExactlyTheExpectedModules() throws Exception {
     String actual = String.join("\n", run("bin/java", "--list-modules")).replaceAll("@\\S+", "");
     if (System.getProperty("golden.update") != null) {
       Files.writeString(GOLDEN, actual + "\n");
@@ -131,7 +131,7 @@ class ImageIT {
   }
 
   @Test
-  void tellsItsVersion() throws Exception {
+  void printsItsVersion() throws Exception {
     assertEquals(List.of("scheduled-db 1.0.0"), run("bin/scheduled-db", "--version"));
   }
 

@@ -33,7 +33,7 @@ class ImageRunIT {
 
   @Test
   @Timeout(180)
-  void takesAJobDeliversItAndEndsWhenAsked() throws Exception {
+  void acceptsAJobDeliversItAndShutsDownOnRequest() throws Exception {
     Path loaded = folder.resolve("classes.log");
     Map<String, String> settings =
         Map.of("SLOT_GAP", "1s", "SCHEDULED_DB_JVM_OPTIONS", "-Xlog:class+load:file=" + loaded);
@@ -95,7 +95,7 @@ class ImageRunIT {
 
   @Test
   @Timeout(180)
-  void leavesAReportOfACrashAmongItsDataAndNoDumpOfItsMemory() throws Exception {
+  void writesACrashReportToItsDataDirectoryButNoMemoryDump() throws Exception {
     try (ServerProcess node = ServerProcess.started(IMAGE, folder, Map.of())) {
       node.awaitHealthy(PATIENCE);
       new ProcessBuilder("sh", "-c", "kill -SEGV " + node.pid()).start().waitFor();
@@ -108,7 +108,7 @@ class ImageRunIT {
 
   @Test
   @Timeout(180)
-  void boundsItsHeapByTheMemoryThereIs() throws Exception {
+  void limitsItsHeapAccordingToTheAvailableMemory() throws Exception {
     assertEquals(128.0, maxHeap(65_536), 0.0);
     assertEquals(77.0, maxHeap(256), 2.0);
     assertEquals(48.0, maxHeap(160), 2.0);

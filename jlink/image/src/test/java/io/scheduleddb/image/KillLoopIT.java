@@ -20,7 +20,7 @@ class KillLoopIT {
 
   @Test
   @Timeout(300)
-  void keepsItsPromisesOverKills() throws Exception {
+  void keepsItsGuaranteesWhenKilledRepeatedly() throws Exception {
     long seed = System.nanoTime();
     TrialReport report =
         KillLoop.run(

@@ -32,7 +32,7 @@ class LeaderLossIT {
   @TempDir private Path folder;
 
   @Test
-  void goesOnWithoutItsLeaderAndKeepsItsPromises() throws Exception {
+  void keepsItsGuaranteesWhenTheLeaderIsKilled() throws Exception {
     int kills = Clusters.soak("kills", 2);
     try (ServerCluster cluster = Clusters.loopback(folder, 3)) {
       cluster.nodes().forEach(node -> node.set("LOG_FORMAT", "json"));
@@ -47,9 +47,9 @@ class LeaderLossIT {
           leader.start();
         }
         cluster.awaitAgreed(PATIENCE, cluster.nodes());
-        assertShort(Clusters.assertKept(trial).gaps(), kills);
+        assertShort(Clusters.assertGuaranteesHeld(trial).gaps(), kills);
       }
-      assertToldWhoLeads(cluster, kills);
+      assertLeaderChangesAreLogged(cluster, kills);
     }
   }
 
@@ -62,7 +62,7 @@ class LeaderLossIT {
   }
 
   /// The leader and its followers each log one line per term.
-  private static void assertToldWhoLeads(ServerCluster cluster, int kills) {
+  private static void assertLeaderChangesAreLogged(ServerCluster cluster, int kills) {
     Map<Object, String> leaders = new HashMap<>();
     for (ServerProcess node : cluster.nodes()) {
       for (Map<String, @Nullable Object> line : lines(node, "leads")) {

@@ -27,7 +27,7 @@ class MakefileIT {
   }
 
   @Test
-  void listsEveryTargetWhenItIsAskedForNone() throws Exception {
+  void listsEveryTargetByDefault() throws Exception {
     Set<String> listed = new TreeSet<>();
     for (String line : make().output().lines().toList()) {
       listed.add(line.strip().split(" ")[0]);
@@ -46,7 +46,7 @@ class MakefileIT {
   }
 
   @Test
-  void callsScriptsThatAreThere() throws Exception {
+  void callsOnlyScriptsThatExist() throws Exception {
     for (String target : targets()) {
       Result result = make("-n", target, "IMAGE=registry.example/db", "TAG=7");
       assertEquals(0, result.status(), result.output());
@@ -67,7 +67,7 @@ class MakefileIT {
   }
 
   @Test
-  void saysWhatToSetWhenTheImageNamesNoRegistry() throws Exception {
+  void explainsWhatToSetWhenTheImageNamesNoRegistry() throws Exception {
     Result result = make("docker-push", "TAG=7");
     assertTrue(result.status() != 0);
     String hint = "scheduled-db:7 names no registry: put it before, as in make docker-push IMAGE=";
@@ -75,7 +75,7 @@ class MakefileIT {
   }
 
   @Test
-  void tellsTheVersionOfTheImage() throws Exception {
+  void printsTheVersionOfTheImage() throws Exception {
     String version = run("scripts/container", "version").output().strip();
     String said =
         run(NodeUnderTest.IMAGE.toAbsolutePath() + "/bin/scheduled-db", "--version").output();

@@ -41,7 +41,7 @@ class ManualLinksIT {
   }
 
   @Test
-  void leadSomewhere() throws IOException {
+  void everyLinkHasATarget() throws IOException {
     List<String> broken = new ArrayList<>();
     for (Path page : pages()) {
       Matcher link = LINK.matcher(Files.readString(page));

@@ -46,7 +46,7 @@ class MembersIT {
           trial.shut(cluster.node(number));
           remove(cluster, number);
         }
-        Clusters.assertKept(trial);
+        Clusters.assertGuaranteesHeld(trial);
       }
     }
   }
@@ -65,7 +65,7 @@ class MembersIT {
   }
 
   @Test
-  void takesANodeWithAnEmptyDiskBackUnderANewId() throws Exception {
+  void readmitsANodeWithAnEmptyDiskUnderANewId() throws Exception {
     try (ServerCluster cluster = Clusters.loopback(folder, 3)) {
       ServerProcess leader = cluster.form(PATIENCE);
       Clusters.create(leader, "before");
@@ -101,7 +101,7 @@ class MembersIT {
   }
 
   @Test
-  void letsASixthListenAndVoteOnceAVoterHasLeft() throws Exception {
+  void aSixthNodeIsAListenerUntilAVoterLeaves() throws Exception {
     try (ServerCluster cluster = Clusters.loopback(folder, 5)) {
       cluster.form(PATIENCE.multipliedBy(2));
       ServerProcess sixth = cluster.add(Map.of()).start();
@@ -126,7 +126,7 @@ class MembersIT {
   /// stops responding. This outlasts every removal timeout: a node counts as silent after 3 s and
   /// as gone after 10 s.
   @Test
-  void losesNobodyWhileDiscoveryKnowsLess() throws Exception {
+  void removesNoMemberWhenDiscoveryLosesNodes() throws Exception {
     Duration length = Duration.ofSeconds(Clusters.soak("discovery.seconds", 12));
     try (ServerCluster cluster = Clusters.loopback(folder, 3)) {
       cluster.form(PATIENCE);

@@ -47,7 +47,7 @@ class MonitoringIT {
   @TempDir private Path folder;
 
   @Test
-  void showsWhatHappensAndAlertsOfIt() throws Exception {
+  void panelsShowDataAndAlertsFire() throws Exception {
     Prerequisites.require(ExternalProgram.PROMETHEUS);
     try (Observed observed = new Observed(folder)) {
       observed.awaitScraped();
@@ -56,7 +56,7 @@ class MonitoringIT {
       everyPanelShowsSomething(observed.prometheus);
       theAutoscalerGetsNumbers(observed.prometheus);
       fillADisk(observed);
-      everyAlertFindsWhatItAsksFor(observed.prometheus);
+      assertEveryAlertHasItsSeries(observed.prometheus);
       loseNodeAfterNode(observed);
     }
   }
@@ -106,7 +106,7 @@ class MonitoringIT {
   }
 
   /// Call this last, because some series exist only after their first event.
-  private static void everyAlertFindsWhatItAsksFor(PrometheusProcess prometheus) throws Exception {
+  private static void assertEveryAlertHasItsSeries(PrometheusProcess prometheus) throws Exception {
     for (PrometheusRule rule : SHIPPED.rules()) {
       for (String selector : new PromqlExpression(rule.expression()).selectors()) {
         awaitSeries(prometheus, selector);
@@ -144,13 +144,13 @@ class MonitoringIT {
     observed.awaitFiring(() -> {}, "ScheduledDbTargetDown", "ScheduledDbQuorumAtRisk");
     followers.getLast().kill();
     observed.awaitFiring(() -> {}, "ScheduledDbNoLeader");
-    assertAllSaid(observed.prometheus);
+    assertAnnotationsAreExpanded(observed.prometheus);
     leader.kill();
     observed.awaitFiring(() -> {}, "ScheduledDbDown");
   }
 
   /// Annotations are templates, and no other test expands them.
-  private static void assertAllSaid(PrometheusProcess prometheus) throws Exception {
+  private static void assertAnnotationsAreExpanded(PrometheusProcess prometheus) throws Exception {
     for (Map<String, ?> alert : prometheus.alerts()) {
       String said = String.valueOf(alert.get("annotations"));
       assertFalse(said.contains("error expanding") || said.contains("{{"), said);

@@ -26,7 +26,7 @@ class OpenFilesIT {
   @TempDir private Path folder;
 
   @Test
-  void outlivesClientsThatOpenMoreConnectionsThanThereAreFiles() throws Exception {
+  void survivesMoreConnectionsThanItHasFileDescriptors() throws Exception {
     try (ServerProcess node = new ServerProcess(NodeUnderTest.IMAGE, folder, place(), Map.of())) {
       node.start().awaitHealthy(NodeUnderTest.PATIENCE);
       flood(node.place());

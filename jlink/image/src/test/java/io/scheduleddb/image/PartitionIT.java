@@ -23,17 +23,17 @@ class PartitionIT {
   @TempDir private Path folder;
 
   @Test
-  void leavesALeaderWithoutFollowersNothingToDo() throws Exception {
+  void aFullyPartitionedLeaderNeitherRespondsNorDelivers() throws Exception {
     keepsItsPromises(NamespaceNetwork::isolate);
   }
 
   @Test
-  void leavesALeaderThatHearsNobodyNothingToDo() throws Exception {
+  void aLeaderThatCannotReceiveNeitherRespondsNorDelivers() throws Exception {
     keepsItsPromises(NamespaceNetwork::deafen);
   }
 
   @Test
-  void leavesALeaderThatNobodyHearsNothingToDo() throws Exception {
+  void aLeaderThatCannotSendNeitherRespondsNorDelivers() throws Exception {
     keepsItsPromises(NamespaceNetwork::mute);
   }
 
@@ -47,7 +47,7 @@ class PartitionIT {
           cutOff(cluster, trial, cut, length);
         }
         Await.pause(Duration.ofSeconds(4));
-        Clusters.assertKept(trial);
+        Clusters.assertGuaranteesHeld(trial);
       }
     }
   }

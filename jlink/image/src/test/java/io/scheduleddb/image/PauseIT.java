@@ -20,7 +20,7 @@ class PauseIT {
   @TempDir private Path folder;
 
   @Test
-  void neitherAnswersNorDeliversFromThePast() throws Exception {
+  void aResumedLeaderServesNoStaleReadsAndStartsNoCalls() throws Exception {
     Duration length = Duration.ofSeconds(Clusters.soak("pause.seconds", 6));
     try (ServerCluster cluster = Clusters.loopback(folder, 3)) {
       cluster.form(PATIENCE);
@@ -30,7 +30,7 @@ class PauseIT {
           pause(cluster, trial, length);
         }
         Await.pause(Duration.ofSeconds(4));
-        Clusters.assertKept(trial);
+        Clusters.assertGuaranteesHeld(trial);
       }
     }
   }

@@ -21,7 +21,7 @@ class RecoverIT {
   @TempDir private Path folder;
 
   @Test
-  void goesOnAloneFromASurvivorAndTakesInNewMembers() throws Exception {
+  void recoversFromOneSurvivorAndAdmitsNewMembers() throws Exception {
     try (ServerCluster cluster = Clusters.loopback(folder, 3)) {
       ServerProcess survivor = cluster.form(PATIENCE);
       for (int i = 0; i < JOBS; i++) {
@@ -47,7 +47,7 @@ class RecoverIT {
   }
 
   @Test
-  void refusesToRecoverANodeThatRunsAndOneThatHasNothing() throws Exception {
+  void refusesToRecoverARunningOrEmptyNode() throws Exception {
     try (ServerCluster cluster = Clusters.loopback(folder, 1)) {
       ServerProcess node = cluster.node(1);
       assertRefused(node, "there is nothing to recover");

@@ -42,7 +42,7 @@ class RollingRestartIT {
   @TempDir private Path folder;
 
   @Test
-  void failsNoRequestThatIsTriedTwiceAndMissesNothing() throws Exception {
+  void everyRequestSucceedsWithinOneRetryAndNoExecutionIsMissed() throws Exception {
     int rolls = Clusters.soak("rolls", 1);
     Duration cached = Duration.ofSeconds(Clusters.soak("names.seconds", 8));
     try (Movers movers = new Movers(folder, 3, cached)) {

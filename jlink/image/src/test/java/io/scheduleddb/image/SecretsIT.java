@@ -51,7 +51,7 @@ class SecretsIT {
   }
 
   @Test
-  void isNowhereButInTheCalls() throws Exception {
+  void aSecretAppearsOnlyInCalls() throws Exception {
     Path key = Files.writeString(folder.resolve("secrets.key"), "0123456789abcdef".repeat(4));
     HttpServer receiver = echo();
     try (Collector collector = new Collector();

@@ -20,7 +20,7 @@ class SecuringIT {
   @TempDir private Path folder;
 
   @Test
-  void losesNothingAndRefusesNobodyUntilItIsTold() throws Exception {
+  void losesNoJobAndRejectsNoClientUntilKeysAreRequired() throws Exception {
     Path key = Files.writeString(folder.resolve("admin.key"), "the-key-of-the-administrator\n");
     try (ServerCluster cluster =
         new ServerCluster(

@@ -29,7 +29,7 @@ class SignInIT {
   @TempDir private Path folder;
 
   @Test
-  void doWhatTheirRolesAllowInTheDashboardAndByTheApi() throws Exception {
+  void rolesApplyInTheDashboardAndInTheApi() throws Exception {
     MockOAuth2Server provider = new MockOAuth2Server();
     provider.start(InetAddress.getLoopbackAddress(), 0);
     String issuer = provider.issuerUrl("acme").toString();

@@ -22,7 +22,7 @@ class StopIT {
   @TempDir private Path folder;
 
   @Test
-  void endsInOrderWhileItFoundsAClusterOrOpensItsLog() throws Exception {
+  void shutsDownCleanlyWhileFoundingAClusterOrOpeningItsLog() throws Exception {
     try (ServerProcess node =
         ServerProcess.started(NodeUnderTest.IMAGE.toAbsolutePath(), folder, Map.of())) {
       for (int steps = 0; steps < 10; steps++) {
@@ -37,7 +37,7 @@ class StopIT {
   }
 
   @Test
-  void endsInOrderWhileItLooksForOthers() throws Exception {
+  void shutsDownCleanlyWhileDiscoveringPeers() throws Exception {
     Map<String, String> alone = Map.of("PEERS", "nobody.invalid:8080", "BOOTSTRAP_EXPECT", "3");
     try (ServerCluster cluster =
         new ServerCluster(Clusters.options(folder, alone), Network.loopback(), 1)) {

@@ -44,7 +44,7 @@ class TlsIT {
   }
 
   @Test
-  void onlyWhoHasACertificateIsANodeAndRenewedOnesNeedNoRestart() throws Exception {
+  void nodesNeedACertificateAndRenewalsNeedNoRestart() throws Exception {
     TestAuthority authority = new TestAuthority(folder.resolve("ca"));
     Map<String, String> settings = authority.certify("node");
     try (ServerCluster cluster =
@@ -59,7 +59,7 @@ class TlsIT {
       try (ApiClient plain = new ApiClient(leader.place().url())) {
         assertThrows(IOException.class, () -> plain.get("/health"));
       }
-      assertNobodyElseGetsIn(cluster, leader);
+      assertAnOutsiderCannotJoin(cluster, leader);
       BigInteger before = serial(leader);
       authority.certify("node");
       for (ServerProcess node : List.of(leader, follower)) {
@@ -110,7 +110,7 @@ class TlsIT {
 
   /// The outsider has the token and trusts the cluster's CA, but that CA didn't sign its
   /// certificate.
-  private void assertNobodyElseGetsIn(ServerCluster cluster, ServerProcess member)
+  private void assertAnOutsiderCannotJoin(ServerCluster cluster, ServerProcess member)
       throws Exception {
     Map<String, String> forged =
         new HashMap<>(new TestAuthority(folder.resolve("other")).certify("node"));
@@ -128,7 +128,7 @@ class TlsIT {
   /// Returns the serial number of the certificate that a node currently presents.
   private static BigInteger serial(ServerProcess node) throws Exception {
     SSLContext context = SSLContext.getInstance("TLS");
-    context.init(null, new TrustManager[] {new Believer()}, null);
+    context.init(null, new TrustManager[] {new TrustAllManager()}, null);
     try (SSLSocket socket =
         (SSLSocket) context.getSocketFactory().createSocket("127.0.0.1", node.place().httpPort())) {
       socket.startHandshake();
@@ -138,7 +138,7 @@ class TlsIT {
   }
 
   /// Accepts any certificate, so that the test can inspect it.
-  private static final class Believer implements X509TrustManager {
+  private static final class TrustAllManager implements X509TrustManager {
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type) {}
 

@@ -81,7 +81,7 @@ class TracingIT {
       createEverySecond(node.awaitHealthy(PATIENCE));
       CollectedSpan delivery = awaitDelivery(0);
       CollectedSpan request = only("POST /jobs");
-      assertWay(request);
+      assertRequestTrace(request);
       assertTrue(delivery.isLinkedTo(request));
       assertTrue(delivery.isLinkedTo(grantOf(delivery)));
       assertEquals("often", delivery.attribute("scheduled_db.job"));
@@ -100,7 +100,7 @@ class TracingIT {
   }
 
   /// The request continues its caller's trace, down to the transaction.
-  private void assertWay(CollectedSpan request) {
+  private void assertRequestTrace(CollectedSpan request) {
     assertEquals(List.of(TRACE, CALLER), List.of(request.trace(), request.parent()));
     assertEquals("201", request.attribute("http.response.status_code"));
     assertEquals("scheduled-db", request.resource().get("service.name"));
@@ -130,7 +130,7 @@ class TracingIT {
   }
 
   @Test
-  void aCollectorThatIsAwayHoldsNothingUp() throws Exception {
+  void anUnavailableCollectorDelaysNothing() throws Exception {
     collector.close();
     try (ServerProcess node = node(collector.url())) {
       createEverySecond(node.awaitHealthy(PATIENCE));

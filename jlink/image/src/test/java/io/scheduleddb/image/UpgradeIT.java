@@ -81,7 +81,7 @@ class UpgradeIT {
   }
 
   @Test
-  void goesBackUnderLoadWhileOneNodeIsStillOld() throws Exception {
+  void rollsBackUnderLoadWhileOneNodeIsStillOld() throws Exception {
     try (ServerCluster cluster = cluster(OLD, Map.of())) {
       cluster.form(PATIENCE);
       List<ServerProcess> upgraded = cluster.others(cluster.node(3));
@@ -102,7 +102,7 @@ class UpgradeIT {
   }
 
   @Test
-  void goesBackByABackupOnceAllNodesAreNew() throws Exception {
+  void rollsBackFromABackupOnceAllNodesAreUpgraded() throws Exception {
     String backup = folder.resolve("backup.db").toString();
     try (ServerCluster cluster = cluster(OLD, Map.of())) {
       ServerProcess first = cluster.node(1);

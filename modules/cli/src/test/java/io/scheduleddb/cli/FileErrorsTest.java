@@ -45,7 +45,7 @@ class FileErrorsTest extends CommandLineTest {
   }
 
   @Test
-  void theServersObjectionsGetTheLineOfTheirField() throws IOException {
+  void fieldErrorsFromTheServerGetLineNumbers() throws IOException {
     String problem =
         "400 {\"detail\":\"d\",\"errors\":[{\"pointer\":\"/retry/attempts\",\"detail\":\"is unknown\"}]}";
     answers.put("PUT /jobs/a?dry_run=true", problem);

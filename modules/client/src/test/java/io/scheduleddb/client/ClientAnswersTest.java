@@ -179,7 +179,7 @@ class ClientAnswersTest {
   }
 
   @Test
-  void refusesAddressesAndIdsThatLeadElsewhere() throws IOException {
+  void rejectsInvalidAddressesAndIds() throws IOException {
     for (String url :
         List.of("localhost:8080", "ftp://a", "http://u:p@a", "http://a?b", "", "http://a_b:1")) {
       assertThrows(IllegalArgumentException.class, () -> ScheduledDbClient.of(url), url);

@@ -58,7 +58,7 @@ class ClientArchitectureTest {
 
   /** Subpackages do not depend on the root package or on each other, except on the JSON package. */
   @Test
-  void packagesBelowDontKnowTheRoot() throws IOException {
+  void subpackagesDoNotDependOnTheRoot() throws IOException {
     List<String> upwards = new ArrayList<>();
     for (ClassModel type : classes()) {
       String name = type.thisClass().asInternalName();

@@ -31,7 +31,7 @@ class ClientRetryTest {
   }
 
   @Test
-  void createsUnderTheSameKeyAgainWhenTheAnswerIsLost() throws IOException {
+  void retriesACreateWithTheSameKeyWhenTheResponseIsLost() throws IOException {
     try (ScriptedNode node = new ScriptedNode(DISCONNECTS, DISCONNECTS, JOB)) {
       assertEquals("a", client(node.url()).jobs().create(ANY).id());
       assertEquals(3, node.requests().size());
@@ -59,7 +59,7 @@ class ClientRetryTest {
   }
 
   @Test
-  void waitsForAsLongAsTheOnlyNodeAsks() throws IOException {
+  void honorsRetryAfterOfTheOnlyNode() throws IOException {
     try (ScriptedNode node = new ScriptedNode(answer(503, "{}", "Retry-After: 1"), JOB)) {
       long start = System.nanoTime();
       client(node.url()).jobs().create(ANY);
@@ -149,7 +149,7 @@ class ClientRetryTest {
 
   /** The node could be suspended, or behind a network that drops all packets. */
   @Test
-  void leavesANodeThatHangsWhileThereIsTimeForOthers() throws IOException {
+  void failsOverFromAHungNodeWithinTheTimeLimit() throws IOException {
     try (ScriptedNode stuck = new ScriptedNode(HANGS);
         ScriptedNode well = new ScriptedNode(JOB)) {
       for (int i = 0; i < 4; i++) {
@@ -160,7 +160,7 @@ class ClientRetryTest {
   }
 
   @Test
-  void endsInTimeWhenAnAnswerNeverEnds() throws IOException {
+  void timesOutWhenAResponseNeverEnds() throws IOException {
     try (ScriptedNode node = new ScriptedNode("HTTP/1.1 200 x\r\nContent-Length: 9\r\n\r\n{")) {
       Jobs jobs = client(Duration.ofMillis(200), node.url()).jobs();
       long start = System.nanoTime();

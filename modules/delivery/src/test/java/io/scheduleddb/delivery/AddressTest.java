@@ -72,7 +72,7 @@ class AddressTest {
   }
 
   @Test
-  void saysThatAllAddressesRefuse() throws Exception {
+  void reportsThatAllAddressesRefusedTheConnection() throws Exception {
     try (SocketChannel deaf = SocketChannel.open();
         HttpCourier courier =
             new HttpCourier(Calls.finding(host -> addresses("127.0.0.1", "127.0.0.2")))) {
@@ -84,7 +84,7 @@ class AddressTest {
   }
 
   @Test
-  void followsANameThatLeadsElsewhereWhileItIsBusy() throws Exception {
+  void followsADnsChangeUnderLoad() throws Exception {
     AtomicReference<String> place = new AtomicReference<>("127.0.0.1");
     CourierOptions options =
         Calls.finding(host -> addresses(place.get()))
@@ -116,14 +116,14 @@ class AddressTest {
   }
 
   @Test
-  void takesTheFamiliesInTurn() {
+  void alternatesBetweenIpv4AndIpv6() {
     assertEquals(
         List.of("10.0.0.1", "2001:db8:0:0:0:0:0:1", "10.0.0.2", "10.0.0.3"),
         order(new AddressOrder(), NOW, "10.0.0.1", "10.0.0.2", "10.0.0.3", "2001:db8::1"));
   }
 
   @Test
-  void putsLastWhatWasPassedBy() {
+  void triesDemotedAddressesLast() {
     AddressOrder order = new AddressOrder();
     String[] all = {"10.0.0.1", "10.0.0.2", "10.0.0.3"};
     order.demote(order.of(addresses("10.0.0.1"), 80, NOW), NOW);

@@ -39,7 +39,7 @@ class DrainTest {
   }
 
   @Test
-  void reportsWhatWasCutAsCancelled() throws Exception {
+  void reportsAbortedCallsAsCancelled() throws Exception {
     try (RawReceiver receiver = patient()) {
       List<CompletableFuture<Attempt.Result>> calls = new ArrayList<>();
       for (int i = 0; i < 50; i++) {
@@ -55,7 +55,7 @@ class DrainTest {
   }
 
   @Test
-  void breaksOffTheOneCallThatIsMeant() throws Exception {
+  void abortsOnlyTheSelectedCall() throws Exception {
     try (RawReceiver receiver = patient()) {
       var target = Calls.post(receiver.url("/"), "1", Calls.LONG);
       var other = Calls.start(courier, target);
@@ -72,7 +72,7 @@ class DrainTest {
   }
 
   @Test
-  void waitsForWhatEndsInTime() throws Exception {
+  void waitsForCallsThatEndWithinTheGracePeriod() throws Exception {
     try (RawReceiver receiver = patient()) {
       var call = Calls.start(courier, Calls.post(receiver.url("/"), "1", Calls.LONG));
       arrived.await();
@@ -83,7 +83,7 @@ class DrainTest {
   }
 
   @Test
-  void makesNoCallAfterTheEnd() throws Exception {
+  void makesNoCallAfterItIsClosed() throws Exception {
     try (RawReceiver receiver = RawReceiver.answering(OK)) {
       courier.close();
       Attempt.Result result = Calls.call(courier, Calls.post(receiver.url("/"), "1", Calls.LONG));

@@ -60,7 +60,7 @@ class EgressBlockTest {
   }
 
   @Test
-  void aProxyIsNotAskedForANameWithAnAddressThatMayNotBeCalled() throws Exception {
+  void aNameWithABlockedAddressIsNotSentToTheProxy() throws Exception {
     List<InetSocketAddress> dialled = new ArrayList<>();
     InetAddress open = InetAddress.ofLiteral("192.0.2.1");
     Dialer mixed = dialer(EgressProxies.of("http://proxy.test:3128"), dialled, open, METADATA);
@@ -69,7 +69,7 @@ class EgressBlockTest {
   }
 
   @Test
-  void aCallThatIsNotAllowedSaysWhy() throws Exception {
+  void aBlockedCallReportsTheReason() throws Exception {
     CourierOptions options = Calls.options();
     EgressRules rules = EgressRules.of(Preset.OPEN, "", "127.0.0.0/8");
     try (RawReceiver receiver = RawReceiver.answering("HTTP/1.1 204 No Content\r\n\r\n");
@@ -85,7 +85,7 @@ class EgressBlockTest {
   }
 
   @Test
-  void aNewJobIsHeldAgainstTheAddressesOfItsReceiver() {
+  void aNewJobIsCheckedAgainstTheAddressesOfItsReceiver() {
     InetAddress inside = InetAddress.ofLiteral("10.0.0.1");
     try (Resolver resolver = new Resolver(_ -> new InetAddress[] {inside}, 1);
         Resolver nowhere =

@@ -42,7 +42,7 @@ class EgressProxiesTest {
   }
 
   @Test
-  void aProxyIsToldTheWholeAddress() throws Exception {
+  void aProxyGetsTheAbsoluteUrl() throws Exception {
     try (RawReceiver proxy = RawReceiver.answering(OK)) {
       String url = "http://me:secret@127.0.0.1:" + proxy.port();
       Attempt.Result result = call(behind(url, EgressRules.OPEN), "http://shop.test/hook?a=1");
@@ -55,7 +55,7 @@ class EgressProxiesTest {
   }
 
   @Test
-  void whatIsSaidOfNamesHoldsBehindAProxy() throws Exception {
+  void hostNameRulesApplyBehindAProxy() throws Exception {
     try (RawReceiver proxy = RawReceiver.answering(OK)) {
       String url = "127.0.0.1:" + proxy.port();
       EgressRules denied = EgressRules.of(Preset.OPEN, "", "*.test");
@@ -88,7 +88,7 @@ class EgressProxiesTest {
   }
 
   @Test
-  void theEnvironmentSaysWhoIsCalledDirectly() {
+  void noProxySelectsTheReceiversThatAreCalledDirectly() {
     EgressProxies proxies =
         EgressProxies.of(
             Map.of(

@@ -59,12 +59,12 @@ class FaultTest {
   }
 
   @Test
-  void timesOutWhenNothingIsAnswered() throws Exception {
+  void timesOutWhenThereIsNoResponse() throws Exception {
     assertTimesOut((receiver, socket) -> over.await());
   }
 
   @Test
-  void timesOutWhenTheResponseDrips() throws Exception {
+  void timesOutWhenTheBodyArrivesTooSlowly() throws Exception {
     assertTimesOut((receiver, socket) -> {
       RawReceiver.send(socket, "HTTP/1.1 200 OK\r\nContent-Length: 1000\r\n\r\n");
       drip(socket, "x");
@@ -72,7 +72,7 @@ class FaultTest {
   }
 
   @Test
-  void timesOutWhenTheHeaderDrips() throws Exception {
+  void timesOutWhenTheHeadersArriveTooSlowly() throws Exception {
     assertTimesOut((receiver, socket) -> drip(socket, "HTTP/1.1 200 OK\r\n"));
   }
 
@@ -156,7 +156,7 @@ class FaultTest {
 
   /// The port is bound but not listening, so no other process can take it.
   @Test
-  void namesARefusedConnection() throws Exception {
+  void reportsARefusedConnection() throws Exception {
     try (SocketChannel deaf = SocketChannel.open()) {
       deaf.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
       String place = "127.0.0.1:" + deaf.socket().getLocalPort();
@@ -167,7 +167,7 @@ class FaultTest {
   }
 
   @Test
-  void namesAConnectionThatBreaks() throws Exception {
+  void reportsABrokenConnection() throws Exception {
     try (RawReceiver reset =
             RawReceiver.of((self, socket) -> {
               self.readRequest(socket);
@@ -182,26 +182,26 @@ class FaultTest {
   }
 
   @Test
-  void namesAnAnswerThatIsNotHttp() throws Exception {
+  void reportsAResponseThatIsNotHttp() throws Exception {
     try (RawReceiver receiver = RawReceiver.answeringOnce("220 mail.example ESMTP ready\r\n\r\n")) {
       assertFailed(ErrorType.CONNECTION_ERROR, call(receiver));
     }
   }
 
   @Test
-  void namesAHostThatIsUnknown() throws Exception {
+  void reportsAnUnknownHost() throws Exception {
     Target target = Calls.post("http://no-such-host.invalid/", "1", Calls.LONG);
     assertFailed(ErrorType.DNS_ERROR, Calls.call(courier, target));
   }
 
   @Test
-  void namesAUrlThatIsNone() throws Exception {
+  void reportsAnInvalidUrl() throws Exception {
     assertFailed(ErrorType.UNKNOWN, Calls.call(courier, Calls.post("ftp://h/", "1", SHORT)));
     assertFailed(ErrorType.UNKNOWN, Calls.call(courier, Calls.post("http://a b/", "1", SHORT)));
   }
 
   @Test
-  void tellsNoSecretInAMessage() throws Exception {
+  void errorMessagesContainNoSecrets() throws Exception {
     try (RawReceiver receiver = RawReceiver.answeringOnce("canary\r\n\r\n")) {
       Target target =
           Calls.with(

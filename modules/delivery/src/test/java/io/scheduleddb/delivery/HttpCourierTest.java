@@ -68,7 +68,7 @@ class HttpCourierTest {
   }
 
   @Test
-  void waitsForNoBodyWhereNoneComes() throws Exception {
+  void doesNotWaitForABodyIfTheResponseCannotHaveOne() throws Exception {
     String announced = "Content-Length: 100\r\n\r\n";
     assertEquals(304, answeredWith("HTTP/1.1 304 Same\r\n" + announced).httpStatus());
     try (RawReceiver receiver = RawReceiver.answering("HTTP/1.1 200 OK\r\n" + announced)) {
@@ -122,7 +122,7 @@ class HttpCourierTest {
   }
 
   @Test
-  void cutsTheExcerptAtACharacter() throws Exception {
+  void truncatesTheExcerptAtACharacterBoundary() throws Exception {
     String body = "a" + "é".repeat(1000);
     Attempt.Result result = answeredWith("HTTP/1.1 200 OK\r\nContent-Length: 2001\r\n\r\n" + body);
     assertEquals("a" + "é".repeat(511), result.excerpt());

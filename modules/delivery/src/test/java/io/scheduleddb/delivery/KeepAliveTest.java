@@ -50,7 +50,7 @@ class KeepAliveTest {
   }
 
   @Test
-  void usesAConnectionForOneCallAfterTheOther() throws Exception {
+  void reusesAConnectionForConsecutiveCalls() throws Exception {
     assertEquals(1, connectionsOfThreeCalls(OK));
     assertEquals(1, connectionsOfThreeCalls(chunked(5)));
     assertEquals(1, connectionsOfThreeCalls("HTTP/1.1 204 No Content\r\n\r\n"));
@@ -65,7 +65,7 @@ class KeepAliveTest {
   }
 
   @Test
-  void doesNotUseWhatMayNotBeUsed() throws Exception {
+  void doesNotPoolAConnectionThatIsNotReusable() throws Exception {
     assertEquals(
         3, connectionsOfThreeCalls("HTTP/1.1 200 OK\r\nConnection: close\r\n" + OK.substring(17)));
     assertEquals(3, connectionsOfThreeCalls(OK.replace("1.1", "1.0")));
@@ -91,7 +91,7 @@ class KeepAliveTest {
   }
 
   @Test
-  void neverSendsAgainWhenAUsedConnectionBreaks() throws Exception {
+  void neverResendsWhenAReusedConnectionBreaks() throws Exception {
     try (RawReceiver receiver =
         RawReceiver.of((self, socket) -> {
           self.readRequest(socket);
@@ -116,7 +116,7 @@ class KeepAliveTest {
   }
 
   @Test
-  void keepsNoMoreThanItMay() throws Exception {
+  void limitsTheNumberOfIdleConnections() throws Exception {
     try (HttpCourier frugal = new HttpCourier(idle(Calls.LONG, 1));
         RawReceiver one = RawReceiver.answering(OK);
         RawReceiver other = RawReceiver.answering(OK)) {

@@ -106,7 +106,7 @@ class OddResponseTest {
   }
 
   @Test
-  void countsTheStatusOfAResponseThatBreaksOff() throws Exception {
+  void usesTheStatusOfATruncatedResponse() throws Exception {
     for (String rest :
         List.of(
             "",
@@ -126,7 +126,7 @@ class OddResponseTest {
   }
 
   @Test
-  void doesNotBlameAReceiverThatNeverSaysWhereItsResponseEnds() throws Exception {
+  void aResponseWithoutALengthIsNotATimeout() throws Exception {
     CountDownLatch over = new CountDownLatch(1);
     try (RawReceiver receiver =
         RawReceiver.of((self, socket) -> {
@@ -141,7 +141,7 @@ class OddResponseTest {
   }
 
   @Test
-  void readsTheAnswerOfAReceiverThatRefusesALargeRequest() throws Exception {
+  void readsTheResponseOfAReceiverThatRejectsALargeRequest() throws Exception {
     try (RawReceiver receiver =
         RawReceiver.of((self, socket) -> {
           socket.getInputStream().readNBytes(10);

@@ -144,7 +144,7 @@ class RequestTest {
   }
 
   @Test
-  void tellsTheTraceThatItIsPartOf() {
+  void sendsTheTraceparentHeader() {
     TraceContext trace = new TraceContext("1".repeat(32), "2".repeat(16), (byte) 1);
     Courier.Delivery delivery =
         Calls.delivery(Calls.with(receiver.url("/"), "POST", null, FOREIGN), trace);
@@ -154,7 +154,7 @@ class RequestTest {
   }
 
   @Test
-  void tellsNoTraceWhenThereIsNone() {
+  void sendsNoTraceparentWithoutATrace() {
     Target target = Calls.with(receiver.url("/"), "POST", null, FOREIGN);
     assertEquals(List.of(), values(head(Calls.delivery(target)), "traceparent"));
   }
@@ -184,7 +184,7 @@ class RequestTest {
   }
 
   @Test
-  void keepsItsOwnHeadersFromTheJob() throws Exception {
+  void aJobCannotOverrideReservedHeaders() throws Exception {
     String request =
         sent(
             Calls.with(

@@ -115,7 +115,7 @@ class SignedRequestTest {
   }
 
   @Test
-  void anInstallationIsKnownByItsPublicKey() throws Exception {
+  void signaturesVerifyWithTheClustersPublicKey() throws Exception {
     KeyPair pair = pair("Ed25519");
     Sent call = sent(Target.Proof.NONE, List.of(), keys("EdDSA", pair));
     String signature = call.one("webhook-signature");
@@ -129,7 +129,7 @@ class SignedRequestTest {
   }
 
   @Test
-  void aTokenSaysWhichJobCallsAndWhom() throws Exception {
+  void aTokenNamesTheJobAndTheAudience() throws Exception {
     KeyPair pair = pair("RSA");
     Target.Proof proof = new Target.Proof(null, "https://a.test/\"hook");
     Sent call = sent(proof, List.of(), keys("RS256", pair));
@@ -146,7 +146,7 @@ class SignedRequestTest {
   }
 
   @Test
-  void whatCannotBeSignedIsNotSent() {
+  void aCallThatCannotBeSignedIsNotSent() {
     assertThrows(
         MalformedTargetException.class,
         () -> sent(Target.Proof.NONE, List.of("not base64!"), SigningOptions.NONE));

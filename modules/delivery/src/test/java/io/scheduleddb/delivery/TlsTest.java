@@ -223,7 +223,7 @@ class TlsTest {
   }
 
   @Test
-  void tellsTheReceiverWhichNameWasCalled() throws Exception {
+  void sendsTheHostNameInSni() throws Exception {
     assertEquals(
         List.of("service", "service", "a.svc.example"),
         serverNames("service", "SERVICE.", "a.svc.example"));
@@ -236,7 +236,7 @@ class TlsTest {
   }
 
   @Test
-  void tellsNamesWithAnUnderscoreToo() throws Exception {
+  void sendsANameWithAnUnderscoreInSni() throws Exception {
     List<String> hellos = new CopyOnWriteArrayList<>();
     try (RawReceiver receiver =
         RawReceiver.of((self, socket) -> {
@@ -278,7 +278,7 @@ class TlsTest {
   }
 
   @Test
-  void namesAReceiverThatSpeaksNoTls() throws Exception {
+  void reportsAReceiverWithoutTls() throws Exception {
     try (RawReceiver receiver =
         RawReceiver.of((self, socket) -> RawReceiver.send(socket, "HTTP/1.1 400 No\r\n\r\n"))) {
       Attempt.Result result = call(Calls.options(), "https://127.0.0.1:" + receiver.port() + "/");

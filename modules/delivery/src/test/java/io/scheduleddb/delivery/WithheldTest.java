@@ -84,7 +84,7 @@ class WithheldTest {
   }
 
   @Test
-  void asksOnlyOnceTheConnectionStands() throws Exception {
+  void asksForPermissionOnlyAfterConnecting() throws Exception {
     int port;
     try (ServerSocket closed = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       port = closed.getLocalPort();

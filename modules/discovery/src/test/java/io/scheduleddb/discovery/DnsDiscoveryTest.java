@@ -47,7 +47,7 @@ class DnsDiscoveryTest {
   }
 
   @Test
-  void saysThatANameDoesntExist() {
+  void reportsANameThatDoesNotExist() {
     try (Discovery discovery = new DnsDiscovery().open(Setups.dns("nobody.invalid"))) {
       assertEquals(Set.of(), assertTimeout(Duration.ofSeconds(4), discovery::peers));
       assertTrue(String.valueOf(discovery.trouble()).contains("nobody.invalid"));
@@ -66,7 +66,7 @@ class DnsDiscoveryTest {
   }
 
   @Test
-  void leavesOutTheTargetThatMeansNone() throws IOException {
+  void ignoresTheSrvTargetDot() throws IOException {
     try (NameServer server = new NameServer(NameServer.NO_ERROR, new Target("", 0));
         Discovery discovery = asking(server, SRV)) {
       assertEquals(Set.of(), discovery.peers());
@@ -76,7 +76,7 @@ class DnsDiscoveryTest {
 
   @ParameterizedTest
   @ValueSource(ints = {NameServer.NO_ERROR, NameServer.SERVER_FAILURE, NameServer.NAME_ERROR})
-  void findsNobodyInAnEmptyAnswerAndSaysWhy(int code) throws IOException {
+  void findsNoPeersInAnEmptyResponseAndReportsWhy(int code) throws IOException {
     try (NameServer server = new NameServer(code);
         Discovery discovery = asking(server, SRV)) {
       assertEquals(Set.of(), discovery.peers());
@@ -85,7 +85,7 @@ class DnsDiscoveryTest {
   }
 
   @Test
-  void givesUpAfterSecondsWhenNoServerAnswers() throws IOException {
+  void timesOutWhenNoNameServerResponds() throws IOException {
     try (NameServer server = new NameServer(NameServer.SILENT);
         Discovery discovery = asking(server, SRV)) {
       assertEquals(Set.of(), assertTimeout(Duration.ofSeconds(4), discovery::peers));
@@ -124,7 +124,7 @@ class DnsDiscoveryTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "a b", "http://db", "db:8080", "a..b", "a/b", "\"a\""})
-  void refusesWhatIsNoNameAndSaysWhich(String name) {
+  void rejectsAnInvalidNameAndQuotesIt(String name) {
     DiscoveryStrategy strategy = new DnsDiscovery();
     String message =
         assertThrows(IllegalArgumentException.class, () -> strategy.open(Setups.dns(name)))

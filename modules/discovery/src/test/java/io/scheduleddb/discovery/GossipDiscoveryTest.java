@@ -29,7 +29,7 @@ class GossipDiscoveryTest {
   }
 
   @Test
-  void findsMembersAndMissesThoseThatClose() throws Exception {
+  void findsMembersAndDropsThoseThatLeave() throws Exception {
     int[] ports = GossipGroupTest.freePorts(2);
     String seed = "localhost:" + ports[0];
     try (Discovery a = open(A, ports[0], "secret", seed)) {
@@ -44,7 +44,7 @@ class GossipDiscoveryTest {
   }
 
   @Test
-  void isAloneWithSeedsThatNobodyCanResolveAndSaysSo() throws Exception {
+  void reportsSeedsThatCannotBeResolved() throws Exception {
     int port = GossipGroupTest.freePorts(1)[0];
     try (Discovery a = open(A, port, null, "n1.invalid", "n2.invalid:7000")) {
       assertTimeout(SECONDS, a::peers);
@@ -54,7 +54,7 @@ class GossipDiscoveryTest {
   }
 
   @Test
-  void saysThatThereAreOtherTokens() throws Exception {
+  void reportsMessagesWithADifferentToken() throws Exception {
     int[] ports = GossipGroupTest.freePorts(2);
     String[] seeds = {"localhost:" + ports[0], "localhost:" + ports[1]};
     try (Discovery a = open(A, ports[0], "secret", seeds);
@@ -81,7 +81,7 @@ class GossipDiscoveryTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "n1:", "n1:0", "http://n1", "a b", "[n1]:1"})
-  void refusesWhatIsNoHostAndSaysWhich(String entry) {
+  void rejectsAnInvalidSeedAndQuotesIt(String entry) {
     String message =
         assertThrows(IllegalArgumentException.class, () -> open(A, 7946, null, "n1", entry))
             .getMessage();

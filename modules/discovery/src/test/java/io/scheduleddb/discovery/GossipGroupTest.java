@@ -95,7 +95,7 @@ class GossipGroupTest {
   }
 
   @Test
-  void oneThatDiesIsMissedAndOneThatComesBackIsFound() throws Exception {
+  void aCrashedMemberIsDroppedAndFoundAgainAfterARestart() throws Exception {
     GossipGroup a = join(A, "secret", 0, 0, 1, 2);
     GossipGroup b = join(B, "secret", 1, 0, 1, 2);
     GossipGroup c = join(C, "secret", 2, 0, 1, 2);
@@ -112,7 +112,7 @@ class GossipGroupTest {
 
   /// The first member is the coordinator, so another must take over.
   @Test
-  void theFirstMayDieToo() throws Exception {
+  void survivesTheCrashOfTheCoordinator() throws Exception {
     GossipGroup a = join(A, null, 0, 0, 1, 2);
     GossipGroup b = join(B, null, 1, 0, 1, 2);
     GossipGroup c = join(C, null, 2, 0, 1, 2);
@@ -123,7 +123,7 @@ class GossipGroupTest {
   }
 
   @Test
-  void groupsThatWereApartMerge() throws Exception {
+  void groupsMergeAfterAPartition() throws Exception {
     GossipGroup a = join(A, "secret", 0, 0, 1, 2);
     GossipGroup b = join(B, "secret", 1, 0, 1, 2);
     GossipGroup c = join(C, "secret", 2, 0, 1, 2);
@@ -153,7 +153,7 @@ class GossipGroupTest {
   }
 
   @Test
-  void whoLeavesIsGoneAtOnce() throws Exception {
+  void aMemberThatLeavesIsDroppedImmediately() throws Exception {
     GossipGroup a = join(A, null, 0, 0);
     GossipGroup b = join(B, null, 1, 0);
     Eventually.until(Set.of(A, B), members(a));

@@ -48,7 +48,7 @@ final class KubernetesApi implements AutoCloseable {
   volatile long oldest;
 
   /// Reports an expired version in the event stream instead of by the response status.
-  volatile boolean saysGoneInTheStream;
+  volatile boolean reportsExpiryInTheStream;
 
   volatile String statefulSet = "";
 
@@ -175,7 +175,7 @@ final class KubernetesApi implements AutoCloseable {
   private void watch(HttpExchange exchange, String request) throws IOException {
     Matcher from = VERSION.matcher(request);
     boolean gone = !from.find() || Long.parseLong(from.group(1)) < oldest;
-    if (gone && !saysGoneInTheStream) {
+    if (gone && !reportsExpiryInTheStream) {
       send(exchange, 410, status(410, "too old resource version"));
       return;
     }

@@ -114,7 +114,7 @@ class KubernetesDiscoveryTest {
   }
 
   @Test
-  void takesTheServiceThatThePodHasItsNameFrom() throws IOException {
+  void defaultsToTheServiceInThePodsDnsName() throws IOException {
     hosts("10.0.0.1\tdb-0.db.prod.svc.cluster.local\tdb-0\n");
     api.put("db-abc", "[" + READY + "]");
     discovery = new KubernetesDiscovery(pod(api.port())).open(Setups.kubernetes(null));
@@ -132,7 +132,7 @@ class KubernetesDiscoveryTest {
         "10.0.0.1\tdb-0.example.com\tdb-0\n",
         "# Entries added by HostAliases.\n10.0.0.1\tmail.back.prod.svc.cluster.local\n",
       })
-  void asksForTheServiceWhereThePodsNameTellsNone(String line) throws IOException {
+  void requiresTheServiceIfThePodsNameHasNone(String line) throws IOException {
     hosts(line);
     assertRefused("KUBERNETES_SERVICE_NAME: \"\"", new KubernetesDiscovery(pod(1)), null);
   }
@@ -153,7 +153,7 @@ class KubernetesDiscoveryTest {
   }
 
   @Test
-  void followsWhatChanges() {
+  void followsChangesOfEndpoints() {
     openWithBoth();
     api.put("db-def", "[" + endpoint("db-2", "10.0.0.3", false) + "]");
     String third = "db-2.db.prod.svc.cluster.local:8090";
@@ -167,7 +167,7 @@ class KubernetesDiscoveryTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"[]", "null"})
-  void findsNobodyInASliceWithoutEndpoints(String endpoints) {
+  void findsNoPeersInASliceWithoutEndpoints(String endpoints) {
     api.put("db-abc", endpoints);
     assertEquals(Set.of(), open().peers());
     Eventually.until(1, api::watching);
@@ -192,14 +192,14 @@ class KubernetesDiscoveryTest {
     openWithBoth();
     api.putUnseen("db-abc", "[" + READY + "]");
     api.oldest = api.skipVersions();
-    api.saysGoneInTheStream = inTheStream;
+    api.reportsExpiryInTheStream = inTheStream;
     api.endWatches();
     Eventually.until(Set.of(FIRST), discovery::peers);
     Eventually.until(null, discovery::trouble);
   }
 
   @Test
-  void reconnectsWhenTheServerComesBackAndKeepsWhatItKnewMeanwhile() throws IOException {
+  void keepsItsPeersDuringAnOutageOfTheServerAndReconnects() throws IOException {
     openWithBoth();
     int port = api.port();
     api.close();
@@ -249,14 +249,14 @@ class KubernetesDiscoveryTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n"})
-  void trustsNobodyWithoutAnAuthority(String pem) throws IOException {
+  void trustsNoServerWithoutACaCertificate(String pem) throws IOException {
     Files.writeString(account.resolve("ca.crt"), pem);
     assertEquals(Set.of(), open().peers());
     awaitTrouble("ca.crt");
   }
 
   @Test
-  void saysWhichPermissionIsMissing() {
+  void reportsWhichPermissionIsMissing() {
     api.refusal = 403;
     api.refusedPath = KubernetesApi.SLICES;
     assertEquals(Set.of(), assertTimeout(SECONDS, () -> open().peers()));
@@ -264,7 +264,7 @@ class KubernetesDiscoveryTest {
   }
 
   @Test
-  void listsFromTimeToTimeWhenItMayNotWatch() {
+  void pollsWhenItMayNotWatch() {
     api.refusal = 403;
     api.refusedPath = "watch=true";
     api.put("db-abc", "[" + READY + "]");
@@ -275,7 +275,7 @@ class KubernetesDiscoveryTest {
   }
 
   @Test
-  void survivesAnswersThatMakeNoSense() {
+  void survivesMalformedResponses() {
     openWithBoth();
     api.say("{\"type\":\"ADDED\",\"object\":{\"metadata\":7}}");
     Eventually.until(2, api::watching);
@@ -286,7 +286,7 @@ class KubernetesDiscoveryTest {
   }
 
   @Test
-  void waitsNoLongerThanSecondsForAServerThatDoesntAnswer() throws IOException {
+  void timesOutWhenTheServerDoesNotRespond() throws IOException {
     try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
       discovery = new KubernetesDiscovery(pod(silent.getLocalPort())).open(Setups.kubernetes("db"));
       assertEquals(Set.of(), assertTimeout(SECONDS, discovery::peers));

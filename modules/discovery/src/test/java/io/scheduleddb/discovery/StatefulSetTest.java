@@ -107,7 +107,7 @@ class StatefulSetTest {
 
   @ParameterizedTest
   @ValueSource(ints = {401, 403, 404, 500, 503})
-  void nobodyIsGoneWhenTheSetCantBeRead(int status) {
+  void noNodeIsGoneWhenTheSetCannotBeRead(int status) {
     set("", "\"replicas\":1");
     api.refusal = status;
     api.refusedPath = KubernetesApi.SET;
@@ -122,7 +122,7 @@ class StatefulSetTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"{}", "[]", "{\"metadata\":{\"name\":\"db\"},\"spec\":7}", "<html>"})
-  void nobodyIsGoneByAnAnswerThatMakesNoSense(String answer) {
+  void noNodeIsGoneAfterAMalformedResponse(String answer) {
     api.statefulSet = answer;
     assertEquals(Set.of(), discovery.gone(FIVE));
     assertTrue(String.valueOf(discovery.trouble()).contains("StatefulSet db"));
@@ -130,7 +130,7 @@ class StatefulSetTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"db", "db-7d9f-x2x4z", "n1"})
-  void nobodyIsGoneWhenThisNodeIsNoPodOfASet(String node) {
+  void noNodeIsGoneWhenThisPodIsNotInAStatefulSet(String node) {
     try (Discovery other = open(node)) {
       assertEquals(Set.of(), other.gone(FIVE));
       assertEquals(0, api.count("statefulsets"));
@@ -138,7 +138,7 @@ class StatefulSetTest {
   }
 
   @Test
-  void nobodyIsGoneWhenTheServerIs() {
+  void noNodeIsGoneWhenTheServerIsUnreachable() {
     api.close();
     assertEquals(Set.of(), discovery.gone(FIVE));
   }

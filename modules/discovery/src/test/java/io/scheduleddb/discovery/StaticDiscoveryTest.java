@@ -18,7 +18,7 @@ class StaticDiscoveryTest {
 
   /// Each connection then follows the name's current address.
   @Test
-  void handsNamesOnAsNames() {
+  void returnsNamesUnresolved() {
     try (Discovery discovery = open("localhost:8080", "[::1]:8081", "10.0.0.7:8082")) {
       assertEquals(Set.of("localhost:8080", "[::1]:8081", "10.0.0.7:8082"), discovery.peers());
       assertNull(discovery.trouble());
@@ -26,7 +26,7 @@ class StaticDiscoveryTest {
   }
 
   @Test
-  void takesNamesThatNobodyCanResolveYet() {
+  void acceptsNamesThatDoNotResolveYet() {
     try (Discovery discovery = open("n2.invalid:8080")) {
       assertEquals(Set.of("n2.invalid:8080"), discovery.peers());
     }
@@ -40,7 +40,7 @@ class StaticDiscoveryTest {
   }
 
   @Test
-  void declaresNobodyGone() {
+  void reportsNoNodeAsGone() {
     try (Discovery discovery = open("n1:1")) {
       assertEquals(Set.of(), discovery.gone(Set.of("n1", "n2")));
     }
@@ -64,7 +64,7 @@ class StaticDiscoveryTest {
         "n 1:8080",
         "-n:1"
       })
-  void refusesWhatIsNoHostAndPortAndSaysWhich(String entry) {
+  void rejectsAnInvalidEntryAndQuotesIt(String entry) {
     IllegalArgumentException refused =
         assertThrows(IllegalArgumentException.class, () -> open("n1:8080", entry));
     assertEquals(

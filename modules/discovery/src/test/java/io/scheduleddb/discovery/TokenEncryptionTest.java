@@ -57,7 +57,7 @@ class TokenEncryptionTest {
   }
 
   @Test
-  void opensWhatTheSameTokenSealed() {
+  void decryptsMessagesWithTheSameToken() {
     Message message = message();
     seal("secret", "test").up(sealed(message));
     Message opened = above.messages.getLast();
@@ -80,14 +80,14 @@ class TokenEncryptionTest {
   }
 
   @Test
-  void sealsTheSameNeverTwiceTheSame() {
+  void encryptsTheSameMessageDifferentlyEachTime() {
     Message message = message();
     String first = new String(sealed(message).getArray(), StandardCharsets.ISO_8859_1);
     assertFalse(first.equals(new String(sealed(message).getArray(), StandardCharsets.ISO_8859_1)));
   }
 
   @Test
-  void dropsWhatWasChangedOnTheWay() {
+  void dropsTamperedMessages() {
     Message sealed = sealed(message());
     for (int i = 0; i < sealed.getLength(); i++) {
       byte[] changed = sealed.getArray().clone();
@@ -98,7 +98,7 @@ class TokenEncryptionTest {
   }
 
   @Test
-  void dropsWhatAnotherTokenOrNoneOrAnotherClusterSealed() {
+  void dropsMessagesWithAnotherTokenNoTokenOrAnotherCluster() {
     Message sealed = sealed(message());
     TokenEncryption another = seal("another", "test");
     another.up(sealed);

@@ -158,7 +158,7 @@ class MachineIssuerTest {
         "'ca_file': 'missing.crt'                                   | not a readable file",
         "'token_file': '.'                                          | without \"jwks_url\"",
       })
-  void saysWhatIsWrongWithTheFile(String fields, String expected) {
+  void explainsErrorsInTheFile(String fields, String expected) {
     String message =
         assertThrows(IllegalArgumentException.class, () -> provider(machines, fields)).getMessage();
     assertTrue(message.contains(expected), message);

@@ -88,7 +88,7 @@ class OidcIdentityProviderTest {
   }
 
   @Test
-  void refusesWhatIsOldOrForOthersOrFromOthers() {
+  void rejectsExpiredTokensAndOtherAudiencesAndIssuers() {
     IdentityProvider provider = provider();
     String old = token(CLIENT, -90, Map.of());
     assertNull(provider.identify(old));
@@ -104,7 +104,7 @@ class OidcIdentityProviderTest {
   }
 
   @Test
-  void goesOnKnowingPeopleWhileTheProviderIsAway() {
+  void keepsVerifyingTokensWhileTheProviderIsDown() {
     IdentityProvider before = provider();
     IdentityProvider after = provider();
     String token = token("viewer");
@@ -116,7 +116,7 @@ class OidcIdentityProviderTest {
   }
 
   @Test
-  void signsInABrowserAndNoOther() throws Exception {
+  void signsInOnlyTheBrowserThatStartedTheFlow() throws Exception {
     IdentityProvider provider = provider();
     IdentityProvider.SignIn begun = provider.begin(DASHBOARD);
     Map<String, String> answer = visit(begun.page());

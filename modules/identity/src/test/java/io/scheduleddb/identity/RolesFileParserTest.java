@@ -24,7 +24,7 @@ class RolesFileParserTest {
       """;
 
   @Test
-  void theFirstRoleOfAPersonCounts() {
+  void aUserGetsTheFirstMatchingRole() {
     Roles roles = RolesFileParser.parse(ROLES);
     Role support = roles.of(List.of("admin", "night"));
     assertNotNull(support);
@@ -92,7 +92,7 @@ class RolesFileParserTest {
         "{'a': {'scopes': [1]}}                   | a list of strings",
         "{'a': {'scopes': 'read', 'labels': []}}  | must have \"labels\" as"
       })
-  void saysWhatIsWrong(String json, String expected) {
+  void explainsErrorsInTheFile(String json, String expected) {
     String message =
         assertThrows(
                 IllegalArgumentException.class,

@@ -113,7 +113,7 @@ final class BackupClientTest {
     }
     OddServer unsigned = sending(head("sha-256=:AP8=:", "a.db"), FILE, FILE.length);
     assertTrue(failure(unsigned).contains("is not a backup"));
-    OddServer page = OddServer.saying("HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nhi");
+    OddServer page = OddServer.responding("HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nhi");
     assertTrue(failure(page).contains("is not a backup"));
   }
 
@@ -140,7 +140,7 @@ final class BackupClientTest {
     String problem =
         "{\"type\":\"/problems/capacity\",\"title\":\"t\",\"status\":507,\"detail\":\"1 MB free\"}";
     OddServer full =
-        OddServer.saying(
+        OddServer.responding(
             "HTTP/1.1 507 Full\r\nContent-Type: application/problem+json\r\nContent-Length: "
                 + problem.length()
                 + "\r\n\r\n"

@@ -158,7 +158,7 @@ final class DownloadTest {
             + body.length()
             + "\r\n\r\n"
             + body;
-    try (OddServer server = OddServer.saying(answer)) {
+    try (OddServer server = OddServer.responding(answer)) {
       ProblemException refusal =
           assertThrows(ProblemException.class, () -> link.download(server.address(), into));
       assertEquals(Problem.Kind.CAPACITY, refusal.problem().kind());

@@ -30,7 +30,7 @@ final class HealthClientTest {
 
   private NodeHealth ask(String status, String body) {
     String head = "HTTP/1.1 %s\r\nContent-Length: %d\r\n\r\n".formatted(status, body.length());
-    try (OddServer server = OddServer.saying(head + body)) {
+    try (OddServer server = OddServer.responding(head + body)) {
       return client.ask(URI.create("http://" + server.address() + "/"));
     }
   }

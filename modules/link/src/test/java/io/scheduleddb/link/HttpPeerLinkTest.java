@@ -98,7 +98,7 @@ final class HttpPeerLinkTest {
             + CLUSTER
             + "\",\"slot_gap\":\"PT10S\",\"stage\":\"member\",\"endorses\":\"n1\","
             + "\"leader\":\"n1:8080\",\"later\":{\"a\":[1]},";
-    try (OddServer server = OddServer.saying(ok(body + members))) {
+    try (OddServer server = OddServer.responding(ok(body + members))) {
       assertEquals(
           new PeerStatus(
               N2,
@@ -122,18 +122,18 @@ final class HttpPeerLinkTest {
   @ValueSource(
       strings = {"", "<html>", "[]", "{}", "{\"peer_id\":7}", "{\"peer_id\":\"n1\",\"a\":", "nul"})
   void rejectsAnInvalidStatus(String body) {
-    try (OddServer server = OddServer.saying(ok(body))) {
+    try (OddServer server = OddServer.responding(ok(body))) {
       expect(assertThrows(PeerLinkException.class, () -> link.self(server.address())), true);
     }
   }
 
   @Test
   void reportsTheResultOfEachRequestOnce() throws IOException {
-    try (OddServer server = OddServer.saying(ok("{}"))) {
+    try (OddServer server = OddServer.responding(ok("{}"))) {
       link.send(server.address(), Topic.READ, new byte[1], LONG).join();
     }
     assertEquals(Map.of(Answered.OK, 1), told);
-    try (OddServer server = OddServer.saying(problem(409, "conflict"))) {
+    try (OddServer server = OddServer.responding(problem(409, "conflict"))) {
       sending(server.address(), LONG);
       assertThrows(ProblemException.class, () -> link.download(server.address(), Path.of("none")));
     }
@@ -153,7 +153,7 @@ final class HttpPeerLinkTest {
 
   @Test
   void sendsJoinRemoveAndLeadRequests() {
-    try (OddServer server = OddServer.saying(ok("{}"))) {
+    try (OddServer server = OddServer.responding(ok("{}"))) {
       String address = server.address();
       link.join(address, new JoinRequest(N2, "c", CLUSTER, Duration.ofSeconds(10)), LONG);
       link.remove(address, "n2~1f/é", LONG);
@@ -185,7 +185,7 @@ final class HttpPeerLinkTest {
 
   @Test
   void sendsBytesAndReturnsBytes() throws Exception {
-    try (OddServer server = OddServer.saying(ok("\u0000\u00ff"))) {
+    try (OddServer server = OddServer.responding(ok("\u0000\u00ff"))) {
       byte[] answer = link.send(server.address(), Topic.PULSE, new byte[] {1}, LONG).get();
       assertArrayEquals(new byte[] {0, (byte) 0xff}, answer);
       assertTrue(server.heads.getFirst().startsWith("POST /cluster/link/pulse HTTP/1.1\n"));
@@ -194,12 +194,12 @@ final class HttpPeerLinkTest {
 
   @Test
   void reportsARejectionWithItsKind() {
-    try (OddServer server = OddServer.saying(problem(503, "unavailable"))) {
+    try (OddServer server = OddServer.responding(problem(503, "unavailable"))) {
       ProblemException refusal =
           assertInstanceOf(ProblemException.class, sending(server.address(), LONG));
       assertEquals(Problem.of(Problem.Kind.UNAVAILABLE, "so it is"), refusal.problem());
     }
-    try (OddServer server = OddServer.saying(problem(401, "unauthorized"))) {
+    try (OddServer server = OddServer.responding(problem(401, "unauthorized"))) {
       ProblemException refusal =
           assertThrows(ProblemException.class, () -> link.lead(server.address(), "n1", LONG));
       assertEquals(Problem.Kind.UNAUTHORIZED, refusal.problem().kind());
@@ -213,7 +213,7 @@ final class HttpPeerLinkTest {
             problem(400, "of-a-later-version"),
             "HTTP/1.1 404 No\r\nContent-Type: text/html\r\nContent-Length: 2\r\n\r\n{}",
             "HTTP/1.1 302 There\r\nLocation: http://127.0.0.1:1/\r\nContent-Length: 0\r\n\r\n")) {
-      try (OddServer server = OddServer.saying(answer)) {
+      try (OddServer server = OddServer.responding(answer)) {
         expect(sending(server.address(), LONG), true);
       }
     }
@@ -268,7 +268,8 @@ final class HttpPeerLinkTest {
     try (OddServer silent = new OddServer(out -> {})) {
       expect(sending(silent.address(), SHORT), true);
     }
-    try (OddServer slow = OddServer.saying("HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\nslow")) {
+    try (OddServer slow =
+        OddServer.responding("HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\nslow")) {
       expect(sending(slow.address(), SHORT), true);
       awaitEnd(slow);
     }
@@ -301,7 +302,7 @@ final class HttpPeerLinkTest {
   void aTruncatedResponseLeavesTheOutcomeUnknown() {
     for (String cut :
         List.of("", "HTTP/1.1 20", "HTTP/1.1 200 OK\r\nContent-Length: 5\r\n\r\nab")) {
-      try (OddServer server = OddServer.cutting(cut)) {
+      try (OddServer server = OddServer.respondingAndClosing(cut)) {
         expect(sending(server.address(), LONG), true);
         assertEquals(1, server.heads.size(), "asked again");
       }
@@ -311,10 +312,10 @@ final class HttpPeerLinkTest {
   @Test
   void readsNoMoreThanTheLimit() {
     int large = LinkOptions.Limits.DEFAULT.messageBytes() + 1;
-    try (OddServer server = OddServer.saying(ok("a".repeat(large)))) {
+    try (OddServer server = OddServer.responding(ok("a".repeat(large)))) {
       expect(sending(server.address(), LONG), true);
     }
-    try (OddServer endless = OddServer.saying("HTTP/1.1 200 OK\r\n\r\n" + "a".repeat(large))) {
+    try (OddServer endless = OddServer.responding("HTTP/1.1 200 OK\r\n\r\n" + "a".repeat(large))) {
       expect(sending(endless.address(), LONG), true);
       expect(assertThrows(PeerLinkException.class, () -> link.self(endless.address())), true);
     }

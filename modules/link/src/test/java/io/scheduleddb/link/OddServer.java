@@ -38,12 +38,12 @@ final class OddServer implements AutoCloseable {
   }
 
   /// Returns a server that sends this response and then waits for the next request.
-  static OddServer saying(String answer) {
+  static OddServer responding(String answer) {
     return new OddServer(out -> out.write(answer.getBytes(StandardCharsets.ISO_8859_1)));
   }
 
   /// Returns a server that sends this response and closes the connection.
-  static OddServer cutting(String answer) {
+  static OddServer respondingAndClosing(String answer) {
     return new OddServer(out -> {
       out.write(answer.getBytes(StandardCharsets.ISO_8859_1));
       throw new SocketException("this is the end");

@@ -22,7 +22,7 @@ class AutoscalingTest {
   @TempDir private Path folder;
 
   @Test
-  void followsWhatAnotherNodeWouldHelp() throws Exception {
+  void reportsLatenessOnlyWhenAnotherNodeWouldHelp() throws Exception {
     String missing = ExternalProgram.missing(ExternalProgram.PROMTOOL);
     Assumptions.assumeTrue(missing == null, missing);
     String cases = MonitoringFiles.text(Path.of("src/test/autoscaling/cases.yaml"));

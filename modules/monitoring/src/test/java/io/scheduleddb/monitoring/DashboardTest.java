@@ -66,7 +66,7 @@ class DashboardTest {
   }
 
   @Test
-  void noPanelLiesOnAnother() {
+  void panelsDoNotOverlap() {
     Set<List<Integer>> taken = new HashSet<>();
     Set<Object> ids = new HashSet<>();
     for (Map<String, @Nullable Object> panel : Json.objects(DASHBOARD.json(), "panels")) {

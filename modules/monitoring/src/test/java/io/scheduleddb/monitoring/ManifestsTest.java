@@ -34,7 +34,7 @@ class ManifestsTest {
   }
 
   @Test
-  void everyNameThatIsReferredToIsThere() {
+  void everyReferencedObjectExists() {
     for (Map<String, Object> object : plain.objects()) {
       assertEquals(Overlay.NAMESPACE, YamlTree.at(object, "metadata").get("namespace"));
       assertTrue(Overlay.name(object).startsWith(Overlay.PREFIX), Overlay.name(object));
@@ -78,7 +78,7 @@ class ManifestsTest {
   }
 
   @Test
-  void thePasswordIsNowhereButInASecretOfTheUsers() {
+  void thePasswordComesOnlyFromASecretThatTheUserCreates() {
     Map<String, Object> pod = Overlay.pod(plain.one("Deployment", "grafana"));
     Map<String, Object> from =
         YamlTree.at(variable(pod, "GF_SECURITY_ADMIN_PASSWORD"), "valueFrom", "secretKeyRef");
@@ -87,7 +87,7 @@ class ManifestsTest {
   }
 
   @Test
-  void podsMayDoNothingThatTheyNeedNot() {
+  void podsHaveLeastPrivilege() {
     for (Map<String, Object> deployment : plain.all("Deployment").toList()) {
       Map<String, Object> pod = Overlay.pod(deployment);
       Map<String, Object> context = YamlTree.map(pod, "securityContext");
@@ -155,7 +155,7 @@ class ManifestsTest {
   }
 
   @Test
-  void operatorsTakeThePlacesOfPrometheusAndGrafana() throws Exception {
+  void operatorsCanReplacePrometheusAndGrafana() throws Exception {
     Overlay operated = Overlay.render(folder, "components: [K8S/components/operators]");
     assertEquals(
         List.of(Overlay.PREFIX + "otel-collector"),

@@ -19,7 +19,7 @@ class PromqlExpressionTest {
   }
 
   @Test
-  void takesFunctionsAndLabelsForNone() {
+  void doesNotMistakeFunctionsOrLabelsForMetrics() {
     assertEquals(
         Set.of("a_bucket"),
         selectors("histogram_quantile(0.99, sum by (le, x) (rate(a_bucket[5m])))"));
@@ -30,7 +30,7 @@ class PromqlExpressionTest {
   }
 
   @Test
-  void tellsNames() {
+  void returnsMetricNames() {
     assertEquals(Set.of("a", "b"), new PromqlExpression("a{x=\"1\"} + a{x=\"2\"} + b").names());
   }
 }

@@ -26,7 +26,7 @@ class PromtoolTest {
   @TempDir private Path folder;
 
   @BeforeEach
-  void isThere() {
+  void requirePromtool() {
     String missing = ExternalProgram.missing(ExternalProgram.PROMTOOL);
     Assumptions.assumeTrue(missing == null, missing);
   }

@@ -25,7 +25,7 @@ class RulesTest {
   private static final String GROUPS = "groups:\n";
 
   @Test
-  void everyAlertSaysHowBadItIsAndWhatItMeans() {
+  void everyAlertHasASeverityAndADescription() {
     for (PrometheusRule alert : SHIPPED.alerts()) {
       assertTrue(Set.of("critical", "warning").contains(alert.severity()), alert::toString);
       for (String annotation : List.of("summary", "description", "runbook")) {
@@ -35,7 +35,7 @@ class RulesTest {
   }
 
   @Test
-  void everyAlertHasItsSectionInTheDocsAndNoOtherHas() {
+  void theDocsHaveExactlyOneSectionPerAlert() {
     String docs = MonitoringFiles.text(SHIPPED.project().resolve("docs/alerts.md"));
     List<String> sections = SECTION.matcher(docs).results().map(m -> m.group(1)).toList();
     assertEquals(SHIPPED.alerts().stream().map(PrometheusRule::name).toList(), sections);

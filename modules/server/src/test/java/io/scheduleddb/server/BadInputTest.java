@@ -222,7 +222,7 @@ class BadInputTest {
   }
 
   @Test
-  void answersTheSameRequestAgainWithTheStoredJob() throws Exception {
+  void aRepeatedRequestReturnsTheStoredJob() throws Exception {
     String job = "{\"id\":\"twice\",\"delay\":\"1h\",\"labels\":{\"a\":\"1\"}," + CALL + "}";
     HttpResponse<String> first = post(job);
     HttpResponse<String> second = post(job);

@@ -47,8 +47,8 @@ class OrdinaryInputTest {
                 WebOptions.Limits.DEFAULT),
             Tracing.NONE);
     var log = new SimulatedLog(_ -> null, _ -> 0, () -> false);
-    var services = SimulateTest.services(directory.resolve("scratch"), SimulateTest.PATIENT);
-    rest.serve(new NodeServices(services, log, null, null, null, SimulateTest.PATIENT));
+    var services = SimulateTest.services(directory.resolve("scratch"), SimulateTest.FROZEN_CLOCK);
+    rest.serve(new NodeServices(services, log, null, null, null, SimulateTest.FROZEN_CLOCK));
     client = HttpClient.newHttpClient();
   }
 
@@ -141,7 +141,7 @@ class OrdinaryInputTest {
   }
 
   @Test
-  void theTableOfTheManualHolds() throws Exception {
+  void matchesTheTableInTheManual() throws Exception {
     List<List<String>> rows =
         ManualTable.rows(Path.of("../../docs/schedules.md"), "Times, durations and zones");
     assertEquals(10, rows.size());

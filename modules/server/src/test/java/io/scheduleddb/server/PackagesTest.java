@@ -107,7 +107,7 @@ class PackagesTest {
   }
 
   @Test
-  void noPackagesUseEachOtherInACircle() throws IOException {
+  void packagesHaveNoCycles() throws IOException {
     List<String> circles = new ArrayList<>();
     int packages = 0;
     for (ResolvedModule module : modules()) {
@@ -148,7 +148,7 @@ class PackagesTest {
   /// Includes tests, so that a search for a name finds one file. The client is exempt, because its
   /// users see no other module and expect names such as `Job`.
   @Test
-  void noNameIsGivenTwice() throws IOException {
+  void classNamesAreUnique() throws IOException {
     Map<String, Set<Path>> files =
         Stream.concat(sources(Path.of("..")).stream(), sources(Path.of("../../jlink")).stream())
             .filter(each -> each.toString().matches(".*/src/(main|test)/java/.*\\.java"))

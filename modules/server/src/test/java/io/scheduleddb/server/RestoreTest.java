@@ -165,7 +165,7 @@ class RestoreTest {
   }
 
   @Test
-  void tellsACommandsOwnOptionsFromSettings() {
+  void separatesACommandsOwnOptionsFromSettings() {
     CommandArguments words =
         CommandArguments.of(
             List.of("--data-dir", "/data", "a.db", "--output=-", "--check", "--slot-gap=10s"),
@@ -182,7 +182,7 @@ class RestoreTest {
   }
 
   @Test
-  void asksTheNodeOfTheSettingsUnlessToldOtherwise() {
+  void contactsTheLocalNodeByDefault() {
     assertEquals("http://127.0.0.1:8080", url(null, "0.0.0.0"));
     assertEquals("http://[::1]:8080", url(null, "[::]"));
     assertEquals("http://10.0.0.7:8080", url(null, "10.0.0.7"));

@@ -53,7 +53,7 @@ class SimulateTest {
   private static final Instant FROM = Instant.parse("2026-06-01T00:00:00Z");
 
   /// A fixed clock, so that the time limit is never reached.
-  static final InstantSource PATIENT = InstantSource.fixed(FROM);
+  static final InstantSource FROZEN_CLOCK = InstantSource.fixed(FROM);
 
   private static final Duration MINUTE = Duration.ofMinutes(1);
   private static final Receiver WELL = new Receiver(Duration.ofMillis(100), 200, 0);
@@ -124,7 +124,7 @@ class SimulateTest {
   }
 
   private JobSimulation play(Duration interval, Script script) {
-    return services(directory.resolve("scratch"), PATIENT)
+    return services(directory.resolve("scratch"), FROZEN_CLOCK)
         .insight()
         .simulate(draft(interval), script);
   }
@@ -139,7 +139,7 @@ class SimulateTest {
     });
     JobDraft draft = draft(MINUTE).with(JobSchema.EXCLUDE_CALENDARS, List.of("closed"));
     JobSimulation played =
-        services(directory.resolve("scratch"), PATIENT, store)
+        services(directory.resolve("scratch"), FROZEN_CLOCK, store)
             .insight()
             .simulate(draft, script(MINUTE.multipliedBy(5), WELL));
     assertEquals(
@@ -148,7 +148,7 @@ class SimulateTest {
   }
 
   @Test
-  void playsAJobThatIsDueImmediately() {
+  void simulatesAJobThatIsDueImmediately() {
     JobDraft draft =
         new JobDraft(
             new JobValues()
@@ -156,7 +156,7 @@ class SimulateTest {
                 .set(JobSchema.WEBHOOK_URL, "http://receiver.test/new"));
     Script script = new Script(FROM.plusNanos(123_456), FROM.plus(MINUTE), List.of(), WELL, null);
     JobSimulation played =
-        services(directory.resolve("scratch"), PATIENT).insight().simulate(draft, script);
+        services(directory.resolve("scratch"), FROZEN_CLOCK).insight().simulate(draft, script);
     assertEquals(1, played.occurrences().getFirst().calls().size());
   }
 
@@ -193,7 +193,7 @@ class SimulateTest {
       return true;
     });
     JobSimulation played =
-        services(directory.resolve("scratch"), PATIENT, store)
+        services(directory.resolve("scratch"), FROZEN_CLOCK, store)
             .insight()
             .simulate(
                 draft(Duration.ofDays(1)).with(JobSchema.QUEUE, "mail"),
@@ -249,9 +249,9 @@ class SimulateTest {
   }
 
   @Test
-  void refusesWhatCannotBeAJob() {
+  void rejectsAnInvalidJob() {
     Bounds over = new Bounds(null, FROM.minusSeconds(5), 0);
-    InsightService insight = services(directory.resolve("scratch"), PATIENT).insight();
+    InsightService insight = services(directory.resolve("scratch"), FROZEN_CLOCK).insight();
     ProblemException refusal =
         assertThrows(
             ProblemException.class,
@@ -262,7 +262,7 @@ class SimulateTest {
   }
 
   @Test
-  void lendsAStoreToOneAtATimeAndKeepsNothing() throws Exception {
+  void providesOneTemporaryStoreAtATimeAndDeletesIt() throws Exception {
     Path folder = directory.resolve("scratch");
     Files.createDirectories(folder.resolve("left"));
     TemporarySqliteStores scratch = new TemporarySqliteStores(folder, Duration.ZERO);

@@ -52,7 +52,7 @@ class SimulationTableTest {
                     WebOptions.Limits.DEFAULT),
                 Tracing.NONE);
         HttpClient client = HttpClient.newHttpClient()) {
-      var services = SimulateTest.services(directory.resolve("scratch"), SimulateTest.PATIENT);
+      var services = SimulateTest.services(directory.resolve("scratch"), SimulateTest.FROZEN_CLOCK);
       rest.serve(new NodeServices(services, log, null, null, null, InstantSource.system()));
       URI file = URI.create("http://127.0.0.1:" + rest.port() + "/openapi.yaml");
       var contract =

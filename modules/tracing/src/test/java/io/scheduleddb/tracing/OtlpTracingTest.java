@@ -47,7 +47,7 @@ class OtlpTracingTest {
   }
 
   @Test
-  void aRequestGoesOnWithTheTraceOfItsCaller() {
+  void aRequestContinuesTheTraceOfItsCaller() {
     Tracing.Request request =
         tracing.request("GET", "/jobs/{id}", "/jobs/job-1", TracingSamples.CALLER);
     request.answered(404);
@@ -64,7 +64,7 @@ class OtlpTracingTest {
   }
 
   @Test
-  void aRequestThatFailsSaysSo() {
+  void aServerErrorMarksTheSpanAsFailed() {
     tracing.request("POST", "/jobs", "/jobs", null).answered(503);
     CollectedSpan span = only("POST /jobs");
     assertTrue(span.failed());
@@ -73,7 +73,7 @@ class OtlpTracingTest {
   }
 
   @Test
-  void aRequestThatBreaksSaysSo() {
+  void anAbortedRequestMarksTheSpanAsFailed() {
     tracing.request("POST", "/jobs", "/jobs", null).broken(new IllegalStateException("x"));
     CollectedSpan span = only("POST /jobs");
     assertTrue(span.failed());
@@ -81,7 +81,7 @@ class OtlpTracingTest {
   }
 
   @Test
-  void aProposalHoldsItsApplication() {
+  void aProposalHasAChildSpanForItsTransaction() {
     Tracing.Request request = tracing.request("POST", "/jobs", "/jobs", null);
     ScopedValue.where(Tracing.REQUEST, Objects.requireNonNull(request.context()))
         .run(() -> {
@@ -104,7 +104,7 @@ class OtlpTracingTest {
   }
 
   @Test
-  void aProposalThatIsRefusedSaysWhy() {
+  void aRejectedProposalRecordsTheErrorType() {
     ScopedValue.where(Tracing.REQUEST, TracingSamples.CALLER)
         .run(() ->
             tracing
@@ -115,7 +115,7 @@ class OtlpTracingTest {
   }
 
   @Test
-  void whatNoRequestAsksForIsNotTold() {
+  void aProposalOutsideARequestIsNotTraced() {
     Tracing.Proposal proposal = tracing.proposal(COMMAND);
     proposal.applied(new LogPosition(1, 1), Duration.ZERO);
     proposal.ended(null);
@@ -169,7 +169,7 @@ class OtlpTracingTest {
 
   @ParameterizedTest
   @CsvSource({"HTTP_ERROR,404,404", "TIMEOUT,0,timeout", "CANCELLED,0,cancelled"})
-  void aDeliveryThatFailsSaysWhy(ErrorType error, int status, String type) {
+  void aFailedDeliveryRecordsTheErrorType(ErrorType error, int status, String type) {
     tracing
         .sending(
             TracingSamples.job("http://[::1]:9/", null),
@@ -183,7 +183,7 @@ class OtlpTracingTest {
   }
 
   @Test
-  void isNotLinkedToWhatNobodyRecorded() {
+  void unsampledSpansAreNotLinked() {
     tracing
         .sending(
             TracingSamples.job("http://a/", TracingSamples.UNSAMPLED),
@@ -195,7 +195,7 @@ class OtlpTracingTest {
   }
 
   @Test
-  void tellsWhoseSpansTheyAre() {
+  void exportsTheResourceAttributes() {
     tracing.granting(17, 3).granted(TracingSamples.GRANT);
     CollectedSpan span = only("grant");
     assertEquals("scheduled-db", span.resource().get("service.name"));
@@ -217,7 +217,7 @@ class OtlpTracingTest {
     "PARENTBASED_TRACEIDRATIO,0,false,false",
     "PARENTBASED_TRACEIDRATIO,1,false,true",
   })
-  void recordsWhatTheSamplerSays(Kind kind, double ratio, boolean called, boolean begun) {
+  void followsTheSampler(Kind kind, double ratio, boolean called, boolean begun) {
     try (OtlpTracing sampled =
         OtlpTracing.start(TracingSamples.options(collector.url(), kind, ratio))) {
       Tracing.Request request = sampled.request("GET", "/jobs", "/jobs", TracingSamples.UNSAMPLED);

@@ -20,19 +20,19 @@ class RedactedUrlTest {
     "http://a/p#frag,http://a/p",
     "http://my_service:8080/x,http://my_service:8080/x",
   })
-  void tellsNoSecret(String url, String told) {
+  void redactsSecrets(String url, String told) {
     assertEquals(told, Objects.requireNonNull(RedactedUrl.of(url)).url());
   }
 
   @Test
-  void knowsThePortThatIsNotNamed() {
+  void usesTheDefaultPortOfTheScheme() {
     assertEquals(443, Objects.requireNonNull(RedactedUrl.of("https://a/")).port());
     assertEquals(80, Objects.requireNonNull(RedactedUrl.of("http://a/")).port());
     assertEquals(8443, Objects.requireNonNull(RedactedUrl.of("https://a:8443/")).port());
   }
 
   @Test
-  void tellsNothingOfWhatIsNoUrl() {
+  void returnsNullForAnInvalidUrl() {
     assertNull(RedactedUrl.of("http://a b/"));
     assertNull(RedactedUrl.of("mailto:x"));
   }

@@ -33,7 +33,7 @@ class UnavailableCollectorTest {
   private static final Logger LOG = Logger.getLogger("scheduled-db.tracing");
 
   @Test
-  void aRefusalIsToldWithItsStatus() throws Exception {
+  void aRejectedExportIsLoggedWithItsStatus() throws Exception {
     try (Collector collector = new Collector().answering(401)) {
       List<String> told = new CopyOnWriteArrayList<>();
       Handler listening = listening(told);
@@ -54,7 +54,7 @@ class UnavailableCollectorTest {
   }
 
   @Test
-  void aStopWaitsTwoSecondsForOneThatHangs() throws IOException {
+  void shutdownWaitsTwoSecondsForAHungCollector() throws IOException {
     try (ServerSocket hangs = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
       OtlpTracing tracing = TracingSamples.tracing("http://127.0.0.1:" + hangs.getLocalPort());
       tracing.granting(1, 1).granted(TracingSamples.GRANT);
@@ -64,7 +64,7 @@ class UnavailableCollectorTest {
   }
 
   @Test
-  void aStopTellsWhatIsLeftAtOnce() {
+  void shutdownExportsTheRemainingSpansImmediately() {
     try (Collector collector = new Collector()) {
       OtlpTracing tracing = TracingSamples.tracing(collector.url());
       tracing.granting(1, 1).granted(TracingSamples.GRANT);
@@ -102,7 +102,7 @@ class UnavailableCollectorTest {
   }
 
   @Test
-  void whatTheQueueHasNoRoomForIsLostAndCounted() throws Exception {
+  void aFullQueueDropsSpansAndCountsThem() throws Exception {
     Slow exporter = new Slow();
     SpanQueue queue = new SpanQueue(exporter, TIMEOUT);
     Tracer tracer = SdkTracerProvider.builder().addSpanProcessor(queue).build().get("test");
@@ -122,7 +122,7 @@ class UnavailableCollectorTest {
   }
 
   @Test
-  void aCollectorThatIsAwayIsToldOnceAMinuteAndDelaysNoStop() throws Exception {
+  void anUnavailableCollectorIsLoggedOnceAMinuteAndDoesNotDelayShutdown() throws Exception {
     List<String> told = new CopyOnWriteArrayList<>();
     Handler listening = listening(told);
     LOG.addHandler(listening);

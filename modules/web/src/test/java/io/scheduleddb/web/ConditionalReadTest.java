@@ -64,7 +64,7 @@ final class ConditionalReadTest {
 
   /// A failure isn't a new revision, so a client can change the job without having seen it.
   @Test
-  void aFurtherFailureIsAnotherTagOfTheSameRevision() {
+  void anotherFailureChangesTheTagButNotTheRevision() {
     Job job = server.scheduling.jobs.get("a");
     server.scheduling.jobs.put("a", job.withStreak(new Streak(Outcome.FAILED, 2, false)));
     assertEquals("\"1.2\"", read("/jobs/a", "\"1\"").headers().firstValue("ETag").orElse(""));

@@ -27,7 +27,7 @@ public final class InMemoryDeliveries implements DeliveryService {
       throw new ProblemException(Problem.Kind.CONFLICT, "it isn't waiting for a retry");
     }
     synchronized (scheduling) {
-      scheduling.wishes.add("retry " + id);
+      scheduling.requestedOperations.add("retry " + id);
       scheduling.wishKeys.add(key);
     }
     return job;

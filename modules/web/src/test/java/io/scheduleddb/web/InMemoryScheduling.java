@@ -66,7 +66,7 @@ public final class InMemoryScheduling implements JobService, PauseService {
   public final List<JobDraft> drafts = new ArrayList<>();
 
   /// The control operations that were requested, such as triggers and pauses.
-  public final List<String> wishes = new ArrayList<>();
+  public final List<String> requestedOperations = new ArrayList<>();
 
   public final List<@Nullable IdempotencyKey> wishKeys = new ArrayList<>();
   final List<Execution> executions = new ArrayList<>();
@@ -264,7 +264,7 @@ public final class InMemoryScheduling implements JobService, PauseService {
       @Nullable String reason,
       Precondition expected) {
     check(id, expected);
-    wishes.add(misfire + " " + reason);
+    requestedOperations.add(misfire + " " + reason);
     Job job = found(id).moved(JobStatus.PENDING, NOW, NOW).because(reason);
     jobs.put(id.value(), job);
     return job;
@@ -278,7 +278,7 @@ public final class InMemoryScheduling implements JobService, PauseService {
       @Nullable IdempotencyKey key,
       Precondition expected) {
     check(id, expected);
-    wishes.add(overlap + " " + reason + " " + (key == null ? "" : key.value()));
+    requestedOperations.add(overlap + " " + reason + " " + (key == null ? "" : key.value()));
     wishKeys.add(key);
     return new Reply.Placed(found(id), NOW, SlotEntry.Origin.TRIGGERED);
   }

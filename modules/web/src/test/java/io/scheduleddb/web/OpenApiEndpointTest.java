@@ -138,7 +138,7 @@ final class OpenApiEndpointTest {
 
   /// In a YAML flow mapping, a comma in unquoted text starts another field without a value.
   @Test
-  void noTextIsCutInTwo() {
+  void noDescriptionIsSplitAtAComma() {
     at("paths").forEach((path, item) -> checkValues(path, item));
     at("components").forEach((kind, parts) -> checkValues(kind, parts));
   }

@@ -118,16 +118,16 @@ final class ProtocolTest {
 
   @Test
   void endsConnectionsOfClientsThatTakeTooLong() throws IOException {
-    try (RunningServer impatient = RunningServer.impatient()) {
+    try (RunningServer strict = RunningServer.withShortReadTimeout()) {
       for (String begun :
           List.of("GET /jobs HTTP/1.1\r\nHost:", post("").substring(0, post("").length() - 1))) {
-        try (Socket socket = Wire.connect(impatient.rest.port())) {
+        try (Socket socket = Wire.connect(strict.rest.port())) {
           Wire.send(socket, begun);
           assertEquals(-1, socket.getInputStream().read(), begun);
         }
       }
-      assertEquals(200, impatient.get("/health").statusCode());
-      assertTrue(impatient.scheduling.drafts.isEmpty());
+      assertEquals(200, strict.get("/health").statusCode());
+      assertTrue(strict.scheduling.drafts.isEmpty());
     }
   }
 

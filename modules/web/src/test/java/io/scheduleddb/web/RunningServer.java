@@ -110,7 +110,7 @@ public final class RunningServer implements AutoCloseable {
   }
 
   /// Returns a serving server that traces its requests.
-  public static RunningServer telling(Tracing tracing) {
+  public static RunningServer withTracing(Tracing tracing) {
     WebOptions.Access open = WebOptions.Access.open(TOKEN);
     return new RunningServer(open, WebOptions.Limits.DEFAULT, tracing).serve();
   }
@@ -126,7 +126,7 @@ public final class RunningServer implements AutoCloseable {
   }
 
   /// Returns a serving server with a read timeout of one second.
-  static RunningServer impatient() {
+  static RunningServer withShortReadTimeout() {
     return limited(WebOptions.Limits.DEFAULT.requests(), Duration.ofSeconds(1));
   }
 

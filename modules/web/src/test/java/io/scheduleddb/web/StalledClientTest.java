@@ -18,7 +18,7 @@ final class StalledClientTest {
   /// Far more than a connection's buffers can hold.
   private static final int LARGE = 64 << 20;
 
-  private final RunningServer server = RunningServer.impatient();
+  private final RunningServer server = RunningServer.withShortReadTimeout();
 
   @AfterEach
   void stop() {

@@ -69,7 +69,7 @@ class EgressRulesTest {
     "2002:0a00:0001::1, closed",
     "2001:db8::1, closed",
   })
-  void publicMeansReachableByEverybody(String address, String verdict) {
+  void thePublicPresetAllowsOnlyInternetAddresses(String address, String verdict) {
     assertEquals(verdict, verdict(EgressRules.of(Preset.PUBLIC, "", ""), "a.test", address, 443));
     assertEquals("open", verdict(EgressRules.OPEN, "a.test", address, 443));
   }
@@ -91,7 +91,7 @@ class EgressRulesTest {
     "six, fd00:3::7, 81, open",
     "six, fd00:3::7, 80, closed",
   })
-  void whatIsAllowedMayUnlessItIsDenied(String host, String address, int port, String verdict) {
+  void theDenyListOverridesTheAllowList(String host, String address, int port, String verdict) {
     EgressRules rules =
         EgressRules.of(
             Preset.PUBLIC,
@@ -114,7 +114,7 @@ class EgressRulesTest {
         "[fd00::1",
         "10.0.0.0/8:x"
       })
-  void whatCannotBeReadIsRefused(String pattern) {
+  void anInvalidPatternIsRejected(String pattern) {
     assertThrows(IllegalArgumentException.class, () -> EgressRules.of(Preset.OPEN, "", pattern));
   }
 

@@ -100,7 +100,7 @@ class ConfigurationTest {
   }
 
   @Test
-  void expectsThreeNodesWhereThereIsAWayToFindThem() {
+  void expectsThreeNodesWhenDiscoveryIsEnabled() {
     assertEquals(1, read(Map.of()).cluster().expect());
     assertEquals(3, read(Map.of("DISCOVERY_STRATEGY", "static")).cluster().expect());
   }

@@ -15,7 +15,7 @@ class FileDescriptorBudgetTest {
   }
 
   @Test
-  void givesClientsWhatDeliveriesLeave() {
+  void givesClientsTheDescriptorsThatCallsDoNotNeed() {
     assertEquals(new FileDescriptorBudget(2400, 1024, 512), WANTED.within(4096));
     assertEquals(new FileDescriptorBudget(432, 288, 144), WANTED.within(1024));
   }

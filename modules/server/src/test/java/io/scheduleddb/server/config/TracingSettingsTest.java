@@ -145,7 +145,7 @@ class TracingSettingsTest {
   }
 
   @Test
-  void takesItsOwnExporterOutOfSeveral() {
+  void findsOtlpInAListOfExporters() {
     assertEquals(on(), on("OTEL_TRACES_EXPORTER", "console, OTLP"));
   }
 
@@ -168,7 +168,7 @@ class TracingSettingsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"1.5", "-1", "much", "1e-3"})
-  void samplesAllWhenTheRatioIsNone(String value) {
+  void samplesEverythingWhenTheRatioIsInvalid(String value) {
     String[] wrong = {"OTEL_TRACES_SAMPLER", "traceidratio", "OTEL_TRACES_SAMPLER_ARG", value};
     String message = warning(wrong);
     assertTrue(message.contains("OTEL_TRACES_SAMPLER_ARG") && message.contains(value), message);

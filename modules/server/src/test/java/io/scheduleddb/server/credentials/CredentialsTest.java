@@ -75,7 +75,7 @@ class CredentialsTest {
   }
 
   @Test
-  void refusesWhatIsNoPrivateKey() {
+  void rejectsAnInvalidPrivateKey() {
     assertThrows(IllegalArgumentException.class, () -> PrivateKeyParser.parse("nothing"));
     String empty = "-----BEGIN PRIVATE KEY-----\nAAAA\n-----END PRIVATE KEY-----";
     assertThrows(IllegalArgumentException.class, () -> PrivateKeyParser.parse(empty));

@@ -52,7 +52,7 @@ class DataDirectoryTest {
   }
 
   @Test
-  void refusesWhatTheFirstStartFixed() {
+  void rejectsChangesToSettingsThatTheFirstStartFixed() {
     DataDirectory.open(with()).close();
     for (String flag : List.of("--slot-gap=20s", "--node-id=n2", "--cluster-name=other")) {
       String message =
@@ -100,7 +100,7 @@ class DataDirectoryTest {
   }
 
   @Test
-  void keepsWhatTheNodeHasPromised() {
+  void persistsTheMembershipState() {
     DataDirectory first = DataDirectory.open(with());
     UUID cluster = UUID.randomUUID();
     for (MembershipState state :
@@ -213,7 +213,7 @@ class DataDirectoryTest {
   }
 
   @Test
-  void saysThatItCanNotBeWritten() throws Exception {
+  void reportsAnUnwritableDirectory() throws Exception {
     Path file = Files.createFile(directory.resolve("file"));
     Configuration configuration =
         Configuration.of(new SettingSource(List.of("--data-dir", file + "/x"), Map.of()));

@@ -55,7 +55,7 @@ class LogFormatterTest {
   }
 
   @Test
-  void anEventHasItsFieldsByThemselves() {
+  void anEventHasSeparateFields() {
     assertEquals(
         "{\"time\":\"2026-01-02T03:04:05.006Z\",\"level\":\"info\",\"logger\":\"scheduled-db\","
             + "\"node\":\"n1\",\"message\":\"leads\",\"event\":\"leads\",\"term\":7,"

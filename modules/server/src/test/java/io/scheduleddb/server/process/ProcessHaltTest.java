@@ -20,7 +20,7 @@ class ProcessHaltTest {
   }
 
   @Test
-  void namesNoClassForWhatTheProductFoundItself() {
+  void omitsTheClassOfAFailureThatTheNodeDetected() {
     Exception taken = new IllegalStateException("can't listen on 127.0.0.1:8080: is it taken?");
     assertEquals("can't listen on 127.0.0.1:8080: is it taken?", ProcessHalt.told(taken));
     Exception deeper = new IllegalStateException("can't begin", taken);

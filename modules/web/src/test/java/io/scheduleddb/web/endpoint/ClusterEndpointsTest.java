@@ -157,7 +157,7 @@ final class ClusterEndpointsTest {
   }
 
   @Test
-  void handsMessagesToTheLogAsTheyAre() throws Exception {
+  void passesLinkMessagesToTheLogUnchanged() throws Exception {
     assertArrayEquals(new byte[] {1, (byte) 0x80}, exchange("propose", new byte[] {0, 127}));
     assertArrayEquals(new byte[] {3}, exchange("pulse", new byte[] {0}));
     assertArrayEquals(new byte[0], exchange("read", new byte[0]));

@@ -57,7 +57,7 @@ final class DeliveryEndpointsTest {
   @Test
   void retriesAJob() {
     assertEquals(200, server.post("/jobs/a/retry", "").statusCode());
-    assertEquals("retry a", server.scheduling.wishes.getLast());
+    assertEquals("retry a", server.scheduling.requestedOperations.getLast());
     assertEquals(409, server.post("/jobs/b/retry", "").statusCode());
     assertEquals(404, server.post("/jobs/none/retry", "").statusCode());
     assertEquals(400, server.post("/jobs/a/retry", "{\"at\":1}").statusCode());
@@ -78,7 +78,7 @@ final class DeliveryEndpointsTest {
       assertTrue(
           result.startsWith("{\"done\":1,\"refused\":1,\"refusals\":[{\"job_id\":\"b\""), result);
     }
-    assertEquals(List.of("retry a"), server.scheduling.wishes);
+    assertEquals(List.of("retry a"), server.scheduling.requestedOperations);
   }
 
   @Test

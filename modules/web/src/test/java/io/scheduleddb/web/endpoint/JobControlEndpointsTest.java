@@ -38,7 +38,7 @@ final class JobControlEndpointsTest {
   }
 
   private String wish() {
-    return server.scheduling.wishes.getLast();
+    return server.scheduling.requestedOperations.getLast();
   }
 
   @Test

@@ -95,7 +95,7 @@ final class QueryParametersTest {
         "2026-06-01T10:00:00Z",
         "1780308000"
       })
-  void readsAnInstantAsMeant(String at) {
+  void readsInstantsInCommonForms(String at) {
     assertEquals(Instant.parse("2026-06-01T10:00:00Z"), read("at=" + at).instant("at"));
   }
 

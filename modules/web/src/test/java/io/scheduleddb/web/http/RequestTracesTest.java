@@ -89,7 +89,7 @@ class RequestTracesTest {
 
   @Test
   void tracesAClientRequestWithItsRouteAndParent() throws Exception {
-    try (RunningServer server = RunningServer.telling(recorded)) {
+    try (RunningServer server = RunningServer.withTracing(recorded)) {
       assertEquals(404, get(server, "/jobs/nobody", CALLER.traceparent()));
     }
     assertEquals(
@@ -98,7 +98,7 @@ class RequestTracesTest {
 
   @Test
   void bindsTheSpanToTheRequestThread() throws Exception {
-    try (RunningServer server = RunningServer.telling(recorded)) {
+    try (RunningServer server = RunningServer.withTracing(recorded)) {
       server.create(JOB);
       assertEquals(List.of(OWN), server.scheduling.traces);
     }
@@ -110,7 +110,7 @@ class RequestTracesTest {
 
   @Test
   void ignoresAnInvalidTraceparent() throws Exception {
-    try (RunningServer server = RunningServer.telling(recorded)) {
+    try (RunningServer server = RunningServer.withTracing(recorded)) {
       get(server, "/jobs", "nonsense");
       get(server, "/jobs", CALLER.traceparent(), CALLER.traceparent());
     }
@@ -119,7 +119,7 @@ class RequestTracesTest {
 
   @Test
   void doesNotTraceProbesNodesOrUnknownPaths() throws Exception {
-    try (RunningServer server = RunningServer.telling(recorded)) {
+    try (RunningServer server = RunningServer.withTracing(recorded)) {
       for (String path : List.of("/health", "/health/live", "/metrics", "/cluster/self", "/x")) {
         get(server, path, CALLER.traceparent());
       }

@@ -19,7 +19,7 @@ class RandomCalendarTest {
     long seed = System.nanoTime();
     Random random = new Random(seed);
     for (int n = 0; n < FILES; n++) {
-      DrawnCalendar drawn = new DrawnCalendar(random);
+      GeneratedCalendar drawn = new GeneratedCalendar(random);
       ExcludedTimes times = Excluded.times(Excluded.read(drawn.file(), null), "Asia/Tokyo");
       for (int i = 0; i < 100; i++) {
         Instant at = drawn.instant();
@@ -37,7 +37,7 @@ class RandomCalendarTest {
     long seed = System.nanoTime();
     Random random = new Random(seed);
     for (int n = 0; n < CORRUPTED; n++) {
-      StringBuilder text = new StringBuilder(new DrawnCalendar(random).text());
+      StringBuilder text = new StringBuilder(new GeneratedCalendar(random).text());
       for (int i = random.nextInt(4); i >= 0; i--) {
         int from = random.nextInt(text.length());
         int to = Math.min(text.length(), from + random.nextInt(12));

@@ -15,7 +15,7 @@ import java.util.Random;
 
 /// A random calendar of series with moved, cancelled and removed instances, and the periods that it
 /// should exclude.
-final class DrawnCalendar {
+final class GeneratedCalendar {
   private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss");
   private static final List<String> ZONES =
       List.of("Europe/Berlin", "America/New_York", "Australia/Lord_Howe", "Asia/Kolkata");
@@ -28,7 +28,7 @@ final class DrawnCalendar {
   private final List<Span> spans = new ArrayList<>();
   private final List<String> events = new ArrayList<>();
 
-  DrawnCalendar(Random random) {
+  GeneratedCalendar(Random random) {
     this.random = random;
     for (int n = random.nextInt(3); n >= 0; n--) {
       addSeries("series" + n);
