@@ -72,9 +72,9 @@ final class Train {
     }
   }
 
-  private static void require(ApiClient.Answer answer) {
-    if (!answer.isOk()) {
-      throw new IllegalStateException(answer.status() + " " + answer.body());
+  private static void require(ApiClient.Response response) {
+    if (!response.isOk()) {
+      throw new IllegalStateException(response.status() + " " + response.body());
     }
   }
 

@@ -50,7 +50,9 @@ final class Alertmanager implements AutoCloseable {
   private static String awaitAddress(Path log) throws Exception {
     Matcher listening = LISTENING.matcher("");
     Await.until(
-        Clusters.PATIENCE, () -> listening.reset(Files.readString(log)).find(), () -> "see " + log);
+        Clusters.WAIT_TIMEOUT,
+        () -> listening.reset(Files.readString(log)).find(),
+        () -> "see " + log);
     return listening.group(1);
   }
 

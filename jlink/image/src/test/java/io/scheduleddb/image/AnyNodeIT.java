@@ -1,10 +1,10 @@
 package io.scheduleddb.image;
 
-import static io.scheduleddb.image.Clusters.PATIENCE;
+import static io.scheduleddb.image.Clusters.WAIT_TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.scheduleddb.testkit.cluster.ApiClient.Answer;
+import io.scheduleddb.testkit.cluster.ApiClient.Response;
 import io.scheduleddb.testkit.cluster.ServerCluster;
 import io.scheduleddb.testkit.cluster.ServerProcess;
 import io.scheduleddb.testkit.receiver.CollectedSpan;
@@ -27,7 +27,7 @@ class AnyNodeIT {
   void everyNodeWritesReadsAndCancels() throws Exception {
     try (Collector collector = new Collector();
         ServerCluster cluster = traced(collector)) {
-      ServerProcess leader = cluster.form(PATIENCE);
+      ServerProcess leader = cluster.form(WAIT_TIMEOUT);
       List<ServerProcess> followers = cluster.others(leader);
       for (int round = 0; round < ROUNDS; round++) {
         for (ServerProcess writer : cluster.nodes()) {
@@ -56,14 +56,14 @@ class AnyNodeIT {
   private static void assertForwardingIsTraced(
       Collector collector, ServerProcess asked, ServerProcess leader) throws Exception {
     NodeUnderTest.until(() -> {
-      List<CollectedSpan> applied = told(collector, "apply", asked);
-      return told(collector, "propose", asked).stream()
+      List<CollectedSpan> applied = spans(collector, "apply", asked);
+      return spans(collector, "propose", asked).stream()
           .filter(propose -> propose.attribute("scheduled_db.leader").equals(leader.node()))
           .anyMatch(propose -> applied.stream().anyMatch(apply -> apply.isChildOf(propose)));
     });
   }
 
-  private static List<CollectedSpan> told(Collector collector, String name, ServerProcess node) {
+  private static List<CollectedSpan> spans(Collector collector, String name, ServerProcess node) {
     return collector.spans(name).stream()
         .filter(span -> node.node().equals(span.resource().get("service.instance.id")))
         .toList();
@@ -71,14 +71,14 @@ class AnyNodeIT {
 
   private static void assertSees(
       ServerProcess node, String job, String query, Map<String, String> headers) throws Exception {
-    Answer answer = node.api().send("GET", "/jobs/" + job + query, "", headers);
-    assertEquals(200, answer.status(), () -> node.node() + " " + job + query + answer.body());
+    Response response = node.api().send("GET", "/jobs/" + job + query, "", headers);
+    assertEquals(200, response.status(), () -> node.node() + " " + job + query + response.body());
   }
 
   private static void cancelsOnOneFollowerWhatTheOtherCreated(
       ServerProcess first, ServerProcess second, ServerProcess leader) throws Exception {
     Clusters.create(first, "unwanted");
-    Answer cancelled = second.api().post("/jobs/unwanted/cancel", "{}");
+    Response cancelled = second.api().post("/jobs/unwanted/cancel", "{}");
     assertEquals(200, cancelled.status(), cancelled.body());
     for (ServerProcess node : List.of(first, second, leader)) {
       String status = node.api().get("/jobs/unwanted/status").body();

@@ -1,11 +1,11 @@
 package io.scheduleddb.image;
 
-import static io.scheduleddb.image.Clusters.PATIENCE;
+import static io.scheduleddb.image.Clusters.WAIT_TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.scheduleddb.testkit.cluster.ApiClient.Answer;
+import io.scheduleddb.testkit.cluster.ApiClient.Response;
 import io.scheduleddb.testkit.cluster.Network;
 import io.scheduleddb.testkit.cluster.ServerCluster;
 import io.scheduleddb.testkit.cluster.ServerProcess;
@@ -24,7 +24,7 @@ class ApiKeysIT {
 
   @TempDir private Path folder;
 
-  private static Answer send(
+  private static Response send(
       ServerProcess node, String key, String method, String path, String body) throws Exception {
     return node.api().send(method, path, body, Map.of("Authorization", "Bearer " + key));
   }
@@ -39,12 +39,12 @@ class ApiKeysIT {
     Map<String, String> settings = Map.of("ADMIN_KEY_FILE", file.toString());
     try (ServerCluster cluster =
         new ServerCluster(Clusters.options(folder, settings), Network.loopback(), 3)) {
-      ServerProcess leader = cluster.form(PATIENCE);
+      ServerProcess leader = cluster.form(WAIT_TIMEOUT);
       ServerProcess first = cluster.others(leader).getFirst();
       ServerProcess last = cluster.others(leader).getLast();
       assertEquals(401, read(first, "none"));
       String body = "{\"name\":\"ci\",\"scopes\":[\"read\",\"write\"]}";
-      Answer issued = send(first, ADMIN, "POST", "/keys", body);
+      Response issued = send(first, ADMIN, "POST", "/keys", body);
       assertEquals(201, issued.status(), issued.body());
       String key = String.valueOf(issued.json().get("key"));
       for (ServerProcess node : cluster.nodes()) {
@@ -54,7 +54,7 @@ class ApiKeysIT {
       NodeUnderTest.until(
           () -> send(last, key, "POST", "/jobs", "{" + Clusters.LATER + "}").status() == 201);
       Path backup = folder.resolve("backup.db");
-      assertEquals(0, last.run(PATIENCE, "backup", "--output", backup.toString()));
+      assertEquals(0, last.run(WAIT_TIMEOUT, "backup", "--output", backup.toString()));
       assertFalse(holds(backup, key.substring(17)), "the secret is in the backup");
       String path = "/keys/" + issued.json().get("id");
       assertEquals(204, send(last, ADMIN, "DELETE", path, "").status());

@@ -1,11 +1,11 @@
 package io.scheduleddb.image;
 
 import static io.scheduleddb.image.NodeUnderTest.IMAGE;
-import static io.scheduleddb.image.NodeUnderTest.PATIENCE;
+import static io.scheduleddb.image.NodeUnderTest.WAIT_TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.scheduleddb.testkit.cluster.ApiClient.Answer;
+import io.scheduleddb.testkit.cluster.ApiClient.Response;
 import io.scheduleddb.testkit.cluster.ServerProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +21,7 @@ class AuditIT {
 
   @TempDir private Path folder;
 
-  private static Answer send(ServerProcess node, String method, String path, String body)
+  private static Response send(ServerProcess node, String method, String path, String body)
       throws Exception {
     return node.api().send(method, path, body, Map.of("Authorization", "Bearer " + ADMIN));
   }
@@ -37,22 +37,23 @@ class AuditIT {
     Map<String, String> settings =
         Map.of("ADMIN_KEY_FILE", file.toString(), "CLUSTER_TOKEN", "the-token-of-the-cluster");
     try (ServerProcess node = ServerProcess.started(IMAGE, folder, settings)) {
-      node.awaitHealthy(PATIENCE);
+      node.awaitHealthy(WAIT_TIMEOUT);
       String job = "{\"id\":\"nightly\"," + Clusters.LATER + "}";
       assertEquals(201, send(node, "POST", "/jobs", job).status());
       assertEquals(204, send(node, "DELETE", "/jobs/nightly", "").status());
       Map<String, String> wrong = Map.of("Authorization", "Bearer wrong");
       assertEquals(401, node.api().send("GET", "/jobs", "", wrong).status());
       Path backup = folder.resolve("backup.db");
-      assertEquals(0, node.run(PATIENCE, "backup", "--output", backup.toString()));
+      assertEquals(0, node.run(WAIT_TIMEOUT, "backup", "--output", backup.toString()));
       NodeUnderTest.until(() -> log(node).contains("GET /backup"));
       NodeUnderTest.until(() -> log(node).contains("unauthorized"));
       String log = log(node);
       assertTrue(log.contains("\"action\":\"POST /jobs\",\"subject\":\"nightly\""), log);
       assertTrue(log.contains("\"action\":\"DELETE /jobs/{id}\",\"subject\":\"nightly\""), log);
-      assertEquals(0, node.run(PATIENCE, "audit", "verify"));
+      assertEquals(0, node.run(WAIT_TIMEOUT, "audit", "verify"));
       String other = "1:" + "0".repeat(64);
-      assertTrue(node.run(PATIENCE, "audit", "verify", "--known", other) > 0, "a hash is missing");
+      assertTrue(
+          node.run(WAIT_TIMEOUT, "audit", "verify", "--known", other) > 0, "a hash is missing");
     }
   }
 }

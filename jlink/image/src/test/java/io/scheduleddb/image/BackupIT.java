@@ -1,6 +1,6 @@
 package io.scheduleddb.image;
 
-import static io.scheduleddb.image.Clusters.PATIENCE;
+import static io.scheduleddb.image.Clusters.WAIT_TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,7 +9,7 @@ import io.scheduleddb.testkit.cluster.ApiClient;
 import io.scheduleddb.testkit.cluster.Await;
 import io.scheduleddb.testkit.cluster.ServerCluster;
 import io.scheduleddb.testkit.cluster.ServerProcess;
-import io.scheduleddb.testkit.receiver.Behaviour;
+import io.scheduleddb.testkit.receiver.Behavior;
 import io.scheduleddb.testkit.receiver.Received;
 import io.scheduleddb.testkit.receiver.Receiver;
 import java.io.IOException;
@@ -44,14 +44,14 @@ class BackupIT {
       Left left = backUpAndLose(receiver, backup);
       try (ServerCluster cluster = Clusters.withSteadyLeader(folder.resolve("new"), 3, Map.of())) {
         ServerProcess first = cluster.node(1);
-        assertEquals(0, first.run(PATIENCE, "restore", backup.toString()), first::lastOutput);
+        assertEquals(0, first.run(WAIT_TIMEOUT, "restore", backup.toString()), first::lastOutput);
         first.start();
-        cluster.awaitMembers(PATIENCE, List.of(first));
+        cluster.awaitMembers(WAIT_TIMEOUT, List.of(first));
         cluster.node(2).start();
         cluster.node(3).start();
-        cluster.awaitMembers(PATIENCE, cluster.nodes());
+        cluster.awaitMembers(WAIT_TIMEOUT, cluster.nodes());
         assertHolds(cluster.node(3).api(), left);
-        NodeUnderTest.until(() -> answered(receiver, "again").size() == 2);
+        NodeUnderTest.until(() -> responded(receiver, "again").size() == 2);
         assertJobsContinue(receiver, cluster.node(2));
       }
     }
@@ -64,26 +64,28 @@ class BackupIT {
 
   private Left backUpAndLose(Receiver receiver, Path backup) throws Exception {
     try (ServerCluster cluster = Clusters.withSteadyLeader(folder.resolve("old"), 3, Map.of())) {
-      ServerProcess leader = cluster.form(PATIENCE);
+      ServerProcess leader = cluster.form(WAIT_TIMEOUT);
       ServerProcess follower = cluster.others(leader).getFirst();
       create(leader, receiver, "done", "\"delay\":\"0s\"");
       NodeUnderTest.until(() -> leader.api().get("/jobs/done").body().contains("\"completed\""));
       Queue<String> acknowledged = new ConcurrentLinkedQueue<>();
       AtomicBoolean enough = new AtomicBoolean();
       Thread writer = Thread.ofVirtual().start(() -> write(leader, acknowledged, enough));
-      receiver.on("/again", Behaviour.status(503));
+      receiver.on("/again", Behavior.status(503));
       create(leader, receiver, "again", "\"delay\":\"0s\"," + SOON_AGAIN);
       create(leader, receiver, "tick", "\"interval\":\"1s\",\"delivery\":\"at_most_once\"");
-      Await.until(PATIENCE, () -> acknowledged.size() > 50, () -> "write under way");
+      Await.until(WAIT_TIMEOUT, () -> acknowledged.size() > 50, () -> "write under way");
       List<String> before = List.copyOf(acknowledged);
       String ledger = leader.api().get("/jobs/done/executions").body();
       assertEquals(
-          0, follower.run(PATIENCE, "backup", "--output", backup.toString()), follower::lastOutput);
+          0,
+          follower.run(WAIT_TIMEOUT, "backup", "--output", backup.toString()),
+          follower::lastOutput);
       assertEquals(List.of(), partials());
-      int ticks = answered(receiver, "tick").size();
-      receiver.on("/again", Behaviour.status(200));
+      int ticks = responded(receiver, "tick").size();
+      receiver.on("/again", Behavior.status(200));
       NodeUnderTest.until(() ->
-          answered(receiver, "again").size() == 1 && answered(receiver, "tick").size() > ticks);
+          responded(receiver, "again").size() == 1 && responded(receiver, "tick").size() > ticks);
       enough.set(true);
       writer.join();
       return new Left(before, ledger, id(leader.api()));
@@ -118,7 +120,7 @@ class BackupIT {
     return String.valueOf(api.get("/cluster/self").json().get("cluster_id"));
   }
 
-  private static List<Received> answered(Receiver receiver, String job) {
+  private static List<Received> responded(Receiver receiver, String job) {
     return receiver.received().stream()
         .filter(call -> call.job().equals(job) && call.status() == 200)
         .toList();
@@ -137,15 +139,15 @@ class BackupIT {
   /// Calls that the old cluster made after the backup are repeated with a higher fence if the job
   /// allows it. The other jobs continue.
   private static void assertJobsContinue(Receiver receiver, ServerProcess node) throws Exception {
-    List<Received> again = answered(receiver, "again");
+    List<Received> again = responded(receiver, "again");
     assertEquals(again.getFirst().webhookId(), again.getLast().webhookId());
     assertTrue(again.getLast().fence() > again.getFirst().fence(), again::toString);
-    int before = answered(receiver, "tick").size();
-    NodeUnderTest.until(() -> answered(receiver, "tick").size() > before);
-    List<Received> ticks = answered(receiver, "tick");
+    int before = responded(receiver, "tick").size();
+    NodeUnderTest.until(() -> responded(receiver, "tick").size() > before);
+    List<Received> ticks = responded(receiver, "tick");
     assertEquals(ticks.size(), ticks.stream().map(Received::webhookId).distinct().count());
     assertTrue(ticks.getLast().fence() > again.getFirst().fence(), ticks::toString);
-    assertEquals(1, answered(receiver, "done").size());
+    assertEquals(1, responded(receiver, "done").size());
     Clusters.create(node, "after");
   }
 
@@ -153,11 +155,12 @@ class BackupIT {
   void worksThroughPipesAndRejectsAnInvalidRestore() throws Exception {
     Path backup = folder.resolve("piped.db");
     try (ServerCluster cluster = Clusters.loopback(folder.resolve("old"), 1)) {
-      ServerProcess node = cluster.form(PATIENCE);
+      ServerProcess node = cluster.form(WAIT_TIMEOUT);
       Clusters.create(node, "kept");
-      assertEquals(0, node.pipe(PATIENCE, Path.of("/dev/null"), backup, "backup", "--output", "-"));
+      assertEquals(
+          0, node.pipe(WAIT_TIMEOUT, Path.of("/dev/null"), backup, "backup", "--output", "-"));
       Path report = folder.resolve("report");
-      assertEquals(0, node.pipe(PATIENCE, backup, report, "restore", "--check", "-"));
+      assertEquals(0, node.pipe(WAIT_TIMEOUT, backup, report, "restore", "--check", "-"));
       assertTrue(Files.readString(report).contains("jobs: 1, 1 pending"), Files.readString(report));
       assertSays(node, 0, "It is the leader.", "health");
       node.set("CLUSTER_TOKEN", "another-token");
@@ -170,23 +173,23 @@ class BackupIT {
       try (RandomAccessFile file = new RandomAccessFile(cut.toFile(), "rw")) {
         file.setLength(file.length() - 5000);
       }
-      assertEquals(BAD_DATA, node.pipe(PATIENCE, cut, folder.resolve("out"), "restore", "-"));
+      assertEquals(BAD_DATA, node.pipe(WAIT_TIMEOUT, cut, folder.resolve("out"), "restore", "-"));
       // Simulate a crash during a restore.
       Files.writeString(node.data().resolve("restore.properties"), "");
       Files.createDirectories(node.data().resolve("state/half"));
       node.start();
-      assertEquals(WRONG_SETTING, node.awaitEnd(PATIENCE));
+      assertEquals(WRONG_SETTING, node.awaitEnd(WAIT_TIMEOUT));
       assertTrue(node.lastOutput().contains("an incomplete restore"));
-      assertEquals(0, node.pipe(PATIENCE, backup, folder.resolve("out"), "restore", "-"));
+      assertEquals(0, node.pipe(WAIT_TIMEOUT, backup, folder.resolve("out"), "restore", "-"));
       assertSays(node, WRONG_SETTING, "isn't empty", "restore", backup.toString());
-      assertEquals(node, cluster.form(PATIENCE));
+      assertEquals(node, cluster.form(WAIT_TIMEOUT));
       assertEquals(200, node.api().get("/jobs/kept").status());
     }
   }
 
   private static void assertSays(ServerProcess node, int exitCode, String what, String... arguments)
       throws Exception {
-    assertEquals(exitCode, node.run(PATIENCE, arguments), node::lastOutput);
+    assertEquals(exitCode, node.run(WAIT_TIMEOUT, arguments), node::lastOutput);
     assertTrue(node.lastOutput().contains(what), node::lastOutput);
   }
 }

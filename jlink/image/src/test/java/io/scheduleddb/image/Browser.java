@@ -25,7 +25,7 @@ import org.openqa.selenium.logging.LoggingPreferences;
 
 /// Drives Chromium like a user would, finding elements by their visible text or label.
 final class Browser implements AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration WAIT_TIMEOUT = Duration.ofSeconds(20);
 
   /// Matches a clickable element whose text or accessible name is `%s`.
   private static final String BUTTON =
@@ -168,7 +168,8 @@ final class Browser implements AutoCloseable {
   }
 
   private void await(Await.Condition<Exception> condition, String what) throws Exception {
-    Await.until(PATIENCE, () -> holds(condition), () -> "no " + what + " on the page:\n" + text());
+    Await.until(
+        WAIT_TIMEOUT, () -> holds(condition), () -> "no " + what + " on the page:\n" + text());
   }
 
   private static boolean holds(Await.Condition<Exception> condition) throws Exception {

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.testkit.cluster.ApiClient;
-import io.scheduleddb.testkit.receiver.Behaviour;
+import io.scheduleddb.testkit.receiver.Behavior;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,7 +39,7 @@ class BulkActionsIT {
   @BeforeAll
   static void start() throws Exception {
     node = new NodeUnderTest(folder);
-    node.receiver.on("/broken", Behaviour.status(500));
+    node.receiver.on("/broken", Behavior.status(500));
     api = node.api;
   }
 
@@ -131,7 +131,7 @@ class BulkActionsIT {
               "{\"webhook_url\":\"" + node.receiver.url("/other") + "\"}",
               "{\"timestamp\":\"" + before.get("timestamp") + "\",\"time_zone\":\"Asia/Tokyo\"}",
               "{\"labels\":{\"a\":\"b\"},\"timeout\":\"5s\",\"jitter\":\"1s\"}")) {
-        ApiClient.Answer after = api.send("PATCH", path, patch, Map.of());
+        ApiClient.Response after = api.send("PATCH", path, patch, Map.of());
         assertTrue(after.body().contains("\"payload\":" + PAYLOAD), after.body());
         for (String field : List.of("status", "timestamp", "next_due", "next_attempt_at")) {
           assertEquals(before.get(field), after.json().get(field), id + " " + patch + " " + field);

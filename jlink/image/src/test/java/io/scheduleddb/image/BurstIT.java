@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.testkit.cluster.ApiClient;
 import io.scheduleddb.testkit.cluster.ServerProcess;
-import io.scheduleddb.testkit.receiver.Behaviour;
+import io.scheduleddb.testkit.receiver.Behavior;
 import io.scheduleddb.testkit.receiver.Received;
 import io.scheduleddb.testkit.receiver.Receiver;
 import java.nio.file.Path;
@@ -33,11 +33,11 @@ class BurstIT {
   void deliversTenThousandAtOneInstantOnceInASmallHeap() throws Exception {
     Map<String, String> settings = Map.of("SCHEDULED_DB_JVM_OPTIONS", "-Xmx96m");
     CountDownLatch arrived = new CountDownLatch(JOBS);
-    Behaviour counting = Behaviour.counting(arrived, Behaviour.status(200));
+    Behavior counting = Behavior.counting(arrived, Behavior.status(200));
     try (Receiver good = new Receiver().on("/", counting);
-        Receiver hangs = new Receiver().on("/", Behaviour.hang());
+        Receiver hangs = new Receiver().on("/", Behavior.hang());
         ServerProcess node = ServerProcess.started(NodeUnderTest.IMAGE, folder, settings);
-        ApiClient api = new ApiClient(node.awaitHealthy(NodeUnderTest.PATIENCE).url())) {
+        ApiClient api = new ApiClient(node.awaitHealthy(NodeUnderTest.WAIT_TIMEOUT).url())) {
       Instant due = Instant.now().plusSeconds(8).truncatedTo(ChronoUnit.MILLIS);
       create(api, "h", HANGING, due, hangs.url("/"));
       create(api, "g", JOBS, due, good.url("/"));
@@ -62,8 +62,8 @@ class BurstIT {
         IntStream.range(0, count)
             .mapToObj(i -> "{\"id\":\"" + name + i + '"' + rest)
             .collect(Collectors.joining(",", "[", "]"));
-    ApiClient.Answer answer = api.post("/jobs/batch", jobs);
-    assertEquals(count, ((Number) answer.json().get("created")).intValue(), answer.body());
+    ApiClient.Response response = api.post("/jobs/batch", jobs);
+    assertEquals(count, ((Number) response.json().get("created")).intValue(), response.body());
   }
 
   private static int completed(ApiClient api) throws Exception {

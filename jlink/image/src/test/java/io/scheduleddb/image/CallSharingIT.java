@@ -1,12 +1,12 @@
 package io.scheduleddb.image;
 
-import static io.scheduleddb.image.Clusters.PATIENCE;
+import static io.scheduleddb.image.Clusters.WAIT_TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.testkit.cluster.ServerCluster;
 import io.scheduleddb.testkit.cluster.ServerProcess;
-import io.scheduleddb.testkit.receiver.Behaviour;
+import io.scheduleddb.testkit.receiver.Behavior;
 import io.scheduleddb.testkit.receiver.Received;
 import io.scheduleddb.testkit.receiver.Receiver;
 import java.nio.file.Files;
@@ -40,8 +40,8 @@ class CallSharingIT {
     Map<String, String> settings = Map.of("SECRETS_KEY_FILE", key.toString());
     try (ServerCluster cluster = Clusters.withSteadyLeader(folder, 3, settings);
         Receiver receiver =
-            new Receiver().on("/known", Behaviour.late(SLOW, Behaviour.status(200)))) {
-      ServerProcess leader = cluster.form(PATIENCE);
+            new Receiver().on("/known", Behavior.late(SLOW, Behavior.status(200)))) {
+      ServerProcess leader = cluster.form(WAIT_TIMEOUT);
       String secret = "{\"value\":\"known\"}";
       assertEquals(201, leader.api().send("PUT", "/secrets/path", secret, Map.of()).status());
       burst(leader, "a", receiver);
@@ -51,9 +51,9 @@ class CallSharingIT {
 
       CountDownLatch arrivals = new CountDownLatch(JOBS);
       CountDownLatch killed = new CountDownLatch(1);
-      receiver.on("/known", Behaviour.counting(arrivals, after(killed)));
+      receiver.on("/known", Behavior.counting(arrivals, after(killed)));
       burst(leader, "b", receiver);
-      assertTrue(arrivals.await(PATIENCE.toSeconds(), TimeUnit.SECONDS));
+      assertTrue(arrivals.await(WAIT_TIMEOUT.toSeconds(), TimeUnit.SECONDS));
       helping(cluster.others(leader)).kill();
       killed.countDown();
       NodeUnderTest.until(() -> completed(leader) == 2 * JOBS);
@@ -64,11 +64,11 @@ class CallSharingIT {
     }
   }
 
-  private static Behaviour after(CountDownLatch event) {
-    Behaviour ok = Behaviour.status(200);
+  private static Behavior after(CountDownLatch event) {
+    Behavior ok = Behavior.status(200);
     return (out, closed) -> {
       event.await();
-      return ok.answer(out, closed);
+      return ok.respond(out, closed);
     };
   }
 

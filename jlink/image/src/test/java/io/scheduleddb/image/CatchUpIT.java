@@ -1,10 +1,10 @@
 package io.scheduleddb.image;
 
-import static io.scheduleddb.image.Clusters.PATIENCE;
+import static io.scheduleddb.image.Clusters.WAIT_TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.scheduleddb.testkit.cluster.ApiClient.Answer;
+import io.scheduleddb.testkit.cluster.ApiClient.Response;
 import io.scheduleddb.testkit.cluster.NodeStatus;
 import io.scheduleddb.testkit.cluster.Operator;
 import io.scheduleddb.testkit.cluster.ServerCluster;
@@ -44,9 +44,9 @@ class CatchUpIT {
 
   @Test
   void aLaggingNodeAndANewNodeCatchUpFromASnapshot() throws Exception {
-    Duration patience = PATIENCE.multipliedBy(5);
+    Duration timeout = WAIT_TIMEOUT.multipliedBy(5);
     try (ServerCluster cluster = Clusters.loopback(folder, 3)) {
-      ServerProcess leader = cluster.form(PATIENCE);
+      ServerProcess leader = cluster.form(WAIT_TIMEOUT);
       fill(cluster, "small", Clusters.soak("jobs", 2_000), MANY, "");
       ServerProcess away = cluster.others(leader).getFirst();
       long knows = Objects.requireNonNull(NodeStatus.of(away.api())).appliedIndex();
@@ -56,11 +56,11 @@ class CatchUpIT {
       assertTrue(firstInLog(leader) > knows + 1, "the log wasn't cut: " + firstInLog(leader));
 
       away.start();
-      cluster.awaitMembers(patience, cluster.nodes());
+      cluster.awaitMembers(timeout, cluster.nodes());
       cluster.add(Map.of()).start();
-      cluster.awaitMembers(patience, cluster.nodes());
+      cluster.awaitMembers(timeout, cluster.nodes());
       Operator operator = new Operator(away.api());
-      assertEquals(1, operator.contentHashes(cluster.nodes(), patience).size());
+      assertEquals(1, operator.contentHashes(cluster.nodes(), timeout).size());
       Clusters.create(cluster.node(4), "after");
     }
   }
@@ -89,13 +89,13 @@ class CatchUpIT {
 
   private static void create(ServerProcess node, String id, String more) throws Exception {
     String job = "{\"id\":\"" + id + "\"," + Clusters.LATER + more + "}";
-    Answer answer = node.api().post("/jobs", job);
+    Response response = node.api().post("/jobs", job);
     boolean mayExist = false;
-    while (answer.status() == 429 || answer.status() == 503) {
-      mayExist |= answer.status() == 503;
-      answer = node.api().post("/jobs", job);
+    while (response.status() == 429 || response.status() == 503) {
+      mayExist |= response.status() == 503;
+      response = node.api().post("/jobs", job);
     }
-    assertTrue(answer.isOk() || mayExist && answer.status() == 409, answer.body());
+    assertTrue(response.isOk() || mayExist && response.status() == 409, response.body());
   }
 
   /// Returns the first index in a node's log, from the segment names `log_<first>-<last>` and

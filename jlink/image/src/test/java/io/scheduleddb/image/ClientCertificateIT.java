@@ -1,6 +1,6 @@
 package io.scheduleddb.image;
 
-import static io.scheduleddb.image.NodeUnderTest.PATIENCE;
+import static io.scheduleddb.image.NodeUnderTest.WAIT_TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -51,7 +51,7 @@ class ClientCertificateIT {
     settings.put("TLS_CLIENT_CA_FILE", clients.certificate().toString());
     settings.put("TLS_CLIENT_AUTH", "optional");
     try (ServerProcess node = ServerProcess.started(NodeUnderTest.IMAGE, folder, settings)) {
-      node.awaitHealthy(PATIENCE);
+      node.awaitHealthy(WAIT_TIMEOUT);
       SSLContext peer = context(nodes.certify("peer"), nodes);
       assertTrue(opensRaftPort(peer, node));
       assertTrue(send(peer, node, NODE_ROUTES.getFirst()).startsWith("HTTP/1.1 200"));

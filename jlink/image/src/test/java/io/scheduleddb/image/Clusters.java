@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.testkit.checker.Fault;
-import io.scheduleddb.testkit.cluster.ApiClient.Answer;
+import io.scheduleddb.testkit.cluster.ApiClient.Response;
 import io.scheduleddb.testkit.cluster.Await;
 import io.scheduleddb.testkit.cluster.NamespaceNetwork;
 import io.scheduleddb.testkit.cluster.Network;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Assumptions;
 /// Helpers for cluster tests. The tests are short by default, and `scripts/soak` extends them
 /// through system properties.
 final class Clusters {
-  static final Duration PATIENCE = Duration.ofSeconds(60);
+  static final Duration WAIT_TIMEOUT = Duration.ofSeconds(60);
 
   /// The fields of a job that is due in an hour, and so doesn't change during a test.
   static final String LATER = "\"delay\":\"1h\",\"webhook_url\":\"http://127.0.0.1:9/\"";
@@ -104,23 +104,23 @@ final class Clusters {
       throws Exception {
     Await.pause(Duration.ofSeconds(1));
     trial.harm(
-        Fault.Kind.STOP, node, () -> assertEquals(0, node.terminate(PATIENCE), node.output()));
+        Fault.Kind.STOP, node, () -> assertEquals(0, node.terminate(WAIT_TIMEOUT), node.output()));
     change.run();
     node.start();
-    cluster.awaitAgreed(PATIENCE, cluster.nodes());
+    cluster.awaitAgreed(WAIT_TIMEOUT, cluster.nodes());
   }
 
   /// Transfers leadership to a node and waits until all nodes agree.
   static void lead(ServerCluster cluster, ServerProcess node) throws Exception {
-    Answer answer = new Operator(node.api()).lead(node.node());
-    assertEquals(200, answer.status(), answer.body());
-    assertEquals(node, cluster.awaitAgreed(PATIENCE, cluster.nodes()));
+    Response response = new Operator(node.api()).lead(node.node());
+    assertEquals(200, response.status(), response.body());
+    assertEquals(node, cluster.awaitAgreed(WAIT_TIMEOUT, cluster.nodes()));
   }
 
   /// Creates a job through a node.
-  static Answer create(ServerProcess node, String id) throws Exception {
-    Answer answer = node.api().post("/jobs", "{\"id\":\"" + id + "\"," + LATER + "}");
-    assertEquals(201, answer.status(), answer.body());
-    return answer;
+  static Response create(ServerProcess node, String id) throws Exception {
+    Response response = node.api().post("/jobs", "{\"id\":\"" + id + "\"," + LATER + "}");
+    assertEquals(201, response.status(), response.body());
+    return response;
   }
 }

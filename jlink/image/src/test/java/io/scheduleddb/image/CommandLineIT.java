@@ -1,7 +1,7 @@
 package io.scheduleddb.image;
 
 import static io.scheduleddb.image.NodeUnderTest.IMAGE;
-import static io.scheduleddb.image.NodeUnderTest.PATIENCE;
+import static io.scheduleddb.image.NodeUnderTest.WAIT_TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -32,7 +32,7 @@ class CommandLineIT {
     node =
         ServerProcess.started(
             IMAGE, folder, Map.of("SECRETS_KEY_FILE", key.toString(), "SLOT_GAP", "1s"));
-    node.awaitHealthy(PATIENCE);
+    node.awaitHealthy(WAIT_TIMEOUT);
   }
 
   @AfterAll
@@ -151,10 +151,11 @@ class CommandLineIT {
             .start();
     try {
       Path log = folder.resolve("receiver.log");
-      Await.until(PATIENCE, () -> Files.readString(log).contains("on port " + port), log::toString);
+      Await.until(
+          WAIT_TIMEOUT, () -> Files.readString(log).contains("on port " + port), log::toString);
       run("scheduled-db jobs trigger cat", 0);
       Await.until(
-          PATIENCE,
+          WAIT_TIMEOUT,
           () -> run("scheduled-db jobs history cat", 0).contains("completed"),
           () -> "see " + log);
       assertTrue(run("scheduled-db jobs history cat -o json", 0).contains("input"));

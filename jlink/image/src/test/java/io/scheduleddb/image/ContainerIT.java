@@ -24,7 +24,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 @EnabledIfSystemProperty(named = Containers.IMAGE, matches = ".+")
 @Timeout(300)
 class ContainerIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration WAIT_TIMEOUT = Duration.ofSeconds(60);
 
   private static final String FAST = "--env=SLOT_GAP=1s";
   private static final String[] CLUSTER = {
@@ -47,7 +47,7 @@ class ContainerIT {
         nodes.add(containers.start(name, CLUSTER));
       }
       for (Container each : nodes) {
-        each.await("/health/ready", PATIENCE);
+        each.await("/health/ready", WAIT_TIMEOUT);
       }
       assertEquals(Set.of("n1", "n2", "n3"), status(nodes.getFirst()).memberNodes());
       try (Receiver receiver = new Receiver(containers.here())) {
@@ -63,9 +63,9 @@ class ContainerIT {
     create(others.getFirst(), job("before", "8s", receiver));
     lost.kill();
     create(others.getLast(), job("after", "1s", receiver));
-    Await.until(PATIENCE, () -> delivered(receiver, "before", "after"), others.get(0)::log);
+    Await.until(WAIT_TIMEOUT, () -> delivered(receiver, "before", "after"), others.get(0)::log);
     lost.startAgain();
-    lost.await("/health/ready", PATIENCE);
+    lost.await("/health/ready", WAIT_TIMEOUT);
     try (ApiClient api = lost.api()) {
       assertTrue(api.get("/jobs/after/status").body().contains("\"completed\""));
     }
@@ -73,7 +73,7 @@ class ContainerIT {
 
   private static void passesTheLeadershipOn(List<Container> nodes) throws Exception {
     Container leader = leader(nodes);
-    assertEquals(0, leader.stop(PATIENCE), leader::log);
+    assertEquals(0, leader.stop(WAIT_TIMEOUT), leader::log);
     // Without a leadership transfer, the election would outlast this request.
     String next = status(without(leader, nodes).getFirst()).leader();
     assertNotNull(next);
@@ -84,7 +84,7 @@ class ContainerIT {
   void runsOneUnprivilegedProcessAndHasDebuggingCommands() throws Exception {
     try (Containers containers = new Containers()) {
       Container node = containers.start("n1", FAST);
-      node.await("/health/ready", PATIENCE);
+      node.await("/health/ready", WAIT_TIMEOUT);
       assertTrue(node.exec("wget", "-qO-", "http://localhost:8080/health").contains("\"n1\""));
       assertTrue(node.exec("nslookup", Containers.NAME).contains(address(node)));
       for (String command : COMMANDS) {
@@ -105,12 +105,12 @@ class ContainerIT {
       Container writable = containers.startWritable("n2", FAST);
       try (Receiver receiver = new Receiver(containers.here())) {
         for (Container each : List.of(readOnly, writable)) {
-          each.await("/health/ready", PATIENCE);
+          each.await("/health/ready", WAIT_TIMEOUT);
           create(each, job(each.name(), "1s", receiver));
         }
-        Await.until(PATIENCE, () -> delivered(receiver, "n1", "n2"), readOnly::log);
+        Await.until(WAIT_TIMEOUT, () -> delivered(receiver, "n1", "n2"), readOnly::log);
       }
-      assertEquals(0, writable.stop(PATIENCE), writable::log);
+      assertEquals(0, writable.stop(WAIT_TIMEOUT), writable::log);
       // Podman mounts its own files there.
       List<String> written =
           writable.changes().stream()
@@ -158,8 +158,8 @@ class ContainerIT {
 
   private static void create(Container node, String job) throws Exception {
     try (ApiClient api = node.api()) {
-      ApiClient.Answer answer = api.post("/jobs", job);
-      assertEquals(201, answer.status(), answer.body());
+      ApiClient.Response response = api.post("/jobs", job);
+      assertEquals(201, response.status(), response.body());
     }
   }
 

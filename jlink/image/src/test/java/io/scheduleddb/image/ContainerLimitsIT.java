@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.scheduleddb.image.Containers.Container;
 import io.scheduleddb.testkit.cluster.ApiClient;
 import io.scheduleddb.testkit.cluster.Await;
-import io.scheduleddb.testkit.receiver.Behaviour;
+import io.scheduleddb.testkit.receiver.Behavior;
 import io.scheduleddb.testkit.receiver.Receiver;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 @EnabledIfSystemProperty(named = Containers.IMAGE, matches = ".+")
 @Timeout(300)
 class ContainerLimitsIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration WAIT_TIMEOUT = Duration.ofSeconds(60);
 
   /// The time that the startup probe allows: 60 attempts, two seconds apart.
   private static final Duration START = Duration.ofSeconds(120);
@@ -44,7 +44,7 @@ class ContainerLimitsIT {
     try (Containers containers = new Containers(MEMORY)) {
       Container node = containers.start("n1", "--cpus=0.2");
       Duration started = node.await("/health/started", START);
-      Duration ready = started.plus(node.await("/health/ready", PATIENCE));
+      Duration ready = started.plus(node.await("/health/ready", WAIT_TIMEOUT));
       System.out.printf(
           "on 0.2 CPU and %s: started after %d ms, ready after %d ms, takes %s%n",
           MEMORY, started.toMillis(), ready.toMillis(), mostMemory(node));
@@ -54,15 +54,15 @@ class ContainerLimitsIT {
   @Test
   void staysWithinItsMemoryLimitDuringALargeBurst() throws Exception {
     CountDownLatch delivered = new CountDownLatch(JOBS);
-    Behaviour counting = Behaviour.counting(delivered, Behaviour.status(200));
+    Behavior counting = Behavior.counting(delivered, Behavior.status(200));
     try (Containers containers = new Containers(UNDER_LOAD)) {
       Container node = containers.start("n1", "--cpus=1");
-      node.await("/health/ready", PATIENCE);
+      node.await("/health/ready", WAIT_TIMEOUT);
       try (Receiver receiver = new Receiver(containers.here()).on("/", counting);
           ApiClient api = node.api()) {
         create(api, receiver.url("/"));
         Await.until(
-            PATIENCE.multipliedBy(2),
+            WAIT_TIMEOUT.multipliedBy(2),
             () -> delivered.getCount() == 0 || !node.isRunning(),
             () -> delivered.getCount() + " aren't delivered");
       }

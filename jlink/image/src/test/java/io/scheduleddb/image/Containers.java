@@ -86,9 +86,9 @@ final class Containers implements AutoCloseable {
     }
 
     /// Waits until a GET of `path` returns 200, and returns how long that took.
-    Duration await(String path, Duration patience) throws InterruptedException, TimeoutException {
+    Duration await(String path, Duration timeout) throws InterruptedException, TimeoutException {
       try (ApiClient api = api()) {
-        Duration took = Await.until(patience, () -> !isRunning() || answers(api, path), this::log);
+        Duration took = Await.until(timeout, () -> !isRunning() || responses(api, path), this::log);
         if (!isRunning()) {
           throw new IllegalStateException(name + " has ended: " + log());
         }
@@ -96,7 +96,7 @@ final class Containers implements AutoCloseable {
       }
     }
 
-    private static boolean answers(ApiClient api, String path) throws InterruptedException {
+    private static boolean responses(ApiClient api, String path) throws InterruptedException {
       try {
         return api.get(path).status() == 200;
       } catch (IOException e) {

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.testkit.cluster.ApiClient;
-import io.scheduleddb.testkit.receiver.Behaviour;
+import io.scheduleddb.testkit.receiver.Behavior;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -44,7 +44,7 @@ class DashboardEditingIT {
   }
 
   private static void send(String method, String path, String body) throws Exception {
-    ApiClient.Answer response = api.send(method, path, body, Map.of());
+    ApiClient.Response response = api.send(method, path, body, Map.of());
     assertTrue(response.isOk(), response.body());
   }
 
@@ -188,7 +188,7 @@ class DashboardEditingIT {
 
   @Test
   void aNotificationRuleSurvivesEditingAndItsFailureIsShown() throws Exception {
-    node.receiver.on("/gone", Behaviour.status(404));
+    node.receiver.on("/gone", Behavior.status(404));
     String rule =
         "{\"url\":\"%s\",\"format\":\"slack\",\"headers\":{\"X-Team\":\"a\"},\"after\":1}"
             .formatted(node.receiver.url("/gone"));

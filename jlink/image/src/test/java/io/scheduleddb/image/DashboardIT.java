@@ -1,14 +1,14 @@
 package io.scheduleddb.image;
 
 import static io.scheduleddb.image.NodeUnderTest.IMAGE;
-import static io.scheduleddb.image.NodeUnderTest.PATIENCE;
+import static io.scheduleddb.image.NodeUnderTest.WAIT_TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.testkit.cluster.ApiClient;
 import io.scheduleddb.testkit.cluster.ServerProcess;
-import io.scheduleddb.testkit.receiver.Behaviour;
+import io.scheduleddb.testkit.receiver.Behavior;
 import io.scheduleddb.testkit.receiver.Receiver;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,9 +41,9 @@ class DashboardIT {
   @BeforeAll
   static void start() throws Exception {
     Browser.requireInstalled();
-    receiver = new Receiver().on("/broken", Behaviour.status(500));
+    receiver = new Receiver().on("/broken", Behavior.status(500));
     node = ServerProcess.started(IMAGE, folder, Map.of("SLOT_GAP", "1s"));
-    api = node.awaitHealthy(PATIENCE).api();
+    api = node.awaitHealthy(WAIT_TIMEOUT).api();
     String reminders =
         IntStream.range(0, REMINDERS)
             .mapToObj(i ->
@@ -68,8 +68,8 @@ class DashboardIT {
   }
 
   private static void create(String json) throws Exception {
-    ApiClient.Answer answer = api.post("/jobs", json);
-    assertEquals(201, answer.status(), answer.body());
+    ApiClient.Response response = api.post("/jobs", json);
+    assertEquals(201, response.status(), response.body());
   }
 
   @Test
@@ -81,7 +81,7 @@ class DashboardIT {
             + "\"}");
     NodeUnderTest.until(() -> api.get("/jobs/invoice").body().contains("\"status\":\"failed\""));
     browser.open("failures").type("Label", "customer:42").sees("1 attempt");
-    receiver.on("/broken", Behaviour.status(204));
+    receiver.on("/broken", Behavior.status(204));
     browser.click("Redeliver all").sees("Redeliver 1 execution?").confirm("Redeliver");
     browser.sees("1 execution queued for redelivery.");
     NodeUnderTest.until(() -> api.get("/jobs/invoice").body().contains("\"completed\""));
@@ -224,7 +224,7 @@ class DashboardIT {
     Path file = Files.writeString(folder.resolve("admin.key"), "the-key-of-the-administrator");
     Map<String, String> settings = Map.of("ADMIN_KEY_FILE", file.toString(), "NODE_ID", "n2");
     try (ServerProcess guarded = ServerProcess.started(IMAGE, folder.resolve("guarded"), settings);
-        Browser other = new Browser(guarded.awaitHealthy(PATIENCE).url())) {
+        Browser other = new Browser(guarded.awaitHealthy(WAIT_TIMEOUT).url())) {
       String wanted = "{\"name\":\"office\",\"scopes\":[\"read\"]}";
       String key = String.valueOf(guarded.api().post("/keys", wanted).json().get("key"));
       other

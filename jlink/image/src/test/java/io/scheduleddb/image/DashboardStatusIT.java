@@ -1,7 +1,7 @@
 package io.scheduleddb.image;
 
 import static io.scheduleddb.image.NodeUnderTest.IMAGE;
-import static io.scheduleddb.image.NodeUnderTest.PATIENCE;
+import static io.scheduleddb.image.NodeUnderTest.WAIT_TIMEOUT;
 import static io.scheduleddb.image.NodeUnderTest.until;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.testkit.cluster.ApiClient;
 import io.scheduleddb.testkit.cluster.ServerProcess;
-import io.scheduleddb.testkit.receiver.Behaviour;
+import io.scheduleddb.testkit.receiver.Behavior;
 import io.scheduleddb.testkit.receiver.Received;
 import io.scheduleddb.testkit.receiver.Receiver;
 import java.nio.file.Files;
@@ -35,12 +35,12 @@ class DashboardStatusIT {
   @BeforeAll
   static void start() throws Exception {
     Browser.requireInstalled();
-    receiver = new Receiver().on("/broken", Behaviour.status(500));
+    receiver = new Receiver().on("/broken", Behavior.status(500));
     Path key = Files.writeString(folder.resolve("admin.key"), ADMIN_KEY);
     node =
         ServerProcess.started(
             IMAGE, folder, Map.of("ADMIN_KEY_FILE", key.toString(), "SLOT_GAP", "1s"));
-    browser = new Browser(node.awaitHealthy(PATIENCE).url());
+    browser = new Browser(node.awaitHealthy(WAIT_TIMEOUT).url());
     browser.open("now").type("API key", ADMIN_KEY).click("Sign in").sees("is healthy");
   }
 
@@ -111,7 +111,7 @@ class DashboardStatusIT {
       browser.click("Jobs").sees("The server is unreachable.").sees("No connection");
       assertFalse(browser.text().contains("There are no jobs yet."), browser.text());
     } finally {
-      node.start().awaitHealthy(PATIENCE);
+      node.start().awaitHealthy(WAIT_TIMEOUT);
     }
     browser.stopsSeeing("No connection").sees(" found");
   }

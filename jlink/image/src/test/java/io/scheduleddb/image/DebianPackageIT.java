@@ -127,7 +127,7 @@ class DebianPackageIT {
             + port
             + "/health/ready || true";
     Await.until(
-        NodeUnderTest.PATIENCE,
+        NodeUnderTest.WAIT_TIMEOUT,
         () -> machine.run("sh", "-c", ask).equals("200"),
         () -> "not ready");
   }

@@ -29,8 +29,8 @@ class DiscoveryIT {
 
   @Test
   void queriesSrvRecords() throws Exception {
-    String said = run("dns");
-    assertEquals("[] _db._tcp.nowhere.invalid", said.substring(0, said.indexOf(" can't")));
+    String output = run("dns");
+    assertEquals("[] _db._tcp.nowhere.invalid", output.substring(0, output.indexOf(" can't")));
   }
 
   @Test

@@ -1,6 +1,6 @@
 package io.scheduleddb.image;
 
-import static io.scheduleddb.image.NodeUnderTest.PATIENCE;
+import static io.scheduleddb.image.NodeUnderTest.WAIT_TIMEOUT;
 import static io.scheduleddb.image.NodeUnderTest.until;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -81,7 +81,7 @@ class DiskFaultIT {
     } catch (IOException e) {
       // The node exited without responding.
     } finally {
-      assertEquals(FAILED, test.node.awaitEnd(PATIENCE));
+      assertEquals(FAILED, test.node.awaitEnd(WAIT_TIMEOUT));
       strace.waitFor();
     }
     String fatal =

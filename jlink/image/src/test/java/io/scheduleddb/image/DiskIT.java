@@ -3,7 +3,7 @@ package io.scheduleddb.image;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.scheduleddb.testkit.cluster.ApiClient.Answer;
+import io.scheduleddb.testkit.cluster.ApiClient.Response;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -19,13 +19,13 @@ class DiskIT {
     try (NodeUnderTest test = new NodeUnderTest(folder)) {
       test.create("due", "\"delay\":\"8s\"", "/hook");
       test.create("unwanted", "\"delay\":\"1h\"", "/hook");
-      test.node.terminate(NodeUnderTest.PATIENCE);
+      test.node.terminate(NodeUnderTest.WAIT_TIMEOUT);
       // An absolute limit that every disk exceeds. A percentage might not be reached.
       test.node.set("QUEUE_STORAGE_LIMIT", "1MB");
       test.restart();
       String job = "{\"delay\":\"1h\",\"webhook_url\":\"" + test.receiver.url("/hook") + "\"}";
       NodeUnderTest.until(() -> test.api.post("/jobs", job).status() == 507);
-      Answer refused = test.api.post("/jobs", job);
+      Response refused = test.api.post("/jobs", job);
       assertEquals(507, refused.status(), refused.body());
       assertTrue(refused.body().contains("limit: 1 MB on the disk, current: "), refused.body());
       assertEquals(204, test.api.delete("/jobs/unwanted").status());

@@ -1,7 +1,7 @@
 package io.scheduleddb.image;
 
 import static io.scheduleddb.image.NodeUnderTest.IMAGE;
-import static io.scheduleddb.image.NodeUnderTest.PATIENCE;
+import static io.scheduleddb.image.NodeUnderTest.WAIT_TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.scheduleddb.client.ScheduledDbClient;
@@ -72,7 +72,7 @@ class ExamplesIT {
         ExternalProgram.PYTHON3);
     Path key = Files.writeString(folder.resolve("secrets.key"), "0123456789abcdef".repeat(4));
     Map<String, String> settings = Map.of("SECRETS_KEY_FILE", key.toString(), "SLOT_GAP", "1s");
-    node = ServerProcess.started(IMAGE, folder, settings).awaitHealthy(PATIENCE);
+    node = ServerProcess.started(IMAGE, folder, settings).awaitHealthy(WAIT_TIMEOUT);
     String secret = secret();
     for (Example example : Example.values()) {
       RUNS.put(example, run(example, secret));

@@ -1,7 +1,7 @@
 package io.scheduleddb.image;
 
 import static io.scheduleddb.image.NodeUnderTest.IMAGE;
-import static io.scheduleddb.image.NodeUnderTest.PATIENCE;
+import static io.scheduleddb.image.NodeUnderTest.WAIT_TIMEOUT;
 import static io.scheduleddb.image.NodeUnderTest.until;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.testkit.cluster.Await;
 import io.scheduleddb.testkit.cluster.ServerProcess;
-import io.scheduleddb.testkit.receiver.Behaviour;
+import io.scheduleddb.testkit.receiver.Behavior;
 import io.scheduleddb.testkit.receiver.Received;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +44,7 @@ class FaultIT {
       Await.pause(Duration.ofSeconds(5));
       test.node.resume();
       until(() -> test.receiver.received().stream().map(Received::job).distinct().count() == 20);
-      assertEquals(0, test.node.terminate(PATIENCE));
+      assertEquals(0, test.node.terminate(WAIT_TIMEOUT));
       assertEquals(20, test.receiver.received().size());
       for (Received received : test.receiver.received()) {
         assertFalse(received.at().isBefore(received.due()), received.toString());
@@ -56,12 +56,12 @@ class FaultIT {
   void shutsDownDespiteAHangingReceiverAndRepeatsTheCallWithTheSameId() throws Exception {
     try (NodeUnderTest test = new NodeUnderTest(folder)) {
       CountDownLatch arrived = new CountDownLatch(1);
-      Behaviour hanging = Behaviour.counting(arrived, Behaviour.hang());
-      test.receiver.on("/hang", Behaviour.first(1, hanging, Behaviour.status(200)));
+      Behavior hanging = Behavior.counting(arrived, Behavior.hang());
+      test.receiver.on("/hang", Behavior.first(1, hanging, Behavior.status(200)));
       test.create("hung", "\"delay\":\"0s\"", "/hang");
       arrived.await();
       Instant asked = Instant.now();
-      assertEquals(0, test.node.terminate(PATIENCE));
+      assertEquals(0, test.node.terminate(WAIT_TIMEOUT));
       Duration took = Duration.between(asked, Instant.now());
       assertTrue(took.compareTo(Duration.ofSeconds(8)) < 0, "took " + took);
       String output = test.node.output();
@@ -85,7 +85,7 @@ class FaultIT {
     Path second = Files.createDirectory(folder.resolve("second"));
     try (NodeUnderTest test = new NodeUnderTest(folder);
         ServerProcess other = ServerProcess.started(IMAGE, second, same)) {
-      assertEquals(WRONG_SETTING, other.awaitEnd(PATIENCE));
+      assertEquals(WRONG_SETTING, other.awaitEnd(WAIT_TIMEOUT));
       assertEquals(1, other.output().lines().count(), other.output());
       assertTrue(other.output().contains("in use by another process"), other.output());
       assertEquals(200, test.api.get("/health").status());
@@ -96,7 +96,7 @@ class FaultIT {
   void refusesToStartWithDamagedFilesUntilTheyAreRepaired() throws Exception {
     try (NodeUnderTest test = new NodeUnderTest(folder)) {
       test.create("kept", "\"delay\":\"1h\"", "/hook");
-      assertEquals(0, test.node.terminate(PATIENCE));
+      assertEquals(0, test.node.terminate(WAIT_TIMEOUT));
       Path data = folder.resolve("data");
 
       Path database = data.resolve("state").resolve("scheduled.db");
@@ -124,11 +124,11 @@ class FaultIT {
   private static void assertRefused(ServerProcess node, int exitCode, String why) throws Exception {
     int before = node.output().length();
     node.start();
-    int ended = node.awaitEnd(PATIENCE);
-    List<String> said = node.output().substring(before).lines().toList();
-    assertEquals(exitCode, ended, said.toString());
-    assertEquals(1, said.size(), said.toString());
-    assertTrue(said.getFirst().startsWith("FATAL: "), said.toString());
-    assertTrue(said.getFirst().contains(why), said.toString());
+    int ended = node.awaitEnd(WAIT_TIMEOUT);
+    List<String> printed = node.output().substring(before).lines().toList();
+    assertEquals(exitCode, ended, printed.toString());
+    assertEquals(1, printed.size(), printed.toString());
+    assertTrue(printed.getFirst().startsWith("FATAL: "), printed.toString());
+    assertTrue(printed.getFirst().contains(why), printed.toString());
   }
 }

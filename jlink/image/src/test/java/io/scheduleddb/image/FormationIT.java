@@ -1,6 +1,6 @@
 package io.scheduleddb.image;
 
-import static io.scheduleddb.image.Clusters.PATIENCE;
+import static io.scheduleddb.image.Clusters.WAIT_TIMEOUT;
 import static io.scheduleddb.image.Clusters.soak;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -57,7 +57,7 @@ class FormationIT {
       }
     }
     Instant started = Instant.now();
-    cluster.awaitMembers(PATIENCE, cluster.nodes());
+    cluster.awaitMembers(WAIT_TIMEOUT, cluster.nodes());
     return Duration.between(started, Instant.now());
   }
 
@@ -65,32 +65,32 @@ class FormationIT {
   void reportsWhatItIsWaitingForDuringStartup() throws Exception {
     try (ServerCluster cluster = Clusters.loopback(folder, 3)) {
       ServerProcess first = cluster.node(1).start();
-      Duration live = Clusters.isStrict() ? Duration.ofSeconds(10) : PATIENCE;
-      Duration started = Clusters.isStrict() ? Duration.ofSeconds(2) : PATIENCE;
-      Await.until(live, () -> first.answers("/health/live"), first::lastOutput);
-      Await.until(started, () -> first.answers("/health/started"), first::lastOutput);
+      Duration live = Clusters.isStrict() ? Duration.ofSeconds(10) : WAIT_TIMEOUT;
+      Duration started = Clusters.isStrict() ? Duration.ofSeconds(2) : WAIT_TIMEOUT;
+      Await.until(live, () -> first.responses("/health/live"), first::lastOutput);
+      Await.until(started, () -> first.responses("/health/started"), first::lastOutput);
       assertTrue(first.isUnready(), first::lastOutput);
       String health = first.api().get("/health").body();
       assertTrue(health.contains("wait"), health);
       cluster.node(2).start();
       cluster.node(3).start();
-      cluster.awaitMembers(PATIENCE, cluster.nodes());
+      cluster.awaitMembers(WAIT_TIMEOUT, cluster.nodes());
     }
   }
 
   @Test
   void growsFromOneNodeToThree() throws Exception {
     try (ServerCluster cluster = Clusters.loopback(folder, 1)) {
-      cluster.form(PATIENCE);
+      cluster.form(WAIT_TIMEOUT);
       Clusters.create(cluster.node(1), "alone");
       for (int size = 2; size <= 3; size++) {
         cluster.add(Map.of()).start();
-        cluster.awaitMembers(PATIENCE, cluster.nodes());
+        cluster.awaitMembers(WAIT_TIMEOUT, cluster.nodes());
       }
       for (ServerProcess node : cluster.nodes()) {
         // Poll its local store, because a ready node can briefly lack the newest entries.
         Await.until(
-            PATIENCE,
+            WAIT_TIMEOUT,
             () -> {
               NodeStatus status = NodeStatus.of(node.api());
               return status != null && status.jobs() == 1;
@@ -106,7 +106,7 @@ class FormationIT {
   @Test
   void admitsNoNodeWithAnotherTokenClusterNameOrSlotGap() throws Exception {
     try (ServerCluster cluster = Clusters.loopback(folder, 1)) {
-      ServerProcess member = cluster.form(PATIENCE);
+      ServerProcess member = cluster.form(WAIT_TIMEOUT);
       List<ServerProcess> strangers =
           List.of(
               cluster.add(Map.of("CLUSTER_TOKEN", "guessed-wrong")),
@@ -116,10 +116,11 @@ class FormationIT {
         node.set("PEERS", member.place().httpAddress() + "," + node.place().httpAddress());
         node.start();
       }
-      assertEquals(64, mistaken.awaitEnd(PATIENCE), mistaken::lastOutput);
+      assertEquals(64, mistaken.awaitEnd(WAIT_TIMEOUT), mistaken::lastOutput);
       assertTrue(mistaken.lastOutput().contains("SLOT_GAP"), mistaken::lastOutput);
       for (ServerProcess stranger : strangers) {
-        Await.until(PATIENCE, () -> stranger.answers("/health/started"), stranger::lastOutput);
+        Await.until(
+            WAIT_TIMEOUT, () -> stranger.responses("/health/started"), stranger::lastOutput);
       }
       Await.pause(Duration.ofSeconds(5));
       for (ServerProcess stranger : strangers) {
@@ -127,7 +128,7 @@ class FormationIT {
       }
       NodeStatus status = Objects.requireNonNull(NodeStatus.of(member.api()));
       assertEquals(Set.of("n1"), status.memberNodes());
-      assertTrue(member.answers("/health/ready"));
+      assertTrue(member.responses("/health/ready"));
     }
   }
 }

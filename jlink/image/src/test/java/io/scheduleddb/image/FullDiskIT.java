@@ -1,6 +1,6 @@
 package io.scheduleddb.image;
 
-import static io.scheduleddb.image.NodeUnderTest.PATIENCE;
+import static io.scheduleddb.image.NodeUnderTest.WAIT_TIMEOUT;
 import static io.scheduleddb.image.NodeUnderTest.until;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -48,8 +48,8 @@ class FullDiskIT {
       test.restart();
       assertTrue(node.output().contains("disk-reserve-released"), node.lastOutput());
       String backup = folder.resolve("backup.db").toString();
-      assertEquals(0, node.run(PATIENCE, "backup", "--output", backup), node::lastOutput);
-      assertEquals(0, node.run(PATIENCE, "restore", "--check", backup), node::lastOutput);
+      assertEquals(0, node.run(WAIT_TIMEOUT, "backup", "--output", backup), node::lastOutput);
+      assertEquals(0, node.run(WAIT_TIMEOUT, "restore", "--check", backup), node::lastOutput);
       assertTrue(node.lastOutput().contains("jobs: " + jobs + ","), node::lastOutput);
       for (int i = 0; i < jobs; i++) {
         test.api.delete("/jobs/job-" + i);
@@ -64,10 +64,10 @@ class FullDiskIT {
   void aMemberWithoutRoomForTwoStoresDiscardsItsOwnAndCatchesUp() throws Exception {
     try (ServerCluster cluster = Clusters.withSteadyLeader(folder, 3, Map.of());
         SmallDisk disk = SmallDisk.mount(cluster.node(3).data(), 160)) {
-      cluster.form(PATIENCE.multipliedBy(3));
+      cluster.form(WAIT_TIMEOUT.multipliedBy(3));
       ServerProcess away = cluster.node(3);
       create(away, "before-", 50);
-      away.terminate(PATIENCE);
+      away.terminate(WAIT_TIMEOUT);
       create(cluster.node(1), "after-", 110);
       // Nodes above their storage limit keep only the last 8 MB of the log.
       for (ServerProcess node : cluster.others(away)) {
@@ -75,17 +75,17 @@ class FullDiskIT {
         node.set("QUEUE_STORAGE_LIMIT", "1MB").start();
       }
       until(() ->
-          cluster.node(1).answers("/health/ready") && cluster.node(2).answers("/health/ready"));
+          cluster.node(1).responses("/health/ready") && cluster.node(2).responses("/health/ready"));
       // Less than the leader's 32 MB, but enough once the node's own 10 MB are gone.
       disk.fill(30 << 20);
 
       away.start();
-      assertEquals(70, away.awaitEnd(PATIENCE.multipliedBy(3)), away.lastOutput());
+      assertEquals(70, away.awaitEnd(WAIT_TIMEOUT.multipliedBy(3)), away.lastOutput());
       assertTrue(away.output().contains("snapshot-no-room"), away.lastOutput());
       away.start();
-      cluster.awaitMembers(PATIENCE.multipliedBy(3), cluster.nodes());
+      cluster.awaitMembers(WAIT_TIMEOUT.multipliedBy(3), cluster.nodes());
       assertTrue(away.output().contains("obsolete-data-discarded"), away.lastOutput());
-      assertEquals(1, new Operator(away.api()).contentHashes(cluster.nodes(), PATIENCE).size());
+      assertEquals(1, new Operator(away.api()).contentHashes(cluster.nodes(), WAIT_TIMEOUT).size());
     }
   }
 }

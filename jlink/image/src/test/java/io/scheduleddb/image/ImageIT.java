@@ -99,18 +99,18 @@ class ImageIT {
   /// Vulnerability scanners must find every linked library.
   @Test
   void theBillOfMaterialsHasEveryLibrary() throws IOException {
-    Set<String> told = new TreeSet<>();
+    Set<String> listed = new TreeSet<>();
     String bill = Files.readString(IMAGE.resolveSibling("scheduled-db.cdx.json"));
     Matcher component = COMPONENT.matcher(bill);
     while (component.find()) {
       boolean unpacked = UNPACKED.contains(component.group(1));
-      told.add(unpacked ? component.group(1) : component.group(2) + "-" + component.group(3));
+      listed.add(unpacked ? component.group(1) : component.group(2) + "-" + component.group(3));
     }
     Set<String> linked = new TreeSet<>(UNPACKED);
     try (Stream<Path> jars = Files.list(Path.of("target/modules"))) {
       jars.forEach(jar -> linked.add(jar.getFileName().toString().replaceFirst("\\.jar$", "")));
     }
-    linked.removeAll(told);
+    linked.removeAll(listed);
     assertEquals(Set.of(), linked, "missing");
     assertFalse(bill.contains("/junit"), "what only tests need");
   }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ImageRunIT {
   private static final Path IMAGE = Path.of(System.getProperty(ServerProcess.IMAGE));
   private static final Path DOCS = Path.of("../../docs/metrics.md");
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration WAIT_TIMEOUT = Duration.ofSeconds(60);
 
   private static final String LIMITS = "{\"concurrency\":1}";
   private static final long MEBI = 1L << 20;
@@ -39,22 +39,22 @@ class ImageRunIT {
         Map.of("SLOT_GAP", "1s", "SCHEDULED_DB_JVM_OPTIONS", "-Xlog:class+load:file=" + loaded);
     try (Receiver receiver = new Receiver();
         ServerProcess node = ServerProcess.started(IMAGE, folder, settings);
-        ApiClient api = new ApiClient(node.awaitHealthy(PATIENCE).url())) {
+        ApiClient api = new ApiClient(node.awaitHealthy(WAIT_TIMEOUT).url())) {
       String job = "{\"delay\":\"1s\",\"webhook_url\":\"" + receiver.url("/hook") + "\"}";
-      ApiClient.Answer created = api.post("/jobs", job);
+      ApiClient.Response created = api.post("/jobs", job);
       assertEquals(201, created.status(), created.body());
       assertEquals(201, api.send("PUT", "/queues/mail", LIMITS, Map.of()).status());
-      ApiClient.Answer named =
+      ApiClient.Response named =
           api.send(
               "PUT", "/namespaces/billing", "{\"max_jobs\":100,\"max_bytes\":10000000}", Map.of());
       assertEquals(201, named.status(), named.body());
-      Await.until(PATIENCE, () -> !receiver.received().isEmpty(), node::lastOutput);
+      Await.until(WAIT_TIMEOUT, () -> !receiver.received().isEmpty(), node::lastOutput);
       assertFalse(receiver.received().getFirst().headers().containsKey("traceparent"));
       assertEquals(200, api.get("/health").status());
       assertEquals(
           404, api.get("/test/clock").status(), "only `scheduled-db dev` has a clock to move");
       showsTheMetricsThatAreDocumented(api.get("/metrics").body());
-      assertEquals(0, node.terminate(PATIENCE));
+      assertEquals(0, node.terminate(WAIT_TIMEOUT));
     }
     String classes = Files.readString(loaded);
     assertTrue(classes.contains(" io.scheduleddb.server.Node "), "loaded classes are logged");
@@ -85,7 +85,7 @@ class ImageRunIT {
     Map<String, String> settings =
         Map.of("SCHEDULED_DB_JVM_OPTIONS", "-Djava.io.tmpdir=" + temporary);
     try (ServerProcess node = ServerProcess.started(IMAGE, folder, settings)) {
-      node.awaitHealthy(PATIENCE);
+      node.awaitHealthy(WAIT_TIMEOUT);
       try (Stream<Path> files = Files.list(temporary)) {
         assertEquals(List.of(), files.toList());
       }
@@ -97,9 +97,9 @@ class ImageRunIT {
   @Timeout(180)
   void writesACrashReportToItsDataDirectoryButNoMemoryDump() throws Exception {
     try (ServerProcess node = ServerProcess.started(IMAGE, folder, Map.of())) {
-      node.awaitHealthy(PATIENCE);
+      node.awaitHealthy(WAIT_TIMEOUT);
       new ProcessBuilder("sh", "-c", "kill -SEGV " + node.pid()).start().waitFor();
-      node.awaitEnd(PATIENCE);
+      node.awaitEnd(WAIT_TIMEOUT);
       String report = Files.readString(node.data().resolve("hs_err.log"));
       assertTrue(report.contains("SIGSEGV"), report);
       assertTrue(node.output().contains("CreateCoredumpOnCrash turned off"), node.output());

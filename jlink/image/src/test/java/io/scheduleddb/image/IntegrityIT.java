@@ -1,6 +1,6 @@
 package io.scheduleddb.image;
 
-import static io.scheduleddb.image.Clusters.PATIENCE;
+import static io.scheduleddb.image.Clusters.WAIT_TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -33,7 +33,7 @@ class IntegrityIT {
   @Test
   void aDamagedNodeQuarantinesItsDataAndRejoinsAsANewMember() throws Exception {
     try (ServerCluster cluster = Clusters.withSteadyLeader(folder, 3, Map.of())) {
-      ServerProcess leader = cluster.form(PATIENCE);
+      ServerProcess leader = cluster.form(WAIT_TIMEOUT);
       ServerProcess node = cluster.others(leader).getFirst();
       createPayment(leader);
       assertIntact(node);
@@ -49,29 +49,30 @@ class IntegrityIT {
       assertFalse(node.api().get("/metrics").body().contains("scheduled_db_quarantine_bytes 0"));
 
       // The log is damaged.
-      assertEquals(0, node.terminate(PATIENCE));
+      assertEquals(0, node.terminate(WAIT_TIMEOUT));
       flip(segmentWithThePayment(node));
       node.start();
       awaitRebuilt(cluster, node, 2);
 
       // The store is damaged while the node runs. It stops instead of handing out a backup.
-      assertEquals(0, node.terminate(PATIENCE));
+      assertEquals(0, node.terminate(WAIT_TIMEOUT));
       node.start();
-      cluster.awaitAgreed(PATIENCE, cluster.nodes());
+      cluster.awaitAgreed(WAIT_TIMEOUT, cluster.nodes());
       flip(database(node));
-      assertNotEquals(0, node.run(PATIENCE, "backup", "--output", folder + "/backup.db"));
-      assertEquals(FAILED, node.awaitEnd(PATIENCE), node::lastOutput);
+      assertNotEquals(0, node.run(WAIT_TIMEOUT, "backup", "--output", folder + "/backup.db"));
+      assertEquals(FAILED, node.awaitEnd(WAIT_TIMEOUT), node::lastOutput);
       assertTrue(Files.exists(node.data().resolve("damaged.properties")));
       node.start();
       awaitRebuilt(cluster, node, 3);
-      assertEquals(1, new Operator(leader.api()).contentHashes(cluster.nodes(), PATIENCE).size());
+      assertEquals(
+          1, new Operator(leader.api()).contentHashes(cluster.nodes(), WAIT_TIMEOUT).size());
     }
   }
 
   @Test
   void aDamagedMajorityKeepsItsDataUntilTheIntactNodeIsRecovered() throws Exception {
     try (ServerCluster cluster = Clusters.loopback(folder, 3)) {
-      ServerProcess intact = cluster.form(PATIENCE);
+      ServerProcess intact = cluster.form(WAIT_TIMEOUT);
       createPayment(intact);
       List<ServerProcess> damaged = cluster.others(intact);
       for (ServerProcess node : damaged) {
@@ -82,19 +83,20 @@ class IntegrityIT {
       }
       damaged.forEach(ServerProcess::start);
       for (ServerProcess node : damaged) {
-        Await.until(PATIENCE, () -> node.output().contains("event=rebuilding"), node::lastOutput);
+        Await.until(
+            WAIT_TIMEOUT, () -> node.output().contains("event=rebuilding"), node::lastOutput);
         assertEquals(503, node.api().get("/jobs/payment?consistency=local").status());
       }
-      assertEquals(0, intact.terminate(PATIENCE), intact::lastOutput);
+      assertEquals(0, intact.terminate(WAIT_TIMEOUT), intact::lastOutput);
       for (ServerProcess node : damaged) {
         assertEquals(List.of(), quarantines(node));
         node.kill();
-        assertNotEquals(0, node.run(PATIENCE, "recover"));
+        assertNotEquals(0, node.run(WAIT_TIMEOUT, "recover"));
         assertTrue(node.lastOutput().contains("--discard-damaged"), node::lastOutput);
       }
 
-      assertEquals(0, intact.run(PATIENCE, "recover"), intact::lastOutput);
-      cluster.awaitMembers(PATIENCE, List.of(intact.start()));
+      assertEquals(0, intact.run(WAIT_TIMEOUT, "recover"), intact::lastOutput);
+      cluster.awaitMembers(WAIT_TIMEOUT, List.of(intact.start()));
       damaged.forEach(ServerProcess::start);
       for (ServerProcess node : damaged) {
         awaitRebuilt(cluster, node, 1);
@@ -105,32 +107,32 @@ class IntegrityIT {
   @Test
   void aSingleNodeKeepsItsDataAndItsInstructionsWork() throws Exception {
     try (ServerCluster cluster = Clusters.loopback(folder, 1)) {
-      ServerProcess node = cluster.form(PATIENCE);
+      ServerProcess node = cluster.form(WAIT_TIMEOUT);
       createPayment(node);
       Clusters.create(node, "other");
       String backup = folder.resolve("backup.db").toString();
-      assertEquals(0, node.run(PATIENCE, "backup", "--output", backup), node::lastOutput);
+      assertEquals(0, node.run(WAIT_TIMEOUT, "backup", "--output", backup), node::lastOutput);
 
       // A damaged log: the store has everything.
-      assertEquals(0, node.terminate(PATIENCE));
+      assertEquals(0, node.terminate(WAIT_TIMEOUT));
       flip(segmentWithThePayment(node));
       assertStopsWithInstructions(node);
-      assertEquals(0, node.run(PATIENCE, "recover", "--discard-damaged"), node::lastOutput);
-      cluster.form(PATIENCE);
+      assertEquals(0, node.run(WAIT_TIMEOUT, "recover", "--discard-damaged"), node::lastOutput);
+      cluster.form(WAIT_TIMEOUT);
       assertIntact(node);
 
       // A damaged job, and a backup.
       stopAndDamage(node);
       assertStopsWithInstructions(node);
-      assertEquals(0, node.run(PATIENCE, "restore", backup), node::lastOutput);
-      cluster.form(PATIENCE);
+      assertEquals(0, node.run(WAIT_TIMEOUT, "restore", backup), node::lastOutput);
+      cluster.form(WAIT_TIMEOUT);
       assertIntact(node);
 
       // A damaged job, and no backup.
       stopAndDamage(node);
-      assertEquals(0, node.run(PATIENCE, "recover", "--discard-damaged"), node::lastOutput);
+      assertEquals(0, node.run(WAIT_TIMEOUT, "recover", "--discard-damaged"), node::lastOutput);
       assertTrue(node.lastOutput().contains("deleted job payment"), node::lastOutput);
-      cluster.form(PATIENCE);
+      cluster.form(WAIT_TIMEOUT);
       assertEquals(404, node.api().get("/jobs/payment").status());
       assertEquals(200, node.api().get("/jobs/other").status());
       assertEquals(3, quarantines(node).size());
@@ -139,14 +141,14 @@ class IntegrityIT {
 
   private static void assertStopsWithInstructions(ServerProcess node) throws Exception {
     int quarantined = quarantines(node).size();
-    assertEquals(FAILED, node.start().awaitEnd(PATIENCE), node::lastOutput);
+    assertEquals(FAILED, node.start().awaitEnd(WAIT_TIMEOUT), node::lastOutput);
     assertTrue(node.lastOutput().contains("keeps its data and stops"), node::lastOutput);
     assertEquals(quarantined, quarantines(node).size());
   }
 
   private static void awaitRebuilt(ServerCluster cluster, ServerProcess node, int quarantines)
       throws Exception {
-    cluster.awaitMembers(PATIENCE, cluster.nodes());
+    cluster.awaitMembers(WAIT_TIMEOUT, cluster.nodes());
     assertIntact(node);
     assertEquals(quarantines, quarantines(node).size());
   }
@@ -168,7 +170,7 @@ class IntegrityIT {
   }
 
   private static void stopAndDamage(ServerProcess node) throws Exception {
-    assertEquals(0, node.terminate(PATIENCE), node::lastOutput);
+    assertEquals(0, node.terminate(WAIT_TIMEOUT), node::lastOutput);
     flip(database(node));
   }
 

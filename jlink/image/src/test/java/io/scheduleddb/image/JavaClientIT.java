@@ -1,7 +1,7 @@
 package io.scheduleddb.image;
 
 import static io.scheduleddb.image.NodeUnderTest.IMAGE;
-import static io.scheduleddb.image.NodeUnderTest.PATIENCE;
+import static io.scheduleddb.image.NodeUnderTest.WAIT_TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -46,7 +46,7 @@ class JavaClientIT {
     Path key = Files.writeString(folder.resolve("secrets.key"), "0123456789abcdef".repeat(4));
     Map<String, String> settings =
         Map.of("SECRETS_KEY_FILE", key.toString(), "SIGNING_SECRET", "signing", "SLOT_GAP", "1s");
-    node = ServerProcess.started(IMAGE, folder, settings).awaitHealthy(PATIENCE);
+    node = ServerProcess.started(IMAGE, folder, settings).awaitHealthy(WAIT_TIMEOUT);
   }
 
   @AfterAll
@@ -60,14 +60,14 @@ class JavaClientIT {
     Jobs jobs =
         ScheduledDbClient.builder(node.url()).timeLimit(Duration.ofMinutes(2)).build().jobs();
     NewJob job = NewJob.in(Duration.ofHours(1)).label("test", "kill");
-    List<CompletableFuture<Job>> answers = new ArrayList<>();
+    List<CompletableFuture<Job>> responses = new ArrayList<>();
     for (int i = 0; i < JOBS; i++) {
-      answers.add(jobs.async().create(job));
+      responses.add(jobs.async().create(job));
     }
-    answers.get(JOBS / 10).join();
+    responses.get(JOBS / 10).join();
     node.kill();
     node.start();
-    assertEquals(JOBS, answers.stream().map(each -> each.join().id()).distinct().count());
+    assertEquals(JOBS, responses.stream().map(each -> each.join().id()).distinct().count());
     assertEquals(JOBS, jobs.list(new JobFilter().label("test", "kill")).count());
   }
 
@@ -96,15 +96,15 @@ class JavaClientIT {
     receiver.environment().put("WEBHOOK_SECRET", SECRET);
     try (ListeningProgram receiving =
         ListeningProgram.start(receiver, folder.resolve("receiver.log"), port)) {
-      Path said = folder.resolve("reminder.log");
+      Path outputFile = folder.resolve("reminder.log");
       Process reminder =
           java("--module-path", path, "-m", "app/app.Reminder")
               .redirectErrorStream(true)
-              .redirectOutput(said.toFile())
+              .redirectOutput(outputFile.toFile())
               .start();
       NodeUnderTest.until(() -> receiving.output().contains("says {text=Call Ada}"));
-      assertEquals(0, reminder.waitFor(), () -> "see " + said);
-      assertTrue(Files.readString(said).contains(" is due at "), () -> "see " + said);
+      assertEquals(0, reminder.waitFor(), () -> "see " + outputFile);
+      assertTrue(Files.readString(outputFile).contains(" is due at "), () -> "see " + outputFile);
     }
   }
 
@@ -131,10 +131,10 @@ class JavaClientIT {
     arguments.addAll(List.of("-cp", folder.toString(), descriptor.toString()));
     arguments.add(folder.resolve("Reminder.java").toString());
     arguments.add(folder.resolve("VerifyingReceiver.java").toString());
-    StringWriter said = new StringWriter();
-    PrintWriter out = new PrintWriter(said);
+    StringWriter outputFile = new StringWriter();
+    PrintWriter out = new PrintWriter(outputFile);
     ToolProvider.findFirst("javac").orElseThrow().run(out, out, arguments.toArray(String[]::new));
-    assertEquals("", said.toString());
+    assertEquals("", outputFile.toString());
     return classes;
   }
 }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.testkit.cluster.ApiClient;
 import io.scheduleddb.testkit.cluster.ServerProcess;
-import io.scheduleddb.testkit.receiver.Behaviour;
+import io.scheduleddb.testkit.receiver.Behavior;
 import io.scheduleddb.testkit.receiver.Receiver;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -35,9 +35,9 @@ class LargestValuesIT {
     Map<String, String> settings = Map.of("SCHEDULED_DB_JVM_OPTIONS", "-Xmx96m");
     CountDownLatch arrived = new CountDownLatch(JOBS);
     try (Receiver receiver =
-            new Receiver().on("/", Behaviour.counting(arrived, Behaviour.status(200)));
+            new Receiver().on("/", Behavior.counting(arrived, Behavior.status(200)));
         ServerProcess node = ServerProcess.started(NodeUnderTest.IMAGE, folder, settings);
-        ApiClient api = new ApiClient(node.awaitHealthy(NodeUnderTest.PATIENCE).url())) {
+        ApiClient api = new ApiClient(node.awaitHealthy(NodeUnderTest.WAIT_TIMEOUT).url())) {
       Instant due = Instant.now().plusSeconds(6).truncatedTo(ChronoUnit.MILLIS);
       assertEquals(200, api.post("/jobs/batch", batch(due, receiver.url("/"))).status());
       try (ExecutorService clients = Executors.newFixedThreadPool(4)) {

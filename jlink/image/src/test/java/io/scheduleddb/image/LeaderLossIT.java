@@ -1,6 +1,6 @@
 package io.scheduleddb.image;
 
-import static io.scheduleddb.image.Clusters.PATIENCE;
+import static io.scheduleddb.image.Clusters.WAIT_TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -36,17 +36,17 @@ class LeaderLossIT {
     int kills = Clusters.soak("kills", 2);
     try (ServerCluster cluster = Clusters.loopback(folder, 3)) {
       cluster.nodes().forEach(node -> node.set("LOG_FORMAT", "json"));
-      cluster.form(PATIENCE);
+      cluster.form(WAIT_TIMEOUT);
       try (Trial trial = Clusters.trial(cluster)) {
         for (int round = 0; round < kills; round++) {
-          cluster.awaitAgreed(PATIENCE, cluster.nodes());
+          cluster.awaitAgreed(WAIT_TIMEOUT, cluster.nodes());
           Await.pause(BETWEEN);
           ServerProcess leader = trial.harmLeader(Fault.Kind.KILL, node -> node::kill);
-          cluster.awaitAgreed(PATIENCE, cluster.others(leader));
+          cluster.awaitAgreed(WAIT_TIMEOUT, cluster.others(leader));
           Await.pause(BETWEEN);
           leader.start();
         }
-        cluster.awaitAgreed(PATIENCE, cluster.nodes());
+        cluster.awaitAgreed(WAIT_TIMEOUT, cluster.nodes());
         assertShort(Clusters.assertGuaranteesHeld(trial).gaps(), kills);
       }
       assertLeaderChangesAreLogged(cluster, kills);

@@ -77,9 +77,9 @@ class MakefileIT {
   @Test
   void printsTheVersionOfTheImage() throws Exception {
     String version = run("scripts/container", "version").output().strip();
-    String said =
+    String printed =
         run(NodeUnderTest.IMAGE.toAbsolutePath() + "/bin/scheduled-db", "--version").output();
-    assertEquals("scheduled-db " + version, said.strip());
+    assertEquals("scheduled-db " + version, printed.strip());
   }
 
   private static Set<String> targets() throws IOException {

@@ -1,11 +1,11 @@
 package io.scheduleddb.image;
 
-import static io.scheduleddb.image.Clusters.PATIENCE;
+import static io.scheduleddb.image.Clusters.WAIT_TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.scheduleddb.testkit.checker.Fault;
-import io.scheduleddb.testkit.cluster.ApiClient.Answer;
+import io.scheduleddb.testkit.cluster.ApiClient.Response;
 import io.scheduleddb.testkit.cluster.Await;
 import io.scheduleddb.testkit.cluster.NodeStatus;
 import io.scheduleddb.testkit.cluster.Operator;
@@ -30,18 +30,18 @@ class MembersIT {
   @Test
   void growsAndShrinksUnderLoadWhileALeaderDies() throws Exception {
     try (ServerCluster cluster = Clusters.loopback(folder, 3)) {
-      cluster.form(PATIENCE);
+      cluster.form(WAIT_TIMEOUT);
       try (Trial trial = Clusters.trial(cluster)) {
         for (int i = 0; i < 2; i++) {
           cluster.add(Map.of()).start();
         }
-        cluster.awaitMembers(PATIENCE, cluster.nodes());
+        cluster.awaitMembers(WAIT_TIMEOUT, cluster.nodes());
         trial.open(cluster.node(4));
         trial.open(cluster.node(5));
         ServerProcess leader = trial.harmLeader(Fault.Kind.KILL, node -> node::kill);
-        cluster.awaitAgreed(PATIENCE, cluster.others(leader));
+        cluster.awaitAgreed(WAIT_TIMEOUT, cluster.others(leader));
         leader.start();
-        cluster.awaitAgreed(PATIENCE, cluster.nodes());
+        cluster.awaitAgreed(WAIT_TIMEOUT, cluster.nodes());
         for (int number = 5; number > 3; number--) {
           trial.shut(cluster.node(number));
           remove(cluster, number);
@@ -54,11 +54,11 @@ class MembersIT {
   /// Removes the last node through the first.
   private static void remove(ServerCluster cluster, int number) throws Exception {
     ServerProcess leaving = cluster.node(number);
-    Answer answer = new Operator(cluster.node(1).api()).remove(leaving.node());
-    assertEquals(204, answer.status(), answer.body());
-    cluster.awaitMembers(PATIENCE, cluster.nodes().subList(0, number - 1));
+    Response response = new Operator(cluster.node(1).api()).remove(leaving.node());
+    assertEquals(204, response.status(), response.body());
+    cluster.awaitMembers(WAIT_TIMEOUT, cluster.nodes().subList(0, number - 1));
     Await.until(
-        PATIENCE,
+        WAIT_TIMEOUT,
         () -> leaving.isUnready() && leaving.api().get("/health").body().contains("was removed"),
         cluster::describe);
     leaving.kill();
@@ -67,7 +67,7 @@ class MembersIT {
   @Test
   void readmitsANodeWithAnEmptyDiskUnderANewId() throws Exception {
     try (ServerCluster cluster = Clusters.loopback(folder, 3)) {
-      ServerProcess leader = cluster.form(PATIENCE);
+      ServerProcess leader = cluster.form(WAIT_TIMEOUT);
       Clusters.create(leader, "before");
       ServerProcess wiped = cluster.others(leader).getFirst();
       String old = peer(leader, wiped);
@@ -75,7 +75,7 @@ class MembersIT {
       wiped.wipe();
       Clusters.create(leader, "meanwhile");
       wiped.start();
-      cluster.awaitMembers(PATIENCE, cluster.nodes());
+      cluster.awaitMembers(WAIT_TIMEOUT, cluster.nodes());
       assertNotEquals(old, peer(leader, wiped));
       Clusters.create(wiped, "after");
       // A member can briefly lack other nodes' writes, unless the request waits for their index.
@@ -85,7 +85,8 @@ class MembersIT {
         String local = "/jobs/" + job + "?consistency=local";
         assertEquals(200, wiped.api().send("GET", local, "", upTo).status(), job);
       }
-      assertEquals(1, new Operator(wiped.api()).contentHashes(cluster.nodes(), PATIENCE).size());
+      assertEquals(
+          1, new Operator(wiped.api()).contentHashes(cluster.nodes(), WAIT_TIMEOUT).size());
     }
   }
 
@@ -103,14 +104,15 @@ class MembersIT {
   @Test
   void aSixthNodeIsAListenerUntilAVoterLeaves() throws Exception {
     try (ServerCluster cluster = Clusters.loopback(folder, 5)) {
-      cluster.form(PATIENCE.multipliedBy(2));
+      cluster.form(WAIT_TIMEOUT.multipliedBy(2));
       ServerProcess sixth = cluster.add(Map.of()).start();
-      ServerProcess leader = cluster.awaitMembers(PATIENCE, cluster.nodes());
+      ServerProcess leader = cluster.awaitMembers(WAIT_TIMEOUT, cluster.nodes());
       assertEquals("listener", member(leader, sixth).role());
       ServerProcess leaving =
           cluster.others(leader).stream().filter(node -> node != sixth).findFirst().orElseThrow();
       assertEquals(204, new Operator(sixth.api()).remove(leaving.node()).status());
-      Await.until(PATIENCE, () -> isVoter(leader, sixth), () -> "no voter: " + cluster.describe());
+      Await.until(
+          WAIT_TIMEOUT, () -> isVoter(leader, sixth), () -> "no voter: " + cluster.describe());
     }
   }
 
@@ -129,7 +131,7 @@ class MembersIT {
   void removesNoMemberWhenDiscoveryLosesNodes() throws Exception {
     Duration length = Duration.ofSeconds(Clusters.soak("discovery.seconds", 12));
     try (ServerCluster cluster = Clusters.loopback(folder, 3)) {
-      cluster.form(PATIENCE);
+      cluster.form(WAIT_TIMEOUT);
       String first = cluster.node(1).place().httpAddress();
       restart(cluster, cluster.node(1).set("PEERS", first));
       restart(cluster, cluster.node(2).set("PEERS", "nobody.invalid:8080"));
@@ -141,13 +143,13 @@ class MembersIT {
       Await.pause(length);
       assertAllAreMembers(cluster);
       silent.start();
-      cluster.awaitAgreed(PATIENCE, cluster.nodes());
+      cluster.awaitAgreed(WAIT_TIMEOUT, cluster.nodes());
       assertAllAreMembers(cluster);
     }
   }
 
   private static void assertAllAreMembers(ServerCluster cluster) throws Exception {
-    cluster.awaitAgreed(PATIENCE, cluster.running());
+    cluster.awaitAgreed(WAIT_TIMEOUT, cluster.running());
     for (ServerProcess node : cluster.running()) {
       NodeStatus status = Objects.requireNonNull(NodeStatus.of(node.api()), cluster::describe);
       assertEquals(Set.of("n1", "n2", "n3"), status.memberNodes(), node.node());
@@ -155,8 +157,8 @@ class MembersIT {
   }
 
   private static void restart(ServerCluster cluster, ServerProcess node) throws Exception {
-    assertEquals(0, node.terminate(PATIENCE));
+    assertEquals(0, node.terminate(WAIT_TIMEOUT));
     node.start();
-    cluster.awaitAgreed(PATIENCE, cluster.nodes());
+    cluster.awaitAgreed(WAIT_TIMEOUT, cluster.nodes());
   }
 }

@@ -70,7 +70,7 @@ class MonitoringIT {
   private static void everyPanelShowsSomething(PrometheusProcess prometheus) throws Exception {
     Set<String> empty = new TreeSet<>();
     Await.until(
-        Clusters.PATIENCE,
+        Clusters.WAIT_TIMEOUT,
         () -> {
           empty.clear();
           for (Panel panel : SHIPPED.dashboard().panels()) {
@@ -101,7 +101,7 @@ class MonitoringIT {
     for (AdapterRule rule : SHIPPED.adapterRules()) {
       awaitSeries(prometheus, rule.discovery());
       String query = rule.query("here", "qa-scheduled-db") + " >= 0";
-      Await.until(Clusters.PATIENCE, () -> prometheus.query(query).size() == 1, () -> query);
+      Await.until(Clusters.WAIT_TIMEOUT, () -> prometheus.query(query).size() == 1, () -> query);
     }
   }
 
@@ -117,7 +117,7 @@ class MonitoringIT {
   /// A scrape that times out hides a node's series until the next scrape.
   private static void awaitSeries(PrometheusProcess prometheus, String selector) throws Exception {
     Await.until(
-        Clusters.PATIENCE,
+        Clusters.WAIT_TIMEOUT,
         () -> !prometheus.query(selector).isEmpty(),
         () -> "no series " + selector);
   }
@@ -152,8 +152,9 @@ class MonitoringIT {
   /// Annotations are templates, and no other test expands them.
   private static void assertAnnotationsAreExpanded(PrometheusProcess prometheus) throws Exception {
     for (Map<String, ?> alert : prometheus.alerts()) {
-      String said = String.valueOf(alert.get("annotations"));
-      assertFalse(said.contains("error expanding") || said.contains("{{"), said);
+      String annotations = String.valueOf(alert.get("annotations"));
+      assertFalse(
+          annotations.contains("error expanding") || annotations.contains("{{"), annotations);
     }
   }
 }

@@ -13,7 +13,7 @@ import java.util.Map;
 /// A node of the image with a receiver and a client, for fault injection tests.
 final class NodeUnderTest implements AutoCloseable {
   static final Path IMAGE = Path.of(System.getProperty(ServerProcess.IMAGE));
-  static final Duration PATIENCE = Duration.ofSeconds(60);
+  static final Duration WAIT_TIMEOUT = Duration.ofSeconds(60);
 
   final Receiver receiver = new Receiver();
   final ServerProcess node;
@@ -21,7 +21,7 @@ final class NodeUnderTest implements AutoCloseable {
 
   NodeUnderTest(Path folder) throws Exception {
     node = ServerProcess.started(IMAGE, folder, Map.of("SLOT_GAP", "1s", "SHUTDOWN_TIMEOUT", "1s"));
-    api = new ApiClient(node.awaitHealthy(PATIENCE).url());
+    api = new ApiClient(node.awaitHealthy(WAIT_TIMEOUT).url());
   }
 
   /// Creates a one-time job. `when` is its `delay` or `timestamp` field.
@@ -38,7 +38,7 @@ final class NodeUnderTest implements AutoCloseable {
 
   void restart() throws Exception {
     node.start();
-    node.awaitHealthy(PATIENCE);
+    node.awaitHealthy(WAIT_TIMEOUT);
   }
 
   @Override

@@ -10,11 +10,11 @@ import io.scheduleddb.client.NotificationFormat;
 import io.scheduleddb.client.NotificationRule;
 import io.scheduleddb.client.ScheduledDbClient;
 import io.scheduleddb.testkit.cluster.ApiClient;
-import io.scheduleddb.testkit.cluster.ApiClient.Answer;
+import io.scheduleddb.testkit.cluster.ApiClient.Response;
 import io.scheduleddb.testkit.cluster.ExternalProgram;
 import io.scheduleddb.testkit.cluster.Json;
 import io.scheduleddb.testkit.cluster.ServerProcess;
-import io.scheduleddb.testkit.receiver.Behaviour;
+import io.scheduleddb.testkit.receiver.Behavior;
 import io.scheduleddb.testkit.receiver.Receiver;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -46,7 +46,7 @@ class NotificationsIT {
   static void start() throws Exception {
     String response =
         "HTTP/1.1 404 Not Found\r\nContent-Length: " + ECHO.length() + "\r\n\r\n" + ECHO;
-    receiver = new Receiver().on("/broken", Behaviour.status(400));
+    receiver = new Receiver().on("/broken", Behavior.status(400));
     receiver.on(
         "/hooks/SECRET",
         (out, _) -> {
@@ -63,7 +63,7 @@ class NotificationsIT {
             "ON_FAILURE_FORMAT", "slack",
             "ON_FAILURE_HEADERS", "X-Team=SECRET");
     node = ServerProcess.started(NodeUnderTest.IMAGE, folder, settings);
-    api = new ApiClient(node.awaitHealthy(NodeUnderTest.PATIENCE).url());
+    api = new ApiClient(node.awaitHealthy(NodeUnderTest.WAIT_TIMEOUT).url());
     until(() -> send(ADMIN, "POST", TEST, "{}").isOk());
   }
 
@@ -74,16 +74,17 @@ class NotificationsIT {
         ApiClient _ = api) {}
   }
 
-  private static Answer send(String key, String method, String path, String body) throws Exception {
+  private static Response send(String key, String method, String path, String body)
+      throws Exception {
     return api.send(
         method, path, body.replace('\'', '"'), Map.of("Authorization", "Bearer " + key));
   }
 
   private static String expect(int status, String method, String path, String body)
       throws Exception {
-    Answer answer = send(ADMIN, method, path, body);
-    assertEquals(status, answer.status(), answer.body());
-    return answer.body();
+    Response received = send(ADMIN, method, path, body);
+    assertEquals(status, received.status(), received.body());
+    return received.body();
   }
 
   @Test
@@ -91,7 +92,7 @@ class NotificationsIT {
     Prerequisites.require(ExternalProgram.PROMETHEUS_ALERTMANAGER);
     try (Alertmanager alertmanager = new Alertmanager(folder)) {
       ScheduledDbClient client = ScheduledDbClient.of(node.url());
-      receiver.on("/report", Behaviour.status(400));
+      receiver.on("/report", Behavior.status(400));
       expect(
           201,
           "POST",
@@ -116,7 +117,7 @@ class NotificationsIT {
       Instant endsAt = Instant.parse(String.valueOf(alert.get("endsAt")));
       assertTrue(endsAt.isAfter(Instant.now().plus(Duration.ofDays(29))), alert::toString);
 
-      receiver.on("/report", Behaviour.status(200));
+      receiver.on("/report", Behavior.status(200));
       client.jobs().trigger("report");
       until(() -> alertmanager.firing("ScheduledDbJobFailed").isEmpty());
     }
@@ -150,7 +151,7 @@ class NotificationsIT {
             path + "/explain?at=" + job.get("timestamp"),
             "/executions")) {
       assertTrue(expect(200, "GET", each, "").contains("SECRET"), each);
-      Answer shown = send(reader, "GET", each, "");
+      Response shown = send(reader, "GET", each, "");
       assertTrue(shown.isOk() && !shown.body().contains("SECRET"), shown::body);
     }
     String found = send(reader, "GET", "/jobs?q=hooks/SEC&count=true", "").body();

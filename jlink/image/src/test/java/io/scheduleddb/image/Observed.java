@@ -8,7 +8,7 @@ import io.scheduleddb.testkit.cluster.Await;
 import io.scheduleddb.testkit.cluster.Network;
 import io.scheduleddb.testkit.cluster.ServerCluster;
 import io.scheduleddb.testkit.cluster.ServerProcess;
-import io.scheduleddb.testkit.receiver.Behaviour;
+import io.scheduleddb.testkit.receiver.Behavior;
 import io.scheduleddb.testkit.receiver.Receiver;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,7 +35,7 @@ final class Observed implements AutoCloseable {
     cluster = new ServerCluster(Clusters.options(folder, settings), Network.loopback(), 3);
     try {
       // Form the cluster before scraping it, because it rejects requests until then.
-      cluster.form(Clusters.PATIENCE);
+      cluster.form(Clusters.WAIT_TIMEOUT);
       prometheus =
           PrometheusProcess.start(
               folder.resolve("prometheus"),
@@ -61,7 +61,7 @@ final class Observed implements AutoCloseable {
   /// increase.
   void awaitScraped() throws Exception {
     Await.until(
-        Clusters.PATIENCE,
+        Clusters.WAIT_TIMEOUT,
         () -> prometheus.query("scheduled_db_ready == 1").size() == cluster.nodes().size(),
         prometheus::output);
   }
@@ -69,8 +69,8 @@ final class Observed implements AutoCloseable {
   /// Generates a mixed workload: calls that succeed, fail, time out or get 410, a cancelled job, a
   /// recurring job, and rejected requests.
   void work() throws Exception {
-    receiver.on("/fails", Behaviour.status(500)).on("/gone", Behaviour.status(410));
-    receiver.on("/hangs", Behaviour.hang());
+    receiver.on("/fails", Behavior.status(500)).on("/gone", Behavior.status(410));
+    receiver.on("/hangs", Behavior.hang());
     for (int i = 0; i < JOBS; i++) {
       ServerProcess node = cluster.node(i % 3 + 1);
       create(node, "ok" + i, "\"delay\":\"" + i * 100 + "ms\"", "/ok");
@@ -101,7 +101,7 @@ final class Observed implements AutoCloseable {
   }
 
   ServerProcess leader() throws Exception {
-    return cluster.awaitAgreed(Clusters.PATIENCE, cluster.nodes());
+    return cluster.awaitAgreed(Clusters.WAIT_TIMEOUT, cluster.nodes());
   }
 
   /// An action to repeat while a test waits.
@@ -114,7 +114,7 @@ final class Observed implements AutoCloseable {
   void awaitFiring(String expected, Act meanwhile, Predicate<Set<String>> holds) throws Exception {
     Set<String> firing = new TreeSet<>();
     Await.until(
-        Clusters.PATIENCE,
+        Clusters.WAIT_TIMEOUT,
         () -> {
           meanwhile.go();
           firing.clear();

@@ -28,15 +28,15 @@ class OpenFilesIT {
   @Test
   void survivesMoreConnectionsThanItHasFileDescriptors() throws Exception {
     try (ServerProcess node = new ServerProcess(NodeUnderTest.IMAGE, folder, place(), Map.of())) {
-      node.start().awaitHealthy(NodeUnderTest.PATIENCE);
+      node.start().awaitHealthy(NodeUnderTest.WAIT_TIMEOUT);
       flood(node.place());
-      Await.until(NodeUnderTest.PATIENCE, () -> node.answers("/health/ready"), node::output);
+      Await.until(NodeUnderTest.WAIT_TIMEOUT, () -> node.responses("/health/ready"), node::output);
       assertTrue(node.output().contains("event=few-files limit=" + FILES), node::output);
       // For a moment no file can be opened at all, which permanently stops the listener.
       allow(3, node);
-      Await.until(NodeUnderTest.PATIENCE, () -> !isServed(node.place()), node::output);
+      Await.until(NodeUnderTest.WAIT_TIMEOUT, () -> !isServed(node.place()), node::output);
       allow(FILES, node);
-      assertEquals(70, node.awaitEnd(NodeUnderTest.PATIENCE), node.output());
+      assertEquals(70, node.awaitEnd(NodeUnderTest.WAIT_TIMEOUT), node.output());
     }
   }
 

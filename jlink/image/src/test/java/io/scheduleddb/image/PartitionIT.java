@@ -1,6 +1,6 @@
 package io.scheduleddb.image;
 
-import static io.scheduleddb.image.Clusters.PATIENCE;
+import static io.scheduleddb.image.Clusters.WAIT_TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.scheduleddb.testkit.checker.Fault;
@@ -40,7 +40,7 @@ class PartitionIT {
   private void keepsItsPromises(BiConsumer<NamespaceNetwork, String> cut) throws Exception {
     Duration length = Duration.ofSeconds(Clusters.soak("cut.seconds", 4));
     try (ServerCluster cluster = Clusters.inNamespaces(folder, 3)) {
-      cluster.form(PATIENCE);
+      cluster.form(WAIT_TIMEOUT);
       try (Trial trial = Clusters.trial(cluster)) {
         for (int round = 0; round < Clusters.soak("cuts", 1); round++) {
           Await.pause(Duration.ofSeconds(4));
@@ -58,10 +58,10 @@ class PartitionIT {
     NamespaceNetwork network = (NamespaceNetwork) cluster.network();
     ServerProcess leader =
         trial.harmLeader(Fault.Kind.CUT, node -> () -> cut.accept(network, node.node()));
-    ServerProcess successor = cluster.awaitAgreed(PATIENCE, cluster.others(leader));
+    ServerProcess successor = cluster.awaitAgreed(WAIT_TIMEOUT, cluster.others(leader));
     assertNotEquals(leader.node(), successor.node());
     Await.pause(length);
     network.heal(leader.node());
-    cluster.awaitAgreed(PATIENCE, cluster.nodes());
+    cluster.awaitAgreed(WAIT_TIMEOUT, cluster.nodes());
   }
 }

@@ -1,6 +1,6 @@
 package io.scheduleddb.image;
 
-import static io.scheduleddb.image.Clusters.PATIENCE;
+import static io.scheduleddb.image.Clusters.WAIT_TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.scheduleddb.testkit.checker.Fault;
@@ -23,7 +23,7 @@ class PauseIT {
   void aResumedLeaderServesNoStaleReadsAndStartsNoCalls() throws Exception {
     Duration length = Duration.ofSeconds(Clusters.soak("pause.seconds", 6));
     try (ServerCluster cluster = Clusters.loopback(folder, 3)) {
-      cluster.form(PATIENCE);
+      cluster.form(WAIT_TIMEOUT);
       try (Trial trial = Clusters.trial(cluster)) {
         for (int round = 0; round < Clusters.soak("pauses", 1); round++) {
           Await.pause(Duration.ofSeconds(4));
@@ -38,12 +38,12 @@ class PauseIT {
   private static void pause(ServerCluster cluster, Trial trial, Duration length) throws Exception {
     ServerProcess leader = trial.harmLeader(Fault.Kind.PAUSE, node -> node::pause);
     try {
-      ServerProcess successor = cluster.awaitAgreed(PATIENCE, cluster.others(leader));
+      ServerProcess successor = cluster.awaitAgreed(WAIT_TIMEOUT, cluster.others(leader));
       assertNotEquals(leader.node(), successor.node());
       Await.pause(length);
     } finally {
       leader.resume();
     }
-    cluster.awaitAgreed(PATIENCE, cluster.nodes());
+    cluster.awaitAgreed(WAIT_TIMEOUT, cluster.nodes());
   }
 }

@@ -1,6 +1,6 @@
 package io.scheduleddb.image;
 
-import static io.scheduleddb.image.Clusters.PATIENCE;
+import static io.scheduleddb.image.Clusters.WAIT_TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,7 +10,7 @@ import io.scheduleddb.client.ScheduledDbClient;
 import io.scheduleddb.testkit.cluster.ApiClient;
 import io.scheduleddb.testkit.cluster.ServerCluster;
 import io.scheduleddb.testkit.cluster.ServerProcess;
-import io.scheduleddb.testkit.receiver.Behaviour;
+import io.scheduleddb.testkit.receiver.Behavior;
 import io.scheduleddb.testkit.receiver.Received;
 import io.scheduleddb.testkit.receiver.Receiver;
 import java.nio.file.Path;
@@ -29,20 +29,20 @@ class PausedRestoreIT {
   @Test
   void aRestoredClusterCallsNothingUntilItIsResumed() throws Exception {
     String backup = folder.resolve("backup.db").toString();
-    try (Receiver receiver = new Receiver().on("/a", Behaviour.status(500))) {
+    try (Receiver receiver = new Receiver().on("/a", Behavior.status(500))) {
       backUpARetryingJob(receiver, backup);
-      receiver.on("/a", Behaviour.status(200));
+      receiver.on("/a", Behavior.status(200));
       try (ServerCluster cluster = Clusters.loopback(folder.resolve("new"), 1)) {
         ServerProcess node = cluster.node(1);
-        assertEquals(0, node.run(PATIENCE, "restore", "--paused", backup), node::lastOutput);
+        assertEquals(0, node.run(WAIT_TIMEOUT, "restore", "--paused", backup), node::lastOutput);
         assertTrue(node.lastOutput().contains("Deliveries are paused"), node::lastOutput);
-        ApiClient api = cluster.form(PATIENCE).api();
+        ApiClient api = cluster.form(WAIT_TIMEOUT).api();
         retryNow(node);
         assertTrue(api.get("/metrics").body().contains("scheduled_db_deliveries_paused 1"));
 
         String held = folder.resolve("held.db").toString();
-        assertEquals(0, node.run(PATIENCE, "backup", "--output", held), node::lastOutput);
-        assertEquals(0, node.run(PATIENCE, "restore", "--check", held), node::lastOutput);
+        assertEquals(0, node.run(WAIT_TIMEOUT, "backup", "--output", held), node::lastOutput);
+        assertEquals(0, node.run(WAIT_TIMEOUT, "restore", "--check", held), node::lastOutput);
         assertTrue(node.lastOutput().contains("retrying or queued: 1"), node::lastOutput);
         assertTrue(node.lastOutput().contains("during a delivery pause"), node::lastOutput);
         assertEquals(1, receiver.received().size());
@@ -59,7 +59,7 @@ class PausedRestoreIT {
 
   private void backUpARetryingJob(Receiver receiver, String backup) throws Exception {
     try (ServerCluster cluster = Clusters.loopback(folder.resolve("old"), 1)) {
-      ServerProcess node = cluster.form(PATIENCE);
+      ServerProcess node = cluster.form(WAIT_TIMEOUT);
       String job =
           """
           {"id":"a","delay":"0s","webhook_url":"%s",
@@ -68,12 +68,13 @@ class PausedRestoreIT {
               .formatted(receiver.url("/a"));
       assertTrue(node.api().post("/jobs", job).isOk());
       NodeUnderTest.until(() -> node.api().get("/jobs/a").body().contains("\"retrying\":true"));
-      assertEquals(0, node.run(PATIENCE, "backup", "--output", backup), node::lastOutput);
+      assertEquals(0, node.run(WAIT_TIMEOUT, "backup", "--output", backup), node::lastOutput);
     }
   }
 
   private static void retryNow(ServerProcess node) {
-    ScheduledDbClient client = ScheduledDbClient.builder(node.url()).timeLimit(PATIENCE).build();
+    ScheduledDbClient client =
+        ScheduledDbClient.builder(node.url()).timeLimit(WAIT_TIMEOUT).build();
     assertEquals(
         List.of("a"), client.jobs().list(new JobFilter().retrying(true)).map(Job::id).toList());
     Job job = client.jobs().retry("a");

@@ -1,6 +1,6 @@
 package io.scheduleddb.image;
 
-import static io.scheduleddb.image.Clusters.PATIENCE;
+import static io.scheduleddb.image.Clusters.WAIT_TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -23,7 +23,7 @@ class RecoverIT {
   @Test
   void recoversFromOneSurvivorAndAdmitsNewMembers() throws Exception {
     try (ServerCluster cluster = Clusters.loopback(folder, 3)) {
-      ServerProcess survivor = cluster.form(PATIENCE);
+      ServerProcess survivor = cluster.form(WAIT_TIMEOUT);
       for (int i = 0; i < JOBS; i++) {
         Clusters.create(survivor, "j" + i);
       }
@@ -32,15 +32,15 @@ class RecoverIT {
         lost.wipe();
       }
       assertTrue(survivor.isRunning(), survivor::lastOutput);
-      survivor.terminate(PATIENCE);
-      assertEquals(0, survivor.run(PATIENCE, "recover"), survivor::lastOutput);
+      survivor.terminate(WAIT_TIMEOUT);
+      assertEquals(0, survivor.run(WAIT_TIMEOUT, "recover"), survivor::lastOutput);
       survivor.start();
-      cluster.awaitMembers(PATIENCE, List.of(survivor));
+      cluster.awaitMembers(WAIT_TIMEOUT, List.of(survivor));
       for (int i = 0; i < JOBS; i++) {
         assertEquals(200, survivor.api().get("/jobs/j" + i).status(), "j" + i);
       }
       ServerProcess fresh = cluster.add(Map.of()).start();
-      cluster.awaitMembers(PATIENCE, List.of(survivor, fresh));
+      cluster.awaitMembers(WAIT_TIMEOUT, List.of(survivor, fresh));
       Clusters.create(fresh, "after");
       assertEquals(200, survivor.api().get("/jobs/after").status());
     }
@@ -51,14 +51,14 @@ class RecoverIT {
     try (ServerCluster cluster = Clusters.loopback(folder, 1)) {
       ServerProcess node = cluster.node(1);
       assertRefused(node, "there is nothing to recover");
-      cluster.form(PATIENCE);
+      cluster.form(WAIT_TIMEOUT);
       assertRefused(node, "in use by another process");
       Clusters.create(node, "unharmed");
     }
   }
 
   private static void assertRefused(ServerProcess node, String why) throws Exception {
-    assertEquals(64, node.run(PATIENCE, "recover"), node::lastOutput);
+    assertEquals(64, node.run(WAIT_TIMEOUT, "recover"), node::lastOutput);
     assertTrue(node.lastOutput().contains(why), node::lastOutput);
   }
 }

@@ -65,23 +65,23 @@ class ReleasedDataIT {
     }
     try (ServerProcess node = node()) {
       assertEquals(
-          0, node.run(NodeUnderTest.PATIENCE, "restore", backup.toString()), node::lastOutput);
+          0, node.run(NodeUnderTest.WAIT_TIMEOUT, "restore", backup.toString()), node::lastOutput);
       assertSaysTheSame(release, node.start());
     }
   }
 
   private static void assertSaysTheSame(String release, ServerProcess node) throws Exception {
-    ApiClient api = node.awaitHealthy(NodeUnderTest.PATIENCE).api();
+    ApiClient api = node.awaitHealthy(NodeUnderTest.WAIT_TIMEOUT).api();
     NodeUnderTest.until(() -> api.get("/health/ready").isOk());
     List<String> differences = new ArrayList<>();
-    List<String> answers = Files.readAllLines(RELEASED.resolve(release).resolve("answers.txt"));
-    for (String line : answers) {
+    List<String> responses = Files.readAllLines(RELEASED.resolve(release).resolve("answers.txt"));
+    for (String line : responses) {
       int space = line.indexOf(' ');
       String path = line.substring(0, space);
       Map<String, @Nullable Object> now = api.get(path).json();
       compare(path, Json.object(line.substring(space)), now, differences);
     }
-    assertTrue(answers.size() > 50, "answers are missing");
+    assertTrue(responses.size() > 50, "answers are missing");
     assertEquals(List.of(), differences, node::lastOutput);
   }
 

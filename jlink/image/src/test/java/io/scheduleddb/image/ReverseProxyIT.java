@@ -72,7 +72,7 @@ class ReverseProxyIT {
       throws Exception {
     Map<String, String> settings = Map.of("PUBLIC_URL", PUBLIC_URL);
     try (ServerProcess node = ServerProcess.started(NodeUnderTest.IMAGE, folder, settings)) {
-      node.awaitHealthy(NodeUnderTest.PATIENCE);
+      node.awaitHealthy(NodeUnderTest.WAIT_TIMEOUT);
       String backend = URI.create(node.url()).getAuthority();
       Path file = folder.resolve("proxy.conf");
       Files.writeString(file, configuration.replace("127.0.0.1:8080", backend));

@@ -1,6 +1,6 @@
 package io.scheduleddb.image;
 
-import static io.scheduleddb.image.Clusters.PATIENCE;
+import static io.scheduleddb.image.Clusters.WAIT_TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -46,7 +46,7 @@ class RollingRestartIT {
     int rolls = Clusters.soak("rolls", 1);
     Duration cached = Duration.ofSeconds(Clusters.soak("names.seconds", 8));
     try (Movers movers = new Movers(folder, 3, cached)) {
-      movers.cluster.form(PATIENCE);
+      movers.cluster.form(WAIT_TIMEOUT);
       try (Trial trial = new Trial(movers.cluster, Clusters.load().withoutAvoiding()).start()) {
         for (int round = 0; round < rolls; round++) {
           // By default the second node leads, so it transfers leadership just after the third has
@@ -74,7 +74,7 @@ class RollingRestartIT {
   }
 
   /// The others trust the address that the first node has just announced for longer than
-  /// `PATIENCE`. Its replacement isn't a member yet, so it can't announce its own.
+  /// `WAIT_TIMEOUT`. Its replacement isn't a member yet, so it can't announce its own.
   private static void replaceWithAnEmptyVolume(Movers movers) throws Exception {
     ServerCluster cluster = movers.cluster;
     ServerProcess replaced = cluster.node(1);
@@ -82,13 +82,13 @@ class RollingRestartIT {
     replaced.kill();
     // A crash, unlike a shutdown, is still a warning.
     Await.until(
-        PATIENCE,
+        WAIT_TIMEOUT,
         () -> warnings(List.of(cluster.node(2))).stream().anyMatch(line -> line.contains("n1~")),
         cluster::describe);
     replaced.wipe();
     movers.move(replaced);
     replaced.start();
-    cluster.awaitAgreed(PATIENCE, cluster.nodes());
+    cluster.awaitAgreed(WAIT_TIMEOUT, cluster.nodes());
 
     Clusters.lead(cluster, replaced);
     for (ServerProcess node : cluster.nodes()) {

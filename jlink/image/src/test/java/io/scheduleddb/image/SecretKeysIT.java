@@ -1,11 +1,11 @@
 package io.scheduleddb.image;
 
-import static io.scheduleddb.image.Clusters.PATIENCE;
+import static io.scheduleddb.image.Clusters.WAIT_TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.scheduleddb.testkit.cluster.ApiClient.Answer;
+import io.scheduleddb.testkit.cluster.ApiClient.Response;
 import io.scheduleddb.testkit.cluster.Await;
 import io.scheduleddb.testkit.cluster.Operator;
 import io.scheduleddb.testkit.cluster.ServerCluster;
@@ -36,10 +36,10 @@ class SecretKeysIT {
       for (ServerProcess node : cluster.nodes()) {
         node.set("SECRETS_KEY_FILE", keys(node, node.equals(odd) ? WRONG : OLD).toString());
       }
-      cluster.form(PATIENCE);
+      cluster.form(WAIT_TIMEOUT);
 
       // Nothing is stored yet, so only the comparison with the other nodes can notice.
-      Answer refused = put(odd);
+      Response refused = put(odd);
       assertEquals(409, refused.status(), refused.body());
       assertTrue(refused.body().contains("SECRETS_KEY_FILE must be the same"), refused.body());
       assertEquals(201, put(cluster.node(1)).status());
@@ -49,7 +49,7 @@ class SecretKeysIT {
       givesUpTheLeadership(cluster, odd);
 
       keys(odd, OLD);
-      cluster.awaitAgreed(PATIENCE, cluster.nodes());
+      cluster.awaitAgreed(WAIT_TIMEOUT, cluster.nodes());
       rotate(cluster);
     }
   }
@@ -58,9 +58,9 @@ class SecretKeysIT {
     odd.kill();
     odd.start();
     Await.until(
-        PATIENCE,
+        WAIT_TIMEOUT,
         () -> {
-          assertFalse(odd.answers("/health/ready"));
+          assertFalse(odd.responses("/health/ready"));
           return odd.isUnready() && odd.api().get("/health").body().contains(UNREADABLE);
         },
         odd::lastOutput);
@@ -71,11 +71,11 @@ class SecretKeysIT {
       throws Exception {
     int before = odd.output().length();
     Await.until(
-        PATIENCE,
+        WAIT_TIMEOUT,
         () -> new Operator(cluster.node(1).api()).lead(odd.node()).isOk(),
         cluster::describe);
     Await.until(
-        PATIENCE,
+        WAIT_TIMEOUT,
         () -> odd.output().indexOf("event=leadership-handed-over", before) >= 0,
         cluster::describe);
   }
@@ -85,21 +85,21 @@ class SecretKeysIT {
     for (String lines : new String[] {NEW + "\n" + OLD, NEW}) {
       for (ServerProcess node : cluster.nodes()) {
         keys(node, lines);
-        Answer stored = put(node);
+        Response stored = put(node);
         assertEquals(200, stored.status(), stored.body());
       }
     }
     // Only a node that starts is certain to have checked the secrets with its current keys.
     cluster.node(2).kill();
     cluster.node(2).start();
-    cluster.awaitAgreed(PATIENCE, cluster.nodes());
+    cluster.awaitAgreed(WAIT_TIMEOUT, cluster.nodes());
     assertFalse(cluster.node(1).output().contains(UNREADABLE), cluster::describe);
     assertFalse(cluster.node(2).output().contains(UNREADABLE), cluster::describe);
   }
 
   private static void awaitUnreadable(ServerProcess node) throws Exception {
     Await.until(
-        PATIENCE,
+        WAIT_TIMEOUT,
         () -> node.isUnready() && node.output().contains("event=secrets-unreadable"),
         node::lastOutput);
   }
@@ -109,7 +109,7 @@ class SecretKeysIT {
     return Files.move(draft, folder.resolve(node.node() + ".key"), StandardCopyOption.ATOMIC_MOVE);
   }
 
-  private static Answer put(ServerProcess node) throws Exception {
+  private static Response put(ServerProcess node) throws Exception {
     return node.api().send("PUT", "/secrets/billing", "{\"value\":\"token\"}", Map.of());
   }
 }

@@ -1,7 +1,7 @@
 package io.scheduleddb.image;
 
 import static io.scheduleddb.image.NodeUnderTest.IMAGE;
-import static io.scheduleddb.image.NodeUnderTest.PATIENCE;
+import static io.scheduleddb.image.NodeUnderTest.WAIT_TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -36,12 +36,12 @@ class SecretsIT {
   private HttpServer echo() throws IOException {
     HttpServer server =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.createContext("/", this::answer);
+    server.createContext("/", this::respond);
     server.start();
     return server;
   }
 
-  private void answer(HttpExchange exchange) throws IOException {
+  private void respond(HttpExchange exchange) throws IOException {
     String got = exchange.getRequestURI() + " " + exchange.getRequestHeaders().entrySet();
     calls.add(got);
     byte[] body = got.getBytes(StandardCharsets.UTF_8);
@@ -70,7 +70,7 @@ class SecretsIT {
                     "1s",
                     "OTEL_EXPORTER_OTLP_ENDPOINT",
                     collector.url()))) {
-      node.awaitHealthy(PATIENCE);
+      node.awaitHealthy(WAIT_TIMEOUT);
       String value = "{\"value\":\"" + SECRET + "\"}";
       assertEquals(201, node.api().send("PUT", "/secrets/billing", value, Map.of()).status());
       String job =
@@ -87,7 +87,7 @@ class SecretsIT {
       assertTrue(calls.getFirst().contains("/bot" + SECRET), calls.getFirst());
       assertTrue(calls.getFirst().contains("Bearer " + SECRET), calls.getFirst());
       Path backup = folder.resolve("backup.db");
-      assertEquals(0, node.run(PATIENCE, "backup", "--output", backup.toString()));
+      assertEquals(0, node.run(WAIT_TIMEOUT, "backup", "--output", backup.toString()));
       String history = node.api().get("/jobs/often/executions").body();
       assertTrue(history.contains("/bot***"), history);
       for (String path :

@@ -1,6 +1,6 @@
 package io.scheduleddb.image;
 
-import static io.scheduleddb.image.Clusters.PATIENCE;
+import static io.scheduleddb.image.Clusters.WAIT_TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.scheduleddb.testkit.cluster.Network;
@@ -25,7 +25,7 @@ class SecuringIT {
     try (ServerCluster cluster =
         new ServerCluster(
             Clusters.options(folder, Map.of("CLUSTER_TOKEN", "")), Network.loopback(), 3)) {
-      cluster.form(PATIENCE);
+      cluster.form(WAIT_TIMEOUT);
       try (Trial trial = new Trial(cluster, Clusters.load().withoutAvoiding()).start()) {
         Map<String, String> open =
             Map.of(

@@ -1,7 +1,7 @@
 package io.scheduleddb.image;
 
 import static io.scheduleddb.image.NodeUnderTest.IMAGE;
-import static io.scheduleddb.image.NodeUnderTest.PATIENCE;
+import static io.scheduleddb.image.NodeUnderTest.WAIT_TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -43,7 +43,7 @@ class SignInIT {
     Map<String, String> settings =
         Map.of("OIDC_ISSUER", issuer, "OIDC_ROLES_CLAIM", "groups", "ROLES_FILE", "" + roles);
     try (ServerProcess node = ServerProcess.started(IMAGE, folder.resolve("node"), settings);
-        Browser browser = new Browser(node.awaitHealthy(PATIENCE).url())) {
+        Browser browser = new Browser(node.awaitHealthy(WAIT_TIMEOUT).url())) {
       provider.enqueueCallback(
           new DefaultOAuth2TokenCallback(
               "acme", "anna", "JWT", List.of(CLIENT), claims("/staff/support"), 600));
@@ -54,7 +54,7 @@ class SignInIT {
       try (ApiClient api = new ApiClient(node.url())) {
         assertEquals(401, api.post("/jobs", JOB).status());
         assertEquals(201, api.send("POST", "/jobs", JOB, bearer(provider, "admin")).status());
-        ApiClient.Answer refusal =
+        ApiClient.Response refusal =
             api.send("POST", "/jobs", JOB, bearer(provider, "/staff/support"));
         assertEquals(403, refusal.status());
         assertTrue(refusal.body().contains(ANNA), refusal.body());

@@ -26,13 +26,13 @@ class StopIT {
     try (ServerProcess node =
         ServerProcess.started(NodeUnderTest.IMAGE.toAbsolutePath(), folder, Map.of())) {
       for (int steps = 0; steps < 10; steps++) {
-        Await.until(Clusters.PATIENCE, () -> node.answers("/health/live"), node::output);
+        Await.until(Clusters.WAIT_TIMEOUT, () -> node.responses("/health/live"), node::output);
         Await.pause(STEP.multipliedBy(steps));
-        assertEquals(0, node.terminate(Clusters.PATIENCE), node.output());
+        assertEquals(0, node.terminate(Clusters.WAIT_TIMEOUT), node.output());
         node.start();
       }
-      node.awaitHealthy(Clusters.PATIENCE);
-      assertEquals(0, node.terminate(Clusters.PATIENCE), node.output());
+      node.awaitHealthy(Clusters.WAIT_TIMEOUT);
+      assertEquals(0, node.terminate(Clusters.WAIT_TIMEOUT), node.output());
     }
   }
 
@@ -44,9 +44,9 @@ class StopIT {
       ServerProcess node = cluster.node(1);
       for (int steps = 0; steps < 3; steps++) {
         node.start();
-        Await.until(Clusters.PATIENCE, () -> node.answers("/health/live"), node::output);
+        Await.until(Clusters.WAIT_TIMEOUT, () -> node.responses("/health/live"), node::output);
         Await.pause(STEP.multipliedBy(steps));
-        assertEquals(0, node.terminate(Clusters.PATIENCE), node.output());
+        assertEquals(0, node.terminate(Clusters.WAIT_TIMEOUT), node.output());
       }
     }
   }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Assumptions;
 /// Boots this machine's file system with systemd in separate namespaces. Changes are kept in memory
 /// and discarded at the end. Its only network device is loopback.
 final class ThrowAwayMachine implements AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration WAIT_TIMEOUT = Duration.ofSeconds(60);
 
   /// Separate cgroups isolate it on hosts that have no systemd to do so. The `policy-rc.d` that
   /// containers usually have would keep packages from starting services.
@@ -62,7 +62,7 @@ final class ThrowAwayMachine implements AutoCloseable {
             .redirectErrorStream(true)
             .redirectOutput(log.toFile())
             .start();
-    Await.until(PATIENCE, () -> !process.isAlive() || isBooted(), this::log);
+    Await.until(WAIT_TIMEOUT, () -> !process.isAlive() || isBooted(), this::log);
     Assumptions.assumeTrue(process.isAlive(), () -> "no machine can be booted here: " + log());
   }
 
@@ -116,7 +116,7 @@ final class ThrowAwayMachine implements AutoCloseable {
   @Override
   public void close() throws IOException {
     start("systemctl", "poweroff").onExit().join();
-    process.onExit().completeOnTimeout(process, PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
+    process.onExit().completeOnTimeout(process, WAIT_TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
     process.destroyForcibly().onExit().join();
     String groups = "*/scheduled-db-" + process.pid() + "*";
     new ProcessBuilder("find", "/sys/fs/cgroup", "-depth", "-type", "d", "-path", groups, "-delete")

@@ -1,7 +1,7 @@
 package io.scheduleddb.image;
 
 import static io.scheduleddb.image.NodeUnderTest.IMAGE;
-import static io.scheduleddb.image.NodeUnderTest.PATIENCE;
+import static io.scheduleddb.image.NodeUnderTest.WAIT_TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -37,7 +37,7 @@ class TimeZoneDataIT {
     // The image must prefer its own data to this.
     Map<String, String> settings = Map.of("TIME_ZONE_DATA", data("2019c", builtIn));
     try (ServerProcess node = ServerProcess.started(IMAGE, folder, settings)) {
-      ApiClient api = node.awaitHealthy(PATIENCE).api();
+      ApiClient api = node.awaitHealthy(WAIT_TIMEOUT).api();
       assertContains("event=time-zone-data-ignored", node.output());
       assertContains("version=" + builtIn.version() + " source=built-in", node.output());
       for (Map.Entry<String, String> zone : NINE_IN_UTC.entrySet()) {
@@ -48,16 +48,18 @@ class TimeZoneDataIT {
       }
       create(api, "moves", "Asia/Tokyo");
       create(api, "stays", "Asia/Seoul");
-      node.terminate(PATIENCE);
+      node.terminate(WAIT_TIMEOUT);
 
-      node.set("TIME_ZONE_DATA", data("2999a", builtIn)).start().awaitHealthy(PATIENCE);
-      Await.until(PATIENCE, () -> node.output().contains("event=time-zone-impact"), node::output);
+      node.set("TIME_ZONE_DATA", data("2999a", builtIn)).start().awaitHealthy(WAIT_TIMEOUT);
+      Await.until(
+          WAIT_TIMEOUT, () -> node.output().contains("event=time-zone-impact"), node::output);
       assertContains("version=2999a jobs=1 unknown_zone=0", node.output());
       String metrics = api.get("/metrics").body();
       assertContains("scheduled_db_time_zone_data_info{version=\"2999a\"", metrics);
       assertContains("scheduled_db_time_zone_affected_jobs 1", metrics);
 
-      assertEquals(0, node.run(PATIENCE, "cluster", "reschedule", "-s", node.url()), node::output);
+      assertEquals(
+          0, node.run(WAIT_TIMEOUT, "cluster", "reschedule", "-s", node.url()), node::output);
       assertContains("1 job rescheduled with time zone data 2999a", node.output());
       assertContains("2999-01-01T00:30:00", api.get("/jobs/moves/status").body());
       assertContains("2999-01-01T00:00:00", api.get("/jobs/stays/status").body());
@@ -88,8 +90,8 @@ class TimeZoneDataIT {
          "start_date":"2998-06-01T00:00:00Z","webhook_url":"http://127.0.0.1:9/"}
         """
             .formatted(id, zone);
-    ApiClient.Answer answer = api.post("/jobs", job);
-    assertEquals(201, answer.status(), answer.body());
+    ApiClient.Response response = api.post("/jobs", job);
+    assertEquals(201, response.status(), response.body());
   }
 
   private static void assertContains(String expected, String text) {

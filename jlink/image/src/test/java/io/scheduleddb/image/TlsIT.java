@@ -1,6 +1,6 @@
 package io.scheduleddb.image;
 
-import static io.scheduleddb.image.Clusters.PATIENCE;
+import static io.scheduleddb.image.Clusters.WAIT_TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -49,11 +49,11 @@ class TlsIT {
     Map<String, String> settings = authority.certify("node");
     try (ServerCluster cluster =
         new ServerCluster(Clusters.options(folder, settings), Network.loopback(), 3)) {
-      ServerProcess leader = cluster.form(PATIENCE);
+      ServerProcess leader = cluster.form(WAIT_TIMEOUT);
       ServerProcess follower = cluster.others(leader).getFirst();
       Clusters.create(follower, "job");
       assertEquals(200, leader.api().get("/jobs/job").status());
-      assertEquals(0, leader.run(PATIENCE, "health"), leader::lastOutput);
+      assertEquals(0, leader.run(WAIT_TIMEOUT, "health"), leader::lastOutput);
       assertTrue(leader.output().contains("url=https://"), leader::lastOutput);
       assertBackupFromElsewhere(leader);
       try (ApiClient plain = new ApiClient(leader.place().url())) {
@@ -66,7 +66,7 @@ class TlsIT {
         NodeUnderTest.until(() -> !serial(node).equals(before));
       }
       leader.kill();
-      cluster.awaitAgreed(PATIENCE, cluster.others(leader).subList(0, 2));
+      cluster.awaitAgreed(WAIT_TIMEOUT, cluster.others(leader).subList(0, 2));
     }
   }
 
@@ -77,7 +77,7 @@ class TlsIT {
     Path key = Files.writeString(folder.resolve("admin.key"), "the-key-of-the-administrator");
     settings.putAll(Map.of("ADMIN_KEY_FILE", key.toString(), "AUTH", "optional"));
     try (ServerProcess node = ServerProcess.started(NodeUnderTest.IMAGE, folder, settings)) {
-      ApiClient api = node.awaitHealthy(PATIENCE).api();
+      ApiClient api = node.awaitHealthy(WAIT_TIMEOUT).api();
       Map<String, String> keyless = Map.of("Authorization", "Basic none");
       assertEquals(401, api.send("GET", "/cluster/snapshot", "", keyless).status());
       assertEquals(401, api.send("POST", "/join", "{}", keyless).status());
@@ -94,9 +94,9 @@ class TlsIT {
     ProcessBuilder shell = UserShell.of("scheduled-db backup --output elsewhere.db", folder, url);
     shell.environment().put("SCHEDULED_DB_CA_FILE", folder.resolve("ca/ca.crt").toString());
     shell.environment().put("CLUSTER_TOKEN", ServerCluster.TOKEN);
-    Path said = folder.resolve("said");
-    Process backup = shell.redirectErrorStream(true).redirectOutput(said.toFile()).start();
-    assertEquals(0, backup.waitFor(), () -> read(said));
+    Path outputFile = folder.resolve("said");
+    Process backup = shell.redirectErrorStream(true).redirectOutput(outputFile.toFile()).start();
+    assertEquals(0, backup.waitFor(), () -> read(outputFile));
     assertTrue(Files.exists(folder.resolve("elsewhere.db")));
   }
 
@@ -117,7 +117,8 @@ class TlsIT {
     forged.put("TLS_CA_FILE", folder.resolve("ca/ca.crt").toString());
     ServerProcess stranger = cluster.add(forged);
     stranger.start();
-    Await.until(PATIENCE, () -> stranger.output().contains("event=started"), stranger::lastOutput);
+    Await.until(
+        WAIT_TIMEOUT, () -> stranger.output().contains("event=started"), stranger::lastOutput);
     Await.pause(Duration.ofSeconds(5));
     assertTrue(stranger.isRunning(), stranger::lastOutput);
     NodeStatus status = Objects.requireNonNull(NodeStatus.of(member.api()));

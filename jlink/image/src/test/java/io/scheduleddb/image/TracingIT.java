@@ -1,12 +1,12 @@
 package io.scheduleddb.image;
 
 import static io.scheduleddb.image.NodeUnderTest.IMAGE;
-import static io.scheduleddb.image.NodeUnderTest.PATIENCE;
+import static io.scheduleddb.image.NodeUnderTest.WAIT_TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.scheduleddb.testkit.cluster.ApiClient.Answer;
+import io.scheduleddb.testkit.cluster.ApiClient.Response;
 import io.scheduleddb.testkit.cluster.ServerProcess;
 import io.scheduleddb.testkit.receiver.CollectedSpan;
 import io.scheduleddb.testkit.receiver.Collector;
@@ -45,7 +45,7 @@ class TracingIT {
             + receiver.url("/hook")
             + "\"}";
     Map<String, String> headers = Map.of("traceparent", "00-" + TRACE + "-" + CALLER + "-01");
-    Answer created = node.api().send("POST", "/jobs", job, headers);
+    Response created = node.api().send("POST", "/jobs", job, headers);
     assertEquals(201, created.status(), created.body());
   }
 
@@ -62,9 +62,9 @@ class TracingIT {
 
   /// Returns the span named in the call's `traceparent` header.
   private CollectedSpan deliveryOf(Received call) {
-    String[] told = call.headers().getOrDefault("traceparent", "-none-").split("-");
+    String[] traceparent = call.headers().getOrDefault("traceparent", "-none-").split("-");
     return collector.spans("deliver").stream()
-        .filter(span -> span.trace().equals(told[1]) && span.id().equals(told[2]))
+        .filter(span -> span.trace().equals(traceparent[1]) && span.id().equals(traceparent[2]))
         .findAny()
         .orElse(null);
   }
@@ -78,7 +78,7 @@ class TracingIT {
   @Test
   void aDeliveryIsLinkedToItsGrantAndItsRequestAlsoAfterACrash() throws Exception {
     try (ServerProcess node = node(collector.url())) {
-      createEverySecond(node.awaitHealthy(PATIENCE));
+      createEverySecond(node.awaitHealthy(WAIT_TIMEOUT));
       CollectedSpan delivery = awaitDelivery(0);
       CollectedSpan request = only("POST /jobs");
       assertRequestTrace(request);
@@ -89,11 +89,11 @@ class TracingIT {
 
       node.kill();
       int before = receiver.received().size();
-      node.start().awaitHealthy(PATIENCE);
+      node.start().awaitHealthy(WAIT_TIMEOUT);
       CollectedSpan later = awaitDelivery(before);
       assertTrue(later.isLinkedTo(request), later.toString());
       assertTrue(later.isLinkedTo(grantOf(later)));
-      assertEquals(0, node.terminate(PATIENCE));
+      assertEquals(0, node.terminate(WAIT_TIMEOUT));
       List<Received> calls = receiver.received();
       assertTrue(deliveryOf(calls.getLast()) != null, "the stop tells what is left");
     }
@@ -133,12 +133,12 @@ class TracingIT {
   void anUnavailableCollectorDelaysNothing() throws Exception {
     collector.close();
     try (ServerProcess node = node(collector.url())) {
-      createEverySecond(node.awaitHealthy(PATIENCE));
+      createEverySecond(node.awaitHealthy(WAIT_TIMEOUT));
       NodeUnderTest.until(() -> node.output().contains("spans were lost"));
       int before = receiver.received().size();
       NodeUnderTest.until(() -> receiver.received().size() > before);
       long start = System.nanoTime();
-      assertEquals(0, node.terminate(PATIENCE));
+      assertEquals(0, node.terminate(WAIT_TIMEOUT));
       System.out.println("stopped in " + (System.nanoTime() - start) / 1_000_000 + " ms");
       assertFalse(node.output().contains("\tat "), node.output());
       assertEquals(1, node.output().split("spans were lost").length - 1, node.output());

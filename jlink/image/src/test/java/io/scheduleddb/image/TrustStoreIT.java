@@ -1,7 +1,7 @@
 package io.scheduleddb.image;
 
 import static io.scheduleddb.image.NodeUnderTest.IMAGE;
-import static io.scheduleddb.image.NodeUnderTest.PATIENCE;
+import static io.scheduleddb.image.NodeUnderTest.WAIT_TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -34,7 +34,7 @@ class TrustStoreIT {
     settings.put("SSL_CERT_FILE", authority.certificate().toString());
     settings.put("SSL_CERT_DIR", "");
     try (ServerProcess node = ServerProcess.started(IMAGE, folder, settings)) {
-      node.awaitHealthy(PATIENCE);
+      node.awaitHealthy(WAIT_TIMEOUT);
       assertTrue(
           node.output().contains("source=" + authority.certificate() + " count=1"), node::output);
       String job =
@@ -42,13 +42,13 @@ class TrustStoreIT {
               .formatted(node.url());
       assertEquals(201, node.api().post("/jobs", job).status());
       Await.until(
-          PATIENCE,
+          WAIT_TIMEOUT,
           () -> node.api().get("/jobs/a").body().contains("\"status\":\"completed\""),
           node::output);
-      assertEquals(0, node.run(PATIENCE, "jobs", "list", "-s", node.url()), node::output);
+      assertEquals(0, node.run(WAIT_TIMEOUT, "jobs", "list", "-s", node.url()), node::output);
 
       node.set("SSL_CERT_FILE", "");
-      assertEquals(69, node.run(PATIENCE, "jobs", "list", "-s", node.url()), node::output);
+      assertEquals(69, node.run(WAIT_TIMEOUT, "jobs", "list", "-s", node.url()), node::output);
     }
   }
 }

@@ -1,11 +1,11 @@
 package io.scheduleddb.image;
 
-import static io.scheduleddb.image.Clusters.PATIENCE;
+import static io.scheduleddb.image.Clusters.WAIT_TIMEOUT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.scheduleddb.testkit.cluster.ApiClient;
-import io.scheduleddb.testkit.cluster.ApiClient.Answer;
+import io.scheduleddb.testkit.cluster.ApiClient.Response;
 import io.scheduleddb.testkit.cluster.Network;
 import io.scheduleddb.testkit.cluster.Operator;
 import io.scheduleddb.testkit.cluster.ServerCluster;
@@ -47,7 +47,7 @@ class UpgradeIT {
     try (Receiver receiver = new Receiver()) {
       String key;
       try (ServerCluster cluster = cluster(OLD, Map.of())) {
-        Clusters.create(cluster.form(PATIENCE), "old");
+        Clusters.create(cluster.form(WAIT_TIMEOUT), "old");
         try (Trial trial = trial(cluster)) {
           for (ServerProcess node : cluster.nodes()) {
             Clusters.restart(cluster, trial, node, () -> node.use(NEW));
@@ -58,7 +58,7 @@ class UpgradeIT {
           Clusters.assertAllServed(trial);
         }
         ApiClient api = cluster.node(1).api();
-        assertEquals(1, new Operator(api).contentHashes(cluster.nodes(), PATIENCE).size());
+        assertEquals(1, new Operator(api).contentHashes(cluster.nodes(), WAIT_TIMEOUT).size());
         key = createKey(api, "default");
         String soon =
             "{\"id\":\"soon\",\"delay\":\"5s\",\"webhook_url\":\"%s\"}"
@@ -67,7 +67,7 @@ class UpgradeIT {
         stop(cluster);
       }
       try (ServerCluster cluster = cluster(NEW, tls)) {
-        ApiClient api = cluster.form(PATIENCE).api();
+        ApiClient api = cluster.form(WAIT_TIMEOUT).api();
         NodeUnderTest.until(() -> api.get("/jobs/soon").body().contains("\"completed\""));
         assertEquals(List.of("soon"), receiver.received().stream().map(Received::job).toList());
         assertEquals(401, get(api, "/jobs/old", "no-key").status());
@@ -83,7 +83,7 @@ class UpgradeIT {
   @Test
   void rollsBackUnderLoadWhileOneNodeIsStillOld() throws Exception {
     try (ServerCluster cluster = cluster(OLD, Map.of())) {
-      cluster.form(PATIENCE);
+      cluster.form(WAIT_TIMEOUT);
       List<ServerProcess> upgraded = cluster.others(cluster.node(3));
       try (Trial trial = trial(cluster)) {
         for (ServerProcess node : upgraded) {
@@ -92,12 +92,12 @@ class UpgradeIT {
         Clusters.lead(cluster, cluster.node(3));
         for (ServerProcess node : upgraded) {
           Clusters.restart(cluster, trial, node, () -> node.use(OLD).wipe());
-          cluster.awaitMembers(PATIENCE, cluster.nodes());
+          cluster.awaitMembers(WAIT_TIMEOUT, cluster.nodes());
         }
         Clusters.assertAllServed(trial);
       }
       Operator operator = new Operator(cluster.node(1).api());
-      assertEquals(1, operator.contentHashes(cluster.nodes(), PATIENCE).size());
+      assertEquals(1, operator.contentHashes(cluster.nodes(), WAIT_TIMEOUT).size());
     }
   }
 
@@ -106,20 +106,20 @@ class UpgradeIT {
     String backup = folder.resolve("backup.db").toString();
     try (ServerCluster cluster = cluster(OLD, Map.of())) {
       ServerProcess first = cluster.node(1);
-      cluster.form(PATIENCE);
+      cluster.form(WAIT_TIMEOUT);
       String before = Clusters.create(first, "old").body();
-      assertEquals(0, first.run(PATIENCE, "backup", "--output", backup), first::lastOutput);
+      assertEquals(0, first.run(WAIT_TIMEOUT, "backup", "--output", backup), first::lastOutput);
       stop(cluster);
       cluster.nodes().forEach(node -> node.use(NEW));
-      Clusters.create(cluster.form(PATIENCE), "new");
+      Clusters.create(cluster.form(WAIT_TIMEOUT), "new");
       stop(cluster);
 
-      assertNotEquals(0, first.use(OLD).start().awaitEnd(PATIENCE), first::lastOutput);
+      assertNotEquals(0, first.use(OLD).start().awaitEnd(WAIT_TIMEOUT), first::lastOutput);
       cluster.nodes().forEach(node -> node.use(OLD).wipe());
-      assertEquals(0, first.run(PATIENCE, "restore", backup), first::lastOutput);
-      cluster.awaitMembers(PATIENCE, List.of(first.start()));
+      assertEquals(0, first.run(WAIT_TIMEOUT, "restore", backup), first::lastOutput);
+      cluster.awaitMembers(WAIT_TIMEOUT, List.of(first.start()));
       cluster.others(first).forEach(ServerProcess::start);
-      cluster.awaitMembers(PATIENCE, cluster.nodes());
+      cluster.awaitMembers(WAIT_TIMEOUT, cluster.nodes());
       assertEquals(before, cluster.node(3).api().get("/jobs/old").body());
       assertEquals(404, cluster.node(3).api().get("/jobs/new").status());
     }
@@ -136,19 +136,19 @@ class UpgradeIT {
 
   private static void stop(ServerCluster cluster) throws Exception {
     for (ServerProcess node : cluster.nodes()) {
-      assertEquals(0, node.terminate(PATIENCE), node::lastOutput);
+      assertEquals(0, node.terminate(WAIT_TIMEOUT), node::lastOutput);
     }
   }
 
   private static String createKey(ApiClient api, String namespace) throws Exception {
     String wanted =
         "{\"name\":\"%s\",\"scopes\":[\"read\"],\"namespaces\":[\"%1$s\"]}".formatted(namespace);
-    Answer answer = api.send("POST", "/keys", wanted, bearer(ADMIN));
-    assertEquals(201, answer.status(), answer.body());
-    return String.valueOf(answer.json().get("key"));
+    Response response = api.send("POST", "/keys", wanted, bearer(ADMIN));
+    assertEquals(201, response.status(), response.body());
+    return String.valueOf(response.json().get("key"));
   }
 
-  private static Answer get(ApiClient api, String path, String key) throws Exception {
+  private static Response get(ApiClient api, String path, String key) throws Exception {
     return api.send("GET", path, "", bearer(key));
   }
 

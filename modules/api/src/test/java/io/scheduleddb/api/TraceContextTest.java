@@ -23,10 +23,10 @@ class TraceContextTest {
   @ParameterizedTest
   @ValueSource(strings = {"00", "01", "02", "03", "ff"})
   void roundTripsThroughTheHeader(String flags) {
-    String told = parent("00", TRACE, SPAN, flags);
-    TraceContext context = TraceContext.parse(told);
+    String traceparent = parent("00", TRACE, SPAN, flags);
+    TraceContext context = TraceContext.parse(traceparent);
     assertNotNull(context);
-    assertEquals(told, context.traceparent());
+    assertEquals(traceparent, context.traceparent());
     assertEquals(
         flags.equals("01") || flags.equals("03") || flags.equals("ff"), context.isSampled());
   }

@@ -143,15 +143,15 @@ final class BenchCluster implements AutoCloseable {
           IntStream.range(from, Math.min(count, from + BATCH))
               .mapToObj(json)
               .collect(Collectors.joining(",", "[", "]"));
-      ApiClient.Answer answer = send("POST", prefix + "/jobs/batch", jobs);
-      if (!answer.isOk() || !answer.body().endsWith("\"refused\":0}")) {
-        throw new IllegalStateException("jobs refused: " + answer.body());
+      ApiClient.Response response = send("POST", prefix + "/jobs/batch", jobs);
+      if (!response.isOk() || !response.body().endsWith("\"refused\":0}")) {
+        throw new IllegalStateException("jobs refused: " + response.body());
       }
     }
   }
 
   /// Sends a request to the leader.
-  ApiClient.Answer send(String method, String path, String json)
+  ApiClient.Response send(String method, String path, String json)
       throws IOException, InterruptedException {
     Map<String, String> headers =
         key.isEmpty() ? Map.of() : Map.of("Authorization", authorization());
@@ -160,9 +160,9 @@ final class BenchCluster implements AutoCloseable {
 
   /// Sends a request that must succeed.
   void change(String method, String path, String json) throws IOException, InterruptedException {
-    ApiClient.Answer answer = send(method, path, json);
-    if (!answer.isOk()) {
-      throw new IllegalStateException(method + " " + path + " was refused: " + answer.body());
+    ApiClient.Response response = send(method, path, json);
+    if (!response.isOk()) {
+      throw new IllegalStateException(method + " " + path + " was refused: " + response.body());
     }
   }
 

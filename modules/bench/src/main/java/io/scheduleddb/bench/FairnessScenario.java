@@ -1,6 +1,6 @@
 package io.scheduleddb.bench;
 
-import io.scheduleddb.testkit.receiver.Behaviour;
+import io.scheduleddb.testkit.receiver.Behavior;
 import io.scheduleddb.testkit.receiver.Receiver;
 import java.io.IOException;
 import java.time.Duration;
@@ -68,6 +68,6 @@ final class FairnessScenario {
   }
 
   private static Receiver slow() {
-    return new Receiver().on("/", Behaviour.late(SLOW, Behaviour.status(200)));
+    return new Receiver().on("/", Behavior.late(SLOW, Behavior.status(200)));
   }
 }

@@ -28,7 +28,7 @@ class CommandLineClientTest extends CommandLineTest {
 
   @Test
   void printsAListInEachFormat() {
-    answers.put(
+    responses.put(
         "GET /jobs?label=team%3Aa&limit=500",
         "{\"jobs\":[{\"id\":\"a\",\"status\":\"pending\",\"interval\":\"PT15M\","
             + "\"name\":\"W\\u001b[31meird\\n\"}]}");
@@ -48,9 +48,9 @@ class CommandLineClientTest extends CommandLineTest {
   /// IDs are untrusted: `-sexample.com` would make the next command send the API key to that host.
   @Test
   void printedIdsCannotBeParsedAsOptions() {
-    answers.put("GET /jobs?limit=500", "{\"jobs\":[{\"id\":\"-sexample.com\"},{\"id\":\"b\"}]}");
-    answers.put("POST /jobs/-sexample.com/pause", "{}");
-    answers.put("POST /jobs/b/pause", "{}");
+    responses.put("GET /jobs?limit=500", "{\"jobs\":[{\"id\":\"-sexample.com\"},{\"id\":\"b\"}]}");
+    responses.put("POST /jobs/-sexample.com/pause", "{}");
+    responses.put("POST /jobs/b/pause", "{}");
     assertEquals(0, run("jobs", "list", "-o", "name"));
     assertEquals("job/-sexample.com\nb\n", out());
     String[] listed = out().split("\n");
@@ -60,7 +60,7 @@ class CommandLineClientTest extends CommandLineTest {
 
   @Test
   void removesControlCharactersFromJobFields() {
-    answers.put(
+    responses.put(
         "GET /jobs/a/explain?at=2026-01-01T00%3A00%3A00Z",
         "{\"summary\":\"paused: \\u001b[2J\",\"reasons\":[{\"text\":\"a\\u001b]0;b\\u0007\"}]}");
     assertEquals(0, run("jobs", "explain", "a", "2026-01-01T00:00:00Z"), this::err);
@@ -69,15 +69,15 @@ class CommandLineClientTest extends CommandLineTest {
 
   @Test
   void readsPageByPage() {
-    answers.put("GET /jobs?limit=500", "{\"jobs\":[{\"id\":\"a\"}],\"next_cursor\":\"b c\"}");
-    answers.put("GET /jobs?limit=500&cursor=b%20c", "{\"jobs\":[{\"id\":\"b\"}]}");
+    responses.put("GET /jobs?limit=500", "{\"jobs\":[{\"id\":\"a\"}],\"next_cursor\":\"b c\"}");
+    responses.put("GET /jobs?limit=500&cursor=b%20c", "{\"jobs\":[{\"id\":\"b\"}]}");
     assertEquals(0, run("jobs", "list", "-o", "name"));
     assertEquals("a\nb\n", out());
   }
 
   @Test
   void aJobIsBuiltFromFlags() {
-    answers.put("POST /jobs", "{\"id\":\"report\",\"next\":[]}");
+    responses.put("POST /jobs", "{\"id\":\"report\",\"next\":[]}");
     int exitCode =
         run(
             "jobs",
@@ -111,7 +111,7 @@ class CommandLineClientTest extends CommandLineTest {
   void createsTheJobsOfAFileInOneBatch(@TempDir Path folder) throws IOException {
     Path file =
         Files.writeString(folder.resolve("a.jsonl"), "{\"id\":\"a\"}\n{\"payload\":1}\n{}\n");
-    answers.put(
+    responses.put(
         "POST /jobs/batch",
         """
         {"results":[{"index":0,"status":200,"id":"a"},{"index":1,"status":201,"id":"b"},
@@ -136,7 +136,7 @@ class CommandLineClientTest extends CommandLineTest {
     Path file = Files.writeString(folder.resolve("a.json"), "[{},{}]");
     first.put(
         "POST /jobs/batch", "{\"results\":[{\"status\":201},{\"status\":503,\"problem\":{}}]}");
-    answers.put(
+    responses.put(
         "POST /jobs/batch", "{\"results\":[{\"status\":200},{\"status\":201}],\"existing\":1}");
     assertEquals(0, run("jobs", "create", "-f", file.toString()), this::err);
     assertEquals("2 jobs created\n", out());
@@ -150,15 +150,15 @@ class CommandLineClientTest extends CommandLineTest {
     String jobs = "GET /jobs?label=a%3Ab&type=one_time&status=";
     String open = jobs + "pending%2Cin_progress%2Cpaused&limit=1";
     List.of("completed", "failed", "timeout", "cancelled", "pending", "in_progress", "paused")
-        .forEach(status -> answers.put(jobs + status + "&limit=1&count=true", "{\"matches\":0}"));
-    answers.put(jobs + "completed&limit=1&count=true", "{\"matches\":10000}");
-    answers.put(open, "{\"jobs\":[]}");
+        .forEach(status -> responses.put(jobs + status + "&limit=1&count=true", "{\"matches\":0}"));
+    responses.put(jobs + "completed&limit=1&count=true", "{\"matches\":10000}");
+    responses.put(open, "{\"jobs\":[]}");
     first.put(open, "{\"jobs\":[{}]}");
     assertEquals(0, run("jobs", "progress", "-l", "a=b", "--wait"), this::err);
     assertEquals("10000+ completed\n", out());
     assertEquals(List.of(open, open), requests.subList(0, 2));
 
-    answers.put(jobs + "failed&limit=1&count=true", "{\"matches\":2}");
+    responses.put(jobs + "failed&limit=1&count=true", "{\"matches\":2}");
     assertEquals(1, run("jobs", "progress", "-l", "a=b", "--wait"));
     assertEquals("10000+ completed, 2 failed\n", out());
     assertEquals(0, run("jobs", "progress", "-l", "a=b"));
@@ -182,7 +182,7 @@ class CommandLineClientTest extends CommandLineTest {
 
   @Test
   void anAuthenticationErrorExplainsHowToSendAKey() {
-    answers.put("GET /debug/cluster", "401 {\"detail\":\"this needs the cluster's token\"}");
+    responses.put("GET /debug/cluster", "401 {\"detail\":\"this needs the cluster's token\"}");
     assertEquals(1, run("cluster", "status"));
     assertEquals(
         "scheduled-db: this needs the cluster's token. Set SCHEDULED_DB_KEY or SCHEDULED_DB_KEY_FILE,"
@@ -192,7 +192,7 @@ class CommandLineClientTest extends CommandLineTest {
 
   @Test
   void theClusterIsShownWithItsLeader() {
-    answers.put(
+    responses.put(
         "GET /debug/cluster",
         "{\"is_leader\":true,\"leader\":\"n1\",\"commit_index\":7,\"job_count\":1,\"servers\":"
             + "[{\"id\":\"n1\",\"role\":\"leader\",\"match_index\":7,\"last_contact\":\"PT0S\","
@@ -205,7 +205,7 @@ class CommandLineClientTest extends CommandLineTest {
   /// Otherwise, a retry could run a job twice.
   @Test
   void aRetryReusesTheIdempotencyKey() {
-    answers.put("POST /jobs/a/trigger", "{}");
+    responses.put("POST /jobs/a/trigger", "{}");
     busy.set(1);
     assertEquals(0, run("jobs", "trigger", "a"), this::err);
     assertEquals(2, keys.size());
@@ -217,14 +217,14 @@ class CommandLineClientTest extends CommandLineTest {
 
   @Test
   void aSecretIsReadFromStandardInput() {
-    answers.put("PUT /secrets/crm", "{}");
+    responses.put("PUT /secrets/crm", "{}");
     assertEquals(0, run("secrets", "set", "crm"));
     assertEquals("PUT /secrets/crm {\"value\":\"secret\"}", requests.getFirst());
   }
 
   @Test
   void completesCommandsAndNames() {
-    answers.put("GET /jobs?q=re&limit=100", "{\"jobs\":[{\"id\":\"report\"},{\"id\":\"a-re\"}]}");
+    responses.put("GET /jobs?q=re&limit=100", "{\"jobs\":[{\"id\":\"report\"},{\"id\":\"a-re\"}]}");
     assertEquals(0, run("__complete", "--", "jobs", "pa"));
     assertEquals("pause\n", out());
     assertEquals(0, run("__complete", "--", "jobs", "pause", "re"));

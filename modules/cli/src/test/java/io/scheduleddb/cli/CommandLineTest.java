@@ -22,7 +22,7 @@ abstract class CommandLineTest {
   final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
   /// The response to each request. The status is 200 unless the text starts with another.
-  final Map<String, String> answers = new HashMap<>();
+  final Map<String, String> responses = new HashMap<>();
 
   /// Overrides the response to the first occurrence of a request.
   final Map<String, String> first = new HashMap<>();
@@ -39,7 +39,7 @@ abstract class CommandLineTest {
   @BeforeEach
   void start() throws IOException {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.createContext("/", this::answer);
+    server.createContext("/", this::respond);
     server.start();
     environment.put("SCHEDULED_DB_URL", "127.0.0.1:" + server.getAddress().getPort());
   }
@@ -49,7 +49,7 @@ abstract class CommandLineTest {
     server.stop(0);
   }
 
-  private void answer(HttpExchange exchange) throws IOException {
+  private void respond(HttpExchange exchange) throws IOException {
     String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
     String request = exchange.getRequestMethod() + " " + exchange.getRequestURI();
     requests.add(request + (body.isEmpty() ? "" : " " + body));
@@ -59,14 +59,14 @@ abstract class CommandLineTest {
       exchange.close();
       return;
     }
-    String answer = first.containsKey(request) ? first.remove(request) : answers.get(request);
-    String said = answer == null ? "404 {\"detail\":\"there is no such thing\"}" : answer;
-    boolean plain = said.startsWith("{");
-    byte[] bytes = (plain ? said : said.substring(4)).getBytes(StandardCharsets.UTF_8);
+    String response = first.containsKey(request) ? first.remove(request) : responses.get(request);
+    String scripted = response == null ? "404 {\"detail\":\"there is no such thing\"}" : response;
+    boolean plain = scripted.startsWith("{");
+    byte[] bytes = (plain ? scripted : scripted.substring(4)).getBytes(StandardCharsets.UTF_8);
     exchange.getResponseHeaders().set("Retry-After", "0");
     warnings.forEach(warning -> exchange.getResponseHeaders().add("Warning", warning));
     exchange.sendResponseHeaders(
-        plain ? 200 : Integer.parseInt(said.substring(0, 3)), bytes.length);
+        plain ? 200 : Integer.parseInt(scripted.substring(0, 3)), bytes.length);
     exchange.getResponseBody().write(bytes);
     exchange.close();
   }

@@ -48,8 +48,8 @@ class FileErrorsTest extends CommandLineTest {
   void fieldErrorsFromTheServerGetLineNumbers() throws IOException {
     String problem =
         "400 {\"detail\":\"d\",\"errors\":[{\"pointer\":\"/retry/attempts\",\"detail\":\"is unknown\"}]}";
-    answers.put("PUT /jobs/a?dry_run=true", problem);
-    answers.put("POST /jobs", problem);
+    responses.put("PUT /jobs/a?dry_run=true", problem);
+    responses.put("POST /jobs", problem);
     String file = file("a.yaml", "# Jobs\n- id: a\n  retry:\n    jitter: none\n    attempts: 3\n");
     assertEquals(1, run("apply", "-f", file));
     assertError("a.yaml, line 5: job/a: /retry/attempts is unknown");
@@ -67,9 +67,9 @@ class FileErrorsTest extends CommandLineTest {
   void payloadNumbersPassThroughApplyAndEditUnchanged() throws IOException {
     String payload = "{\"a\":98765432109876.54321,\"b\":19.90,\"c\":1e3,\"d\":0.0000001}";
     String job = "{\"id\":\"a\",\"name\":\"old\",\"payload\":" + payload + "}";
-    answers.put("GET /jobs/a", job);
-    answers.put("PUT /jobs/a?dry_run=true", "{\"job\":" + job + "}");
-    answers.put("PUT /jobs/a", job);
+    responses.put("GET /jobs/a", job);
+    responses.put("PUT /jobs/a?dry_run=true", "{\"job\":" + job + "}");
+    responses.put("PUT /jobs/a", job);
     assertEquals(0, run("jobs", "get", "a", "-o", "yaml"));
     assertEquals(0, run("apply", "-f", file("a.yaml", out())), this::err);
     assertEquals("job/a unchanged\n", out());
@@ -81,9 +81,9 @@ class FileErrorsTest extends CommandLineTest {
 
   @Test
   void applyNoticesANullMemberOfAPayload() throws IOException {
-    answers.put("GET /jobs/a", "{\"id\":\"a\",\"payload\":{\"a\":1}}");
+    responses.put("GET /jobs/a", "{\"id\":\"a\",\"payload\":{\"a\":1}}");
     String job = "{\"id\":\"a\",\"payload\":{\"a\":1,\"b\":null}}";
-    answers.put("PUT /jobs/a?dry_run=true", "{\"job\":" + job + "}");
+    responses.put("PUT /jobs/a?dry_run=true", "{\"job\":" + job + "}");
     assertEquals(0, run("apply", "--dry-run", "-f", file("a.json", job)), this::err);
     assertTrue(out().startsWith("job/a changed"), this::out);
   }

@@ -24,9 +24,9 @@ class ImportCommandTest extends CommandLineTest {
 
   @BeforeEach
   void acceptJobs() {
-    answers.put("POST /jobs?dry_run=true", "{}");
-    answers.put("PUT /jobs/good?dry_run=true", "{\"job\":{\"id\":\"good\"}}");
-    answers.put("PUT /jobs/good", "{}");
+    responses.put("POST /jobs?dry_run=true", "{}");
+    responses.put("PUT /jobs/good?dry_run=true", "{\"job\":{\"id\":\"good\"}}");
+    responses.put("PUT /jobs/good", "{}");
   }
 
   private String write(String name, String text) throws IOException {
@@ -83,7 +83,7 @@ class ImportCommandTest extends CommandLineTest {
 
   @Test
   void aJobThatTheServerRejectsIsNotPrinted() throws IOException {
-    answers.put("PUT /jobs/denied?dry_run=true", "400 {\"detail\":\"the host is not allowed\"}");
+    responses.put("PUT /jobs/denied?dry_run=true", "400 {\"detail\":\"the host is not allowed\"}");
     assertEquals(
         1, run("import", "crontab", write("crontab", GOOD + GOOD.replace("good", "denied"))));
     assertTrue(
@@ -93,7 +93,7 @@ class ImportCommandTest extends CommandLineTest {
 
   @Test
   void aMissingPermissionSkipsNothing() throws IOException {
-    answers.put("POST /jobs?dry_run=true", "403 {\"detail\":\"the key is read-only\"}");
+    responses.put("POST /jobs?dry_run=true", "403 {\"detail\":\"the key is read-only\"}");
     assertEquals(0, run("import", "crontab", write("crontab", GOOD)));
     assertTrue(err().contains("not checked by a server") && out().contains("app/good"), err());
   }
@@ -107,7 +107,7 @@ class ImportCommandTest extends CommandLineTest {
     assertEquals(0, run("import", "quartz", rows, "--url", "http://app/{job}"));
     assertFalse(out().contains("exclude_calendars"), out());
     assertTrue(err().contains("the calendar holidays is not imported"), err());
-    answers.put("GET /calendars/holidays", "{}");
+    responses.put("GET /calendars/holidays", "{}");
     assertEquals(0, run("import", "quartz", rows, "--url", "http://app/{job}"));
     assertTrue(out().contains("exclude_calendars"), out());
   }

@@ -50,17 +50,17 @@ class JobInspectionTest extends CommandLineTest {
   }
 
   private void explains(String at, String verdict) {
-    answers.put("GET /jobs/a", JOB);
-    answers.put(
+    responses.put("GET /jobs/a", JOB);
+    responses.put(
         "GET /jobs/a/explain?at=" + URLEncoder.encode(at, StandardCharsets.UTF_8),
         "{\"verdict\":\"%s\",\"summary\":\"%s\"}".formatted(verdict, at));
   }
 
   @Test
   void historyAndDescribeShowTheResponseToAFailedAttempt() {
-    answers.put("GET /jobs/a", JOB);
-    answers.put("GET /jobs/a/next?count=5", "{}");
-    answers.put("GET /jobs/a/executions?limit=5", "{\"executions\":[" + EXECUTION + "]}");
+    responses.put("GET /jobs/a", JOB);
+    responses.put("GET /jobs/a/next?count=5", "{}");
+    responses.put("GET /jobs/a/executions?limit=5", "{\"executions\":[" + EXECUTION + "]}");
     assertEquals(0, runInNewYork("jobs", "history", "a", "--limit", "5"), this::err);
     assertTrue(out().endsWith("exit code 3 pg_dump:  [2Jdisk full\n"), this::out);
     assertEquals(0, runInNewYork("jobs", "describe", "a"), this::err);
@@ -103,10 +103,10 @@ class JobInspectionTest extends CommandLineTest {
 
   @Test
   void backfillContinuesUntilThePeriodIsCovered() {
-    answers.put("GET /jobs/a", JOB);
+    responses.put("GET /jobs/a", JOB);
     first.put(
         "POST /jobs/a/backfill", "{\"taken\":9,\"left\":1,\"next_from\":\"2026-06-05T07:00:00Z\"}");
-    answers.put("POST /jobs/a/backfill", "{\"taken\":3,\"left\":0}");
+    responses.put("POST /jobs/a/backfill", "{\"taken\":3,\"left\":0}");
     assertEquals(0, runInNewYork("jobs", "backfill", "a", "--from", "2026-06-01", "--to", "1h"));
     assertEquals("job/a: 12 executions queued\n", out());
     String request = "POST /jobs/a/backfill {\"to\":\"2026-12-24T23:00:00Z\",\"from\":\"%s\"}";
@@ -118,7 +118,7 @@ class JobInspectionTest extends CommandLineTest {
 
   @Test
   void auditListPassesItsFilters() {
-    answers.put(
+    responses.put(
         "GET /audit?subject=a&from=2026-12-24T00%3A00%3A00Z&limit=100",
         "{\"records\":[{\"at\":\"2026-12-24T08:00:00Z\",\"actor\":\"ci\",\"action\":\"POST /jobs\","
             + "\"subject\":\"a\",\"result\":\"done\",\"count\":1}]}");
@@ -133,7 +133,7 @@ class JobInspectionTest extends CommandLineTest {
 
   @Test
   void theReasonForADeletionOrMoveReachesTheServer() {
-    answers.put("POST /jobs/bulk", "{\"done\":1}");
+    responses.put("POST /jobs/bulk", "{\"done\":1}");
     assertEquals(0, run("jobs", "delete", "a", "--reason", "obsolete"), this::err);
     assertEquals("job/a deleted\n", out());
     assertEquals(0, run("jobs", "move", "a", "--by", "1h", "--reason", "late"), this::err);
@@ -142,7 +142,8 @@ class JobInspectionTest extends CommandLineTest {
             "POST /jobs/bulk {\"action\":\"delete\",\"reason\":\"obsolete\",\"ids\":[\"a\"]}",
             "POST /jobs/bulk {\"action\":\"move\",\"reason\":\"late\",\"by\":\"1h\",\"ids\":[\"a\"]}"),
         requests);
-    answers.put("POST /jobs/bulk", "{\"refusals\":[{\"job_id\":\"a\",\"detail\":\"not found\"}]}");
+    responses.put(
+        "POST /jobs/bulk", "{\"refusals\":[{\"job_id\":\"a\",\"detail\":\"not found\"}]}");
     assertEquals(1, run("jobs", "delete", "a", "--reason", "obsolete"));
     assertEquals("job/a: not found\n", err());
   }

@@ -20,9 +20,9 @@ class NamespaceOptionsTest extends CommandLineTest {
   /// Runs a command and returns the namespace of its first request.
   private String asked(String... words) {
     requests.clear();
-    answers.put("GET /jobs?limit=500", "{}");
+    responses.put("GET /jobs?limit=500", "{}");
     for (String name : List.of("billing", "shop", "support")) {
-      answers.put("GET /namespaces/" + name + "/jobs?limit=500", "{}");
+      responses.put("GET /namespaces/" + name + "/jobs?limit=500", "{}");
     }
     assertEquals(0, run(words), this::err);
     return requests.getFirst().replaceFirst("GET (/namespaces/)?(.*?)/?jobs.*", "$2");
@@ -47,15 +47,15 @@ class NamespaceOptionsTest extends CommandLineTest {
   @Test
   void clusterWideResourcesIgnoreTheNamespace() {
     environment.put("SCHEDULED_DB_NAMESPACE", "billing");
-    answers.put("GET /session", "{\"name\":\"anna\",\"scopes\":[\"read\"]}");
+    responses.put("GET /session", "{\"name\":\"anna\",\"scopes\":[\"read\"]}");
     assertEquals(0, run("whoami"), this::err);
-    answers.put("GET /debug/cluster", "{\"servers\":[]}");
+    responses.put("GET /debug/cluster", "{\"servers\":[]}");
     assertEquals(0, run("cluster", "status"), this::err);
   }
 
   @Test
   void aListOfAllNamespacesStartsWithANamespaceColumn() {
-    answers.put(
+    responses.put(
         "GET /namespaces/-/secrets?limit=500",
         "{\"secrets\":[{\"name\":\"crm\"},{\"name\":\"crm\",\"namespace\":\"billing\"}]}");
     assertEquals(0, run("secrets", "list", "-A"), this::err);
@@ -74,7 +74,7 @@ class NamespaceOptionsTest extends CommandLineTest {
 
   @Test
   void anUnknownNamespaceErrorListsTheExistingOnes() {
-    answers.put("GET /namespaces?limit=21", "{\"namespaces\":[{\"name\":\"billing\"}]}");
+    responses.put("GET /namespaces?limit=21", "{\"namespaces\":[{\"name\":\"billing\"}]}");
     assertEquals(1, run("jobs", "pause", "a", "b", "-n", "biling"));
     assertEquals(
         "scheduled-db: namespace \"biling\" not found. Available namespaces: billing\n", err());
@@ -86,8 +86,8 @@ class NamespaceOptionsTest extends CommandLineTest {
 
   @Test
   void anAccessErrorNamesTheNamespacesOfTheKey() {
-    answers.put("GET /jobs?limit=500", "403 {\"detail\":\"not here\"}");
-    answers.put("GET /session", "{\"namespaces\":[\"billing\"]}");
+    responses.put("GET /jobs?limit=500", "403 {\"detail\":\"not here\"}");
+    responses.put("GET /session", "{\"namespaces\":[\"billing\"]}");
     assertEquals(1, run("jobs", "list"));
     assertEquals(
         "scheduled-db: you have no access to namespace \"default\". Add -n billing\n", err());
@@ -100,7 +100,7 @@ class NamespaceOptionsTest extends CommandLineTest {
     assertEquals(65, run("apply", "-f", file.toString()));
     assertEquals(65, run("jobs", "create", "-f", file.toString()));
     assertTrue(err().contains("Add -n billing"), this::err);
-    answers.put("POST /namespaces/shop/jobs", "{\"id\":\"a\"}");
+    responses.put("POST /namespaces/shop/jobs", "{\"id\":\"a\"}");
     assertEquals(0, run("jobs", "create", "-f", file.toString(), "-n", "shop"), this::err);
   }
 
@@ -108,8 +108,8 @@ class NamespaceOptionsTest extends CommandLineTest {
   void aByteQuotaIsSetWithAUnitAndShownWithTheUsage() {
     String billing =
         "{\"name\":\"billing\",\"bytes\":1536,\"bytes_by_kind\":{},\"max_bytes\":1048576}";
-    answers.put("GET /namespaces/billing", billing);
-    answers.put("PUT /namespaces/billing", "{}");
+    responses.put("GET /namespaces/billing", billing);
+    responses.put("PUT /namespaces/billing", "{}");
     assertEquals(0, run("namespaces", "set", "billing", "--max-bytes", "2GiB"), this::err);
     assertEquals("PUT /namespaces/billing {\"max_bytes\":2147483648}", requests.getLast());
     assertEquals(0, run("namespaces", "set", "billing", "--max-bytes", "5MB"), this::err);
@@ -125,8 +125,8 @@ class NamespaceOptionsTest extends CommandLineTest {
   @Test
   void omittedLimitsAreKept() {
     String billing = "{\"name\":\"billing\",\"jobs\":3,\"max_jobs\":9,\"concurrency\":2}";
-    answers.put("GET /namespaces/billing", billing);
-    answers.put("PUT /namespaces/billing", "{}");
+    responses.put("GET /namespaces/billing", billing);
+    responses.put("PUT /namespaces/billing", "{}");
     assertEquals(
         0,
         run("namespaces", "set", "billing", "--create-rate", "100/s", "--concurrency", "none"),
@@ -134,20 +134,20 @@ class NamespaceOptionsTest extends CommandLineTest {
     assertEquals(
         "PUT /namespaces/billing {\"max_jobs\":9,\"create_rate\":{\"starts\":100,\"per\":\"1s\"}}",
         requests.getLast());
-    answers.put("GET /namespaces?limit=500", "{\"namespaces\":[" + billing + "]}");
+    responses.put("GET /namespaces?limit=500", "{\"namespaces\":[" + billing + "]}");
     assertEquals(0, run("namespaces"), this::err);
     assertTrue(out().contains("billing   active   3      9"), this::out);
   }
 
   @Test
   void deletingANamespaceWithJobsRequiresForce() {
-    answers.put("GET /namespaces/billing", "{\"jobs\":3}");
+    responses.put("GET /namespaces/billing", "{\"jobs\":3}");
     assertEquals(1, run("namespaces", "delete", "billing"));
     assertTrue(err().contains("3 jobs. Add --force"), this::err);
     assertFalse(requests.toString().contains("DELETE"), requests::toString);
-    answers.remove("GET /namespaces/billing");
+    responses.remove("GET /namespaces/billing");
     first.put("GET /namespaces/billing", "{\"jobs\":3,\"deleting\":true}");
-    answers.put("DELETE /namespaces/billing?force=true", "202 {\"deleting\":true}");
+    responses.put("DELETE /namespaces/billing?force=true", "202 {\"deleting\":true}");
     assertEquals(0, run("namespaces", "delete", "billing", "--force"), this::err);
     assertEquals("namespace/billing deleted with 3 jobs\n", out());
     assertEquals("GET /namespaces/billing", requests.getLast());
@@ -156,7 +156,7 @@ class NamespaceOptionsTest extends CommandLineTest {
   @Test
   void aKeyForSeveralNamespacesIsMadeInTheDefaultOne() {
     environment.put("SCHEDULED_DB_NAMESPACE", "billing");
-    answers.put("POST /keys", "{\"key\":\"sdb_1\"}");
+    responses.put("POST /keys", "{\"key\":\"sdb_1\"}");
     assertEquals(
         0, run("keys", "create", "ci", "--role", "editor", "--for-namespaces", "a,b"), this::err);
     assertTrue(
@@ -166,12 +166,12 @@ class NamespaceOptionsTest extends CommandLineTest {
 
   @Test
   void completesNamespacesAndTheirResources() {
-    answers.put(
+    responses.put(
         "GET /namespaces?limit=100",
         "{\"namespaces\":[{\"name\":\"billing\"},{\"name\":\"shop\"}]}");
     assertEquals(0, run("__complete", "--", "jobs", "list", "-n", "b"));
     assertEquals("billing\n", out());
-    answers.put("GET /namespaces/billing/queues?limit=100", "{\"queues\":[{\"name\":\"mail\"}]}");
+    responses.put("GET /namespaces/billing/queues?limit=100", "{\"queues\":[{\"name\":\"mail\"}]}");
     assertEquals(0, run("__complete", "--", "queues", "pause", "-n", "billing", ""));
     assertEquals("mail\n", out());
   }
@@ -182,16 +182,16 @@ class NamespaceOptionsTest extends CommandLineTest {
     String url = "POST /namespaces/billing/jobs/batch";
     String early = "{\"status\":429,\"problem\":{\"detail\":\"/1: create_rate is 1 in PT1S\"}}";
     first.put(url, "{\"results\":[{\"status\":201}," + early + "]}");
-    answers.put(url, "{\"results\":[{\"status\":201}]}");
-    answers.put("GET /namespaces/billing", "{\"max_jobs\":3,\"jobs\":1}");
+    responses.put(url, "{\"results\":[{\"status\":201}]}");
+    responses.put("GET /namespaces/billing", "{\"max_jobs\":3,\"jobs\":1}");
     assertEquals(0, run("jobs", "create", "-f", file.toString(), "-n", "billing"), this::err);
     assertEquals("2 jobs created\n", out());
     assertEquals(
         "create_rate is 1 in PT1S. Sending the remaining jobs at the allowed rate\n", err());
     assertEquals(url + " [{\"id\":\"b\"}]", requests.getLast());
 
-    answers.put("GET /namespaces/billing", "{\"max_jobs\":3,\"jobs\":3}");
-    answers.put(url, "{\"results\":[{\"status\":201}," + early + "]}");
+    responses.put("GET /namespaces/billing", "{\"max_jobs\":3,\"jobs\":3}");
+    responses.put(url, "{\"results\":[{\"status\":201}," + early + "]}");
     assertEquals(1, run("jobs", "create", "-f", file.toString(), "-n", "billing"));
     assertEquals("create_rate is 1 in PT1S\n1 job refused\n", err());
   }
@@ -199,7 +199,7 @@ class NamespaceOptionsTest extends CommandLineTest {
   @Test
   void retriesARateLimitedRequest() {
     first.put(BILLING, "429 {\"detail\":\"create_rate\"}");
-    answers.put(BILLING, "{}");
+    responses.put(BILLING, "{}");
     assertEquals(0, run("jobs", "list", "-n", "billing"), this::err);
     assertEquals(2, requests.size());
   }

@@ -12,7 +12,7 @@ class NotificationCommandsTest extends CommandLineTest {
 
   @Test
   void showsTheResponseAndFailsIfTheServiceRefuses() {
-    answers.put(
+    responses.put(
         TEST,
         "{\"delivered\":false,\"format\":\"slack\",\"http_status\":403,\"response_excerpt\":\"no\\u001btoken\",\"error_type\":\"http_error\"}");
     assertEquals(1, run("notifications", "test", "--job", "a"), this::err);
@@ -30,7 +30,7 @@ class NotificationCommandsTest extends CommandLineTest {
 
   @Test
   void sendsARuleThatIsNotStored() {
-    answers.put(TEST, "{\"delivered\":true}");
+    responses.put(TEST, "{\"delivered\":true}");
     assertEquals(
         0,
         run("notifications", "test", "--url", "u", "--routing-key", "k", "--header", "A=b=c"),
@@ -43,7 +43,7 @@ class NotificationCommandsTest extends CommandLineTest {
 
   @Test
   void settingAFormatKeepsTheUrlOfTheOption() {
-    answers.put("POST /jobs", "{\"id\":\"a\"}");
+    responses.put("POST /jobs", "{\"id\":\"a\"}");
     run("jobs", "create", "--in", "1h", "--on-failure", "u", "--set", "on_failure.format=slack");
     assertTrue(
         requests.getLast().contains("\"on_failure\":{\"url\":\"u\",\"format\":\"slack\"}"),

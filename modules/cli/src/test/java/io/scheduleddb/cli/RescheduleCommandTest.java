@@ -25,9 +25,9 @@ class RescheduleCommandTest extends CommandLineTest {
   @Test
   void followsEveryPageInAllNamespaces() {
     environment.put("SCHEDULED_DB_NAMESPACE", "other");
-    answers.put(LIST, page("2026a", ""));
-    answers.put(APPLY, EMPTY_PAGE);
-    answers.put(APPLY + "?cursor=c", page("2026a", ",\"rescheduled\":true"));
+    responses.put(LIST, page("2026a", ""));
+    responses.put(APPLY, EMPTY_PAGE);
+    responses.put(APPLY + "?cursor=c", page("2026a", ",\"rescheduled\":true"));
     assertEquals(0, run("cluster", "reschedule"), this::err);
     assertEquals(
         "billing a America/Havana 2027-01-04T10:00:00-04:00 2027-01-04T09:00:00-04:00 rescheduled",
@@ -37,7 +37,7 @@ class RescheduleCommandTest extends CommandLineTest {
 
   @Test
   void aDryRunOnlyReads() {
-    answers.put(LIST, page("2026a", ""));
+    responses.put(LIST, page("2026a", ""));
     assertEquals(0, run("cluster", "reschedule", "--dry-run"), this::err);
     assertEquals(List.of(LIST), requests);
     assertEquals("1 job would be rescheduled with time zone data 2026f.\n", err());
@@ -45,9 +45,9 @@ class RescheduleCommandTest extends CommandLineTest {
 
   @Test
   void aNodeWithOlderDataChangesNothingUnlessForced() {
-    answers.put(LIST, EMPTY_PAGE);
-    answers.put(LIST + "?cursor=c", page("2027a", ""));
-    answers.put(APPLY, page("2027a", ",\"rescheduled\":true"));
+    responses.put(LIST, EMPTY_PAGE);
+    responses.put(LIST + "?cursor=c", page("2027a", ""));
+    responses.put(APPLY, page("2027a", ",\"rescheduled\":true"));
     assertEquals(1, run("cluster", "reschedule"));
     assertTrue(err().contains("scheduled with the newer 2027a"), this::err);
     assertEquals(List.of(LIST, LIST + "?cursor=c"), requests);
@@ -56,8 +56,8 @@ class RescheduleCommandTest extends CommandLineTest {
 
   @Test
   void failsIfAJobWasSkipped() {
-    answers.put(LIST, page("2026a", ""));
-    answers.put(APPLY, page("2026a", ",\"rescheduled\":false"));
+    responses.put(LIST, page("2026a", ""));
+    responses.put(APPLY, page("2026a", ",\"rescheduled\":false"));
     assertEquals(1, run("cluster", "reschedule"));
     assertTrue(err().contains("Run this again"), this::err);
   }

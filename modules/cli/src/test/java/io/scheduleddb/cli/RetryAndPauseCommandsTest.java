@@ -18,7 +18,7 @@ class RetryAndPauseCommandsTest extends CommandLineTest {
 
   @Test
   void aListShowsTheNextAttemptOfARetryingJob() {
-    answers.put("GET /jobs?retrying=true&limit=500", "{\"jobs\":[" + RETRYING + "]}");
+    responses.put("GET /jobs?retrying=true&limit=500", "{\"jobs\":[" + RETRYING + "]}");
     assertEquals(0, run("jobs", "list", "--retrying", "-o", "wide"), this::err);
     assertTrue(out().contains("in_progress (retrying 8/14)"), this::out);
     assertTrue(out().contains("2090-06-1"), this::out);
@@ -26,8 +26,8 @@ class RetryAndPauseCommandsTest extends CommandLineTest {
 
   @Test
   void retriesJobsByIdOrByFilter() {
-    answers.put("POST /jobs/a/retry", RETRYING);
-    answers.put("POST /jobs/bulk?retrying=true", "{\"done\":2,\"refused\":0}");
+    responses.put("POST /jobs/a/retry", RETRYING);
+    responses.put("POST /jobs/bulk?retrying=true", "{\"done\":2,\"refused\":0}");
     assertEquals(0, run("jobs", "retry", "a"), this::err);
     assertEquals(List.of("POST /jobs/a/retry {}"), requests);
     assertEquals(0, run("jobs", "retry", "--retrying"), this::err);
@@ -36,20 +36,20 @@ class RetryAndPauseCommandsTest extends CommandLineTest {
 
   @Test
   void triggeringARetryingOneTimeJobPointsToRetry() {
-    answers.put("POST /jobs/a/trigger", "{}");
+    responses.put("POST /jobs/a/trigger", "{}");
     assertEquals(0, run("jobs", "trigger", "a"), this::err);
     assertFalse(err().contains("jobs retry"), this::err);
-    answers.put("POST /jobs/a/trigger", "{\"retry_pending\":true}");
+    responses.put("POST /jobs/a/trigger", "{\"retry_pending\":true}");
     assertEquals(0, run("jobs", "trigger", "a"), this::err);
     assertTrue(err().contains("scheduled-db jobs retry a"), this::err);
   }
 
   @Test
   void pausesAndResumesDeliveries() {
-    answers.put(
+    responses.put(
         "POST /deliveries/pause",
         "{\"paused\":true,\"paused_at\":\"2026-06-15T12:00:00Z\",\"reason\":\"a\\u001bb\"}");
-    answers.put("POST /deliveries/resume", "{\"paused\":false}");
+    responses.put("POST /deliveries/resume", "{\"paused\":false}");
     assertEquals(0, run("deliveries", "pause", "--reason", "why"), this::err);
     assertEquals("POST /deliveries/pause {\"reason\":\"why\"}", requests.getLast());
     assertTrue(out().matches("deliveries paused since 2026-06-1.*: a b\n"), this::out);

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class ServerWarningsTest extends CommandLineTest {
   @Test
   void printsEachWarningOnce() {
-    answers.put("DELETE /secrets/crm", "{}");
+    responses.put("DELETE /secrets/crm", "{}");
     warnings.add("299 - \"used by 2 jobs (a, b)\", 299 - \"used by 1 queue (mail)\"");
     warnings.add("299 - \"used by 1 queue (mail)\"");
     warnings.add("110 proxy \"Response is stale\"");

@@ -47,19 +47,19 @@ public final class ApiException extends RuntimeException {
    */
   public record FieldError(String pointer, String detail) {}
 
-  static ApiException refused(HttpResult.Answer answer) {
+  static ApiException refused(HttpResult.Response response) {
     try {
-      String body = new String(answer.body(), StandardCharsets.UTF_8);
+      String body = new String(response.body(), StandardCharsets.UTF_8);
       if (JsonReader.read(body) instanceof Map<?, ?> fields && fields.get("detail") != null) {
-        return of(answer, JsonObject.of(fields));
+        return of(response, JsonObject.of(fields));
       }
     } catch (IllegalArgumentException e) {
       // Reported below as an unexpected response.
     }
-    return unexpected(answer);
+    return unexpected(response);
   }
 
-  private static ApiException of(HttpResult.Answer answer, JsonObject problem) {
+  private static ApiException of(HttpResult.Response response, JsonObject problem) {
     List<FieldError> errors = errors(problem);
     String detail =
         errors.size() < 2
@@ -69,13 +69,13 @@ public final class ApiException extends RuntimeException {
                 .collect(Collectors.joining("; "));
     // If an earlier attempt succeeded, its retry can be rejected with one of these statuses.
     boolean mayHaveSucceeded =
-        answer.followsLostResponse()
-            && (answer.status() == NOT_FOUND
-                || answer.status() == CONFLICT
-                || answer.status() == CHANGED);
+        response.followsLostResponse()
+            && (response.status() == NOT_FOUND
+                || response.status() == CONFLICT
+                || response.status() == CHANGED);
     return new ApiException(
-        answer.status(),
-        answer.status()
+        response.status(),
+        response.status()
             + ": "
             + detail
             + (mayHaveSucceeded
@@ -86,14 +86,14 @@ public final class ApiException extends RuntimeException {
   }
 
   /** Creates the exception for a response that did not come from Scheduled-DB. */
-  static ApiException unexpected(HttpResult.Answer answer) {
-    URI node = answer.node();
-    String to = answer.headers().firstValue("Location").map(each -> " to " + each).orElse("");
+  static ApiException unexpected(HttpResult.Response response) {
+    URI node = response.node();
+    String to = response.headers().firstValue("Location").map(each -> " to " + each).orElse("");
     String what =
-        answer.status() / 100 == 3
+        response.status() / 100 == 3
             ? " redirects" + to + "; configure the client with that address"
-            : " responded with status " + answer.status() + " and no JSON; is it Scheduled-DB?";
-    return new ApiException(answer.status(), node + what, JsonObject.of(Map.of()), false);
+            : " responded with status " + response.status() + " and no JSON; is it Scheduled-DB?";
+    return new ApiException(response.status(), node + what, JsonObject.of(Map.of()), false);
   }
 
   private static List<FieldError> errors(JsonObject problem) {

@@ -8,35 +8,35 @@ import java.util.Optional;
 
 /** A node's response to a successful request. */
 public final class ApiResponse {
-  private final HttpResult.Answer answer;
+  private final HttpResult.Response response;
 
-  ApiResponse(HttpResult.Answer answer) {
-    this.answer = answer;
+  ApiResponse(HttpResult.Response response) {
+    this.response = response;
   }
 
   /** Returns the HTTP status, such as 200. */
   public int status() {
-    return answer.status();
+    return response.status();
   }
 
   /** Returns whether an earlier attempt got no response and may have succeeded. */
   boolean followsLostResponse() {
-    return answer.followsLostResponse();
+    return response.followsLostResponse();
   }
 
   /** Returns the first value of a header. The name is case-insensitive. */
   public Optional<String> header(String name) {
-    return answer.headers().firstValue(name);
+    return response.headers().firstValue(name);
   }
 
   /** Returns the raw body. */
   public byte[] bytes() {
-    return answer.body().clone();
+    return response.body().clone();
   }
 
   /** Returns the body, decoded as UTF-8. */
   public String text() {
-    return new String(answer.body(), StandardCharsets.UTF_8);
+    return new String(response.body(), StandardCharsets.UTF_8);
   }
 
   /**
@@ -53,6 +53,6 @@ public final class ApiResponse {
     } catch (IllegalArgumentException e) {
       // Reported below as an unexpected response.
     }
-    throw ApiException.unexpected(answer);
+    throw ApiException.unexpected(response);
   }
 }

@@ -39,9 +39,9 @@ public final class BatchResult extends ApiObject {
   }
 
   /** Returns whether any job's result is still unknown, in which case the batch must be resent. */
-  static boolean isOpen(HttpResult.Answer answer) {
-    return answer.status() == 200
-        && new ApiResponse(answer)
+  static boolean isOpen(HttpResult.Response response) {
+    return response.status() == 200
+        && new ApiResponse(response)
             .json().objects("results").stream()
                 .anyMatch(each -> each.integer("status").orElse(0L) == UNKNOWN);
   }

@@ -47,7 +47,7 @@ final class Requests {
                 request.isRepeatable(),
                 /* isStreamed= */ false,
                 request.timeLimitOr(standard),
-                request.isBatch() ? BatchResult::isOpen : answer -> false));
+                request.isBatch() ? BatchResult::isOpen : received -> false));
     CompletableFuture<T> value = new CompletableFuture<>();
     exchange.whenComplete((result, thrown) -> {
       try {
@@ -72,12 +72,12 @@ final class Requests {
     if (result instanceof HttpResult.Silence silence) {
       throw NoAnswerException.of(request, silence);
     }
-    HttpResult.Answer answer = (HttpResult.Answer) result;
-    boolean isMissing = answer.status() == NOT_FOUND && request.isMaybeMissing();
-    if (answer.status() / 100 != 2 && !isMissing) {
-      throw ApiException.refused(answer);
+    HttpResult.Response received = (HttpResult.Response) result;
+    boolean isMissing = received.status() == NOT_FOUND && request.isMaybeMissing();
+    if (received.status() / 100 != 2 && !isMissing) {
+      throw ApiException.refused(received);
     }
-    return new ApiResponse(answer);
+    return new ApiResponse(received);
   }
 
   <T> CompletableFuture<Page<T>> page(
@@ -99,11 +99,11 @@ final class Requests {
   }
 
   /** Waits for a response, and rethrows a failure in the calling thread. */
-  static <T> T await(CompletableFuture<T> answer) {
+  static <T> T await(CompletableFuture<T> future) {
     try {
-      return answer.get();
+      return future.get();
     } catch (InterruptedException e) {
-      answer.cancel(true);
+      future.cancel(true);
       Thread.currentThread().interrupt();
       throw NoAnswerException.interrupted(e);
     } catch (ExecutionException e) {

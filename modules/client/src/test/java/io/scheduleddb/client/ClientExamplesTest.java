@@ -43,10 +43,10 @@ class ClientExamplesTest {
       }
     }
     assertTrue(arguments.size() - options >= 9, arguments::toString);
-    StringWriter said = new StringWriter();
-    PrintWriter out = new PrintWriter(said);
+    StringWriter output = new StringWriter();
+    PrintWriter out = new PrintWriter(output);
     ToolProvider.findFirst("javac").orElseThrow().run(out, out, arguments.toArray(String[]::new));
-    assertEquals("", said.toString());
+    assertEquals("", output.toString());
   }
 
   /** Wraps an example in a class that declares the variables it assumes. */

@@ -2,7 +2,7 @@ package io.scheduleddb.client;
 
 import static io.scheduleddb.client.ScriptedNode.DISCONNECTS;
 import static io.scheduleddb.client.ScriptedNode.HANGS;
-import static io.scheduleddb.client.ScriptedNode.answer;
+import static io.scheduleddb.client.ScriptedNode.response;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Test;
 
 /** Tests which requests are retried, on which node, and when. */
 class ClientRetryTest {
-  private static final String JOB = answer(201, "{\"id\":\"a\"}");
-  private static final String UNAVAILABLE = answer(503, "{\"detail\":\"no leader\"}");
+  private static final String JOB = response(201, "{\"id\":\"a\"}");
+  private static final String UNAVAILABLE = response(503, "{\"detail\":\"no leader\"}");
   private static final NewJob ANY = NewJob.in(Duration.ofHours(1));
 
   private static ScheduledDbClient client(Duration limit, String... nodes) {
@@ -60,7 +60,7 @@ class ClientRetryTest {
 
   @Test
   void honorsRetryAfterOfTheOnlyNode() throws IOException {
-    try (ScriptedNode node = new ScriptedNode(answer(503, "{}", "Retry-After: 1"), JOB)) {
+    try (ScriptedNode node = new ScriptedNode(response(503, "{}", "Retry-After: 1"), JOB)) {
       long start = System.nanoTime();
       client(node.url()).jobs().create(ANY);
       assertTrue(System.nanoTime() - start >= 1_000_000_000);
@@ -83,7 +83,7 @@ class ClientRetryTest {
   }
 
   private static String limited(int seconds) {
-    return answer(
+    return response(
         429,
         "{\"detail\":\"max_jobs is 2\"}",
         "Retry-After: " + seconds,
@@ -106,8 +106,8 @@ class ClientRetryTest {
 
   @Test
   void retriesPreviewsOfBulkActionsBecauseTheyAreDryRuns() throws IOException {
-    String jobs = answer(200, "{\"done\":2,\"refused\":0,\"refusals\":[],\"dry_run\":true}");
-    String executions = answer(200, "{\"taken\":3,\"left\":0,\"dry_run\":true}");
+    String jobs = response(200, "{\"done\":2,\"refused\":0,\"refusals\":[],\"dry_run\":true}");
+    String executions = response(200, "{\"taken\":3,\"left\":0,\"dry_run\":true}");
     try (ScriptedNode node = new ScriptedNode(DISCONNECTS, jobs, executions)) {
       ScheduledDbClient client = client(node.url());
       JobFilter mail = new JobFilter().queue("mail");
@@ -119,7 +119,7 @@ class ClientRetryTest {
 
   @Test
   void retriesAnyRequestThatCertainlyDidNotArrive() throws IOException {
-    String done = answer(200, "{\"done\":1,\"refused\":0,\"refusals\":[]}");
+    String done = response(200, "{\"done\":1,\"refused\":0,\"refusals\":[]}");
     try (ScriptedNode node = new ScriptedNode(done)) {
       for (int i = 0; i < 4; i++) {
         ScheduledDbClient client =
@@ -171,7 +171,7 @@ class ClientRetryTest {
 
   @Test
   void countsADeleteByAnEarlierAttempt() throws IOException {
-    String missing = answer(404, "{\"detail\":\"there is no job\"}");
+    String missing = response(404, "{\"detail\":\"there is no job\"}");
     try (ScriptedNode node = new ScriptedNode(DISCONNECTS, missing, missing)) {
       Jobs jobs = client(node.url()).jobs();
       assertTrue(jobs.delete("a"));
@@ -181,7 +181,7 @@ class ClientRetryTest {
 
   @Test
   void flagsARejectionThatMayFollowASuccess() throws IOException {
-    String over = answer(409, "{\"detail\":\"job \\\"a\\\" is cancelled already\"}");
+    String over = response(409, "{\"detail\":\"job \\\"a\\\" is cancelled already\"}");
     try (ScriptedNode node = new ScriptedNode(DISCONNECTS, over, over)) {
       Jobs jobs = client(node.url()).jobs();
       assertTrue(assertThrows(ApiException.class, () -> jobs.cancel("a")).mayHaveBeenDone());
@@ -193,11 +193,11 @@ class ClientRetryTest {
   @Test
   void sendsABatchAgainUntilEveryJobIsKnown() throws IOException {
     String half =
-        answer(
+        response(
             200,
             "{\"results\":[{\"index\":0,\"status\":201},{\"index\":1,\"status\":503}],\"created\":1}");
     String all =
-        answer(
+        response(
             200,
             "{\"results\":[{\"index\":0,\"status\":200},{\"index\":1,\"status\":201}],\"created\":1}");
     try (ScriptedNode node = new ScriptedNode(half, all)) {

@@ -42,10 +42,10 @@ class ClientTrustTest {
       assertEquals("a", client.jobs().get("a").id());
 
       long start = System.nanoTime();
-      String said =
+      String message =
           assertThrows(NoAnswerException.class, () -> ScheduledDbClient.of(url).jobs().get("a"))
               .getMessage();
-      assertTrue(said.contains("TLS handshake failed: "), said);
+      assertTrue(message.contains("TLS handshake failed: "), message);
       // The failure is immediate, because a retry would not help.
       assertTrue(System.nanoTime() - start < 8_000_000_000L);
     } finally {
@@ -65,8 +65,8 @@ class ClientTrustTest {
     command.addAll(List.of("-ext", "san=ip:127.0.0.1"));
     command.addAll(List.of("-keystore", file.toString(), "-storepass", PASSWORD));
     Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertEquals(0, process.waitFor(), said);
+    String message = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertEquals(0, process.waitFor(), message);
     KeyStore keys = KeyStore.getInstance("PKCS12");
     try (InputStream in = Files.newInputStream(file)) {
       keys.load(in, PASSWORD.toCharArray());

@@ -27,7 +27,7 @@ final class ScriptedNode implements AutoCloseable {
   static final String HANGS = "…";
 
   private final ServerSocket listener;
-  private final Queue<String> answers = new ConcurrentLinkedQueue<>();
+  private final Queue<String> responses = new ConcurrentLinkedQueue<>();
   private final Set<Socket> open = ConcurrentHashMap.newKeySet();
   private final List<Request> requests = new CopyOnWriteArrayList<>();
   private volatile String last;
@@ -35,14 +35,14 @@ final class ScriptedNode implements AutoCloseable {
   record Request(String line, Map<String, String> headers, String body) {}
 
   /** Sends the responses in order, and then keeps repeating the last. */
-  ScriptedNode(String... answers) throws IOException {
+  ScriptedNode(String... responses) throws IOException {
     listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-    this.answers.addAll(List.of(answers));
-    last = answers[answers.length - 1];
+    this.responses.addAll(List.of(responses));
+    last = responses[responses.length - 1];
     Thread.ofVirtual().start(this::listen);
   }
 
-  static String answer(int status, String body, String... headers) {
+  static String response(int status, String body, String... headers) {
     return "HTTP/1.1 %d x\r\nContent-Length: %d\r\n%s\r\n%s"
         .formatted(
             status,
@@ -94,13 +94,13 @@ final class ScriptedNode implements AutoCloseable {
       InputStream in = new BufferedInputStream(socket.getInputStream());
       for (String line = line(in); !line.isEmpty(); line = line(in)) {
         requests.add(read(line, in));
-        String said = answers.poll();
-        String answer = said == null ? last : said;
-        if (answer.equals(DISCONNECTS)) {
+        String scripted = responses.poll();
+        String response = scripted == null ? last : scripted;
+        if (response.equals(DISCONNECTS)) {
           return;
         }
-        if (!answer.equals(HANGS)) {
-          socket.getOutputStream().write(answer.getBytes(StandardCharsets.UTF_8));
+        if (!response.equals(HANGS)) {
+          socket.getOutputStream().write(response.getBytes(StandardCharsets.UTF_8));
         }
       }
     } catch (IOException e) {

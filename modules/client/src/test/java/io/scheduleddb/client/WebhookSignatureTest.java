@@ -140,8 +140,8 @@ class WebhookSignatureTest {
   @Test
   void detectsAReserializedBody() {
     String spaced = ENVELOPE.replace("\":", "\": ").replace(",\"", ",\n  \"");
-    String said = refusal(verifier(SECRET), spaced, signature(SECRET, ENVELOPE));
-    assertTrue(said.startsWith("the body was parsed and re-serialized"), said);
+    String message = refusal(verifier(SECRET), spaced, signature(SECRET, ENVELOPE));
+    assertTrue(message.startsWith("the body was parsed and re-serialized"), message);
   }
 
   @Test
@@ -157,11 +157,11 @@ class WebhookSignatureTest {
     late.tolerance(Duration.ofMinutes(6)).verify(bytes(ENVELOPE), headers(signature));
     Map<String, Object> unsigned = headers(signature);
     unsigned.remove("webhook-signature");
-    String said =
+    String message =
         assertThrows(
                 WebhookException.class, () -> verifier(SECRET).verify(bytes(ENVELOPE), unsigned))
             .getMessage();
-    assertTrue(said.startsWith("the call isn't signed"), said);
+    assertTrue(message.startsWith("the call isn't signed"), message);
   }
 
   @Test
@@ -184,9 +184,9 @@ class WebhookSignatureTest {
   @Test
   void rejectsMalformedKeys() {
     for (String key : List.of("", "whsec_", "hunter2!", "whpk_AAAA")) {
-      String said =
+      String message =
           assertThrows(IllegalArgumentException.class, () -> WebhookVerifier.of(key)).getMessage();
-      assertTrue(!said.contains("hunter2"), said);
+      assertTrue(!message.contains("hunter2"), message);
     }
     assertThrows(IllegalArgumentException.class, () -> WebhookVerifier.of());
   }

@@ -9,7 +9,7 @@ import io.scheduleddb.cluster.node.ClusterOptions;
 import io.scheduleddb.cluster.node.MembershipState;
 import io.scheduleddb.cluster.node.NodeIdentity;
 import io.scheduleddb.cluster.peer.PeerObservation;
-import io.scheduleddb.cluster.peer.PeerObservation.Answer;
+import io.scheduleddb.cluster.peer.PeerObservation.Response;
 import io.scheduleddb.cluster.peer.PeerScanner;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -83,12 +83,13 @@ public final class RebuildSourceSearch {
     Set<String> addresses = new TreeSet<>(discovery.peers());
     addresses.addAll(known);
     addresses.remove(self.peer().httpAddress());
-    List<Answer> members = candidates(PeerObservation.answers(scanner.scan(addresses)));
+    List<Response> members = candidates(PeerObservation.responses(scanner.scan(addresses)));
     members.stream()
         .map(each -> each.status().leader())
         .filter(Objects::nonNull)
         .forEach(known::add);
-    Answer leader = members.stream().filter(each -> leads(each.status())).findFirst().orElse(null);
+    Response leader =
+        members.stream().filter(each -> leads(each.status())).findFirst().orElse(null);
     if (leader == null) {
       return new Result.None(
           "the other nodes have no leader (%d of %d addresses respond as members)"
@@ -104,14 +105,14 @@ public final class RebuildSourceSearch {
   /// Returns the responding members of this node's cluster. If there are none, returns the members
   /// of a cluster with the same name, because `recover` and `restore` keep a cluster's name but
   /// give it a new ID.
-  private List<Answer> candidates(List<Answer> answers) {
-    List<Answer> named =
-        answers.stream()
+  private List<Response> candidates(List<Response> responses) {
+    List<Response> named =
+        responses.stream()
             .filter(each -> each.status().stage() == PeerStatus.Stage.MEMBER)
             .filter(each -> each.status().clusterName().equals(self.clusterName()))
             .filter(each -> each.status().slotGap().equals(self.slotGap()))
             .toList();
-    List<Answer> own = named.stream().filter(each -> isOwnCluster(each.status())).toList();
+    List<Response> own = named.stream().filter(each -> isOwnCluster(each.status())).toList();
     return own.isEmpty() ? named : own;
   }
 

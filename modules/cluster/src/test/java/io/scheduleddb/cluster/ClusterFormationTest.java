@@ -175,7 +175,7 @@ class ClusterFormationTest {
   void explainsHowToRecoverFromALostFounder() throws InterruptedException {
     ClusterFormation formation =
         formation("n2~b", 3, new MemoryStore(MembershipState.NEW.endorsing("n1~a")));
-    formation.decide(List.of(FoundingNodes.answer("n1~new", MembershipState.NEW)));
+    formation.decide(List.of(FoundingNodes.respond("n1~new", MembershipState.NEW)));
     assertEquals(
         "this node has endorsed n1 and is waiting for it to found the cluster; peer n1~a is not"
             + " responding. If its data is permanently lost, stop the waiting nodes and delete"

@@ -75,7 +75,7 @@ public final class FoundingNodes {
         LogFormat.NEWEST);
   }
 
-  public static PeerObservation.Answer answer(String id, MembershipState state) {
-    return new PeerObservation.Answer(address(id), status(id, state));
+  public static PeerObservation.Response respond(String id, MembershipState state) {
+    return new PeerObservation.Response(address(id), status(id, state));
   }
 }

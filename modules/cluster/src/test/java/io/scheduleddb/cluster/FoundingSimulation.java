@@ -196,7 +196,7 @@ final class FoundingSimulation {
       if (deaf[number][other.number] || lost || !other.up && (calm || random.nextBoolean())) {
         return new PeerObservation.Silence(address, "lost");
       }
-      return new PeerObservation.Answer(address, other.history.get(hear(other)));
+      return new PeerObservation.Response(address, other.history.get(hear(other)));
     }
 
     /// Chooses which status in the other node's history this node receives. It is usually no older

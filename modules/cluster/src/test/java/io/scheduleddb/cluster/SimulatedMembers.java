@@ -109,7 +109,7 @@ public final class SimulatedMembers {
     }
 
     @Override
-    public void add(Peer peer, @Nullable String instead, Duration patience) {
+    public void add(Peer peer, @Nullable String instead, Duration timeout) {
       synchronized (SimulatedMembers.this) {
         Member known = members.get(peer.id());
         change(
@@ -125,7 +125,7 @@ public final class SimulatedMembers {
     }
 
     @Override
-    public void remove(String who, Duration patience) {
+    public void remove(String who, Duration timeout) {
       synchronized (SimulatedMembers.this) {
         if (members.size() == 1) {
           throw new ProblemException(Kind.CONFLICT, who + " is the last voter");
@@ -136,7 +136,7 @@ public final class SimulatedMembers {
     }
 
     @Override
-    public void promote(String who, Duration patience) {
+    public void promote(String who, Duration timeout) {
       synchronized (SimulatedMembers.this) {
         change("promote " + who);
         put(FoundingNodes.identity(who).peer(), Role.FOLLOWER);
@@ -144,7 +144,7 @@ public final class SimulatedMembers {
     }
 
     @Override
-    public void transfer(@Nullable String to, Duration patience) {
+    public void transfer(@Nullable String to, Duration timeout) {
       synchronized (SimulatedMembers.this) {
         change("transfer to " + to);
         leader = to;
@@ -167,7 +167,7 @@ public final class SimulatedMembers {
     }
 
     @Override
-    public CompletableFuture<Long> reached(long index, Duration patience) {
+    public CompletableFuture<Long> reached(long index, Duration timeout) {
       throw new UnsupportedOperationException();
     }
 

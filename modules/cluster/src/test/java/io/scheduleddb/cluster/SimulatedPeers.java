@@ -95,7 +95,7 @@ public final class SimulatedPeers implements PeerLink, Discovery {
   }
 
   @Override
-  public void join(String address, JoinRequest request, Duration patience) {
+  public void join(String address, JoinRequest request, Duration timeout) {
     asked.add("join " + request.peer().id() + " at " + address);
     if (distrustful.contains(address)) {
       throw new ProblemException(Problem.Kind.UNAUTHORIZED, "another token");
@@ -104,20 +104,20 @@ public final class SimulatedPeers implements PeerLink, Discovery {
   }
 
   @Override
-  public void remove(String address, String id, Duration patience) {
+  public void remove(String address, String id, Duration timeout) {
     asked.add("remove " + id + " at " + address);
     at(address).remove(id);
   }
 
   @Override
-  public void lead(String address, @Nullable String id, Duration patience) {
+  public void lead(String address, @Nullable String id, Duration timeout) {
     asked.add("lead " + id + " at " + address);
     at(address).lead(id);
   }
 
   @Override
   public CompletableFuture<byte[]> send(
-      String address, Topic topic, byte[] message, Duration patience) {
+      String address, Topic topic, byte[] message, Duration timeout) {
     throw new UnsupportedOperationException();
   }
 

@@ -32,9 +32,9 @@ import io.scheduleddb.consensus.logfile.CopyMark;
 import io.scheduleddb.consensus.logfile.LogExtent;
 import io.scheduleddb.consensus.quorum.ConsistentReads;
 import io.scheduleddb.consensus.quorum.LeaderProbe;
-import io.scheduleddb.consensus.quorum.MemberAnswers;
 import io.scheduleddb.consensus.quorum.MemberPoll;
 import io.scheduleddb.consensus.quorum.MemberPollLoop;
+import io.scheduleddb.consensus.quorum.MemberResponses;
 import io.scheduleddb.consensus.quorum.PeerRequestHandler;
 import io.scheduleddb.consensus.quorum.PollQuestion;
 import io.scheduleddb.consensus.quorum.PollResponder;
@@ -179,17 +179,17 @@ public final class RatisReplicator implements Replicator {
             () -> appendEmptyEntry(stamper),
             new SuccessorSelector(options, raft.division(), routes, link)::best,
             (peer, change) -> formats.admit(peer.id(), newestFormat(link, peer), change));
-    MemberAnswers answers = new MemberAnswers(raft.division(), formats);
+    MemberResponses responses = new MemberResponses(raft.division(), formats);
     PollQuestion question =
         new PollQuestion(options, raft.division(), gate, clock, committed, replicaCheck, formats);
-    VoterClocks clocks = new VoterClocks(options.clock(), gate, answers);
+    VoterClocks clocks = new VoterClocks(options.clock(), gate, responses);
     capacity = new VoterCapacity(builder.capacity);
     MemberPoll poll =
         new MemberPoll(
             leadership,
             lease,
-            new QuorumCheck(raft.division(), routes, link, question, answers),
-            answers,
+            new QuorumCheck(raft.division(), routes, link, question, responses),
+            responses,
             clocks,
             capacity,
             replicaCheck);
@@ -388,8 +388,8 @@ public final class RatisReplicator implements Replicator {
   }
 
   /// Sets the handler for [#exchange] messages, which is used while this node is the leader.
-  public void answerCalls(Function<byte[], CompletableFuture<byte[]>> handler) {
-    requestHandler.answerCalls(handler);
+  public void serveCalls(Function<byte[], CompletableFuture<byte[]>> handler) {
+    requestHandler.serveCalls(handler);
   }
 
   /// Sets the scan that verifies this node's whole store when a damaged node asks for it.
@@ -398,8 +398,8 @@ public final class RatisReplicator implements Replicator {
   }
 
   /// Sets the source of the response to [PeerLink.Topic#KEYS].
-  public void answerKeys(Supplier<byte[]> response) {
-    requestHandler.answerKeys(response);
+  public void serveKeys(Supplier<byte[]> response) {
+    requestHandler.serveKeys(response);
   }
 
   /// Adds a health check, which returns why this node can't work, or null if it can.

@@ -81,7 +81,7 @@ public final class Commands {
       case 6 -> new Command.CloseSlot(number(), number());
       case 7 ->
           new Command.ReleaseGrants(
-              number(), list(() -> new Command.UnderWay(number(), time()), 3));
+              number(), list(() -> new Command.InFlight(number(), time()), 3));
       case 8 -> new Command.AdvanceJob(number(), time(), maybe(this::time));
       case 9 -> new Command.RecordAttempt(entry(), attempt(), verdict(), random.nextBoolean());
       case 10 ->

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /// An in-process cluster of real nodes that can join and leave, connected by one [DirectLink].
 public final class Company implements AutoCloseable {
-  public static final Duration PATIENCE = Duration.ofSeconds(20);
+  public static final Duration WAIT_TIMEOUT = Duration.ofSeconds(20);
 
   final DirectLink link = new DirectLink();
   public final Map<String, Seat> seats = new LinkedHashMap<>();
@@ -147,7 +147,7 @@ public final class Company implements AutoCloseable {
   }
 
   void add(String id, @Nullable String instead) {
-    leader().node().membership().add(seat(id).self, instead, PATIENCE);
+    leader().node().membership().add(seat(id).self, instead, WAIT_TIMEOUT);
   }
 
   public Seat leader() {
@@ -175,9 +175,9 @@ public final class Company implements AutoCloseable {
     }
   }
 
-  private static boolean isDone(CompletableFuture<Reply> answer) {
+  private static boolean isDone(CompletableFuture<Reply> response) {
     try {
-      return answer.join() instanceof Reply.Done;
+      return response.join() instanceof Reply.Done;
     } catch (CompletionException e) {
       if (e.getCause() instanceof ProblemException) {
         return false;

@@ -70,8 +70,8 @@ public final class DirectLink implements PeerLink {
     return omitsFormats ? without(message, 12, 13) : message;
   }
 
-  private byte[] answered(String address, Topic topic, byte[] answer) {
-    return topic == Topic.PULSE && old.contains(address) ? without(answer, 9) : answer;
+  private byte[] responded(String address, Topic topic, byte[] response) {
+    return topic == Topic.PULSE && old.contains(address) ? without(response, 9) : response;
   }
 
   private static byte[] without(byte[] message, int... fields) {
@@ -88,15 +88,15 @@ public final class DirectLink implements PeerLink {
 
   @Override
   public CompletableFuture<byte[]> send(
-      String address, Topic topic, byte[] message, Duration patience) {
+      String address, Topic topic, byte[] message, Duration timeout) {
     Handler handler = handlers.get(address);
     if (handler == null || cut.contains(address)) {
       return CompletableFuture.failedFuture(
           new PeerLinkException(address + " is not there", false));
     }
     return CompletableFuture.completedFuture(asked(topic, message))
-        .thenComposeAsync(each -> handler.answer(topic, each), ForkJoinPool.commonPool())
-        .thenApply(answer -> answered(address, topic, answer));
+        .thenComposeAsync(each -> handler.respond(topic, each), ForkJoinPool.commonPool())
+        .thenApply(response -> responded(address, topic, response));
   }
 
   @Override
@@ -118,17 +118,17 @@ public final class DirectLink implements PeerLink {
   }
 
   @Override
-  public void join(String address, JoinRequest request, Duration patience) {
+  public void join(String address, JoinRequest request, Duration timeout) {
     throw new UnsupportedOperationException();
   }
 
   @Override
-  public void remove(String address, String id, Duration patience) {
+  public void remove(String address, String id, Duration timeout) {
     throw new UnsupportedOperationException();
   }
 
   @Override
-  public void lead(String address, @Nullable String id, Duration patience) {
+  public void lead(String address, @Nullable String id, Duration timeout) {
     throw new UnsupportedOperationException();
   }
 

@@ -12,7 +12,7 @@ import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
 
 class LocatedLinkTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final Duration WAIT_TIMEOUT = Duration.ofSeconds(5);
   private static final byte[] HERE = {1};
 
   @Test
@@ -27,6 +27,6 @@ class LocatedLinkTest {
   }
 
   private static byte[] ask(PeerLink link) {
-    return link.send("moved.test:8080", PeerLink.Topic.READ, new byte[0], PATIENCE).join();
+    return link.send("moved.test:8080", PeerLink.Topic.READ, new byte[0], WAIT_TIMEOUT).join();
   }
 }

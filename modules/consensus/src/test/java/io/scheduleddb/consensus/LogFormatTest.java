@@ -66,8 +66,8 @@ class LogFormatTest {
       if (block.find()) {
         path.addLast("oneof".equals(block.group(1)) ? "" : block.group(2) + ".");
       } else if (!path.isEmpty() && field.find()) {
-        String told = field.group(2);
-        int format = told == null ? 0 : Integer.parseInt(told);
+        String marked = field.group(2);
+        int format = marked == null ? 0 : Integer.parseInt(marked);
         boolean skipped = needed && line.contains(SKIPPED);
         since.put(String.join("", path) + field.group(1), skipped ? NOT_NEEDED : format);
       } else if (line.strip().startsWith("}")) {

@@ -501,8 +501,8 @@ public final class LogSamples {
         new Command.ReleaseGrants(
             7,
             List.of(
-                new Command.UnderWay(179_000_000L, TIME),
-                new Command.UnderWay(179_000_001L, TIME.plusSeconds(10)))));
+                new Command.InFlight(179_000_000L, TIME),
+                new Command.InFlight(179_000_001L, TIME.plusSeconds(10)))));
     all.put("advance-job", new Command.AdvanceJob(42, TIME, TIME.plusSeconds(60)));
     all.put("advance-job-least", new Command.AdvanceJob(42, Instant.EPOCH.minusMillis(5), null));
     all.put("record-attempt-retry", record(fullResult(), new Verdict.Retry(TIME), false));

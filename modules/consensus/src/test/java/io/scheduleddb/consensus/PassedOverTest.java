@@ -23,8 +23,8 @@ class PassedOverTest {
     PendingRequest waiting = requests.add(new Command.DeleteJob(new JobId("waiting")));
     assertTrue(sent.sent(3));
     requests.failSentRequests();
-    assertTrue(sent.answer().isCompletedExceptionally());
-    assertFalse(waiting.answer().isDone());
+    assertTrue(sent.response().isCompletedExceptionally());
+    assertFalse(waiting.response().isDone());
     assertEquals(List.of(), requests.lostBefore(9));
     assertTrue(waiting.sent(9));
   }

@@ -108,7 +108,7 @@ class RatisMembershipTest {
       company.form("n1~a", "n2~a", "n3~a");
       Company.Seat removed =
           company.seats.values().stream().filter(each -> !each.leads()).findFirst().orElseThrow();
-      company.leader().node().membership().remove(removed.self.id(), Company.PATIENCE);
+      company.leader().node().membership().remove(removed.self.id(), Company.WAIT_TIMEOUT);
       removed.removed.get(20, TimeUnit.SECONDS);
       String trouble = String.valueOf(removed.node().view().trouble());
       assertTrue(trouble.contains("removed"), trouble);
@@ -127,10 +127,10 @@ class RatisMembershipTest {
       ProblemException again =
           assertThrows(
               ProblemException.class,
-              () -> old.node().membership().remove(old.self.id(), Company.PATIENCE));
+              () -> old.node().membership().remove(old.self.id(), Company.WAIT_TIMEOUT));
       assertEquals(Problem.Kind.UNAVAILABLE, again.problem().kind());
       TestNodes.await(() -> !old.node().view().leads());
-      company.leader().node().membership().remove(old.self.id(), Company.PATIENCE);
+      company.leader().node().membership().remove(old.self.id(), Company.WAIT_TIMEOUT);
       old.removed.get(20, TimeUnit.SECONDS);
       company.write(0, 5);
     }
@@ -141,14 +141,14 @@ class RatisMembershipTest {
     try (Company company = company()) {
       company.form("n1~a", "n2~a", "n3~a");
       for (String id : List.of("n2~a", "n3~a", "n1~a")) {
-        company.leader().node().membership().transfer(id, Company.PATIENCE);
+        company.leader().node().membership().transfer(id, Company.WAIT_TIMEOUT);
         TestNodes.await(() -> company.seat(id).leads());
       }
       // It may have missed the second of the three leader changes.
       TestNodes.await(() -> company.seat("n1~a").leaderChanges.get() >= 2);
       assertThrows(
           ProblemException.class,
-          () -> company.leader().node().membership().transfer("n9~z", Company.PATIENCE));
+          () -> company.leader().node().membership().transfer("n9~z", Company.WAIT_TIMEOUT));
     }
   }
 
@@ -169,10 +169,10 @@ class RatisMembershipTest {
       assertEquals(Role.LISTENER, company.seat("n6~a").node().view().role());
 
       company.seat("n5~a").stop();
-      company.leader().node().membership().remove("n5~a", Company.PATIENCE);
-      company.leader().node().membership().promote("n6~a", Company.PATIENCE);
+      company.leader().node().membership().remove("n5~a", Company.WAIT_TIMEOUT);
+      company.leader().node().membership().promote("n6~a", Company.WAIT_TIMEOUT);
       TestNodes.await(() -> company.seat("n6~a").node().view().role() == Role.FOLLOWER);
-      company.leader().node().membership().transfer("n6~a", Company.PATIENCE);
+      company.leader().node().membership().transfer("n6~a", Company.WAIT_TIMEOUT);
       TestNodes.await(() -> company.seat("n6~a").leads());
       company.write(20, 30);
     }
@@ -184,11 +184,11 @@ class RatisMembershipTest {
       company.form("n1~a", "n2~a");
       Peer known = company.seat("n2~a").self;
       Peer moved = new Peer(known.id(), known.raftAddress(), "elsewhere:80");
-      company.leader().node().membership().add(moved, null, Company.PATIENCE);
+      company.leader().node().membership().add(moved, null, Company.WAIT_TIMEOUT);
       TestNodes.await(() ->
           company.seats.values().stream()
               .allMatch(each -> "elsewhere:80".equals(http(each.node(), "n2~a"))));
-      company.leader().node().membership().add(known, null, Company.PATIENCE);
+      company.leader().node().membership().add(known, null, Company.WAIT_TIMEOUT);
       company.write(0, 5);
     }
   }
@@ -200,12 +200,14 @@ class RatisMembershipTest {
       var membership = company.leader().node().membership();
       assertEquals(
           Problem.Kind.NOT_FOUND,
-          assertThrows(ProblemException.class, () -> membership.remove("n9~z", Company.PATIENCE))
+          assertThrows(
+                  ProblemException.class, () -> membership.remove("n9~z", Company.WAIT_TIMEOUT))
               .problem()
               .kind());
       assertEquals(
           Problem.Kind.NOT_FOUND,
-          assertThrows(ProblemException.class, () -> membership.promote("n2~a", Company.PATIENCE))
+          assertThrows(
+                  ProblemException.class, () -> membership.promote("n2~a", Company.WAIT_TIMEOUT))
               .problem()
               .kind());
       var follower = company.seats.values().stream().filter(each -> !each.leads()).findFirst();
@@ -218,7 +220,7 @@ class RatisMembershipTest {
                           .orElseThrow()
                           .node()
                           .membership()
-                          .add(company.seat("n3~a").self, null, Company.PATIENCE))
+                          .add(company.seat("n3~a").self, null, Company.WAIT_TIMEOUT))
               .problem()
               .kind());
     }

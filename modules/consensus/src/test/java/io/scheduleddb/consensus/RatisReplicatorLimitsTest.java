@@ -61,7 +61,7 @@ class RatisReplicatorLimitsTest {
       go.countDown();
       first.get();
       scheduler.get();
-      long refused = clients.stream().filter(answer -> fails(answer)).count();
+      long refused = clients.stream().filter(response -> fails(response)).count();
       assertEquals(2 + 20 - refused, machine.applications().size());
     }
   }
@@ -83,10 +83,10 @@ class RatisReplicatorLimitsTest {
     RatisReplicator replicator =
         TestNodes.start(options, machine, (what, cause) -> failed.complete(what + cause));
     machine.terms.take();
-    CompletableFuture<Reply> answer = replicator.submit(TestNodes.numbered(1));
+    CompletableFuture<Reply> response = replicator.submit(TestNodes.numbered(1));
     assertTrue(failed.get().contains("disk on fire"), failed.get());
     assertTrue(String.valueOf(replicator.view().trouble()).contains("cannot apply the log"));
-    assertEquals(false, answer.isDone());
+    assertEquals(false, response.isDone());
   }
 
   @Test
@@ -124,10 +124,10 @@ class RatisReplicatorLimitsTest {
   void completesAllPendingCommandsBeforeItCloses() throws Exception {
     CountingStateMachine machine = new CountingStateMachine();
     RatisReplicator replicator = startLeading(limits(100, 100), machine);
-    List<CompletableFuture<Reply>> answers =
+    List<CompletableFuture<Reply>> responses =
         LongStream.range(0, 2_000).mapToObj(TestNodes::numbered).map(replicator::submit).toList();
     replicator.close();
-    assertTrue(answers.stream().allMatch(answer -> answer.isDone() && !fails(answer)));
+    assertTrue(responses.stream().allMatch(response -> response.isDone() && !fails(response)));
   }
 
   @Test
@@ -206,17 +206,17 @@ class RatisReplicatorLimitsTest {
     }
   }
 
-  private static boolean fails(CompletableFuture<Reply> answer) {
+  private static boolean fails(CompletableFuture<Reply> response) {
     try {
-      answer.join();
+      response.join();
       return false;
     } catch (CompletionException e) {
       return true;
     }
   }
 
-  private static Problem.Kind problem(CompletableFuture<Reply> answer) {
-    CompletionException failure = assertThrows(CompletionException.class, answer::join);
+  private static Problem.Kind problem(CompletableFuture<Reply> response) {
+    CompletionException failure = assertThrows(CompletionException.class, response::join);
     return assertInstanceOf(ProblemException.class, failure.getCause()).problem().kind();
   }
 

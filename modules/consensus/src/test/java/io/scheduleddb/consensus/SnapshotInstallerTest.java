@@ -166,7 +166,7 @@ class SnapshotInstallerTest {
   }
 
   private static void lead(Company company, String id) {
-    company.leader().node().membership().transfer(id, Company.PATIENCE);
+    company.leader().node().membership().transfer(id, Company.WAIT_TIMEOUT);
     TestNodes.await(company.seat(id)::leads);
   }
 

@@ -67,18 +67,18 @@ class TrioTest {
   @Test
   void aCommandInFlightSurvivesAFailoverAndIsAppliedOnce() throws Exception {
     try (Trio trio = new Trio(directory)) {
-      List<CompletableFuture<Reply>> answers = new ArrayList<>();
+      List<CompletableFuture<Reply>> responses = new ArrayList<>();
       RatisReplicator follower = trio.follower();
       int leader = trio.leader();
       int sent = 0;
       for (; sent < 2_000; sent++) {
-        answers.add(follower.submit(delete(sent)));
+        responses.add(follower.submit(delete(sent)));
       }
       trio.nodes.get(leader).division().getRaftServer().close();
       for (; sent < 4_000; sent++) {
-        answers.add(follower.submit(delete(sent)));
+        responses.add(follower.submit(delete(sent)));
       }
-      answers.forEach(CompletableFuture::join);
+      responses.forEach(CompletableFuture::join);
       CountingStateMachine machine = trio.machines.get((leader + 1) % 3);
       assertEquals(4_000, machine.applications().size());
       assertEquals(4_000, machine.applications().stream().distinct().count());
@@ -137,7 +137,7 @@ class TrioTest {
                   Instant.EPOCH,
                   committed,
                   PeerMessages.Formats.UNREPORTED));
-      follower.linkHandler().answer(PeerLink.Topic.PULSE, pulse).join();
+      follower.linkHandler().respond(PeerLink.Topic.PULSE, pulse).join();
       assertEquals(committed, follower.view().commitIndex());
       assertTrue(follower.view().appliedIndex() < committed);
     }

@@ -93,7 +93,7 @@ final class AccessTokenCache {
     }
 
     /// Reports the receiver's status, or 0 if there was none. After 401, the token is replaced.
-    void answered(int status) {
+    void responded(int status) {
       synchronized (AccessTokenCache.this) {
         if (status == 401) {
           boolean persists = entry.replacesRejected && !entry.accepted;

@@ -39,7 +39,7 @@ final class HttpCall implements Runnable {
   private String receiver = "receiver";
   private AccessTokenCache.@Nullable Token token;
   private boolean withheld;
-  private boolean answered;
+  private boolean responded;
 
   HttpCall(Delivery delivery, Caller caller, CallContext context) {
     this.delivery = delivery;
@@ -90,7 +90,7 @@ final class HttpCall implements Runnable {
     State was = end();
     int status = response.status();
     if (token != null) {
-      token.answered(status);
+      token.responded(status);
     }
     if (thrown == null || isDecided(was)) {
       return status / 100 == 2 ? null : CallFailure.status(receiver, status);
@@ -98,7 +98,7 @@ final class HttpCall implements Runnable {
     return switch (was) {
       case TIMED_OUT -> CallFailure.timeout(receiver, timeout.toMillis(), status);
       case CANCELLED -> CallFailure.cancelled(receiver);
-      case RUNNING, ENDED -> CallFailure.of(thrown, receiver, answered);
+      case RUNNING, ENDED -> CallFailure.of(thrown, receiver, responded);
     };
   }
 
@@ -128,7 +128,7 @@ final class HttpCall implements Runnable {
         reusable = exchange(request, connection);
       }
     } finally {
-      answered = connection.reader().isAnswered();
+      responded = connection.reader().hasResponse();
       if (reusable) {
         context.release(connection);
       } else {

@@ -68,19 +68,19 @@ class AccessTokenCacheTest {
   @Test
   void aLate401DoesNotDiscardTheNextToken() throws InterruptedException {
     AccessTokenCache.Token first = token();
-    first.answered(401);
-    token().answered(200);
-    first.answered(401);
+    first.responded(401);
+    token().responded(200);
+    first.responded(401);
     assertEquals("t2", token().value());
-    token().answered(401);
+    token().responded(401);
     assertEquals("t3", token().value());
   }
 
   @Test
   void aReceiverThatRejectsEveryTokenCausesFewRequests() throws InterruptedException {
     for (int second = 0; second < 25; second++) {
-      token().answered(401);
-      token().answered(401);
+      token().responded(401);
+      token().responded(401);
       advance(1);
     }
     assertEquals(4, requests.get());

@@ -48,7 +48,7 @@ class AddressTest {
   void skipsDeadAddresses() throws Exception {
     List<AutoCloseable> open = new ArrayList<>();
     String[] all = {"127.0.0.2", "127.0.0.3", "127.0.0.4", "127.0.0.5", "127.0.0.6", "127.0.0.1"};
-    try (RawReceiver receiver = RawReceiver.answering(OK);
+    try (RawReceiver receiver = RawReceiver.responding(OK);
         HttpCourier courier = new HttpCourier(Calls.finding(host -> addresses(all)))) {
       for (String dead : List.of(all).subList(0, 5)) {
         open.addAll(silent(dead, receiver.port()));
@@ -64,7 +64,7 @@ class AddressTest {
 
   @Test
   void triesTheNextAddressWhenOneRefuses() throws Exception {
-    try (RawReceiver receiver = RawReceiver.answering(OK);
+    try (RawReceiver receiver = RawReceiver.responding(OK);
         HttpCourier courier =
             new HttpCourier(Calls.finding(host -> addresses("127.0.0.2", "::1", "127.0.0.1")))) {
       assertEquals(200, call(courier, receiver.port()).httpStatus());
@@ -89,7 +89,7 @@ class AddressTest {
     CourierOptions options =
         Calls.finding(host -> addresses(place.get()))
             .reusing(new CourierOptions.Reuse(Calls.LONG, Duration.ofMillis(200), 8, 8));
-    try (RawReceiver before = RawReceiver.answering(OK);
+    try (RawReceiver before = RawReceiver.responding(OK);
         RawReceiver after =
             RawReceiver.on(
                 new ServerSocket(before.port(), 9, InetAddress.ofLiteral("127.0.0.2")),

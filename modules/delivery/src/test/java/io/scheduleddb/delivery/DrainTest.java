@@ -21,26 +21,26 @@ class DrainTest {
 
   private final HttpCourier courier = new HttpCourier(Calls.options());
   private final CountDownLatch arrived = new CountDownLatch(1);
-  private final CountDownLatch answer = new CountDownLatch(1);
+  private final CountDownLatch response = new CountDownLatch(1);
 
   @AfterEach
   void close() {
-    answer.countDown();
+    response.countDown();
     courier.close();
   }
 
-  private RawReceiver patient() throws Exception {
+  private RawReceiver slowReceiver() throws Exception {
     return RawReceiver.of((self, socket) -> {
       self.readRequest(socket);
       arrived.countDown();
-      answer.await();
+      response.await();
       RawReceiver.send(socket, OK);
     });
   }
 
   @Test
   void reportsAbortedCallsAsCancelled() throws Exception {
-    try (RawReceiver receiver = patient()) {
+    try (RawReceiver receiver = slowReceiver()) {
       List<CompletableFuture<Attempt.Result>> calls = new ArrayList<>();
       for (int i = 0; i < 50; i++) {
         calls.add(Calls.start(courier, Calls.post(receiver.url("/"), "1", Calls.LONG)));
@@ -56,7 +56,7 @@ class DrainTest {
 
   @Test
   void abortsOnlyTheSelectedCall() throws Exception {
-    try (RawReceiver receiver = patient()) {
+    try (RawReceiver receiver = slowReceiver()) {
       var target = Calls.post(receiver.url("/"), "1", Calls.LONG);
       var other = Calls.start(courier, target);
       CompletableFuture<Attempt.Result> result = new CompletableFuture<>();
@@ -65,7 +65,7 @@ class DrainTest {
       call.abort();
       assertEquals(ErrorType.CANCELLED, result.get().errorType());
       assertFalse(other.isDone());
-      answer.countDown();
+      response.countDown();
       assertEquals(200, other.get().httpStatus());
       call.abort();
     }
@@ -73,10 +73,10 @@ class DrainTest {
 
   @Test
   void waitsForCallsThatEndWithinTheGracePeriod() throws Exception {
-    try (RawReceiver receiver = patient()) {
+    try (RawReceiver receiver = slowReceiver()) {
       var call = Calls.start(courier, Calls.post(receiver.url("/"), "1", Calls.LONG));
       arrived.await();
-      answer.countDown();
+      response.countDown();
       courier.drain(Calls.LONG);
       assertEquals(200, call.get().httpStatus());
     }
@@ -84,7 +84,7 @@ class DrainTest {
 
   @Test
   void makesNoCallAfterItIsClosed() throws Exception {
-    try (RawReceiver receiver = RawReceiver.answering(OK)) {
+    try (RawReceiver receiver = RawReceiver.responding(OK)) {
       courier.close();
       Attempt.Result result = Calls.call(courier, Calls.post(receiver.url("/"), "1", Calls.LONG));
       assertEquals(ErrorType.CANCELLED, result.errorType());
@@ -94,7 +94,7 @@ class DrainTest {
 
   @Test
   void reportsOnAThreadThatIsNotInterrupted() throws Exception {
-    try (RawReceiver receiver = patient()) {
+    try (RawReceiver receiver = slowReceiver()) {
       CompletableFuture<Boolean> interrupted = new CompletableFuture<>();
       courier.deliver(
           Calls.delivery(Calls.post(receiver.url("/"), "1", Calls.LONG)),

@@ -72,7 +72,7 @@ class EgressBlockTest {
   void aBlockedCallReportsTheReason() throws Exception {
     CourierOptions options = Calls.options();
     EgressRules rules = EgressRules.of(Preset.OPEN, "", "127.0.0.0/8");
-    try (RawReceiver receiver = RawReceiver.answering("HTTP/1.1 204 No Content\r\n\r\n");
+    try (RawReceiver receiver = RawReceiver.responding("HTTP/1.1 204 No Content\r\n\r\n");
         HttpCourier courier = new HttpCourier(options.over(options.network().ruledBy(rules)))) {
       String url = "http://127.0.0.1:" + receiver.port() + "/";
       Attempt.Result result = Calls.call(courier, Calls.post(url, "1", Calls.LONG));

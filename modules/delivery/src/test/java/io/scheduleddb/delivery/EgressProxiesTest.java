@@ -43,7 +43,7 @@ class EgressProxiesTest {
 
   @Test
   void aProxyGetsTheAbsoluteUrl() throws Exception {
-    try (RawReceiver proxy = RawReceiver.answering(OK)) {
+    try (RawReceiver proxy = RawReceiver.responding(OK)) {
       String url = "http://me:secret@127.0.0.1:" + proxy.port();
       Attempt.Result result = call(behind(url, EgressRules.OPEN), "http://shop.test/hook?a=1");
       assertEquals(204, result.httpStatus(), result.toString());
@@ -56,7 +56,7 @@ class EgressProxiesTest {
 
   @Test
   void hostNameRulesApplyBehindAProxy() throws Exception {
-    try (RawReceiver proxy = RawReceiver.answering(OK)) {
+    try (RawReceiver proxy = RawReceiver.responding(OK)) {
       String url = "127.0.0.1:" + proxy.port();
       EgressRules denied = EgressRules.of(Preset.OPEN, "", "*.test");
       assertEquals(ErrorType.BLOCKED, call(behind(url, denied), "http://a.test/").errorType());
@@ -72,7 +72,7 @@ class EgressProxiesTest {
   @Test
   void aProxyThatRefusesIsNamed() throws Exception {
     String refusal = "HTTP/1.1 407 Who are you?\r\nContent-Length: 0\r\n\r\n";
-    try (RawReceiver proxy = RawReceiver.answering(refusal)) {
+    try (RawReceiver proxy = RawReceiver.responding(refusal)) {
       String url = "http://me:secret@127.0.0.1:" + proxy.port();
       Attempt.Result result = call(behind(url, EgressRules.OPEN), "https://shop.test/");
       assertEquals(ErrorType.CONNECTION_ERROR, result.errorType());

@@ -39,8 +39,8 @@ class FaultTest {
     return Calls.call(courier, Calls.post(receiver.url("/"), "1", SHORT));
   }
 
-  private void assertTimesOut(RawReceiver.Behaviour behaviour) throws Exception {
-    try (RawReceiver receiver = RawReceiver.of(behaviour)) {
+  private void assertTimesOut(RawReceiver.Behavior behavior) throws Exception {
+    try (RawReceiver receiver = RawReceiver.of(behavior)) {
       assertTimedOut(call(receiver));
     }
   }
@@ -173,8 +173,8 @@ class FaultTest {
               self.readRequest(socket);
               socket.setSoLinger(true, 0);
             });
-        RawReceiver closed = RawReceiver.answeringOnce("");
-        RawReceiver halfway = RawReceiver.answeringOnce("HTTP/1.1 200")) {
+        RawReceiver closed = RawReceiver.respondingOnce("");
+        RawReceiver halfway = RawReceiver.respondingOnce("HTTP/1.1 200")) {
       assertFailed(ErrorType.CONNECTION_ERROR, call(reset));
       assertFailed(ErrorType.CONNECTION_ERROR, call(closed));
       assertFailed(ErrorType.CONNECTION_ERROR, call(halfway));
@@ -183,7 +183,8 @@ class FaultTest {
 
   @Test
   void reportsAResponseThatIsNotHttp() throws Exception {
-    try (RawReceiver receiver = RawReceiver.answeringOnce("220 mail.example ESMTP ready\r\n\r\n")) {
+    try (RawReceiver receiver =
+        RawReceiver.respondingOnce("220 mail.example ESMTP ready\r\n\r\n")) {
       assertFailed(ErrorType.CONNECTION_ERROR, call(receiver));
     }
   }
@@ -202,7 +203,7 @@ class FaultTest {
 
   @Test
   void errorMessagesContainNoSecrets() throws Exception {
-    try (RawReceiver receiver = RawReceiver.answeringOnce("canary\r\n\r\n")) {
+    try (RawReceiver receiver = RawReceiver.respondingOnce("canary\r\n\r\n")) {
       Target target =
           Calls.with(
               receiver.url("/canary?key=canary"),

@@ -27,15 +27,15 @@ class HttpCourierTest {
     courier.close();
   }
 
-  private Attempt.Result answeredWith(String response) throws Exception {
-    try (RawReceiver receiver = RawReceiver.answeringOnce(response)) {
+  private Attempt.Result respondedWith(String response) throws Exception {
+    try (RawReceiver receiver = RawReceiver.respondingOnce(response)) {
       return Calls.call(courier, Calls.post(receiver.url("/"), null, Calls.LONG));
     }
   }
 
   @Test
   void reportsSuccessWithStatusAndExcerpt() throws Exception {
-    Attempt.Result result = answeredWith(OK);
+    Attempt.Result result = respondedWith(OK);
     assertEquals(200, result.httpStatus());
     assertEquals("ok", result.excerpt());
     assertNull(result.errorType());
@@ -45,33 +45,33 @@ class HttpCourierTest {
 
   @Test
   void keepsNoExcerptOfAnEmptyResponse() throws Exception {
-    assertNull(answeredWith("HTTP/1.1 204 No Content\r\n\r\n").excerpt());
-    assertNull(answeredWith("HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n").excerpt());
+    assertNull(respondedWith("HTTP/1.1 204 No Content\r\n\r\n").excerpt());
+    assertNull(respondedWith("HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n").excerpt());
   }
 
   @Test
   void readsChunkedResponses() throws Exception {
     String chunked = "Transfer-Encoding: chunked\r\n\r\n2\r\nab\r\n1\r\nc\r\n0\r\n\r\n";
-    assertEquals("abc", answeredWith("HTTP/1.1 200 OK\r\n" + chunked).excerpt());
+    assertEquals("abc", respondedWith("HTTP/1.1 200 OK\r\n" + chunked).excerpt());
   }
 
   @Test
   void readsAResponseThatEndsWithTheConnection() throws Exception {
-    assertEquals("abc", answeredWith("HTTP/1.1 200 OK\r\n\r\nabc").excerpt());
-    assertEquals("abc", answeredWith("HTTP/1.0 200 OK\r\n\r\nabc").excerpt());
+    assertEquals("abc", respondedWith("HTTP/1.1 200 OK\r\n\r\nabc").excerpt());
+    assertEquals("abc", respondedWith("HTTP/1.0 200 OK\r\n\r\nabc").excerpt());
   }
 
   @Test
   void skipsInterimResponses() throws Exception {
     String interim = "HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 103 Early\r\nLink: </a>\r\n\r\n";
-    assertEquals(200, answeredWith(interim + OK).httpStatus());
+    assertEquals(200, respondedWith(interim + OK).httpStatus());
   }
 
   @Test
   void doesNotWaitForABodyIfTheResponseCannotHaveOne() throws Exception {
     String announced = "Content-Length: 100\r\n\r\n";
-    assertEquals(304, answeredWith("HTTP/1.1 304 Same\r\n" + announced).httpStatus());
-    try (RawReceiver receiver = RawReceiver.answering("HTTP/1.1 200 OK\r\n" + announced)) {
+    assertEquals(304, respondedWith("HTTP/1.1 304 Same\r\n" + announced).httpStatus());
+    try (RawReceiver receiver = RawReceiver.responding("HTTP/1.1 200 OK\r\n" + announced)) {
       Attempt.Result result = Calls.call(courier, Calls.with(receiver.url("/"), "HEAD", null));
       assertEquals(200, result.httpStatus());
       assertNull(result.errorType());
@@ -82,7 +82,7 @@ class HttpCourierTest {
   void failsOnEveryStatusThatIsNot2xx() throws Exception {
     for (int status : new int[] {101, 304, 400, 404, 410, 429, 500, 503}) {
       Attempt.Result result =
-          answeredWith("HTTP/1.1 " + status + " No\r\nContent-Length: 0\r\n\r\n");
+          respondedWith("HTTP/1.1 " + status + " No\r\nContent-Length: 0\r\n\r\n");
       assertEquals(status, result.httpStatus());
       assertEquals(ErrorType.HTTP_ERROR, result.errorType());
       assertTrue(String.valueOf(result.errorMessage()).endsWith("answered " + status));
@@ -91,10 +91,10 @@ class HttpCourierTest {
 
   @Test
   void neverFollowsARedirect() throws Exception {
-    try (RawReceiver elsewhere = RawReceiver.answering(OK)) {
+    try (RawReceiver elsewhere = RawReceiver.responding(OK)) {
       for (int status : new int[] {301, 302, 303, 307, 308}) {
         Attempt.Result result =
-            answeredWith(
+            respondedWith(
                 "HTTP/1.1 "
                     + status
                     + " Go\r\nLocation: "
@@ -110,12 +110,12 @@ class HttpCourierTest {
   @Test
   void readsRetryAfterInSecondsAndAsDate() throws Exception {
     String head = "HTTP/1.1 503 Busy\r\nContent-Length: 0\r\nRetry-After: ";
-    assertEquals(Duration.ofMinutes(2), answeredWith(head + "120\r\n\r\n").retryAfter());
-    assertNull(answeredWith(head + "1e9\r\n\r\n").retryAfter());
+    assertEquals(Duration.ofMinutes(2), respondedWith(head + "120\r\n\r\n").retryAfter());
+    assertNull(respondedWith(head + "1e9\r\n\r\n").retryAfter());
     String date =
         DateTimeFormatter.RFC_1123_DATE_TIME.format(
             ZonedDateTime.now(ZoneOffset.UTC).plusMinutes(2));
-    Duration wait = answeredWith(head + date + "\r\n\r\n").retryAfter();
+    Duration wait = respondedWith(head + date + "\r\n\r\n").retryAfter();
     assertNotNull(wait);
     assertTrue(wait.toSeconds() > 110 && wait.toSeconds() <= 120, wait.toString());
     assertEquals(Duration.ofMillis(wait.toMillis()), wait, "the log knows milliseconds");
@@ -124,14 +124,14 @@ class HttpCourierTest {
   @Test
   void truncatesTheExcerptAtACharacterBoundary() throws Exception {
     String body = "a" + "é".repeat(1000);
-    Attempt.Result result = answeredWith("HTTP/1.1 200 OK\r\nContent-Length: 2001\r\n\r\n" + body);
+    Attempt.Result result = respondedWith("HTTP/1.1 200 OK\r\nContent-Length: 2001\r\n\r\n" + body);
     assertEquals("a" + "é".repeat(511), result.excerpt());
   }
 
   @Test
   void makesControlCharactersInTheExcerptHarmless() throws Exception {
     Attempt.Result result =
-        answeredWith("HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\na\u001b[2J\n\tb\u0007");
+        respondedWith("HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\na\u001b[2J\n\tb\u0007");
     assertEquals("a [2J\n\tb ", result.excerpt());
   }
 }

@@ -29,7 +29,7 @@ class KeepAliveTest {
   }
 
   private int connectionsOfThreeCalls(String response) throws Exception {
-    try (RawReceiver receiver = RawReceiver.answering(response)) {
+    try (RawReceiver receiver = RawReceiver.responding(response)) {
       for (int i = 0; i < 3; i++) {
         assertDelivered(courier, receiver);
       }
@@ -108,7 +108,7 @@ class KeepAliveTest {
   @Test
   void forgetsAConnectionThatWasIdleForTooLong() throws Exception {
     try (HttpCourier hasty = new HttpCourier(idle(Duration.ZERO, 8));
-        RawReceiver receiver = RawReceiver.answering(OK)) {
+        RawReceiver receiver = RawReceiver.responding(OK)) {
       assertDelivered(hasty, receiver);
       assertDelivered(hasty, receiver);
       assertEquals(2, receiver.connections.get());
@@ -118,8 +118,8 @@ class KeepAliveTest {
   @Test
   void limitsTheNumberOfIdleConnections() throws Exception {
     try (HttpCourier frugal = new HttpCourier(idle(Calls.LONG, 1));
-        RawReceiver one = RawReceiver.answering(OK);
-        RawReceiver other = RawReceiver.answering(OK)) {
+        RawReceiver one = RawReceiver.responding(OK);
+        RawReceiver other = RawReceiver.responding(OK)) {
       assertDelivered(frugal, one);
       assertDelivered(frugal, other);
       assertDelivered(frugal, one);

@@ -115,8 +115,8 @@ class OddResponseTest {
             "Transfer-Encoding: chunked\r\n\r\n9\r\nhalf",
             "Transfer-Encoding: chunked\r\n\r\n4\r\nhalf\r\n",
             "Transfer-Encoding: chunked\r\n\r\nwhat?")) {
-      try (RawReceiver good = RawReceiver.answeringOnce(OK + rest);
-          RawReceiver bad = RawReceiver.answeringOnce("HTTP/1.1 400 No\r\n" + rest)) {
+      try (RawReceiver good = RawReceiver.respondingOnce(OK + rest);
+          RawReceiver bad = RawReceiver.respondingOnce("HTTP/1.1 400 No\r\n" + rest)) {
         Attempt.Result result = call(good, Calls.LONG);
         assertNull(result.errorType(), result.toString());
         assertEquals(rest.contains("half") ? "half" : null, result.excerpt());

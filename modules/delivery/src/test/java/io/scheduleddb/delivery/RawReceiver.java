@@ -15,32 +15,32 @@ import java.util.concurrent.atomic.AtomicInteger;
 /// A receiver whose raw bytes the test controls. Each connection is served on a virtual thread.
 final class RawReceiver implements AutoCloseable {
   private final ServerSocket server;
-  private final Behaviour behaviour;
+  private final Behavior behavior;
   private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
   final AtomicInteger connections = new AtomicInteger();
   final List<String> requests = new CopyOnWriteArrayList<>();
 
   /// Serves one connection, which is closed afterward.
-  interface Behaviour {
+  interface Behavior {
     void serve(RawReceiver receiver, Socket socket) throws Exception;
   }
 
-  private RawReceiver(ServerSocket server, Behaviour behaviour) {
+  private RawReceiver(ServerSocket server, Behavior behavior) {
     this.server = server;
-    this.behaviour = behaviour;
+    this.behavior = behavior;
     Thread.ofVirtual().start(this::accept);
   }
 
-  static RawReceiver of(Behaviour behaviour) throws IOException {
-    return on(new ServerSocket(0, 50, InetAddress.getLoopbackAddress()), behaviour);
+  static RawReceiver of(Behavior behavior) throws IOException {
+    return on(new ServerSocket(0, 50, InetAddress.getLoopbackAddress()), behavior);
   }
 
-  static RawReceiver on(ServerSocket server, Behaviour behaviour) {
-    return new RawReceiver(server, behaviour);
+  static RawReceiver on(ServerSocket server, Behavior behavior) {
+    return new RawReceiver(server, behavior);
   }
 
   /// Answers every request on every connection with `response`.
-  static RawReceiver answering(String response) throws IOException {
+  static RawReceiver responding(String response) throws IOException {
     return of((receiver, socket) -> {
       while (receiver.readRequest(socket)) {
         send(socket, response);
@@ -49,7 +49,7 @@ final class RawReceiver implements AutoCloseable {
   }
 
   /// Answers the first request on a connection with `response`, then closes it.
-  static RawReceiver answeringOnce(String response) throws IOException {
+  static RawReceiver respondingOnce(String response) throws IOException {
     return of((receiver, socket) -> {
       receiver.readRequest(socket);
       send(socket, response);
@@ -108,7 +108,7 @@ final class RawReceiver implements AutoCloseable {
 
   private void serve(Socket socket) {
     try (socket) {
-      behaviour.serve(this, socket);
+      behavior.serve(this, socket);
     } catch (Exception e) {
       // The caller disconnected, or the test has ended.
     } finally {

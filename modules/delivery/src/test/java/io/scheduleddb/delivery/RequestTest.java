@@ -29,7 +29,7 @@ class RequestTest {
 
   @BeforeEach
   void open() throws Exception {
-    receiver = RawReceiver.answering(OK);
+    receiver = RawReceiver.responding(OK);
   }
 
   @AfterEach

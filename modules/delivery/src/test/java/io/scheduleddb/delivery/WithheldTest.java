@@ -73,7 +73,7 @@ class WithheldTest {
 
   @Test
   void usesTheConnectionOfAWithheldCallForTheNext() throws Exception {
-    try (RawReceiver receiver = RawReceiver.answering(OK)) {
+    try (RawReceiver receiver = RawReceiver.responding(OK)) {
       assertNull(call(receiver.url("/"), false).done.get());
       GatedCaller made = call(receiver.url("/"), true);
       assertEquals(200, made.done.get().httpStatus());

@@ -61,7 +61,7 @@ final class KubernetesApi implements AutoCloseable {
     server = HttpsServer.create(new InetSocketAddress(loopback, port), 0);
     server.setHttpsConfigurator(new HttpsConfigurator(certificates.context()));
     server.setExecutor(executor);
-    server.createContext("/", this::answer);
+    server.createContext("/", this::respond);
     server.start();
   }
 
@@ -147,7 +147,7 @@ final class KubernetesApi implements AutoCloseable {
         .formatted(message, code);
   }
 
-  private void answer(HttpExchange exchange) throws IOException {
+  private void respond(HttpExchange exchange) throws IOException {
     String request = exchange.getRequestURI().toString();
     requests.add(request);
     String path = exchange.getRequestURI().getPath();

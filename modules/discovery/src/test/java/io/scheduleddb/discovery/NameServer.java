@@ -51,8 +51,8 @@ final class NameServer implements AutoCloseable {
         socket.receive(packet);
         questions.incrementAndGet();
         if (code != SILENT) {
-          byte[] answer = answer(Arrays.copyOf(packet.getData(), packet.getLength()));
-          socket.send(new DatagramPacket(answer, answer.length, packet.getSocketAddress()));
+          byte[] response = respond(Arrays.copyOf(packet.getData(), packet.getLength()));
+          socket.send(new DatagramPacket(response, response.length, packet.getSocketAddress()));
         }
       }
     } catch (IOException e) {
@@ -60,7 +60,7 @@ final class NameServer implements AutoCloseable {
     }
   }
 
-  private byte[] answer(byte[] query) throws IOException {
+  private byte[] respond(byte[] query) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     DataOutputStream out = new DataOutputStream(bytes);
     out.write(query, 0, 2);

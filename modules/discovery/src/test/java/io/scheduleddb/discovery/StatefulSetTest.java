@@ -122,8 +122,8 @@ class StatefulSetTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"{}", "[]", "{\"metadata\":{\"name\":\"db\"},\"spec\":7}", "<html>"})
-  void noNodeIsGoneAfterAMalformedResponse(String answer) {
-    api.statefulSet = answer;
+  void noNodeIsGoneAfterAMalformedResponse(String response) {
+    api.statefulSet = response;
     assertEquals(Set.of(), discovery.gone(FIVE));
     assertTrue(String.valueOf(discovery.trouble()).contains("StatefulSet db"));
   }

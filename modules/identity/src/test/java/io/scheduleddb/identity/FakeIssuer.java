@@ -54,7 +54,7 @@ final class FakeIssuer implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    server.createContext("/", this::answer);
+    server.createContext("/", this::respond);
     server.start();
     callItself("http://127.0.0.1:" + port());
     routes.put(
@@ -149,7 +149,7 @@ final class FakeIssuer implements AutoCloseable {
     }
   }
 
-  private void answer(HttpExchange exchange) throws IOException {
+  private void respond(HttpExchange exchange) throws IOException {
     String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
     Request request = new Request(exchange.getRequestURI(), exchange.getRequestHeaders(), body);
     requests.add(request);

@@ -119,9 +119,9 @@ class OidcIdentityProviderTest {
   void signsInOnlyTheBrowserThatStartedTheFlow() throws Exception {
     IdentityProvider provider = provider();
     IdentityProvider.SignIn begun = provider.begin(DASHBOARD);
-    Map<String, String> answer = visit(begun.page());
-    String state = String.valueOf(answer.get("state"));
-    String code = String.valueOf(answer.get("code"));
+    Map<String, String> response = visit(begun.page());
+    String state = String.valueOf(response.get("state"));
+    String code = String.valueOf(response.get("code"));
     String other = provider.begin(DASHBOARD).memory();
     assertThrows(ProblemException.class, () -> provider.end(DASHBOARD, other, state, code));
     assertNotNull(provider.identify(provider.end(DASHBOARD, begun.memory(), state, code)));

@@ -7,7 +7,7 @@ import io.scheduleddb.api.cluster.PeerLinkException;
 import io.scheduleddb.api.cluster.PeerStatus;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.telemetry.Telemetry;
-import io.scheduleddb.api.telemetry.Telemetry.Answered;
+import io.scheduleddb.api.telemetry.Telemetry.RequestResult;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -84,7 +84,7 @@ public final class HttpPeerLink implements PeerLink {
     HttpRequest request = request(address, "/cluster/snapshot", HttpRequest.Builder::GET);
     try (Download download = Download.begin(into, address, options.limits())) {
       LogPosition position = download.finish(client.sendAsync(request, download));
-      telemetry.asked(Answered.OK);
+      telemetry.asked(RequestResult.OK);
       return position;
     } catch (PeerLinkException | ProblemException failure) {
       telemetry.asked(PeerResponses.kind(failure));
@@ -137,7 +137,7 @@ public final class HttpPeerLink implements PeerLink {
             address, thrown == null ? new ExecutionException(null) : thrown);
       }
       byte[] body = PeerResponses.body(address, response);
-      telemetry.asked(Answered.OK);
+      telemetry.asked(RequestResult.OK);
       result.complete(body);
     } catch (PeerLinkException | ProblemException failure) {
       telemetry.asked(PeerResponses.kind(failure));

@@ -2,7 +2,7 @@ package io.scheduleddb.link;
 
 import io.scheduleddb.api.ProblemException;
 import io.scheduleddb.api.cluster.PeerLinkException;
-import io.scheduleddb.api.telemetry.Telemetry.Answered;
+import io.scheduleddb.api.telemetry.Telemetry.RequestResult;
 import java.net.ConnectException;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpResponse;
@@ -32,8 +32,8 @@ final class PeerResponses {
     throw badResponse(address, "responded with " + status + ", which is not a node's response");
   }
 
-  static Answered kind(RuntimeException failure) {
-    return failure instanceof ProblemException ? Answered.REFUSED : Answered.FAILED;
+  static RequestResult kind(RuntimeException failure) {
+    return failure instanceof ProblemException ? RequestResult.REFUSED : RequestResult.FAILED;
   }
 
   /// Returns the failure for a missing or invalid response to a request that may have been sent.

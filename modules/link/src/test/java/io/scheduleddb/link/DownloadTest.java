@@ -153,12 +153,12 @@ final class DownloadTest {
   @Test
   void reportsARejectionAndLeavesNoFile() {
     String body = "{\"type\":\"/problems/capacity\",\"detail\":\"no room\"}";
-    String answer =
+    String response =
         "HTTP/1.1 507 No\r\nContent-Type: application/problem+json\r\nContent-Length: "
             + body.length()
             + "\r\n\r\n"
             + body;
-    try (OddServer server = OddServer.responding(answer)) {
+    try (OddServer server = OddServer.responding(response)) {
       ProblemException refusal =
           assertThrows(ProblemException.class, () -> link.download(server.address(), into));
       assertEquals(Problem.Kind.CAPACITY, refusal.problem().kind());

@@ -15,7 +15,7 @@ import io.scheduleddb.api.cluster.PeerLinkException;
 import io.scheduleddb.api.cluster.PeerStatus;
 import io.scheduleddb.api.log.Peer;
 import io.scheduleddb.api.telemetry.Telemetry;
-import io.scheduleddb.api.telemetry.Telemetry.Answered;
+import io.scheduleddb.api.telemetry.Telemetry.RequestResult;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -43,14 +43,14 @@ final class HttpPeerLinkTest {
   private static final UUID CLUSTER = UUID.fromString("0b8e7e0e-5f0a-4c7e-9b1e-0123456789ab");
   private static final Peer N2 = new Peer("n2~1f2e3d4c", "n2:7000", "n2:8080");
 
-  private final Map<Answered, Integer> told = new ConcurrentHashMap<>();
+  private final Map<RequestResult, Integer> reported = new ConcurrentHashMap<>();
   private final HttpPeerLink link =
       new HttpPeerLink(
           LinkOptions.of("s3cret"),
           new Telemetry.Link() {
             @Override
-            public void asked(Answered answered) {
-              told.merge(answered, 1, Integer::sum);
+            public void asked(RequestResult result) {
+              reported.merge(result, 1, Integer::sum);
             }
           });
 
@@ -74,8 +74,8 @@ final class HttpPeerLinkTest {
         + body;
   }
 
-  private Throwable failure(CompletableFuture<byte[]> answer) {
-    Throwable thrown = answer.handle((body, failure) -> failure).join();
+  private Throwable failure(CompletableFuture<byte[]> response) {
+    Throwable thrown = response.handle((body, failure) -> failure).join();
     assertInstanceOf(Throwable.class, thrown, "it was answered");
     return thrown;
   }
@@ -132,17 +132,18 @@ final class HttpPeerLinkTest {
     try (OddServer server = OddServer.responding(ok("{}"))) {
       link.send(server.address(), Topic.READ, new byte[1], LONG).join();
     }
-    assertEquals(Map.of(Answered.OK, 1), told);
+    assertEquals(Map.of(RequestResult.OK, 1), reported);
     try (OddServer server = OddServer.responding(problem(409, "conflict"))) {
       sending(server.address(), LONG);
       assertThrows(ProblemException.class, () -> link.download(server.address(), Path.of("none")));
     }
-    assertEquals(Map.of(Answered.OK, 1, Answered.REFUSED, 2), told);
+    assertEquals(Map.of(RequestResult.OK, 1, RequestResult.REFUSED, 2), reported);
     try (OddServer silent = new OddServer(out -> {})) {
       sending(silent.address(), SHORT);
     }
     sending("127.0.0.1:" + closedPort(), LONG);
-    assertEquals(Map.of(Answered.OK, 1, Answered.REFUSED, 2, Answered.FAILED, 2), told);
+    assertEquals(
+        Map.of(RequestResult.OK, 1, RequestResult.REFUSED, 2, RequestResult.FAILED, 2), reported);
   }
 
   private static int closedPort() throws IOException {
@@ -186,8 +187,8 @@ final class HttpPeerLinkTest {
   @Test
   void sendsBytesAndReturnsBytes() throws Exception {
     try (OddServer server = OddServer.responding(ok("\u0000\u00ff"))) {
-      byte[] answer = link.send(server.address(), Topic.PULSE, new byte[] {1}, LONG).get();
-      assertArrayEquals(new byte[] {0, (byte) 0xff}, answer);
+      byte[] response = link.send(server.address(), Topic.PULSE, new byte[] {1}, LONG).get();
+      assertArrayEquals(new byte[] {0, (byte) 0xff}, response);
       assertTrue(server.heads.getFirst().startsWith("POST /cluster/link/pulse HTTP/1.1\n"));
     }
   }
@@ -208,12 +209,12 @@ final class HttpPeerLinkTest {
 
   @Test
   void doesNotTreatAForeignResponseAsARejection() {
-    for (String answer :
+    for (String response :
         List.of(
             problem(400, "of-a-later-version"),
             "HTTP/1.1 404 No\r\nContent-Type: text/html\r\nContent-Length: 2\r\n\r\n{}",
             "HTTP/1.1 302 There\r\nLocation: http://127.0.0.1:1/\r\nContent-Length: 0\r\n\r\n")) {
-      try (OddServer server = OddServer.responding(answer)) {
+      try (OddServer server = OddServer.responding(response)) {
         expect(sending(server.address(), LONG), true);
       }
     }
@@ -289,11 +290,11 @@ final class HttpPeerLinkTest {
   @Test
   void closesTheConnectionOfACancelledRequest() {
     try (OddServer silent = new OddServer(out -> {})) {
-      var answer = link.send(silent.address(), Topic.READ, new byte[1], LONG);
+      var response = link.send(silent.address(), Topic.READ, new byte[1], LONG);
       while (silent.heads.isEmpty()) {
         Thread.onSpinWait();
       }
-      answer.cancel(true);
+      response.cancel(true);
       awaitEnd(silent);
     }
   }
@@ -324,9 +325,9 @@ final class HttpPeerLinkTest {
   @Test
   void closeAbortsRequestsInFlight() {
     try (OddServer silent = new OddServer(out -> {})) {
-      var answer = link.send(silent.address(), Topic.READ, new byte[1], LONG);
+      var response = link.send(silent.address(), Topic.READ, new byte[1], LONG);
       link.close();
-      expect(failure(answer), true);
+      expect(failure(response), true);
     }
   }
 

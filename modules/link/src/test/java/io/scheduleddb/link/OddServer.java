@@ -38,14 +38,14 @@ final class OddServer implements AutoCloseable {
   }
 
   /// Returns a server that sends this response and then waits for the next request.
-  static OddServer responding(String answer) {
-    return new OddServer(out -> out.write(answer.getBytes(StandardCharsets.ISO_8859_1)));
+  static OddServer responding(String response) {
+    return new OddServer(out -> out.write(response.getBytes(StandardCharsets.ISO_8859_1)));
   }
 
   /// Returns a server that sends this response and closes the connection.
-  static OddServer respondingAndClosing(String answer) {
+  static OddServer respondingAndClosing(String response) {
     return new OddServer(out -> {
-      out.write(answer.getBytes(StandardCharsets.ISO_8859_1));
+      out.write(response.getBytes(StandardCharsets.ISO_8859_1));
       throw new SocketException("this is the end");
     });
   }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.scheduleddb.testkit.cluster.ApiClient.Answer;
+import io.scheduleddb.testkit.cluster.ApiClient.Response;
 import io.scheduleddb.testkit.cluster.Await;
 import io.scheduleddb.testkit.cluster.NamespaceNetwork;
 import io.scheduleddb.testkit.cluster.NodeStatus;
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Runs nodes of the image as the manifests configure them.
 @Timeout(180)
 class ClusterIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration WAIT_TIMEOUT = Duration.ofSeconds(60);
 
   @TempDir Path folder;
 
@@ -47,17 +47,17 @@ class ClusterIT {
     try (Pods pods = new Pods(Renderings.of("dev"), folder)) {
       ServerProcess node = pods.nodes.getFirst();
       node.set("KUBERNETES_SERVICE_NAME", "").set("KUBERNETES_NAMESPACE", "").start();
-      node.awaitHealthy(PATIENCE);
+      node.awaitHealthy(WAIT_TIMEOUT);
       Manifest container = rendering.database().containers().getFirst();
       for (String probe : List.of("startupProbe", "livenessProbe", "readinessProbe")) {
         Await.until(
-            PATIENCE,
-            () -> node.answers(container.text(probe + ".httpGet.path")),
+            WAIT_TIMEOUT,
+            () -> node.responses(container.text(probe + ".httpGet.path")),
             node::lastOutput);
       }
       Manifest template = rendering.database().manifest();
       String metrics = template.map("spec.template.metadata.annotations").get("prometheus.io/path");
-      assertTrue(node.answers(metrics), metrics);
+      assertTrue(node.responses(metrics), metrics);
       for (String path :
           rendering
               .all("Ingress")
@@ -66,8 +66,8 @@ class ClusterIT {
               .texts("spec.rules.*.http.paths.*.path")) {
         // The root path only redirects browsers.
         if (!path.equals("/")) {
-          String answer = node.api().get(path).body();
-          assertFalse(answer.contains("no resource exists at this path"), path);
+          String response = node.api().get(path).body();
+          assertFalse(response.contains("no resource exists at this path"), path);
         }
       }
     }
@@ -81,7 +81,7 @@ class ClusterIT {
     try (Pods pods = new Pods(rendering, folder)) {
       pods.nodes.forEach(ServerProcess::start);
       for (ServerProcess each : pods.nodes) {
-        Await.until(PATIENCE, () -> each.answers("/health/ready"), each::lastOutput);
+        Await.until(WAIT_TIMEOUT, () -> each.responses("/health/ready"), each::lastOutput);
       }
       ServerProcess stays = pods.nodes.getFirst();
       awaitMembers(stays, pods.nodes);
@@ -107,7 +107,7 @@ class ClusterIT {
 
   private static void lead(ServerProcess node) throws Exception {
     Await.until(
-        PATIENCE,
+        WAIT_TIMEOUT,
         () -> {
           NodeStatus status = NodeStatus.of(node.api());
           if (status == null || !status.leads()) {
@@ -122,15 +122,15 @@ class ClusterIT {
   private static void create(ServerProcess node, String id) throws Exception {
     String job =
         "{\"id\":\"%s\",\"delay\":\"1h\",\"webhook_url\":\"http://127.0.0.1:9/\"}".formatted(id);
-    Answer answer = node.api().post("/jobs", job);
-    assertEquals(201, answer.status(), answer.body());
+    Response response = node.api().post("/jobs", job);
+    assertEquals(201, response.status(), response.body());
   }
 
   private static void awaitMembers(ServerProcess asked, List<ServerProcess> members)
       throws Exception {
     Set<String> names = members.stream().map(ServerProcess::node).collect(Collectors.toSet());
     Await.until(
-        PATIENCE,
+        WAIT_TIMEOUT,
         () -> {
           NodeStatus status = NodeStatus.of(asked.api());
           return status != null && status.memberNodes().equals(names);
@@ -142,7 +142,9 @@ class ClusterIT {
   private static List<Integer> terminate(List<ServerProcess> nodes) throws Exception {
     try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
       List<Callable<Integer>> stops =
-          nodes.stream().map(each -> (Callable<Integer>) () -> each.terminate(PATIENCE)).toList();
+          nodes.stream()
+              .map(each -> (Callable<Integer>) () -> each.terminate(WAIT_TIMEOUT))
+              .toList();
       return executor.invokeAll(stops).stream().map(Future::resultNow).toList();
     }
   }

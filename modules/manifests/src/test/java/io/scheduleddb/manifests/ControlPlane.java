@@ -53,7 +53,7 @@ final class ControlPlane implements AutoCloseable {
     server = HttpsServer.create(new InetSocketAddress(address, 0), 0);
     server.setHttpsConfigurator(new HttpsConfigurator(identity(address, folder)));
     server.setExecutor(executor);
-    server.createContext("/", this::answer);
+    server.createContext("/", this::respond);
     server.start();
   }
 
@@ -113,7 +113,7 @@ final class ControlPlane implements AutoCloseable {
     return Files.readString(authority);
   }
 
-  private void answer(HttpExchange exchange) throws IOException {
+  private void respond(HttpExchange exchange) throws IOException {
     String[] path = exchange.getRequestURI().getPath().split("/");
     // /apis/<group>/v1/namespaces/<namespace>/<resource>[/<name>]
     String name = path.length > 7 ? path[7] : "";

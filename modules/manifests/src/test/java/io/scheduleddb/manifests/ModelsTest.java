@@ -43,10 +43,10 @@ class ModelsTest {
     "'autoscaling/v2', 'autoscaling/v3', no such kind",
     "'\"kind\":\"Ingress\"', '\"kind\":\"Ingres\"', no such kind",
   })
-  void aMistakeIsFound(String right, String wrong, String told) {
+  void aMistakeIsFound(String right, String wrong, String expected) {
     Rendering rendering = changed(Renderings.of(EVERYTHING), right, wrong);
     String problems = String.join("\n", problems(rendering));
-    assertTrue(problems.contains(told), problems);
+    assertTrue(problems.contains(expected), problems);
   }
 
   static Rendering changed(Rendering rendering, String from, String to) {

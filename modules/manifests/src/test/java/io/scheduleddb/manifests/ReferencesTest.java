@@ -40,10 +40,10 @@ class ReferencesTest {
     "'scheduled-db-secrets', 'scheduled-db-secret', Secret scheduled-db-secret",
     "'\"podSelector\":{\"matchLabels\":{\"app\":\"prometheus\"', '\"podSelector\":{\"matchLabels\":{\"app\":\"prom\"', prom",
   })
-  void aBrokenReferenceIsFound(String right, String wrong, String told) {
+  void aBrokenReferenceIsFound(String right, String wrong, String expected) {
     Rendering rendering = ModelsTest.changed(Renderings.of(SAFE), right, wrong);
     String broken = String.join("\n", References.broken(rendering));
-    assertTrue(broken.contains(told), "found only: " + broken);
+    assertTrue(broken.contains(expected), "found only: " + broken);
   }
 
   /// Every object has its environment's namespace and prefix, so environments can't collide.

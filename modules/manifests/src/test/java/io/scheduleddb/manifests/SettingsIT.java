@@ -67,12 +67,12 @@ class SettingsIT {
 
   private String complaint(Map<String, String> environment) {
     environment.put("DATA_DIR", folder.resolve("data").toString());
-    String said =
+    String output =
         assertThrows(
                 IllegalStateException.class,
                 () -> Shell.run(folder, environment, COMMAND, "recover"))
             .getMessage();
-    return said.contains("there is nothing to recover") ? "" : said;
+    return output.contains("there is nothing to recover") ? "" : output;
   }
 
   private static Map<String, String> environment(String rendering) {

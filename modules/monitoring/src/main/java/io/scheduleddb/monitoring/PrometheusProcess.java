@@ -1,7 +1,7 @@
 package io.scheduleddb.monitoring;
 
 import io.scheduleddb.testkit.cluster.ApiClient;
-import io.scheduleddb.testkit.cluster.ApiClient.Answer;
+import io.scheduleddb.testkit.cluster.ApiClient.Response;
 import io.scheduleddb.testkit.cluster.Await;
 import io.scheduleddb.testkit.cluster.ExternalProgram;
 import io.scheduleddb.testkit.cluster.Json;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A real Prometheus as a child process.
 public final class PrometheusProcess implements AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration WAIT_TIMEOUT = Duration.ofSeconds(30);
 
   private final Process process;
   private final ApiClient api;
@@ -48,7 +48,7 @@ public final class PrometheusProcess implements AutoCloseable {
     builder.redirectErrorStream(true).redirectOutput(log.toFile());
     PrometheusProcess prometheus = new PrometheusProcess(builder.start(), place.url(), log);
     try {
-      Await.until(PATIENCE, prometheus::isReady, () -> MonitoringFiles.text(log));
+      Await.until(WAIT_TIMEOUT, prometheus::isReady, () -> MonitoringFiles.text(log));
     } catch (InterruptedException | TimeoutException e) {
       prometheus.close();
       throw e;
@@ -68,11 +68,11 @@ public final class PrometheusProcess implements AutoCloseable {
   public List<Map<String, @Nullable Object>> query(String expression)
       throws IOException, InterruptedException {
     String text = URLEncoder.encode(expression, StandardCharsets.UTF_8);
-    Answer answer = api.get("/api/v1/query?query=" + text);
-    if (!answer.isOk()) {
-      throw new IllegalArgumentException(expression + ": " + answer.body());
+    Response response = api.get("/api/v1/query?query=" + text);
+    if (!response.isOk()) {
+      throw new IllegalArgumentException(expression + ": " + response.body());
     }
-    return Json.objects(Json.child(answer.json(), "data"), "result");
+    return Json.objects(Json.child(response.json(), "data"), "result");
   }
 
   /// Returns the active alerts from Prometheus's API.

@@ -71,8 +71,8 @@ public final class ScheduleCalculator {
     return ZonedRecurrence.of(recurrence).dst();
   }
 
-  /// Returns a job's effective DST rules, never with [Overlap#UNSAID], or null if its schedule has
-  /// no configurable rules.
+  /// Returns a job's effective DST rules, never with [Overlap#UNSPECIFIED], or null if its schedule
+  /// has no configurable rules.
   public static @Nullable DstRules dst(JobSpec job) {
     return switch (job.schedule()) {
       case Schedule.Cron cron -> dst(cron, CronExpressionCache.read(cron, job.id()));
@@ -93,7 +93,9 @@ public final class ScheduleCalculator {
   }
 
   static boolean bothPasses(DstRules dst, CronTimes times) {
-    return dst.overlap() == Overlap.UNSAID ? times.followsClock() : dst.overlap() == Overlap.TWICE;
+    return dst.overlap() == Overlap.UNSPECIFIED
+        ? times.followsClock()
+        : dst.overlap() == Overlap.TWICE;
   }
 
   /// Returns a job's first scheduled time after `after` and within its bounds, or null if there is

@@ -47,7 +47,7 @@ class ClockChangesTest {
 
   private static final List<DstRules> RULES =
       List.of(
-          DstRules.UNSAID,
+          DstRules.UNSPECIFIED,
           new DstRules(Gap.RUN_AFTER, Overlap.ONCE),
           new DstRules(Gap.RUN_AFTER, Overlap.TWICE),
           new DstRules(Gap.SKIP, Overlap.ONCE),
@@ -160,7 +160,8 @@ class ClockChangesTest {
       for (DstRules dst : RULES) {
         boolean twice =
             dst.overlap() == Overlap.TWICE
-                || (dst.overlap() == Overlap.UNSAID && cron.getKey().split(" ")[1].startsWith("*"));
+                || (dst.overlap() == Overlap.UNSPECIFIED
+                    && cron.getKey().split(" ")[1].startsWith("*"));
         Schedule schedule =
             new Schedule.Cron(cron.getKey(), zone.getId(), Schedule.Dialect.UNIX, dst);
         due += compare(schedule, expected(matching, zone, dst, twice), from, to);

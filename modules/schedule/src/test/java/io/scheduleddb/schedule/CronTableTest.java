@@ -55,7 +55,7 @@ class CronTableTest {
   @MethodSource("expressions")
   void expressionsAreDueWhenTheTableSays(List<String> row) {
     Dialect dialect = Dialect.valueOf(row.get(2).toUpperCase(Locale.ROOT));
-    Schedule cron = new Schedule.Cron(row.get(3), row.get(5), dialect, DstRules.UNSAID);
+    Schedule cron = new Schedule.Cron(row.get(3), row.get(5), dialect, DstRules.UNSPECIFIED);
     check(cron, at(row.get(4)), row.get(5), row.get(6));
   }
 
@@ -94,7 +94,9 @@ class CronTableTest {
   private static DstRules dst(String gap, String overlap) {
     return new DstRules(
         gap.equals("-") ? Gap.RUN_AFTER : Gap.valueOf(gap.toUpperCase(Locale.ROOT)),
-        overlap.equals("-") ? Overlap.UNSAID : Overlap.valueOf(overlap.toUpperCase(Locale.ROOT)));
+        overlap.equals("-")
+            ? Overlap.UNSPECIFIED
+            : Overlap.valueOf(overlap.toUpperCase(Locale.ROOT)));
   }
 
   private static Instant at(String text) {

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 
 /// Builds jobs for tests in which only the schedule matters.
 public final class ScheduleSamples {
-  public static final DstRules DST = DstRules.UNSAID;
+  public static final DstRules DST = DstRules.UNSPECIFIED;
 
   private ScheduleSamples() {}
 

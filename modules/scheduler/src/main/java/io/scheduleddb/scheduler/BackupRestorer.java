@@ -100,10 +100,10 @@ public final class BackupRestorer {
     store.reader().grants().forEach(grant -> slots.add(grant.slot()));
     forEachSlot(slots::add);
     List<Command> commands = new ArrayList<>();
-    List<Command.UnderWay> past = new ArrayList<>();
+    List<Command.InFlight> past = new ArrayList<>();
     for (long slot : slots) {
       commands.add(new Command.GrantSlot(slot, next.term(), List.of(options.node())));
-      past.add(new Command.UnderWay(slot, now));
+      past.add(new Command.InFlight(slot, now));
     }
     commands.add(new Command.ReleaseGrants(next.term(), past));
     apply(commands);

@@ -42,12 +42,13 @@ record JobSimulator(
       throw new ProblemException(Problem.Kind.UNAVAILABLE, "this node doesn't support simulations");
     }
     WorkMeter request = WorkMeter.current();
-    return temporaryStores.lend(lent -> {
+    return temporaryStores.withStore(temporaryStore -> {
       SimulationDeadline deadline = new SimulationDeadline(clock, request);
       try {
         return deadline.measure(() ->
             Event.withoutLogging(() ->
-                new SimulationRun(options.keepingAll(), lent, script, deadline::isExceeded)
+                new SimulationRun(
+                        options.keepingAll(), temporaryStore, script, deadline::isExceeded)
                     .play(draft, setup -> prepare(draft, script, setup))));
       } catch (SimulationDeadline.ExceededException e) {
         throw new ProblemException(

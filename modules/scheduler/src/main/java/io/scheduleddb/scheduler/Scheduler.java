@@ -310,8 +310,8 @@ public final class Scheduler {
 
     /// Handles a message from a node that makes calls for this one; see [CallExchange#ask].
     /// Thread-safe.
-    public CompletableFuture<byte[]> answerHelper(byte[] message) {
-      return sharing.answer(message);
+    public CompletableFuture<byte[]> respondToDelegate(byte[] message) {
+      return sharing.respond(message);
     }
 
     /// Returns whether every call that this node has made is recorded. Thread-safe.

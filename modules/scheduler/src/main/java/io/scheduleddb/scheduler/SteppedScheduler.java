@@ -167,9 +167,9 @@ public final class SteppedScheduler implements InstantSource, AutoCloseable {
       // calls.
       boolean busy = calls.isBusy();
       long before = calls.count();
-      boolean answered = calls.answer();
+      boolean responded = calls.response();
       Instant wake = scheduler.step(now);
-      boolean worked = log.work(node) || answered || !wake.isAfter(now);
+      boolean worked = log.work(node) || responded || !wake.isAfter(now);
       if (!worked && !busy && calls.count() == before && !advanceInternalClock()) {
         return true;
       }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Makes calls through another courier, but reports their duration by the test clock. The duration
 /// is zero unless [#take] has configured one for the URL. If the real response arrives before that
-/// duration has passed on the test clock, it is held until [#answer] is called at its end time.
+/// duration has passed on the test clock, it is held until [#response] is called at its end time.
 /// Thread-safe.
 final class TimedCourier implements Courier {
   private final Courier courier;
@@ -63,11 +63,11 @@ final class TimedCourier implements Courier {
   }
 
   private void abort(Call call, Ongoing ongoing) {
-    boolean answered;
+    boolean responded;
     synchronized (this) {
-      answered = early.remove(call);
+      responded = early.remove(call);
     }
-    if (answered) {
+    if (responded) {
       call.caller.ended(call.cut(clock.instant(), ErrorType.CANCELLED));
     } else {
       ongoing.abort();
@@ -75,7 +75,7 @@ final class TimedCourier implements Courier {
   }
 
   /// Reports the held responses that are now due; returns whether there were any.
-  boolean answer() {
+  boolean response() {
     Instant now = clock.instant();
     List<Call> over;
     synchronized (this) {
@@ -112,28 +112,28 @@ final class TimedCourier implements Courier {
   private final class Call implements Caller {
     private final Caller caller;
     private final Instant start;
-    private final Instant answer;
+    private final Instant response;
     private final Instant deadline;
     private Attempt.@Nullable Result real;
 
-    Call(Caller caller, Instant start, Instant answer, Instant deadline) {
+    Call(Caller caller, Instant start, Instant response, Instant deadline) {
       this.caller = caller;
       this.start = start;
-      this.answer = answer;
+      this.response = response;
       this.deadline = deadline;
     }
 
     private Instant end() {
-      return answer.isBefore(deadline) ? answer : deadline;
+      return response.isBefore(deadline) ? response : deadline;
     }
 
     private Attempt.Result result() {
       Attempt.Result actual = real;
-      return actual == null || (answer.isAfter(start) && !answer.isBefore(deadline))
+      return actual == null || (response.isAfter(start) && !response.isBefore(deadline))
           ? cut(deadline, ErrorType.TIMEOUT)
           : new Attempt.Result(
               start,
-              answer,
+              response,
               actual.httpStatus(),
               actual.excerpt(),
               actual.errorType(),
@@ -143,7 +143,7 @@ final class TimedCourier implements Courier {
 
     private Attempt.Result cut(Instant end, ErrorType why) {
       String text =
-          "the call was to take " + Duration.between(start, answer) + " by the test clock";
+          "the call was to take " + Duration.between(start, response) + " by the test clock";
       return new Attempt.Result(start, end, 0, null, why, text, null);
     }
 
@@ -161,7 +161,7 @@ final class TimedCourier implements Courier {
     @Override
     public void ended(Attempt.Result result) {
       real = result;
-      if (answer.isAfter(start) && result.errorType() != ErrorType.CANCELLED) {
+      if (response.isAfter(start) && result.errorType() != ErrorType.CANCELLED) {
         synchronized (TimedCourier.this) {
           early.add(this);
         }

@@ -20,7 +20,7 @@ import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.testkit.cluster.Json;
 import io.scheduleddb.testkit.simulation.SimulatedCipher;
-import io.scheduleddb.testkit.simulation.SimulatedCourier.Answer;
+import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -58,7 +58,8 @@ class AlertNoticeTest {
     simulation.receiver =
         call -> {
           int until = call.target().url().equals(URL) ? serviceSecond : jobsSecond;
-          return new Answer(simulation.now().isBefore(in(until)) ? 500 : 202, Duration.ofMillis(3));
+          return new Response(
+              simulation.now().isBefore(in(until)) ? 500 : 202, Duration.ofMillis(3));
         };
   }
 

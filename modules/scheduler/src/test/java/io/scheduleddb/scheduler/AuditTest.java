@@ -55,7 +55,7 @@ class AuditTest {
         .reversed();
   }
 
-  private List<String> told() {
+  private List<String> auditLines() {
     return log().stream()
         .map(AuditRecord::entry)
         .map(entry -> entry.request().action() + " " + entry.subject() + " " + entry.count())
@@ -72,7 +72,7 @@ class AuditTest {
     JobId id = new JobId("report");
     ask("pause", services -> services.pauses().pause(id, null, null, null, Precondition.none()));
     ask("resume", services -> services.pauses().resume(id, null, null, Precondition.none()));
-    assertEquals(List.of("create report 1", "pause report 1", "resume report 1"), told());
+    assertEquals(List.of("create report 1", "pause report 1", "resume report 1"), auditLines());
     AuditRecord first = log().getFirst();
     assertEquals("billing", first.entry().request().actor());
     assertTrue(first.follows(""));

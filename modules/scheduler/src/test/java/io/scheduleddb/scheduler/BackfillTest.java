@@ -44,7 +44,7 @@ class BackfillTest {
   @BeforeEach
   void boot() {
     simulation = new Simulation(directory, 1);
-    simulation.receiver = _ -> new SimulatedCourier.Answer(200, Duration.ofSeconds(1));
+    simulation.receiver = _ -> new SimulatedCourier.Response(200, Duration.ofSeconds(1));
     simulation.advance(Duration.ofSeconds(10));
     create(Bounds.NONE);
   }

@@ -324,7 +324,7 @@ class CalendarTest {
     simulation.advance(Duration.ofSeconds(10));
     assertEquals(1, simulation.arrivals("b").size());
     simulation.crash();
-    simulation.receiver = _ -> new SimulatedCourier.Answer(200, Duration.ofMillis(3));
+    simulation.receiver = _ -> new SimulatedCourier.Response(200, Duration.ofMillis(3));
     simulation.apply(new Command.PauseQueue("mail", true, null));
     simulation.advance(Duration.ofSeconds(2));
     put(closed(10, 100));

@@ -71,10 +71,10 @@ class CallSharingTest {
     cluster.close();
   }
 
-  private SimulatedCourier.@Nullable Answer receive(SimulatedNode node, Delivery delivery) {
+  private SimulatedCourier.@Nullable Response receive(SimulatedNode node, Delivery delivery) {
     arrivals.add(new Arrival(node, delivery.webhookId(), cluster.now()));
     boolean hangs = delivery.job().value().startsWith("hangs") && arrivals.size() == 1;
-    return hangs ? null : new SimulatedCourier.Answer(200, Duration.ofMillis(3));
+    return hangs ? null : new SimulatedCourier.Response(200, Duration.ofMillis(3));
   }
 
   private Reply apply(Command command) {
@@ -191,7 +191,7 @@ class CallSharingTest {
     cluster.receiver =
         (node, delivery) -> {
           arrivals.add(new Arrival(node, delivery.webhookId(), cluster.now()));
-          return new SimulatedCourier.Answer(200, Duration.ofSeconds(5));
+          return new SimulatedCourier.Response(200, Duration.ofSeconds(5));
         };
 
     // While this call holds the permit, both executions of the job queue for it.

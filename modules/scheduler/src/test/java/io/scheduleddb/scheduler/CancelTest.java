@@ -11,8 +11,8 @@ import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Precondition;
-import io.scheduleddb.scheduler.Simulation.LogFate;
-import io.scheduleddb.testkit.simulation.SimulatedCourier.Answer;
+import io.scheduleddb.scheduler.Simulation.LogBehavior;
+import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -47,11 +47,11 @@ class CancelTest {
   void endsAWaitingRedeliveryWhosePreviousCallHasJustEnded() {
     try (Simulation simulation = new Simulation(directory, 1)) {
       JobId id = new JobId("r");
-      simulation.receiver = _ -> new Answer(410, Duration.ofSeconds(2));
+      simulation.receiver = _ -> new Response(410, Duration.ofSeconds(2));
       simulation.advance(Duration.ofSeconds(1));
       simulation.apply(JobSamples.every("r", Duration.ofSeconds(10), in(0)));
       simulation.advance(Duration.ofSeconds(10));
-      simulation.fate = () -> new LogFate(true, true, Duration.ofSeconds(3));
+      simulation.logBehavior = () -> new LogBehavior(true, true, Duration.ofSeconds(3));
       simulation.advance(Duration.ofSeconds(2));
       simulation.post(new Command.RedeliverOccurrence(id, in(10), null, null));
       simulation.post(new Command.CancelJob(id, null, List.of(), List.of()));
@@ -65,7 +65,7 @@ class CancelTest {
   @Test
   void aNodeThatLagsCatchesUpFirst() {
     try (Simulation simulation = new Simulation(directory, 1)) {
-      simulation.fate = () -> new LogFate(true, true, Duration.ofMinutes(1));
+      simulation.logBehavior = () -> new LogBehavior(true, true, Duration.ofMinutes(1));
       simulation.post(JobSamples.every("r", Duration.ofSeconds(2), in(0)));
       simulation.advance(Duration.ofSeconds(1));
       simulation.ask(jobs -> jobs.cancel(new JobId("r"), "changed", Precondition.none()));

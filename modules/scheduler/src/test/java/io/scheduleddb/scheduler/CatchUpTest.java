@@ -85,7 +85,7 @@ class CatchUpTest {
   @Test
   void aBurstDoesNotSlowDownWhenItBecomesLate() {
     try (Simulation simulation = new Simulation(directory, 1, limits(8, 8, 1))) {
-      simulation.receiver = _ -> new SimulatedCourier.Answer(200, Duration.ofSeconds(1));
+      simulation.receiver = _ -> new SimulatedCourier.Response(200, Duration.ofSeconds(1));
       simulation.advance(Duration.ofSeconds(1));
       for (int i = 0; i < 200; i++) {
         simulation.apply(JobSamples.once("burst" + i, in(2)));
@@ -109,7 +109,7 @@ class CatchUpTest {
         }
         assertEquals(2, started);
         assertPunctual(simulation);
-        simulation.receiver = _ -> new SimulatedCourier.Answer(200, Duration.ofMillis(3));
+        simulation.receiver = _ -> new SimulatedCourier.Response(200, Duration.ofMillis(3));
         simulation.crash();
         simulation.advance(Duration.ofSeconds(50));
         for (int i = 0; i < LEFT; i++) {
@@ -121,9 +121,9 @@ class CatchUpTest {
     }
   }
 
-  private static SimulatedCourier.Answer hangsWhenLate(Courier.Delivery delivery) {
+  private static SimulatedCourier.Response hangsWhenLate(Courier.Delivery delivery) {
     boolean late = delivery.job().value().startsWith("left");
-    return late ? null : new SimulatedCourier.Answer(200, Duration.ofMillis(3));
+    return late ? null : new SimulatedCourier.Response(200, Duration.ofMillis(3));
   }
 
   @Test
@@ -136,7 +136,7 @@ class CatchUpTest {
       simulation.applyLog();
       simulation.sleep(Duration.ofSeconds(60));
       simulation.crash();
-      simulation.fate = () -> new Simulation.LogFate(true, true, Duration.ofMillis(100));
+      simulation.logBehavior = () -> new Simulation.LogBehavior(true, true, Duration.ofMillis(100));
       int most = 0;
       for (int i = 0; i < 200; i++) {
         simulation.advance(Duration.ofMillis(10));
@@ -214,7 +214,7 @@ class CatchUpTest {
   @MethodSource("callQuotas")
   void aBacklogThatWaitsForItsQuotaDoesNotBlockOtherNamespaces(Quota quota) {
     try (Simulation simulation = new Simulation(directory, 1, limits(16, 4, 500))) {
-      simulation.receiver = _ -> new SimulatedCourier.Answer(200, Duration.ofSeconds(20));
+      simulation.receiver = _ -> new SimulatedCourier.Response(200, Duration.ofSeconds(20));
       simulation.advance(Duration.ofSeconds(1));
       simulation.apply(new Command.PutNamespace(new NamespaceName("team"), quota));
       for (int i = 0; i < 50; i++) {

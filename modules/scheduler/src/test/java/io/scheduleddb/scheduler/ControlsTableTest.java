@@ -14,7 +14,7 @@ import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.service.RedeliveryService.Backfill;
 import io.scheduleddb.testkit.checker.ManualTable;
-import io.scheduleddb.testkit.simulation.SimulatedCourier.Answer;
+import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -53,7 +53,7 @@ class ControlsTableTest {
   private static void play(Path place, String asked, List<String> due) {
     try (Simulation simulation = new Simulation(place, 1)) {
       simulation.advance(Duration.ofSeconds(1));
-      simulation.receiver = delivery -> answer(delivery, simulation.now());
+      simulation.receiver = delivery -> respond(delivery, simulation.now());
       Instant anchor = Simulation.START.minus(Duration.ofHours(1));
       Command.CreateJob job =
           JobSamples.every("job", MINUTE, anchor, JobSamples.RECURRING, Bounds.NONE);
@@ -66,14 +66,14 @@ class ControlsTableTest {
       simulation.advance(Duration.between(simulation.now(), time("12:05:50")));
       for (int i = 0; i < due.size(); i++) {
         Instant instant = time("11:59").plusSeconds(60L * i);
-        assertEquals(due.get(i), told(simulation, instant), asked + ", due " + instant);
+        assertEquals(due.get(i), describeResult(simulation, instant), asked + ", due " + instant);
       }
     }
   }
 
-  private static Answer answer(Delivery delivery, Instant now) {
+  private static Response respond(Delivery delivery, Instant now) {
     boolean refused = delivery.due().equals(time("12:02")) && now.isBefore(time("12:04"));
-    return new Answer(refused ? 400 : 200, Duration.ofSeconds(1));
+    return new Response(refused ? 400 : 200, Duration.ofSeconds(1));
   }
 
   private static void ask(Simulation simulation, String[] words) {
@@ -112,15 +112,15 @@ class ControlsTableTest {
     }
   }
 
-  private static String told(Simulation simulation, Instant due) {
+  private static String describeResult(Simulation simulation, Instant due) {
     return simulation.ledger("job").stream()
         .filter(execution -> execution.due().equals(due))
         .findFirst()
-        .map(ControlsTableTest::told)
+        .map(ControlsTableTest::describeResult)
         .orElse("–");
   }
 
-  private static String told(Execution execution) {
+  private static String describeResult(Execution execution) {
     String outcome = String.valueOf(execution.outcome()).toLowerCase(Locale.ROOT);
     return execution.attempts().isEmpty()
         ? outcome

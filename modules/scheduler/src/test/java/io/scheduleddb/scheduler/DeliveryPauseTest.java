@@ -14,7 +14,7 @@ import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.service.Explanation;
 import io.scheduleddb.api.service.JobService;
-import io.scheduleddb.testkit.simulation.SimulatedCourier.Answer;
+import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -97,7 +97,7 @@ class DeliveryPauseTest {
 
   @Test
   void anAtMostOnceCallThatACrashCutOffIsNotRepeated() {
-    simulation.receiver = _ -> new Answer(200, Duration.ofSeconds(4));
+    simulation.receiver = _ -> new Response(200, Duration.ofSeconds(4));
     simulation.apply(JobSamples.atMostOnce("in-flight", in(2)));
     simulation.apply(JobSamples.atMostOnce("held", in(4)));
     advance(2);
@@ -114,7 +114,7 @@ class DeliveryPauseTest {
 
   @Test
   void aCallInFlightFinishesAndIsRecorded() {
-    simulation.receiver = _ -> new Answer(200, Duration.ofSeconds(4));
+    simulation.receiver = _ -> new Response(200, Duration.ofSeconds(4));
     simulation.apply(JobSamples.once("a", in(2)));
     advance(2);
     pause(null);
@@ -125,7 +125,7 @@ class DeliveryPauseTest {
   @Test
   void noCallStartsWhileThePauseIsBeingLogged() {
     simulation.apply(JobSamples.once("a", in(2)));
-    simulation.fate = () -> new Simulation.LogFate(true, true, Duration.ofSeconds(2));
+    simulation.logBehavior = () -> new Simulation.LogBehavior(true, true, Duration.ofSeconds(2));
     simulation.post(new Command.PauseDeliveries(null, null));
     advance(10);
     assertEquals(List.of(), simulation.deliveries());

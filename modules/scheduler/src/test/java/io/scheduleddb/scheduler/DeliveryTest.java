@@ -54,8 +54,8 @@ class DeliveryTest {
     simulation.close();
   }
 
-  private SimulatedCourier.Answer status(int status) {
-    return new SimulatedCourier.Answer(status, Duration.ofMillis(3));
+  private SimulatedCourier.Response status(int status) {
+    return new SimulatedCourier.Response(status, Duration.ofMillis(3));
   }
 
   @Test
@@ -110,7 +110,7 @@ class DeliveryTest {
 
   @Test
   void endsAsTimeoutWhenTheLastAttemptTimesOut() {
-    simulation.receiver = _ -> new SimulatedCourier.Answer(0, SECOND);
+    simulation.receiver = _ -> new SimulatedCourier.Response(0, SECOND);
     simulation.apply(JobSamples.once("a", in(5)));
     simulation.advance(Duration.ofSeconds(60));
     assertEquals(JobStatus.TIMEOUT, simulation.job("a").status());
@@ -149,7 +149,7 @@ class DeliveryTest {
 
   @Test
   void skipsAnOccurrenceWhileThePreviousOneIsOpen() {
-    simulation.receiver = _ -> new SimulatedCourier.Answer(200, Duration.ofMillis(2500));
+    simulation.receiver = _ -> new SimulatedCourier.Response(200, Duration.ofMillis(2500));
     simulation.apply(JobSamples.every("r", SECOND, in(1)));
     simulation.advance(Duration.ofSeconds(7));
     assertEquals(List.of(in(2), in(5), in(8)), simulation.arrivals("r"));
@@ -166,7 +166,7 @@ class DeliveryTest {
 
   @Test
   void deliversOverlappingOccurrencesWhenTheJobAllowsIt() {
-    simulation.receiver = _ -> new SimulatedCourier.Answer(200, Duration.ofMillis(2500));
+    simulation.receiver = _ -> new SimulatedCourier.Response(200, Duration.ofMillis(2500));
     Policies allow = new Policies(Misfire.FIRE_LAST, Overlap.ALLOW, Guarantee.AT_LEAST_ONCE);
     simulation.apply(JobSamples.every("r", SECOND, in(1), allow, Bounds.NONE));
     simulation.advance(Duration.ofSeconds(7));
@@ -284,7 +284,7 @@ class DeliveryTest {
 
   @Test
   void aLateCancelReportsInFlight() {
-    simulation.receiver = _ -> new SimulatedCourier.Answer(200, SECOND);
+    simulation.receiver = _ -> new SimulatedCourier.Response(200, SECOND);
     simulation.apply(JobSamples.once("a", in(5)));
     simulation.advance(Duration.ofMillis(4500));
     Reply reply = simulation.apply(new Command.CancelJob(new JobId("a"), null, List.of()));

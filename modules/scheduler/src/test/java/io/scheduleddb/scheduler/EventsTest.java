@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.Event;
-import io.scheduleddb.testkit.checker.ToldEvents;
-import io.scheduleddb.testkit.simulation.SimulatedCourier.Answer;
+import io.scheduleddb.testkit.checker.RecordedEvents;
+import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -18,17 +18,17 @@ import org.junit.jupiter.api.io.TempDir;
 /// The events that a leader logs.
 class EventsTest {
   @TempDir Path directory;
-  private final ToldEvents told = new ToldEvents();
+  private final RecordedEvents recorded = new RecordedEvents();
 
   @AfterEach
   void close() {
-    told.close();
+    recorded.close();
   }
 
   @Test
   void aPermanentFailureIsLoggedWithItsJob() {
     try (Simulation simulation = new Simulation(directory, 1)) {
-      simulation.receiver = _ -> new Answer(500, Duration.ofMillis(3));
+      simulation.receiver = _ -> new Response(500, Duration.ofMillis(3));
       simulation.apply(JobSamples.once("j", in(5)));
       simulation.advance(Duration.ofSeconds(60));
     }
@@ -46,33 +46,33 @@ class EventsTest {
             "http_error",
             "http_status",
             500);
-    assertEquals(List.of("delivery-failed"), told.names());
-    assertEquals(expected, told.events().getFirst().fields());
+    assertEquals(List.of("delivery-failed"), recorded.names());
+    assertEquals(expected, recorded.events().getFirst().fields());
   }
 
   @Test
   void longRunningRetriesAreLoggedOnceAfterTheFirstAttempts() {
     try (Simulation simulation = new Simulation(directory, 1)) {
-      simulation.receiver = _ -> new Answer(500, Duration.ofMillis(3));
+      simulation.receiver = _ -> new Response(500, Duration.ofMillis(3));
       simulation.ask(jobs -> jobs.create(JobSamples.draft("j", in(5))));
       simulation.advance(Duration.ofHours(1));
     }
-    assertEquals(List.of("delivery-failing"), told.names());
-    assertEquals(5, told.events().getFirst().fields().get("attempts"));
+    assertEquals(List.of("delivery-failing"), recorded.names());
+    assertEquals(5, recorded.events().getFirst().fields().get("attempts"));
   }
 
   @Test
   void aDeadReceiverDoesNotFloodTheLog() {
     try (Simulation simulation = new Simulation(directory, 1)) {
-      simulation.receiver = _ -> new Answer(404, Duration.ofMillis(3));
+      simulation.receiver = _ -> new Response(404, Duration.ofMillis(3));
       for (int i = 0; i < 1_000; i++) {
         simulation.post(JobSamples.once("j" + i, in(5)));
       }
       simulation.applyLog();
       simulation.advance(Duration.ofSeconds(30));
     }
-    assertEquals(20, told.events("delivery-failed").size());
-    List<Event> more = told.events("deliveries-failed");
+    assertEquals(20, recorded.events("delivery-failed").size());
+    List<Event> more = recorded.events("deliveries-failed");
     assertEquals(980L, more.stream().mapToLong(e -> (long) e.fields().get("count")).sum());
     assertTrue(more.size() <= 2, more::toString);
   }
@@ -85,22 +85,22 @@ class EventsTest {
       }
       simulation.applyLog();
       simulation.advance(Duration.ofSeconds(4));
-      simulation.fate = () -> new Simulation.LogFate(false, false, Duration.ZERO);
+      simulation.logBehavior = () -> new Simulation.LogBehavior(false, false, Duration.ZERO);
       simulation.advance(Duration.ofSeconds(9));
     }
-    assertEquals(List.of("commands-sent-again"), told.names());
-    assertEquals("outcome unknown", told.events().getFirst().fields().get("reason"));
+    assertEquals(List.of("commands-sent-again"), recorded.names());
+    assertEquals("outcome unknown", recorded.events().getFirst().fields().get("reason"));
   }
 
   @Test
   void anAutomaticPauseIsLogged() {
     try (Simulation simulation = new Simulation(directory, 1)) {
-      simulation.receiver = _ -> new Answer(410, Duration.ofMillis(3));
+      simulation.receiver = _ -> new Response(410, Duration.ofMillis(3));
       simulation.apply(JobSamples.every("r", Duration.ofSeconds(10), in(0)));
       simulation.advance(Duration.ofSeconds(60));
     }
-    assertEquals(List.of("delivery-failed", "job-paused"), told.names());
-    assertEquals(Map.of("job", "r"), told.events().getLast().fields());
+    assertEquals(List.of("delivery-failed", "job-paused"), recorded.names());
+    assertEquals(Map.of("job", "r"), recorded.events().getLast().fields());
   }
 
   @Test
@@ -110,7 +110,7 @@ class EventsTest {
       simulation.apply(JobSamples.every("r", Duration.ofSeconds(10), in(0)));
       simulation.advance(Duration.ofMinutes(5));
     }
-    assertEquals(List.of(), told.names());
+    assertEquals(List.of(), recorded.names());
   }
 
   @Test
@@ -124,7 +124,7 @@ class EventsTest {
       simulation.sleep(Duration.ofHours(721));
       simulation.advance(Duration.ofMinutes(3));
     }
-    assertEquals(List.of("purged"), told.names());
-    assertTrue((long) told.events().getFirst().fields().get("rows") >= 1_500);
+    assertEquals(List.of("purged"), recorded.names());
+    assertTrue((long) recorded.events().getFirst().fields().get("rows") >= 1_500);
   }
 }

@@ -19,7 +19,7 @@ import io.scheduleddb.api.service.Explanation;
 import io.scheduleddb.api.service.Explanation.Code;
 import io.scheduleddb.api.service.Explanation.Reason;
 import io.scheduleddb.api.service.Explanation.Verdict;
-import io.scheduleddb.testkit.simulation.SimulatedCourier.Answer;
+import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,10 +70,10 @@ class ExplainTest {
     return explanation.reasons().stream().map(Reason::code).toList();
   }
 
-  private void assertTold(Instant at, Verdict verdict, Code... reasons) {
-    Explanation told = explain(at);
-    assertEquals(verdict, told.verdict(), told.summary());
-    assertEquals(List.of(reasons), codes(told), told.summary());
+  private void assertExplained(Instant at, Verdict verdict, Code... reasons) {
+    Explanation actual = explain(at);
+    assertEquals(verdict, actual.verdict(), actual.summary());
+    assertEquals(List.of(reasons), codes(actual), actual.summary());
   }
 
   private static Policies overlap(Overlap overlap) {
@@ -88,7 +88,7 @@ class ExplainTest {
     all.put(
         "Every attempt got a 500, with the default [retry policy](retries.md)",
         () -> {
-          simulation.receiver = _ -> new Answer(500, Duration.ofMillis(3));
+          simulation.receiver = _ -> new Response(500, Duration.ofMillis(3));
           simulation.ask(
               jobs -> jobs.create(JobSamples.draft("minutely", MINUTE, in(0), Bounds.NONE)));
           simulation.advance(Duration.ofSeconds(115));
@@ -161,14 +161,14 @@ class ExplainTest {
 
   /// Adds another job with the same queue or key, whose call takes 25 seconds from 12:00:50.
   private void line(QueuePlacement placement, int seconds) {
-    simulation.receiver = _ -> new Answer(200, Duration.ofSeconds(25));
+    simulation.receiver = _ -> new Response(200, Duration.ofSeconds(25));
     simulation.apply(JobSamples.in(placement, JobSamples.once("other", in(50))));
     simulation.apply(JobSamples.in(placement, JobSamples.every("minutely", MINUTE, in(0))));
     simulation.advance(Duration.ofSeconds(seconds));
   }
 
   private void run(Policies policies, int status, int seconds) {
-    simulation.receiver = _ -> new Answer(status, Duration.ofMillis(3));
+    simulation.receiver = _ -> new Response(status, Duration.ofMillis(3));
     create(policies, Bounds.NONE);
     simulation.advance(Duration.ofSeconds(seconds));
   }
@@ -188,29 +188,29 @@ class ExplainTest {
       simulation = new Simulation(Files.createTempDirectory(directory, "row"), 1);
       simulation.advance(Duration.ofSeconds(1));
       Objects.requireNonNull(situations.get(row[1])).run();
-      Explanation told = explain(in(60));
-      assertEquals(row[2].replace("`", ""), told.verdict().text(), row[1]);
-      assertEquals(row[3], told.summary(), row[1]);
+      Explanation actual = explain(in(60));
+      assertEquals(row[2].replace("`", ""), actual.verdict().text(), row[1]);
+      assertEquals(row[3], actual.summary(), row[1]);
     }
   }
 
   @Test
   void namesThePolicyThatSkippedAnOccurrence() {
-    simulation.receiver = _ -> new Answer(200, Duration.ofSeconds(90));
+    simulation.receiver = _ -> new Response(200, Duration.ofSeconds(90));
     create();
     simulation.advance(Duration.ofSeconds(125));
-    assertTold(in(60), Verdict.OPEN, Code.SCHEDULE, Code.GRANT, Code.UNDER_WAY);
-    assertTold(in(120), Verdict.DID_NOT_RUN, Code.SCHEDULE, Code.OVERLAP);
+    assertExplained(in(60), Verdict.OPEN, Code.SCHEDULE, Code.GRANT, Code.UNDER_WAY);
+    assertExplained(in(120), Verdict.DID_NOT_RUN, Code.SCHEDULE, Code.OVERLAP);
     Reason why = explain(in(120)).reasons().getLast();
     assertEquals("skip", why.parameters().get("overlap_policy"));
   }
 
   @Test
   void reportsWhatAQueuedOccurrenceWaitsFor() {
-    simulation.receiver = _ -> new Answer(200, Duration.ofSeconds(90));
+    simulation.receiver = _ -> new Response(200, Duration.ofSeconds(90));
     create(overlap(Overlap.QUEUE), Bounds.NONE);
     simulation.advance(Duration.ofSeconds(125));
-    assertTold(in(120), Verdict.OPEN, Code.SCHEDULE, Code.OVERLAP);
+    assertExplained(in(120), Verdict.OPEN, Code.SCHEDULE, Code.OVERLAP);
   }
 
   @Test
@@ -219,14 +219,14 @@ class ExplainTest {
     simulation.apply(
         JobSamples.in(
             new QueuePlacement("mail", 5, null), JobSamples.every("minutely", MINUTE, in(0))));
-    assertTold(in(60), Verdict.WILL_RUN, Code.SCHEDULE, Code.SCHEDULED, Code.QUEUE);
-    assertTold(in(120), Verdict.WILL_RUN, Code.SCHEDULE, Code.AHEAD, Code.QUEUE);
+    assertExplained(in(60), Verdict.WILL_RUN, Code.SCHEDULE, Code.SCHEDULED, Code.QUEUE);
+    assertExplained(in(120), Verdict.WILL_RUN, Code.SCHEDULE, Code.AHEAD, Code.QUEUE);
   }
 
   @Test
   void reportsHowLongACallInFlightWaited() {
     line(new QueuePlacement("mail", 5, "eve"), 90);
-    assertTold(in(60), Verdict.OPEN, Code.SCHEDULE, Code.GRANT, Code.QUEUE, Code.UNDER_WAY);
+    assertExplained(in(60), Verdict.OPEN, Code.SCHEDULE, Code.GRANT, Code.QUEUE, Code.UNDER_WAY);
     assertEquals("eve", explain(in(60)).reasons().get(2).parameters().get("concurrency_key"));
   }
 
@@ -241,26 +241,27 @@ class ExplainTest {
     assertEquals(granted, grant.parameters().get("fence"));
     simulation.crash();
     simulation.settle();
-    assertTold(in(60), Verdict.OPEN, Code.SCHEDULE, Code.GRANT, Code.UNCERTAIN, Code.UNDER_WAY);
+    assertExplained(
+        in(60), Verdict.OPEN, Code.SCHEDULE, Code.GRANT, Code.UNCERTAIN, Code.UNDER_WAY);
   }
 
   @Test
   void accountsForMaxOccurrences() {
     create(JobSamples.RECURRING, new Bounds(null, null, 3));
-    assertTold(in(180), Verdict.WILL_RUN, Code.SCHEDULE, Code.AHEAD);
-    assertTold(in(240), Verdict.WILL_NOT_RUN, Code.SCHEDULE, Code.MAX_OCCURRENCES);
+    assertExplained(in(180), Verdict.WILL_RUN, Code.SCHEDULE, Code.AHEAD);
+    assertExplained(in(240), Verdict.WILL_NOT_RUN, Code.SCHEDULE, Code.MAX_OCCURRENCES);
     simulation.advance(Duration.ofSeconds(185));
-    assertTold(in(240), Verdict.WILL_NOT_RUN, Code.SCHEDULE, Code.OVER);
+    assertExplained(in(240), Verdict.WILL_NOT_RUN, Code.SCHEDULE, Code.OVER);
   }
 
   @Test
   void namesTheNearestInstantsWhenOneIsNotDue() {
     create();
-    Explanation told = explain(in(200));
-    assertEquals(Verdict.NOT_DUE, told.verdict());
-    assertEquals(List.of(Code.INTERVAL), codes(told));
-    assertEquals(in(180), told.before());
-    assertEquals(in(240), told.after());
+    Explanation actual = explain(in(200));
+    assertEquals(Verdict.NOT_DUE, actual.verdict());
+    assertEquals(List.of(Code.INTERVAL), codes(actual));
+    assertEquals(in(180), actual.before());
+    assertEquals(in(240), actual.after());
     assertNull(explain(in(0).minusSeconds(30)).before(), "before the job was created");
   }
 
@@ -269,9 +270,9 @@ class ExplainTest {
     Schedule leap = new Schedule.Cron("0 0 29 2 *", "UTC");
     Instant first = Instant.parse("2028-02-29T00:00:00Z");
     simulation.apply(JobSamples.create("minutely", leap, first, JobSamples.RECURRING, Bounds.NONE));
-    Explanation told = explain(Instant.parse("2039-01-01T00:00:00Z"));
-    assertEquals(Instant.parse("2036-02-29T00:00:00Z"), told.before());
-    assertEquals(Instant.parse("2040-02-29T00:00:00Z"), told.after());
+    Explanation actual = explain(Instant.parse("2039-01-01T00:00:00Z"));
+    assertEquals(Instant.parse("2036-02-29T00:00:00Z"), actual.before());
+    assertEquals(Instant.parse("2040-02-29T00:00:00Z"), actual.after());
   }
 
   @Test
@@ -283,7 +284,7 @@ class ExplainTest {
     });
     simulation.advance(Duration.ofSeconds(2));
     Instant at = simulation.ledger("minutely").getFirst().due();
-    assertTold(at, Verdict.RAN, Code.REQUESTED, Code.ATTEMPT, Code.OUTCOME);
+    assertExplained(at, Verdict.RAN, Code.REQUESTED, Code.ATTEMPT, Code.OUTCOME);
   }
 
   @Test
@@ -291,9 +292,9 @@ class ExplainTest {
     create();
     simulation.apply(new Command.PauseJob(JOB, null, List.of()));
     simulation.advance(MINUTE.multipliedBy(2));
-    assertTold(in(120), Verdict.DID_NOT_RUN, Code.SCHEDULE, Code.PAUSED);
+    assertExplained(in(120), Verdict.DID_NOT_RUN, Code.SCHEDULE, Code.PAUSED);
     simulation.apply(new Command.ResumeJob(JOB, in(180)));
-    assertTold(in(120), Verdict.UNKNOWN, Code.SCHEDULE, Code.NO_RECORD);
+    assertExplained(in(120), Verdict.UNKNOWN, Code.SCHEDULE, Code.NO_RECORD);
   }
 
   @Test
@@ -302,7 +303,7 @@ class ExplainTest {
     Schedule schedule = JobSamples.every("any", MINUTE, in(0)).spec().schedule();
     simulation.apply(
         JobSamples.create("minutely", schedule, in(240), JobSamples.RECURRING, Bounds.NONE));
-    assertTold(in(60), Verdict.DID_NOT_RUN, Code.SCHEDULE, Code.CREATION);
+    assertExplained(in(60), Verdict.DID_NOT_RUN, Code.SCHEDULE, Code.CREATION);
   }
 
   @Test
@@ -312,10 +313,10 @@ class ExplainTest {
     simulation.apply(
         JobSamples.create("minutely", schedule, in(60), JobSamples.RECURRING, Bounds.NONE));
     MovingZone.forget();
-    Explanation told = explain(in(120));
-    assertEquals(Verdict.UNKNOWN, told.verdict());
-    assertNull(told.due());
-    assertEquals(List.of(Code.ZONE_UNKNOWN), codes(told));
+    Explanation actual = explain(in(120));
+    assertEquals(Verdict.UNKNOWN, actual.verdict());
+    assertNull(actual.due());
+    assertEquals(List.of(Code.ZONE_UNKNOWN), codes(actual));
   }
 
   @Test
@@ -326,9 +327,9 @@ class ExplainTest {
     simulation.apply(
         JobSamples.create("minutely", schedule, next, JobSamples.RECURRING, Bounds.NONE));
     MovingZone.set(3);
-    assertTold(
+    assertExplained(
         next.minusSeconds(3600), Verdict.WILL_NOT_RUN, Code.SCHEDULE, Code.RECKONED_OTHERWISE);
-    assertTold(next, Verdict.WILL_RUN, Code.EARLIER_SCHEDULE, Code.SCHEDULED);
+    assertExplained(next, Verdict.WILL_RUN, Code.EARLIER_SCHEDULE, Code.SCHEDULED);
     assertEquals(false, explain(next).due());
   }
 }

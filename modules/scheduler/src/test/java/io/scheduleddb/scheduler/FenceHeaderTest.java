@@ -7,7 +7,7 @@ import io.scheduleddb.api.delivery.Attempt;
 import io.scheduleddb.api.delivery.Courier.Delivery;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.QueuePlacement;
-import io.scheduleddb.testkit.simulation.SimulatedCourier.Answer;
+import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -24,7 +24,8 @@ class FenceHeaderTest {
   @BeforeEach
   void boot() {
     simulation = new Simulation(directory, 1);
-    simulation.receiver = call -> new Answer(call.attempt() < 3 ? 503 : 200, Duration.ofMillis(3));
+    simulation.receiver =
+        call -> new Response(call.attempt() < 3 ? 503 : 200, Duration.ofMillis(3));
   }
 
   @AfterEach

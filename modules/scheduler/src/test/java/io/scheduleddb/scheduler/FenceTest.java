@@ -12,7 +12,7 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.schedule.Bounds;
-import io.scheduleddb.scheduler.Simulation.LogFate;
+import io.scheduleddb.scheduler.Simulation.LogBehavior;
 import io.scheduleddb.testkit.simulation.SimulatedCourier;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -89,7 +89,8 @@ class FenceTest {
     simulation.apply(
         JobSamples.every("r", Duration.ofSeconds(5), in(0), JobSamples.RECURRING, single));
     simulation.advance(Duration.ofMillis(3_500));
-    simulation.fate = () -> new LogFate(simulation.now().isAfter(in(17)), true, Duration.ZERO);
+    simulation.logBehavior =
+        () -> new LogBehavior(simulation.now().isAfter(in(17)), true, Duration.ZERO);
     simulation.advance(SECOND);
     simulation.confirmed = () -> simulation.now().isAfter(in(16));
     simulation.advance(Duration.ofSeconds(40));
@@ -142,7 +143,7 @@ class FenceTest {
         delivery ->
             delivery.job().value().equals("hangs")
                 ? null
-                : new SimulatedCourier.Answer(200, Duration.ofMillis(3));
+                : new SimulatedCourier.Response(200, Duration.ofMillis(3));
     simulation.apply(JobSamples.atMostOnce("hangs", in(5)));
     simulation.apply(JobSamples.atMostOnce("later", in(6)));
     simulation.advance(Duration.ofMillis(4_500));

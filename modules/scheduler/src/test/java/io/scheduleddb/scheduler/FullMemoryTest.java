@@ -9,7 +9,7 @@ import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.schedule.Bounds;
-import io.scheduleddb.testkit.simulation.SimulatedCourier.Answer;
+import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,7 +48,7 @@ class FullMemoryTest {
     try (Simulation simulation = simulation(Duration.ofSeconds(10))) {
       Instant recovery = in(130);
       simulation.receiver =
-          _ -> new Answer(simulation.now().isBefore(recovery) ? 503 : 200, Duration.ofMillis(3));
+          _ -> new Response(simulation.now().isBefore(recovery) ? 503 : 200, Duration.ofMillis(3));
       for (int i = 0; i < JOBS; i++) {
         simulation.apply(
             JobSamples.every("job" + i, Duration.ofSeconds(40), in(0), all, Bounds.NONE));

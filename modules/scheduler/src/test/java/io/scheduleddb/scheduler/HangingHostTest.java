@@ -11,7 +11,7 @@ import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Precondition;
-import io.scheduleddb.testkit.simulation.SimulatedCourier.Answer;
+import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,7 +27,7 @@ class HangingHostTest {
   private static final int WAITING = 3_000;
   private static final int BUFFERED = 2_000;
   private static final int OTHERS = 50;
-  private static final Answer QUICK = new Answer(200, Duration.ofMillis(3));
+  private static final Response QUICK = new Response(200, Duration.ofMillis(3));
 
   @TempDir Path directory;
   private Simulation simulation;
@@ -51,10 +51,10 @@ class HangingHostTest {
     simulation.advance(Duration.ofSeconds(60));
   }
 
-  private Answer receive(Delivery delivery) {
+  private Response receive(Delivery delivery) {
     boolean hangs =
         delivery.target().url().contains("hangs") && simulation.now().isBefore(recovery);
-    return hangs ? new Answer(200, Duration.between(simulation.now(), recovery)) : QUICK;
+    return hangs ? new Response(200, Duration.between(simulation.now(), recovery)) : QUICK;
   }
 
   @AfterEach

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.telemetry.Telemetry;
-import io.scheduleddb.testkit.simulation.SimulatedCourier.Answer;
+import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
@@ -67,7 +67,7 @@ class LatenessGaugeTest {
 
   @Test
   void ignoresASlowReceiver() {
-    simulation.receiver = _ -> new Answer(200, Duration.ofMillis(400));
+    simulation.receiver = _ -> new Response(200, Duration.ofMillis(400));
     simulation.advance(Duration.ofSeconds(1));
     for (int second = 0; second < 20; second++) {
       throttle(1);

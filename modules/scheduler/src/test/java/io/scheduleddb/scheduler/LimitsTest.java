@@ -8,7 +8,7 @@ import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.testkit.simulation.SimulatedCourier;
-import io.scheduleddb.testkit.simulation.SimulatedCourier.Answer;
+import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,8 +40,8 @@ class LimitsTest {
   }
 
   /// Returns a receiver whose hanging hosts respond with `hangs`; all others respond immediately.
-  private static SimulatedCourier.Receiver hanging(Answer hangs) {
-    Answer good = new Answer(200, Duration.ofMillis(3));
+  private static SimulatedCourier.Receiver hanging(Response hangs) {
+    Response good = new Response(200, Duration.ofMillis(3));
     return delivery -> delivery.target().url().contains("hangs") ? hangs : good;
   }
 
@@ -53,7 +53,7 @@ class LimitsTest {
   void aHangingHostUsesNoMoreThanItsPerHostLimit() {
     try (Simulation simulation = new Simulation(directory, 1, 20, 5)) {
       Instant due = Simulation.START.plusSeconds(5);
-      simulation.receiver = hanging(new Answer(0, Duration.ofSeconds(30)));
+      simulation.receiver = hanging(new Response(0, Duration.ofSeconds(30)));
       for (int i = 0; i < 600; i++) {
         simulation.post(at(JobSamples.once("h" + i, due), "http://hangs.test/"));
       }
@@ -74,7 +74,7 @@ class LimitsTest {
   void manyHangingHostsLeaveCapacityForOthers() {
     try (Simulation simulation = new Simulation(directory, 1, 20, 5)) {
       Instant due = Simulation.START.plusSeconds(5);
-      simulation.receiver = hanging(new Answer(200, Duration.ofSeconds(20)));
+      simulation.receiver = hanging(new Response(200, Duration.ofSeconds(20)));
       for (int i = 0; i < 400; i++) {
         simulation.post(at(JobSamples.once("h" + i, due), "http://hangs" + i % 10 + ".test/"));
       }

@@ -27,7 +27,7 @@ import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.service.ApiKeyService;
 import io.scheduleddb.api.service.NamespaceService;
-import io.scheduleddb.testkit.simulation.SimulatedCourier.Answer;
+import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -271,7 +271,7 @@ class NamespaceTest {
         simulation.askServices(
             services -> services.namespaces().namespace(BILLING, Consistency.LINEARIZABLE));
     assertEquals(0, shown.jobs());
-    simulation.receiver = _ -> new Answer(200, Duration.ofSeconds(20));
+    simulation.receiver = _ -> new Response(200, Duration.ofSeconds(20));
     for (NamespaceName each : List.of(BILLING, SHOP, NamespaceName.DEFAULT)) {
       JobDraft keyed =
           draft(each, "keyed", 5)
@@ -297,7 +297,7 @@ class NamespaceTest {
   @Test
   void limitsConcurrentCalls() {
     limit(BILLING, new Quota(0, null, null, 2));
-    simulation.receiver = _ -> new Answer(200, Duration.ofSeconds(1));
+    simulation.receiver = _ -> new Response(200, Duration.ofSeconds(1));
     createMany(10, 5);
     create(SHOP, "other", 5);
     simulation.advance(Duration.ofSeconds(20));
@@ -313,7 +313,7 @@ class NamespaceTest {
   @Test
   void callsOfAnEarlierTermReleaseTheirPermits() {
     limit(BILLING, new Quota(0, null, null, 2));
-    simulation.receiver = _ -> new Answer(200, Duration.ofSeconds(20));
+    simulation.receiver = _ -> new Response(200, Duration.ofSeconds(20));
     create(BILLING, "first", 5);
     simulation.advance(Duration.ofSeconds(10));
     simulation.depose();
@@ -370,7 +370,7 @@ class NamespaceTest {
 
   @Test
   void aDeletedNamespaceSendsNoNotices() {
-    simulation.receiver = _ -> new Answer(500, Duration.ofMillis(3));
+    simulation.receiver = _ -> new Response(500, Duration.ofMillis(3));
     for (int i = 0; i < 25; i++) {
       JobDraft failing =
           draft(BILLING, "job-" + i, 5)

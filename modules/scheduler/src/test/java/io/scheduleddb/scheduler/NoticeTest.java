@@ -22,7 +22,7 @@ import io.scheduleddb.api.namespace.Quota;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
-import io.scheduleddb.testkit.simulation.SimulatedCourier.Answer;
+import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -58,7 +58,8 @@ class NoticeTest {
   /// Responds with 500 to job calls that match `broken`. Notices always succeed.
   private void failWhile(Predicate<Courier.Delivery> broken) {
     simulation.receiver =
-        call -> new Answer(!isNotice(call) && broken.test(call) ? 500 : 200, Duration.ofMillis(3));
+        call ->
+            new Response(!isNotice(call) && broken.test(call) ? 500 : 200, Duration.ofMillis(3));
   }
 
   private static boolean isNotice(Courier.Delivery call) {
@@ -74,7 +75,7 @@ class NoticeTest {
   }
 
   /// Returns the notices so far: event, job and number of consecutive failures.
-  private List<String> told() {
+  private List<String> notifications() {
     return simulation.deliveries().stream().filter(NoticeTest::isNotice).map(this::words).toList();
   }
 
@@ -97,10 +98,10 @@ class NoticeTest {
     failWhile(_ -> simulation.now().isBefore(in(190)));
     create(everyMinute("report").with(JobSchema.ON_FAILURE, new NoticeRule(ALARMS)));
     simulation.advance(Duration.ofSeconds(200));
-    assertEquals(List.of("failed report 1"), told());
+    assertEquals(List.of("failed report 1"), notifications());
     assertEquals(new Streak(Outcome.FAILED, 3, true), simulation.job("report").streak());
     simulation.advance(Duration.ofMinutes(5));
-    assertEquals(List.of("failed report 1", "recovered report 3"), told());
+    assertEquals(List.of("failed report 1", "recovered report 3"), notifications());
     assertEquals(new Streak(Outcome.COMPLETED, 0, false), simulation.job("report").streak());
   }
 
@@ -133,7 +134,7 @@ class NoticeTest {
     create(everyMinute("a").with(JobSchema.ON_FAILURE, new NoticeRule(ALARMS, 3)));
     create(everyMinute("b").with(JobSchema.ON_FAILURE, new NoticeRule(ALARMS, 9)));
     simulation.advance(Duration.ofMinutes(10));
-    assertEquals(List.of("failed a 3", "recovered a 4"), told());
+    assertEquals(List.of("failed a 3", "recovered a 4"), notifications());
   }
 
   @Test
@@ -141,11 +142,11 @@ class NoticeTest {
     failWhile(_ -> simulation.now().isBefore(in(330)));
     create(everyMinute("a"));
     simulation.advance(Duration.ofSeconds(200));
-    assertEquals(List.of(), told());
+    assertEquals(List.of(), notifications());
     JobDraft telling = everyMinute("a").with(JobSchema.ON_FAILURE, new NoticeRule(ALARMS));
     simulation.ask(jobs -> jobs.replace(telling, Precondition.none()));
     simulation.advance(Duration.ofMinutes(5));
-    assertEquals(List.of("failed a 4", "recovered a 5"), told());
+    assertEquals(List.of("failed a 4", "recovered a 5"), notifications());
   }
 
   @Test
@@ -166,9 +167,9 @@ class NoticeTest {
             .with(JobSchema.QUEUE, "q")
             .with(JobSchema.ON_FAILURE, new NoticeRule(null, 3)));
     simulation.advance(Duration.ofSeconds(20));
-    assertEquals(List.of("failed alone 1"), told());
+    assertEquals(List.of("failed alone 1"), notifications());
     simulation.advance(Duration.ofMinutes(5));
-    assertEquals(List.of("failed alone 1", "failed queued 2", "failed patient 3"), told());
+    assertEquals(List.of("failed alone 1", "failed queued 2", "failed patient 3"), notifications());
   }
 
   @Test
@@ -196,7 +197,7 @@ class NoticeTest {
   void eachSuccessIsReported() {
     create(everyMinute("a").with(JobSchema.ON_SUCCESS, new NoticeRule(DONE)));
     simulation.advance(Duration.ofSeconds(190));
-    assertEquals(List.of("completed a -", "completed a -", "completed a -"), told());
+    assertEquals(List.of("completed a -", "completed a -", "completed a -"), notifications());
   }
 
   @Test
@@ -212,7 +213,7 @@ class NoticeTest {
     simulation.sleep(Duration.ofMinutes(30));
     simulation.crash();
     simulation.advance(Duration.ofSeconds(20));
-    assertEquals(List.of("missed skips 1"), told());
+    assertEquals(List.of("missed skips 1"), notifications());
   }
 
   @Test
@@ -223,7 +224,7 @@ class NoticeTest {
             .with(JobSchema.PAUSE_AFTER_FAILURES, 3L)
             .with(JobSchema.ON_FAILURE, new NoticeRule(ALARMS)));
     simulation.advance(Duration.ofMinutes(10));
-    assertEquals(List.of("failed a 1", "paused a 3"), told());
+    assertEquals(List.of("failed a 1", "paused a 3"), notifications());
     assertEquals(JobStatus.PAUSED, simulation.job("a").status());
     assertEquals("3 or more occurrences in a row have failed", simulation.job("a").reason());
     assertEquals(3, simulation.arrivals("a").size());
@@ -260,9 +261,9 @@ class NoticeTest {
               .with(JobSchema.ON_FAILURE, new NoticeRule(ALARMS)));
     }
     simulation.advance(Duration.ofSeconds(50));
-    assertEquals(10, told().size());
+    assertEquals(10, notifications().size());
     simulation.advance(Duration.ofMinutes(10));
-    assertEquals(11, told().size());
+    assertEquals(11, notifications().size());
     String last = String.valueOf(simulation.deliveries().getLast().target().payload());
     assertEquals("digest", member("event", last));
     assertEquals("240", member("count", last));
@@ -271,7 +272,7 @@ class NoticeTest {
 
   @Test
   void aCrashLosesNoNoticeAndNoticesCauseNoNotices() {
-    simulation.receiver = _ -> new Answer(500, Duration.ofMillis(3));
+    simulation.receiver = _ -> new Response(500, Duration.ofMillis(3));
     create(
         JobSamples.draft("a", in(5))
             .with(JobSchema.MAX_ATTEMPTS, 1L)
@@ -286,8 +287,8 @@ class NoticeTest {
     }
     simulation.crash();
     simulation.advance(Duration.ofHours(4));
-    assertTrue(told().size() > 5, "tried again: " + told());
-    assertEquals(1, Set.copyOf(told()).size());
+    assertTrue(notifications().size() > 5, "tried again: " + notifications());
+    assertEquals(1, Set.copyOf(notifications()).size());
     assertNull(simulation.job("a").streak().last(), "a one-time job tells it by its status");
   }
 }

@@ -16,7 +16,7 @@ import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.schema.JobValues;
-import io.scheduleddb.testkit.simulation.SimulatedCourier.Answer;
+import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -47,7 +47,7 @@ class OneTimeOverlapTest {
   @BeforeEach
   void boot() {
     simulation = new Simulation(directory, 1);
-    simulation.receiver = _ -> new Answer(200, CALL);
+    simulation.receiver = _ -> new Response(200, CALL);
   }
 
   @AfterEach
@@ -134,7 +134,7 @@ class OneTimeOverlapTest {
   void underQueueTheFirstExecutionKeepsItsRetries() {
     simulation.receiver =
         call ->
-            new Answer(
+            new Response(
                 call.due().equals(in(1)) && call.attempt() < 8 ? 503 : 200, Duration.ofSeconds(2));
     start(Overlap.QUEUE);
     replace(3);

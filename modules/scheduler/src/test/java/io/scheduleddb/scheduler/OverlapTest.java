@@ -16,7 +16,7 @@ import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.schedule.Bounds;
-import io.scheduleddb.scheduler.Simulation.LogFate;
+import io.scheduleddb.scheduler.Simulation.LogBehavior;
 import io.scheduleddb.testkit.simulation.SimulatedCourier;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -57,12 +57,12 @@ class OverlapTest {
   }
 
   /// Makes the first call take `first`, and all others 3 ms.
-  private void answers(@Nullable Duration first) {
+  private void responses(@Nullable Duration first) {
     simulation.receiver =
         delivery -> {
           boolean slow = delivery.due().equals(in(20)) && delivery.attempt() == 1;
           Duration after = slow ? first : Duration.ofMillis(3);
-          return after == null ? null : new SimulatedCourier.Answer(200, after);
+          return after == null ? null : new SimulatedCourier.Response(200, after);
         };
   }
 
@@ -87,7 +87,7 @@ class OverlapTest {
 
   @Test
   void oneOccurrenceWaitsAndFurtherOnesAreSkipped() {
-    answers(Duration.ofSeconds(50));
+    responses(Duration.ofSeconds(50));
     create(Overlap.QUEUE, Guarantee.AT_LEAST_ONCE);
     advanceTo(79);
     assertEquals(List.of(in(20), in(70).plusMillis(1)), simulation.arrivals("r"));
@@ -106,9 +106,10 @@ class OverlapTest {
   void aDeferralWhoseReplyIsLostIsAppliedOnce() {
     simulation.receiver =
         delivery ->
-            new SimulatedCourier.Answer(200, delivery.due().equals(in(20)) ? EVERY : SECOND);
+            new SimulatedCourier.Response(200, delivery.due().equals(in(20)) ? EVERY : SECOND);
     create(Overlap.QUEUE, Guarantee.AT_LEAST_ONCE);
-    simulation.fate = () -> new LogFate(true, !simulation.now().equals(in(40)), Duration.ZERO);
+    simulation.logBehavior =
+        () -> new LogBehavior(true, !simulation.now().equals(in(40)), Duration.ZERO);
     advanceTo(59);
     assertEquals(List.of(in(20), in(40)), dues());
     assertEquals(Outcome.COMPLETED, outcome(40));
@@ -119,8 +120,8 @@ class OverlapTest {
     simulation.receiver =
         delivery ->
             delivery.due().equals(in(20))
-                ? new SimulatedCourier.Answer(500, Duration.ofSeconds(15))
-                : new SimulatedCourier.Answer(200, Duration.ofMillis(3));
+                ? new SimulatedCourier.Response(500, Duration.ofSeconds(15))
+                : new SimulatedCourier.Response(200, Duration.ofMillis(3));
     create(Overlap.QUEUE, Guarantee.AT_LEAST_ONCE);
     advanceTo(79);
     // Three calls of 15 s, with backoffs of 1 s and 2 s.
@@ -133,7 +134,7 @@ class OverlapTest {
 
   @Test
   void aWaitingOccurrenceSurvivesACrashWithoutBecomingUncertain() {
-    answers(null);
+    responses(null);
     create(Overlap.QUEUE, Guarantee.AT_MOST_ONCE);
     advanceTo(45);
     simulation.crash();
@@ -145,11 +146,11 @@ class OverlapTest {
 
   @Test
   void afterACrashTheEarlierOccurrenceIsRepeatedFirst() {
-    answers(null);
+    responses(null);
     create(Overlap.QUEUE, Guarantee.AT_LEAST_ONCE);
     advanceTo(45);
     simulation.crash();
-    simulation.receiver = _ -> new SimulatedCourier.Answer(200, Duration.ofSeconds(5));
+    simulation.receiver = _ -> new SimulatedCourier.Response(200, Duration.ofSeconds(5));
     advanceTo(59);
     assertEquals(List.of(in(20), in(20), in(40)), dues());
     assertEquals(
@@ -159,7 +160,7 @@ class OverlapTest {
 
   @Test
   void aPauseSkipsAWaitingOccurrenceAndACancelEndsIt() {
-    answers(Duration.ofSeconds(50));
+    responses(Duration.ofSeconds(50));
     create(Overlap.QUEUE, Guarantee.AT_LEAST_ONCE);
     advanceTo(45);
     simulation.apply(new Command.PauseJob(new JobId("r"), null, List.of()));
@@ -182,7 +183,7 @@ class OverlapTest {
 
   @Test
   void aJobCompletesAfterItsLastOccurrenceHasWaitedAndEnded() {
-    answers(Duration.ofSeconds(30));
+    responses(Duration.ofSeconds(30));
     create(queue(), new Bounds(null, null, 2));
     advanceTo(49);
     assertEquals(JobStatus.PENDING, simulation.job("r").status());
@@ -193,7 +194,7 @@ class OverlapTest {
 
   @Test
   void replaceAbortsAHangingCall() {
-    answers(null);
+    responses(null);
     create(Overlap.REPLACE, Guarantee.AT_LEAST_ONCE);
     advanceTo(41);
     assertEquals(List.of(in(20), in(40)), simulation.arrivals("r"));
@@ -208,11 +209,11 @@ class OverlapTest {
     simulation.receiver =
         delivery ->
             delivery.due().equals(in(20))
-                ? new SimulatedCourier.Answer(503, Duration.ofMillis(18_500))
-                : new SimulatedCourier.Answer(200, Duration.ofMillis(3));
+                ? new SimulatedCourier.Response(503, Duration.ofMillis(18_500))
+                : new SimulatedCourier.Response(200, Duration.ofMillis(3));
     create(Overlap.REPLACE, Guarantee.AT_LEAST_ONCE);
     advanceTo(39);
-    simulation.receiver = _ -> new SimulatedCourier.Answer(503, Duration.ofMillis(3));
+    simulation.receiver = _ -> new SimulatedCourier.Response(503, Duration.ofMillis(3));
     advanceTo(61);
     // The call at 20 s takes 18.5 s. Its retry at 39.5 s is replaced at 40 s, and the replacement
     // is retried at 41 s and 43 s.
@@ -227,8 +228,8 @@ class OverlapTest {
     simulation.receiver =
         delivery ->
             delivery.due().equals(in(20))
-                ? new SimulatedCourier.Answer(503, Duration.ofMillis(19_500))
-                : new SimulatedCourier.Answer(200, Duration.ofMillis(3));
+                ? new SimulatedCourier.Response(503, Duration.ofMillis(19_500))
+                : new SimulatedCourier.Response(200, Duration.ofMillis(3));
     create(Overlap.REPLACE, Guarantee.AT_LEAST_ONCE);
     advanceTo(59);
     assertEquals(List.of(in(20), in(40)), dues());
@@ -239,7 +240,7 @@ class OverlapTest {
 
   @Test
   void aCallThatEndsBeforeItIsAbortedKeepsItsOutcome() {
-    answers(Duration.ofSeconds(20).minusMillis(1));
+    responses(Duration.ofSeconds(20).minusMillis(1));
     create(Overlap.REPLACE, Guarantee.AT_LEAST_ONCE);
     advanceTo(41);
     assertEquals(
@@ -256,7 +257,7 @@ class OverlapTest {
       simulation.receiver = _ -> null;
       simulation.advance(Duration.ofMillis(39_900));
       simulation.crash();
-      simulation.receiver = _ -> new SimulatedCourier.Answer(200, Duration.ofMillis(3));
+      simulation.receiver = _ -> new SimulatedCourier.Response(200, Duration.ofMillis(3));
       simulation.sleep(Duration.ofMillis(150));
       simulation.advance(Duration.ofSeconds(5));
       boolean once = guarantee == Guarantee.AT_MOST_ONCE;
@@ -277,7 +278,7 @@ class OverlapTest {
       Policies policies = new Policies(Misfire.FIRE_ALL, overlap, Guarantee.AT_LEAST_ONCE);
       simulation.apply(
           JobSamples.every(id, EVERY, simulation.now(), policies, new Bounds(null, null, 5)));
-      simulation.receiver = _ -> new SimulatedCourier.Answer(200, Duration.ofSeconds(3));
+      simulation.receiver = _ -> new SimulatedCourier.Response(200, Duration.ofSeconds(3));
       simulation.sleep(Duration.ofSeconds(115));
       simulation.crash();
       simulation.advance(Duration.ofSeconds(30));

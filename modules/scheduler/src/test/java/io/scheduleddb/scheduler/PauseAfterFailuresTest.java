@@ -9,8 +9,8 @@ import io.scheduleddb.api.job.Policies.Guarantee;
 import io.scheduleddb.api.job.Policies.Misfire;
 import io.scheduleddb.api.job.Policies.Overlap;
 import io.scheduleddb.api.schedule.Bounds;
-import io.scheduleddb.scheduler.Simulation.LogFate;
-import io.scheduleddb.testkit.simulation.SimulatedCourier.Answer;
+import io.scheduleddb.scheduler.Simulation.LogBehavior;
+import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -26,11 +26,11 @@ class PauseAfterFailuresTest {
       Policies policies =
           new Policies(Misfire.FIRE_LAST, Overlap.ALLOW, Guarantee.AT_LEAST_ONCE, null, 1);
       simulation.apply(JobSamples.every("r", Duration.ofSeconds(2), in(0), policies, Bounds.NONE));
-      simulation.receiver = _ -> new Answer(404, Duration.ofMillis(1_500));
+      simulation.receiver = _ -> new Response(404, Duration.ofMillis(1_500));
       simulation.advance(Duration.ofSeconds(3));
 
       // The failure at 3.5 s is applied at 4.5 s, after the next execution has become due.
-      simulation.fate = () -> new LogFate(true, true, Duration.ofSeconds(1));
+      simulation.logBehavior = () -> new LogBehavior(true, true, Duration.ofSeconds(1));
       simulation.advance(Duration.ofSeconds(10));
 
       assertEquals(JobStatus.PAUSED, simulation.job("r").status());

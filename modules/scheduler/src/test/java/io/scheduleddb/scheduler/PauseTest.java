@@ -94,7 +94,7 @@ class PauseTest {
 
   @Test
   void fireLastAndFireAllDeliverSequentially() {
-    simulation.receiver = _ -> new SimulatedCourier.Answer(200, Duration.ofSeconds(1));
+    simulation.receiver = _ -> new SimulatedCourier.Response(200, Duration.ofSeconds(1));
     every(Bounds.NONE);
     pause(null, null);
     advance(34);
@@ -307,7 +307,7 @@ class PauseTest {
 
   @Test
   void theBacklogWaitsForOpenOccurrencesUnderEveryOverlapPolicy() {
-    simulation.receiver = _ -> new SimulatedCourier.Answer(200, Duration.ofSeconds(65));
+    simulation.receiver = _ -> new SimulatedCourier.Response(200, Duration.ofSeconds(65));
     for (Overlap overlap : List.of(Overlap.SKIP, Overlap.REPLACE, Overlap.QUEUE)) {
       Policies policies = new Policies(Misfire.FIRE_LAST, overlap, Guarantee.AT_LEAST_ONCE);
       Instant anchor = simulation.now().minusSeconds(59);
@@ -326,10 +326,10 @@ class PauseTest {
 
   @Test
   void anOccurrenceThatIsBeingSkippedIsNotCalledWhenAPauseBringsItBack() {
-    simulation.receiver = _ -> new SimulatedCourier.Answer(200, Duration.ofSeconds(9));
+    simulation.receiver = _ -> new SimulatedCourier.Response(200, Duration.ofSeconds(9));
     every(Bounds.NONE);
     advance(17);
-    simulation.fate = () -> new Simulation.LogFate(true, true, Duration.ofMillis(1_500));
+    simulation.logBehavior = () -> new Simulation.LogBehavior(true, true, Duration.ofMillis(1_500));
     advance(1);
     // When the second call is due, the log hasn't applied these or the first call's result yet.
     simulation.post(new Command.PauseJob(new JobId("r"), null, List.of(), null));

@@ -21,7 +21,7 @@ import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.store.QueueStore.Load;
-import io.scheduleddb.testkit.simulation.SimulatedCourier.Answer;
+import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,7 +42,7 @@ class QueueTest {
   @BeforeEach
   void boot() {
     simulation = new Simulation(directory, 1);
-    simulation.receiver = _ -> new Answer(200, SECOND);
+    simulation.receiver = _ -> new Response(200, SECOND);
     simulation.advance(SECOND);
   }
 
@@ -118,7 +118,7 @@ class QueueTest {
   void aQueuedAttemptNeverStartsEarly() {
     set(concurrency(1));
     simulation.receiver =
-        call -> new Answer(call.job().value().equals("failing") ? 503 : 200, SECOND);
+        call -> new Response(call.job().value().equals("failing") ? 503 : 200, SECOND);
     create("failing", 10, mail());
     advanceTo(11);
     simulation.advance(Duration.ofMillis(100));
@@ -179,12 +179,12 @@ class QueueTest {
   void aPauseAlsoStopsReleasedOccurrences() {
     set(concurrency(1));
     create(2, 10, mail());
-    simulation.receiver = _ -> new Answer(503, SECOND);
+    simulation.receiver = _ -> new Response(503, SECOND);
     advanceTo(11);
     pause(true);
     advanceTo(60);
     assertEquals(1, simulation.deliveries().size());
-    simulation.receiver = _ -> new Answer(200, SECOND);
+    simulation.receiver = _ -> new Response(200, SECOND);
     pause(false);
     advanceTo(70);
     assertEquals(List.of("job-0", "job-1", "job-0"), delivered());
@@ -193,7 +193,7 @@ class QueueTest {
   @Test
   void changedLimitsApplyImmediately() {
     set(concurrency(1));
-    simulation.receiver = _ -> new Answer(200, Duration.ofSeconds(20));
+    simulation.receiver = _ -> new Response(200, Duration.ofSeconds(20));
     create(10, 10, mail());
     advanceTo(15);
     assertEquals(1, simulation.deliveries().size());
@@ -208,7 +208,7 @@ class QueueTest {
   @Test
   void onePriorityLevelEqualsTenSecondsOfWaiting() {
     set(concurrency(1));
-    simulation.receiver = _ -> new Answer(200, Duration.ofSeconds(30));
+    simulation.receiver = _ -> new Response(200, Duration.ofSeconds(30));
     create("first", 10, mail());
     create("patient", 11, new QueuePlacement("mail", 4, null));
     create("usual", 15, mail());
@@ -220,7 +220,7 @@ class QueueTest {
 
   @Test
   void jobsWithOneKeyRunInOrderOfScheduledTime() {
-    simulation.receiver = _ -> new Answer(200, Duration.ofSeconds(5));
+    simulation.receiver = _ -> new Response(200, Duration.ofSeconds(5));
     create("c", 12, keyed("k"));
     create("a", 10, keyed("k"));
     create("b", 11, keyed("k"));
@@ -234,7 +234,7 @@ class QueueTest {
   @Test
   void anOccurrenceKeepsItsKeyUntilItsOutcome() {
     simulation.receiver =
-        delivery -> new Answer(delivery.attempt() == 1 ? 503 : 200, Duration.ofMillis(5));
+        delivery -> new Response(delivery.attempt() == 1 ? 503 : 200, Duration.ofMillis(5));
     create("a", 10, keyed("k"));
     create("b", 10, keyed("k"));
     advanceTo(30);
@@ -261,7 +261,7 @@ class QueueTest {
     create("free", 10, keyed("other"));
     advanceTo(15);
     simulation.crash();
-    simulation.receiver = _ -> new Answer(200, SECOND);
+    simulation.receiver = _ -> new Response(200, SECOND);
     advanceTo(44);
     assertEquals(List.of("a", "free"), delivered());
     advanceTo(50);
@@ -348,7 +348,7 @@ class QueueTest {
   void aQueuedJobCanBeCancelledPausedAndDeleted() {
     set(concurrency(1));
     Policies policies = new Policies(Misfire.FIRE_LAST, Overlap.SKIP, Guarantee.AT_LEAST_ONCE);
-    simulation.receiver = _ -> new Answer(200, Duration.ofSeconds(20));
+    simulation.receiver = _ -> new Response(200, Duration.ofSeconds(20));
     create("first", 9, mail());
     create("cancelled", 10, mail());
     create("deleted", 10, mail());
@@ -378,7 +378,7 @@ class QueueTest {
     advanceTo(12);
     assertEquals(1, load().waiting());
     simulation.apply(new Command.PauseJob(new JobId("r"), null, List.of()));
-    simulation.receiver = _ -> new Answer(200, SECOND);
+    simulation.receiver = _ -> new Response(200, SECOND);
     pause(false);
     advanceTo(15);
     assertEquals(List.of(Outcome.COMPLETED), simulation.outcomes("r"));
@@ -425,7 +425,7 @@ class QueueTest {
   @Test
   void aPausedJobGetsAnotherOccurrenceForOneMissedInTheQueue() {
     set(concurrency(1));
-    simulation.receiver = _ -> new Answer(200, Duration.ofSeconds(25));
+    simulation.receiver = _ -> new Response(200, Duration.ofSeconds(25));
     Policies policies =
         new Policies(Misfire.SKIP, Overlap.ALLOW, Guarantee.AT_LEAST_ONCE, Duration.ofSeconds(12));
     Bounds twice = new Bounds(null, null, 2);
@@ -437,11 +437,11 @@ class QueueTest {
     simulation.apply(new Command.TriggerJob(id, in(21), null, null, null, List.of()));
     advanceTo(34);
     // The pause is logged right after the first call ends, when the second occurrence is too old.
-    simulation.fate = () -> new Simulation.LogFate(true, true, Duration.ofSeconds(2));
+    simulation.logBehavior = () -> new Simulation.LogBehavior(true, true, Duration.ofSeconds(2));
     advanceTo(36);
     simulation.post(new Command.PauseJob(id, null, List.of()));
     simulation.settle();
-    simulation.fate = () -> Simulation.LogFate.SMOOTH;
+    simulation.logBehavior = () -> Simulation.LogBehavior.IMMEDIATE;
     advanceTo(100);
     assertEquals(
         List.of(Outcome.COMPLETED, Outcome.MISSED, Outcome.COMPLETED), simulation.outcomes("r"));
@@ -479,10 +479,10 @@ class QueueTest {
     Command.CreateJob job = JobSamples.every("r", Duration.ofSeconds(10), in(0), skip, Bounds.NONE);
     simulation.apply(JobSamples.in(mail(), job));
     advanceTo(9);
-    simulation.fate = () -> new Simulation.LogFate(true, true, Duration.ofSeconds(2));
+    simulation.logBehavior = () -> new Simulation.LogBehavior(true, true, Duration.ofSeconds(2));
     simulation.post(new Command.TriggerJob(new JobId("r"), in(9), null, null, null, List.of()));
     simulation.settle();
-    simulation.fate = () -> Simulation.LogFate.SMOOTH;
+    simulation.logBehavior = () -> Simulation.LogBehavior.IMMEDIATE;
     advanceTo(15);
     assertEquals(List.of(in(11).plusMillis(1)), simulation.arrivals("r"));
     assertEquals(List.of(Outcome.COMPLETED, Outcome.SKIPPED), simulation.outcomes("r"));

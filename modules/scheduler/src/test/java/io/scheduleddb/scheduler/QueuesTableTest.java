@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.log.Command;
-import io.scheduleddb.testkit.simulation.SimulatedCourier.Answer;
+import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,7 +82,7 @@ class QueuesTableTest {
     for (int i = 0; i < rows.size(); i++) {
       Path place = Files.createDirectory(directory.resolve("" + i));
       try (Simulation simulation = new Simulation(place, 1)) {
-        simulation.receiver = _ -> new Answer(200, Duration.ofSeconds(10));
+        simulation.receiver = _ -> new Response(200, Duration.ofSeconds(10));
         simulation.advance(Duration.ofSeconds(1));
         simulation.apply(new Command.PutQueue(queue(rows.get(i)[1]), false));
         Matcher job = JOB.matcher(rows.get(i)[2]);

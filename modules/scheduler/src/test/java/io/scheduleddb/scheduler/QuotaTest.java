@@ -27,7 +27,7 @@ import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.store.StoredSize;
 import io.scheduleddb.scheduler.statemachine.SchedulerStateMachine;
-import io.scheduleddb.testkit.simulation.SimulatedCourier.Answer;
+import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -188,7 +188,7 @@ class QuotaTest {
   @Test
   void theOldestHistoryIsPurgedToKeepRoomForNewJobs() {
     // Failures, because EarlyPurgeTest covers the successes, which are purged sooner.
-    simulation.receiver = _ -> new Answer(400, Duration.ofMillis(20));
+    simulation.receiver = _ -> new Response(400, Duration.ofMillis(20));
     limitBytes(20_000);
     simulation.apply(JobSamples.every("team/a", Duration.ofSeconds(30), in(30)));
     simulation.apply(JobSamples.every("team/b", Duration.ofSeconds(30), in(30)));
@@ -269,7 +269,7 @@ class QuotaTest {
     simulation.shortage = "the disk is full";
     simulation.receiver =
         call ->
-            new Answer(
+            new Response(
                 call.target().url().startsWith(DONE) && simulation.now().isBefore(in(180))
                     ? 500
                     : 200,

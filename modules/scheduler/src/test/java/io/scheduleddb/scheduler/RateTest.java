@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.log.Command;
-import io.scheduleddb.testkit.simulation.SimulatedCourier.Answer;
+import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,14 +34,14 @@ class RateTest {
       simulation.advance(SECOND);
       simulation.apply(new Command.PutQueue(new Queue("mail", rate, 0, 1, false, null), false));
       simulation.connecting = Duration.ofMillis(90);
-      simulation.fate =
-          () -> new Simulation.LogFate(true, true, Duration.ofMillis(random.nextInt(15)));
+      simulation.logBehavior =
+          () -> new Simulation.LogBehavior(true, true, Duration.ofMillis(random.nextInt(15)));
       simulation.receiver =
           _ -> {
             seen.add(simulation.now().plusMillis(random.nextInt(40)));
             // A few calls need a new connection.
             simulation.connecting = Duration.ofMillis(random.nextInt(9) == 0 ? 90 : 1);
-            return new Answer(200, Duration.ofMillis(5));
+            return new Response(200, Duration.ofMillis(5));
           };
       for (int i = 0; i < jobs; i++) {
         simulation.apply(

@@ -50,7 +50,7 @@ class RedeliveryTest {
   @BeforeEach
   void boot() {
     simulation = new Simulation(directory, 1);
-    simulation.receiver = _ -> new SimulatedCourier.Answer(status, Duration.ofSeconds(1));
+    simulation.receiver = _ -> new SimulatedCourier.Response(status, Duration.ofSeconds(1));
     simulation.advance(Duration.ofMillis(500));
   }
 
@@ -160,7 +160,7 @@ class RedeliveryTest {
     status = 200;
     simulation.receiver =
         delivery ->
-            new SimulatedCourier.Answer(200, Duration.ofSeconds(delivery.attempt() > 1 ? 30 : 3));
+            new SimulatedCourier.Response(200, Duration.ofSeconds(delivery.attempt() > 1 ? 30 : 3));
     advance(8);
     redeliver("r", in(10), null);
     advance(60);
@@ -250,8 +250,9 @@ class RedeliveryTest {
     simulation.receiver =
         delivery ->
             delivery.due().equals(in(1))
-                ? new SimulatedCourier.Answer(410, Duration.ofSeconds(3))
-                : new SimulatedCourier.Answer(status, Duration.ofMillis(5), Duration.ofSeconds(9));
+                ? new SimulatedCourier.Response(410, Duration.ofSeconds(3))
+                : new SimulatedCourier.Response(
+                    status, Duration.ofMillis(5), Duration.ofSeconds(9));
     status = 429;
     redeliver("a", in(1), null);
     simulation.ask(jobs -> jobs.replace(JobSamples.draft("a", in(6)), Precondition.none()));

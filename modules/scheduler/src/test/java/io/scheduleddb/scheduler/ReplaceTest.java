@@ -28,7 +28,7 @@ import io.scheduleddb.api.schema.JobInterval;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.api.schema.JobValues;
 import io.scheduleddb.api.service.JobService;
-import io.scheduleddb.scheduler.Simulation.LogFate;
+import io.scheduleddb.scheduler.Simulation.LogBehavior;
 import io.scheduleddb.testkit.simulation.SimulatedCourier;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -101,7 +101,7 @@ class ReplaceTest {
   /// that only waited.
   @Test
   void anUncertainCallIsNotSkippedAfterItsJobGetsAKey() {
-    simulation.receiver = _ -> new SimulatedCourier.Answer(200, seconds(20));
+    simulation.receiver = _ -> new SimulatedCourier.Response(200, seconds(20));
     QueuePlacement placement = new QueuePlacement(null, 5, "account");
     simulation.apply(JobSamples.in(placement, JobSamples.once("first", in(5))));
     every(10, Misfire.FIRE_LAST);
@@ -119,7 +119,7 @@ class ReplaceTest {
   /// It was called while its queue had no limits, and has been in two queues since.
   @Test
   void anUncertainCallIsNotSkippedAfterItsJobChangesQueues() {
-    simulation.receiver = _ -> new SimulatedCourier.Answer(200, seconds(20));
+    simulation.receiver = _ -> new SimulatedCourier.Response(200, seconds(20));
     QueuePlacement mail = new QueuePlacement("mail", 5, null);
     QueuePlacement sms = new QueuePlacement("sms", 5, null);
     replace(JobSamples.draft("r", seconds(10), in(0), mail));
@@ -155,7 +155,7 @@ class ReplaceTest {
 
   @Test
   void startsAtAnInstantAtWhichTheOldScheduleWaitedForAnEarlierOccurrence() {
-    simulation.receiver = _ -> new SimulatedCourier.Answer(200, seconds(12));
+    simulation.receiver = _ -> new SimulatedCourier.Response(200, seconds(12));
     Policies policies = new Policies(Misfire.FIRE_LAST, Overlap.QUEUE, Guarantee.AT_LEAST_ONCE);
     simulation.apply(JobSamples.every("r", seconds(10), in(0), policies, Bounds.NONE));
     simulation.advance(seconds(19));
@@ -265,11 +265,11 @@ class ReplaceTest {
 
   @Test
   void aCallInFlightKeepsItsTargetAndItsRetryUsesTheNewOne() {
-    simulation.receiver = _ -> new SimulatedCourier.Answer(503, seconds(3));
+    simulation.receiver = _ -> new SimulatedCourier.Response(503, seconds(3));
     every(10, Misfire.FIRE_LAST);
     simulation.advance(seconds(10));
     replace(100, 0);
-    simulation.receiver = _ -> new SimulatedCourier.Answer(200, Duration.ofMillis(1));
+    simulation.receiver = _ -> new SimulatedCourier.Response(200, Duration.ofMillis(1));
     simulation.advance(seconds(10));
     assertEquals(List.of("http://receiver.test/r", NEW), urls());
     assertEquals(List.of(in(10)), dues());
@@ -281,7 +281,7 @@ class ReplaceTest {
   void noCallUsesTheOldSpecAfterTheReply() {
     every(10, Misfire.FIRE_LAST);
     simulation.advance(Duration.ofMillis(8_500));
-    simulation.fate = () -> new LogFate(true, true, seconds(2));
+    simulation.logBehavior = () -> new LogBehavior(true, true, seconds(2));
     Command.CreateJob job =
         JobSamples.every("r", seconds(10), in(3), JobSamples.RECURRING, Bounds.NONE);
     var reply =
@@ -292,7 +292,7 @@ class ReplaceTest {
     assertEquals(List.of(), simulation.deliveries(), "held from the proposal on");
     simulation.advance(seconds(2));
     assertTrue(reply.isDone());
-    simulation.fate = () -> LogFate.SMOOTH;
+    simulation.logBehavior = () -> LogBehavior.IMMEDIATE;
     simulation.advance(seconds(4));
     assertEquals(List.of(in(13)), simulation.arrivals("r"));
   }
@@ -313,7 +313,7 @@ class ReplaceTest {
   @Test
   void anInstantThatTheLeaderHasStartedIsNotScheduledAgain() {
     every(10, Misfire.FIRE_LAST);
-    simulation.receiver = _ -> new SimulatedCourier.Answer(200, seconds(5));
+    simulation.receiver = _ -> new SimulatedCourier.Response(200, seconds(5));
     simulation.advance(seconds(9));
     Command.CreateJob job =
         JobSamples.every("r", seconds(5), in(5), JobSamples.RECURRING, Bounds.NONE);
@@ -327,7 +327,7 @@ class ReplaceTest {
 
   @Test
   void aWaitingOccurrenceStartsWhenTheNewPolicyAllows() {
-    simulation.receiver = _ -> new SimulatedCourier.Answer(200, seconds(60));
+    simulation.receiver = _ -> new SimulatedCourier.Response(200, seconds(60));
     Policies queue = new Policies(Misfire.FIRE_LAST, Overlap.QUEUE, Guarantee.AT_LEAST_ONCE);
     simulation.apply(JobSamples.every("r", seconds(10), in(0), queue, Bounds.NONE));
     simulation.advance(seconds(22));
@@ -367,7 +367,7 @@ class ReplaceTest {
   void aOneTimeJobFinishesWithItsLastOccurrence() {
     simulation.receiver =
         call ->
-            new SimulatedCourier.Answer(
+            new SimulatedCourier.Response(
                 200, call.target().url().equals(NEW) ? seconds(1) : seconds(9));
     simulation.apply(JobSamples.once("a", in(2)));
     simulation.advance(seconds(2));
@@ -427,7 +427,7 @@ class ReplaceTest {
   void jobsMovedToAnotherHostReleaseTheirPermitToTheNextEntry(@TempDir Path other) {
     simulation.close();
     simulation = new Simulation(other, 1, 1024, 1);
-    simulation.receiver = _ -> new SimulatedCourier.Answer(200, seconds(4));
+    simulation.receiver = _ -> new SimulatedCourier.Response(200, seconds(4));
     simulation.advance(seconds(1));
     simulation.apply(JobSamples.once("first", in(2)));
     List<String> moved = List.of("a", "b", "c");

@@ -114,7 +114,7 @@ class RescheduleTest {
 
   @Test
   void aRevivedJobReturnsToItsUnfinishedPause() {
-    simulation.receiver = _ -> new SimulatedCourier.Answer(200, Duration.ofSeconds(3));
+    simulation.receiver = _ -> new SimulatedCourier.Response(200, Duration.ofSeconds(3));
     simulation.apply(
         JobSamples.every("last", TEN, in(0), JobSamples.RECURRING, new Bounds(null, null, 1)));
     JobId last = new JobId("last");
@@ -156,7 +156,7 @@ class RescheduleTest {
 
   @Test
   void doesNotMoveAnOccurrenceInFlight() {
-    simulation.receiver = _ -> new SimulatedCourier.Answer(200, Duration.ofSeconds(3));
+    simulation.receiver = _ -> new SimulatedCourier.Response(200, Duration.ofSeconds(3));
     simulation.advance(Duration.ofSeconds(10));
     assertStale(in(10), in(40));
     assertEquals(List.of(in(10)), simulation.arrivals("r"));

@@ -20,7 +20,7 @@ import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.api.telemetry.Telemetry;
 import io.scheduleddb.storage.SqliteJobStore;
 import io.scheduleddb.storage.StorageOptions;
-import io.scheduleddb.testkit.simulation.SimulatedCourier.Answer;
+import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -160,7 +160,7 @@ class RestorationTest {
   /// Makes each call take ten seconds, so that at the time of the backup, one is in flight and the
   /// others are waiting.
   private void slowly() {
-    old.receiver = _ -> new Answer(200, Duration.ofSeconds(10));
+    old.receiver = _ -> new Response(200, Duration.ofSeconds(10));
   }
 
   private static void expectUnknown(Simulation restored, String... jobs) {

@@ -11,7 +11,7 @@ import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.scheduler.RestoreForecast.Group;
 import io.scheduleddb.scheduler.RestoreForecast.Kind;
-import io.scheduleddb.testkit.simulation.SimulatedCourier.Answer;
+import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,7 +40,7 @@ class RestoreForecastTest {
   void aPausedRestoreDeliversNothingUntilResumedAndThenWhatWasForecast() {
     LogPosition restored;
     try (Simulation old = new Simulation(directory, 1)) {
-      old.receiver = _ -> new Answer(503, Duration.ofMillis(3), Duration.ofMinutes(1));
+      old.receiver = _ -> new Response(503, Duration.ofMillis(3), Duration.ofMinutes(1));
       old.apply(JobSamples.once("retrying", in(1)));
       old.apply(JobSamples.once("overdue", in(30)));
       old.apply(JobSamples.once("future", in(900)));

@@ -9,7 +9,7 @@ import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.service.Explanation;
-import io.scheduleddb.testkit.simulation.SimulatedCourier.Answer;
+import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -51,8 +51,8 @@ class RetryAfterTest {
     simulation.receiver =
         delivery ->
             delivery.job().value().equals("first") && delivery.attempt() == 1
-                ? new Answer(status, Duration.ZERO, retryAfter)
-                : new Answer(200, Duration.ofMillis(3));
+                ? new Response(status, Duration.ZERO, retryAfter)
+                : new Response(200, Duration.ofMillis(3));
   }
 
   private void advanceTo(int second) {

@@ -18,7 +18,7 @@ import io.scheduleddb.api.job.QueuePlacement;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.IdempotencyKey;
 import io.scheduleddb.api.log.Precondition;
-import io.scheduleddb.testkit.simulation.SimulatedCourier.Answer;
+import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,8 +34,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// "Retry now", and how a job shows that it is retrying.
 class RetryNowTest {
-  private static final Answer FAILS = new Answer(503, Duration.ofMillis(3), Duration.ofMinutes(30));
-  private static final Answer SUCCEEDS = new Answer(200, Duration.ofMillis(3));
+  private static final Response FAILS =
+      new Response(503, Duration.ofMillis(3), Duration.ofMinutes(30));
+  private static final Response SUCCEEDS = new Response(200, Duration.ofMillis(3));
 
   @TempDir Path directory;
   private Simulation simulation;
@@ -134,7 +135,7 @@ class RetryNowTest {
   @Test
   void anAttemptInFlightIsNotStartedTwice() {
     failOnce();
-    simulation.receiver = _ -> new Answer(200, Duration.ofSeconds(3));
+    simulation.receiver = _ -> new Response(200, Duration.ofSeconds(3));
     retry(null);
     advance(1);
     assertTrue(refusal().endsWith("an attempt is in flight"));
@@ -147,8 +148,8 @@ class RetryNowTest {
     failOnce();
     Instant due = Objects.requireNonNull(pending()).nextAttemptAt();
     simulation.advance(Duration.between(simulation.now(), due.minusMillis(100)));
-    simulation.receiver = _ -> new Answer(200, Duration.ofSeconds(3));
-    simulation.fate = () -> new Simulation.LogFate(true, true, Duration.ofMillis(500));
+    simulation.receiver = _ -> new Response(200, Duration.ofSeconds(3));
+    simulation.logBehavior = () -> new Simulation.LogBehavior(true, true, Duration.ofMillis(500));
     simulation.post(new Command.RetryJob(new JobId("a"), null, List.of()));
     advance(60);
     assertEquals(List.of(1, 2), attempts());
@@ -167,7 +168,7 @@ class RetryNowTest {
 
   @Test
   void aPausedQueueStillHoldsTheRetry() {
-    simulation.receiver = _ -> new Answer(500, Duration.ofMillis(3), Duration.ofMinutes(30));
+    simulation.receiver = _ -> new Response(500, Duration.ofMillis(3), Duration.ofMinutes(30));
     simulation.apply(JobSamples.in(new QueuePlacement("q", 0, "key"), JobSamples.once("a", in(1))));
     advance(20);
     simulation.apply(new Command.PauseQueue("q", true, null));

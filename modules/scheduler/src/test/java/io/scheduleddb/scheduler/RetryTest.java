@@ -16,7 +16,7 @@ import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
-import io.scheduleddb.testkit.simulation.SimulatedCourier.Answer;
+import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,7 +48,7 @@ class RetryTest {
   /// Makes the receiver respond with 503 until `back`.
   private void awayUntil(Instant back) {
     simulation.receiver =
-        _ -> new Answer(simulation.now().isBefore(back) ? 503 : 200, Duration.ofMillis(3));
+        _ -> new Response(simulation.now().isBefore(back) ? 503 : 200, Duration.ofMillis(3));
   }
 
   private void create(JobDraft draft) {
@@ -106,7 +106,7 @@ class RetryTest {
   void anOccurrenceIsTriedUntilShortlyBeforeTheNext() {
     simulation.receiver =
         call ->
-            new Answer(
+            new Response(
                 simulation.now().isBefore(call.due().plusSeconds(50 * 60)) ? 503 : 200,
                 Duration.ofMillis(3));
     create(HOUR);
@@ -119,8 +119,8 @@ class RetryTest {
     simulation.receiver =
         call ->
             call.attempt() < 5
-                ? new Answer(503, Duration.ofMillis(3))
-                : new Answer(0, Duration.ofSeconds(30));
+                ? new Response(503, Duration.ofMillis(3))
+                : new Response(0, Duration.ofSeconds(30));
     create(Duration.ofMinutes(2));
     simulation.advance(HOUR);
     assertEquals(0, simulation.outcomes("r").stream().filter(Outcome.SKIPPED::equals).count());
@@ -132,7 +132,8 @@ class RetryTest {
 
   @Test
   void aJobChoosesWhichResponsesAreFinal() {
-    simulation.receiver = call -> new Answer(call.attempt() < 3 ? 404 : 503, Duration.ofMillis(3));
+    simulation.receiver =
+        call -> new Response(call.attempt() < 3 ? 404 : 503, Duration.ofMillis(3));
     create(JobSamples.draft("usual", in(5)));
     create(retrying(JobSamples.draft("rollout", in(5)), "404"));
     create(retrying(JobSamples.draft("more", in(5)), "default", "404"));
@@ -145,7 +146,8 @@ class RetryTest {
 
   @Test
   void aJobIsPausedByA410OnlyWhenThatIsFinal() {
-    simulation.receiver = call -> new Answer(call.attempt() < 3 ? 410 : 200, Duration.ofMillis(3));
+    simulation.receiver =
+        call -> new Response(call.attempt() < 3 ? 410 : 200, Duration.ofMillis(3));
     create(retrying(JobSamples.draft("r", MINUTE, in(0), Bounds.NONE), "410"));
     simulation.advance(MINUTE.multipliedBy(2));
     assertEquals(Outcome.COMPLETED, execution(60).outcome());
@@ -156,7 +158,7 @@ class RetryTest {
   void aRetryAfterResponseUsesNoAttempt() {
     simulation.receiver =
         call ->
-            new Answer(
+            new Response(
                 call.attempt() <= 20 ? 429 : call.attempt() == 21 ? 503 : 200,
                 Duration.ofMillis(3),
                 MINUTE);
@@ -171,7 +173,7 @@ class RetryTest {
 
   @Test
   void aSingleAttemptIsNotRetriedEvenWithRetryAfter() {
-    simulation.receiver = _ -> new Answer(429, Duration.ofMillis(3), MINUTE);
+    simulation.receiver = _ -> new Response(429, Duration.ofMillis(3), MINUTE);
     JobDraft draft = JobSamples.draft("r", in(5));
     create(draft.with(JobSchema.MAX_ATTEMPTS, 1L));
     simulation.advance(HOUR);
@@ -181,7 +183,7 @@ class RetryTest {
 
   @Test
   void retryAfterIsHonoredForADay() {
-    simulation.receiver = _ -> new Answer(429, Duration.ofMillis(3), HOUR);
+    simulation.receiver = _ -> new Response(429, Duration.ofMillis(3), HOUR);
     simulation.apply(JobSamples.once("r", in(5)));
     simulation.advance(HOUR.multipliedBy(30));
     assertEquals(List.of(Outcome.FAILED), simulation.outcomes("r"));
@@ -195,8 +197,8 @@ class RetryTest {
       simulation.receiver =
           _ ->
               simulation.now().isBefore(in(2 * 86_400))
-                  ? new Answer(503, Duration.ofMillis(3))
-                  : new Answer(200, Duration.ofSeconds(5));
+                  ? new Response(503, Duration.ofMillis(3))
+                  : new Response(200, Duration.ofSeconds(5));
       String id = "r" + minutes;
       create(JobSamples.draft(id, HOUR.multipliedBy(24), in(0), Bounds.NONE));
       simulation.sleep(Duration.between(simulation.now(), in(86_400 - 1)));

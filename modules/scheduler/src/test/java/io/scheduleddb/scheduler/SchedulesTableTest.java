@@ -46,7 +46,7 @@ class SchedulesTableTest {
       String id, Policies policies, Duration first, Duration outage, List<String> due) {
     try (Simulation simulation = new Simulation(directory.resolve(id), 1)) {
       simulation.advance(Duration.ofSeconds(1));
-      simulation.receiver = delivery -> answer(delivery, first);
+      simulation.receiver = delivery -> respond(delivery, first);
       simulation.apply(JobSamples.every("job", MINUTE, Simulation.START, policies, Bounds.NONE));
       simulation.advance(Duration.ofSeconds(29));
       if (!outage.isZero()) {
@@ -56,17 +56,17 @@ class SchedulesTableTest {
       simulation.advance(
           Duration.between(simulation.now(), Simulation.START.plusSeconds(60L * due.size() + 59)));
       for (int i = 0; i < due.size(); i++) {
-        assertEquals(due.get(i), told(simulation, i), id + ", occurrence " + i);
+        assertEquals(due.get(i), describeResult(simulation, i), id + ", occurrence " + i);
       }
     }
   }
 
-  private static SimulatedCourier.Answer answer(Courier.Delivery delivery, Duration first) {
+  private static SimulatedCourier.Response respond(Courier.Delivery delivery, Duration first) {
     boolean slow = delivery.due().equals(Simulation.START.plus(MINUTE));
-    return new SimulatedCourier.Answer(200, slow ? first : Duration.ofSeconds(1));
+    return new SimulatedCourier.Response(200, slow ? first : Duration.ofSeconds(1));
   }
 
-  private static String told(Simulation simulation, int index) {
+  private static String describeResult(Simulation simulation, int index) {
     Execution execution = simulation.ledger("job").get(index);
     String outcome = String.valueOf(execution.outcome()).toLowerCase(Locale.ROOT);
     if (execution.attempts().isEmpty()) {

@@ -173,7 +173,8 @@ class SecretTest {
   void a401IsRetriedOnlyIfTheCallHadAnAccessToken() {
     putQueueWithOAuth();
     simulation.receiver =
-        call -> new SimulatedCourier.Answer(call.attempt() == 1 ? 401 : 200, Duration.ofMillis(3));
+        call ->
+            new SimulatedCourier.Response(call.attempt() == 1 ? 401 : 200, Duration.ofMillis(3));
     createInQueue("inherited", 3, "http://a.test/hook");
     createInQueue("elsewhere", 3, "http://b.test/hook");
     createInQueue(

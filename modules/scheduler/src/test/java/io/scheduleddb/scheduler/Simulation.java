@@ -28,7 +28,7 @@ import io.scheduleddb.storage.StorageOptions;
 import io.scheduleddb.testkit.simulation.SchedulerFactory;
 import io.scheduleddb.testkit.simulation.SimulatedCluster;
 import io.scheduleddb.testkit.simulation.SimulatedCourier;
-import io.scheduleddb.testkit.simulation.SimulatedCourier.Answer;
+import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
 import io.scheduleddb.testkit.simulation.SimulatedLog;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -76,7 +76,7 @@ final class Simulation implements AutoCloseable {
   private Scheduler.Running scheduler;
 
   /// Chooses the response to a delivery; a null response never arrives.
-  SimulatedCourier.Receiver receiver = _ -> new Answer(200, Duration.ofMillis(3));
+  SimulatedCourier.Receiver receiver = _ -> new Response(200, Duration.ofMillis(3));
 
   /// Decrypts secrets. A change takes effect at the next start.
   SecretCipher cipher = SecretCipher.NONE;
@@ -97,15 +97,15 @@ final class Simulation implements AutoCloseable {
   Supplier<@Nullable ErrorType> connection = () -> null;
 
   /// Decides whether the next commands are appended, and when their entry is applied.
-  Supplier<LogFate> fate = () -> LogFate.SMOOTH;
+  Supplier<LogBehavior> logBehavior = () -> LogBehavior.IMMEDIATE;
 
   /// How the log treats a batch of commands.
   ///
   /// @param appended whether the log accepts the commands
   /// @param known whether the submitters learn the result
   /// @param delay the time from appending to applying
-  record LogFate(boolean appended, boolean known, Duration delay) {
-    static final LogFate SMOOTH = new LogFate(true, true, Duration.ZERO);
+  record LogBehavior(boolean appended, boolean known, Duration delay) {
+    static final LogBehavior IMMEDIATE = new LogBehavior(true, true, Duration.ZERO);
   }
 
   /// The limits of a simulated node.
@@ -339,12 +339,12 @@ final class Simulation implements AutoCloseable {
   /// Appends all waiting commands as one entry, and applies all entries.
   void applyLog() {
     while (!waiting.isEmpty() || !unapplied.isEmpty()) {
-      append(LogFate.SMOOTH);
+      append(LogBehavior.IMMEDIATE);
       applyEntries(Instant.MAX);
     }
   }
 
-  private boolean append(LogFate fate) {
+  private boolean append(LogBehavior logBehavior) {
     if (waiting.isEmpty()) {
       return false;
     }
@@ -352,16 +352,17 @@ final class Simulation implements AutoCloseable {
     waiting.clear();
     List<Command> commands =
         batch.stream().map(each -> stateMachine.prepare(each.command())).toList();
-    if (fate.appended()) {
+    if (logBehavior.appended()) {
       LogEntry entry =
           new LogEntry(new LogPosition(term, first + log.size()), now, commands, format);
       log.add(entry);
       Instant last = unapplied.isEmpty() ? now : unapplied.getLast().applyAt();
-      Instant at = now.plus(fate.delay());
+      Instant at = now.plus(logBehavior.delay());
       unapplied.add(
-          new Appended(entry, fate.known() ? batch : List.of(), at.isBefore(last) ? last : at));
+          new Appended(
+              entry, logBehavior.known() ? batch : List.of(), at.isBefore(last) ? last : at));
     }
-    if (!fate.appended() || !fate.known()) {
+    if (!logBehavior.appended() || !logBehavior.known()) {
       abandon(commands, batch);
     }
     return true;
@@ -390,7 +391,7 @@ final class Simulation implements AutoCloseable {
   /// when the scheduler must be stepped again.
   Instant settle() {
     Instant wake = scheduler.step(now);
-    while (append(waiting.isEmpty() ? LogFate.SMOOTH : fate.get())
+    while (append(waiting.isEmpty() ? LogBehavior.IMMEDIATE : logBehavior.get())
         || applyEntries(now)
         || courier.work()) {
       wake = scheduler.step(now);
@@ -423,7 +424,7 @@ final class Simulation implements AutoCloseable {
     store.close();
   }
 
-  private @Nullable Answer arrive(Courier.Delivery delivery) {
+  private @Nullable Response arrive(Courier.Delivery delivery) {
     deliveries.add(delivery);
     arrivals.computeIfAbsent(delivery.job().value(), _ -> new ArrayList<>()).add(now);
     return receiver.receive(delivery);

@@ -24,8 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 /// Recovery after the process, the log or a receiver has stalled or refused work.
 class StallTest {
   private static final Duration SECOND = Duration.ofSeconds(1);
-  private static final Simulation.LogFate REFUSED =
-      new Simulation.LogFate(false, false, Duration.ZERO);
+  private static final Simulation.LogBehavior REFUSED =
+      new Simulation.LogBehavior(false, false, Duration.ZERO);
 
   @TempDir Path directory;
 
@@ -64,7 +64,7 @@ class StallTest {
   @Test
   void deliversAnEntryAppliedAfterItsSlotEnded() {
     try (Simulation simulation = simulation(SECOND, 8)) {
-      simulation.fate = () -> new Simulation.LogFate(true, true, Duration.ofSeconds(6));
+      simulation.logBehavior = () -> new Simulation.LogBehavior(true, true, Duration.ofSeconds(6));
       var _ = simulation.submit(JobSamples.once("a", in(2)));
       simulation.advance(Duration.ofSeconds(30));
       assertEquals(1, simulation.arrivals("a").size());
@@ -74,7 +74,7 @@ class StallTest {
   @Test
   void keepsCallingAHostWhenItsNextWaitingEntryIsDropped() {
     try (Simulation simulation = simulation(Duration.ofSeconds(10), 1)) {
-      simulation.receiver = _ -> new SimulatedCourier.Answer(200, Duration.ofSeconds(12));
+      simulation.receiver = _ -> new SimulatedCourier.Response(200, Duration.ofSeconds(12));
       Policies skip = new Policies(Misfire.SKIP, Overlap.SKIP, Guarantee.AT_LEAST_ONCE);
       simulation.apply(JobSamples.once("a", in(2)));
       simulation.apply(JobSamples.create("b", new Schedule.Once(in(3)), in(3), skip, Bounds.NONE));
@@ -91,9 +91,9 @@ class StallTest {
       simulation.receiver =
           delivery ->
               delivery.due().equals(in(2))
-                  ? new SimulatedCourier.Answer(410, Duration.ofMillis(995))
-                  : new SimulatedCourier.Answer(200, Duration.ofMillis(3));
-      simulation.fate = () -> new Simulation.LogFate(true, true, Duration.ofMillis(10));
+                  ? new SimulatedCourier.Response(410, Duration.ofMillis(995))
+                  : new SimulatedCourier.Response(200, Duration.ofMillis(3));
+      simulation.logBehavior = () -> new Simulation.LogBehavior(true, true, Duration.ofMillis(10));
       Policies allow = new Policies(Misfire.FIRE_ALL, Overlap.ALLOW, Guarantee.AT_LEAST_ONCE);
       simulation.apply(JobSamples.every("r", SECOND, in(1), allow, Bounds.NONE));
       simulation.advance(Duration.ofSeconds(10));
@@ -108,15 +108,15 @@ class StallTest {
       simulation.apply(JobSamples.every("r", Duration.ofSeconds(5), in(1)));
       simulation.advance(Duration.ofMillis(4_999));
       boolean[] refused = {false};
-      simulation.fate =
+      simulation.logBehavior =
           () -> {
             boolean first = !refused[0];
             refused[0] = true;
-            return first ? REFUSED : Simulation.LogFate.SMOOTH;
+            return first ? REFUSED : Simulation.LogBehavior.IMMEDIATE;
           };
       simulation.advance(Duration.ofMillis(50));
       simulation.crash();
-      simulation.fate = () -> Simulation.LogFate.SMOOTH;
+      simulation.logBehavior = () -> Simulation.LogBehavior.IMMEDIATE;
       simulation.advance(Duration.ofSeconds(10));
       assertTrue(simulation.arrivals("r").contains(in(11)), "due after the crash");
     }
@@ -125,7 +125,7 @@ class StallTest {
   @Test
   void aResumeDoesNotExceedMaxOccurrences() {
     try (Simulation simulation = simulation(Duration.ofSeconds(10), 8)) {
-      simulation.receiver = _ -> new SimulatedCourier.Answer(200, Duration.ofSeconds(3));
+      simulation.receiver = _ -> new SimulatedCourier.Response(200, Duration.ofSeconds(3));
       simulation.apply(
           JobSamples.every(
               "r", Duration.ofSeconds(5), in(1), JobSamples.RECURRING, new Bounds(null, null, 1)));
@@ -173,13 +173,13 @@ class StallTest {
       simulation.advance(SECOND);
       simulation.sleep(SECOND);
       simulation.crash();
-      simulation.fate = () -> new Simulation.LogFate(true, true, Duration.ofMillis(50));
+      simulation.logBehavior = () -> new Simulation.LogBehavior(true, true, Duration.ofMillis(50));
       simulation.settle();
       var stopped = simulation.scheduler().stop();
       simulation.advance(SECOND);
       assertTrue(stopped.isDone());
       simulation.crash();
-      simulation.receiver = _ -> new SimulatedCourier.Answer(200, Duration.ofMillis(3));
+      simulation.receiver = _ -> new SimulatedCourier.Response(200, Duration.ofMillis(3));
       simulation.advance(Duration.ofSeconds(5));
       assertEquals(List.of(Outcome.UNKNOWN), simulation.outcomes("a"));
       assertEquals(List.of(Outcome.COMPLETED), simulation.outcomes("b"));

@@ -78,7 +78,7 @@ class SteppedSchedulerTest {
     }
 
     @Override
-    public void drain(Duration patience) {}
+    public void drain(Duration timeout) {}
 
     @Override
     public void close() {}

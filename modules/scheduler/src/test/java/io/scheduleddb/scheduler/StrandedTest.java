@@ -20,7 +20,7 @@ import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schedule.Schedule;
-import io.scheduleddb.testkit.checker.ToldEvents;
+import io.scheduleddb.testkit.checker.RecordedEvents;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -65,10 +65,10 @@ class StrandedTest {
     minutely("job", JobSamples.RECURRING);
     simulation.apply(JobSamples.every("other", Duration.ofMinutes(1), in(0)));
     MovingZone.forget();
-    try (ToldEvents told = new ToldEvents()) {
+    try (RecordedEvents recorded = new RecordedEvents()) {
       simulation.advance(Duration.ofSeconds(200));
-      assertEquals(List.of("job-paused"), told.names());
-      assertEquals(Map.of("job", "job"), told.events().getFirst().fields());
+      assertEquals(List.of("job-paused"), recorded.names());
+      assertEquals(Map.of("job", "job"), recorded.events().getFirst().fields());
     }
     assertEquals(List.of(in(60)), simulation.arrivals("job"));
     assertEquals(List.of(Outcome.COMPLETED), simulation.outcomes("job"));

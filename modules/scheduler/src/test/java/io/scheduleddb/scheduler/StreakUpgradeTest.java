@@ -9,7 +9,7 @@ import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.schedule.Bounds;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
-import io.scheduleddb.testkit.simulation.SimulatedCourier.Answer;
+import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,7 +30,7 @@ class StreakUpgradeTest {
     try (Simulation simulation = new Simulation(directory, 1)) {
       simulation.format = format;
       simulation.receiver =
-          call -> new Answer(call.due().equals(in(1)) ? 410 : 200, Duration.ofSeconds(5));
+          call -> new Response(call.due().equals(in(1)) ? 410 : 200, Duration.ofSeconds(5));
 
       // One-time jobs record no outcomes in their streak, but a 410 response pauses them.
       replace(simulation, JobSamples.draft("job", in(1)));

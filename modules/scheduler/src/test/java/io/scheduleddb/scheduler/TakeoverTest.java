@@ -83,11 +83,12 @@ class TakeoverTest {
         Telemetry.Store.NONE);
   }
 
-  private SimulatedCourier.@Nullable Answer receive(SimulatedNode node, Courier.Delivery delivery) {
+  private SimulatedCourier.@Nullable Response receive(
+      SimulatedNode node, Courier.Delivery delivery) {
     String job = delivery.job().value();
     arrivals.add(new Arrival(node.id(), job, Objects.requireNonNull(cluster).now()));
     boolean hangs = job.startsWith("hangs");
-    return hangs ? null : new SimulatedCourier.Answer(200, Duration.ofMillis(3));
+    return hangs ? null : new SimulatedCourier.Response(200, Duration.ofMillis(3));
   }
 
   @AfterEach

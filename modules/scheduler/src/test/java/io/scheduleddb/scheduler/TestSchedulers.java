@@ -82,8 +82,8 @@ public final class TestSchedulers implements SchedulerFactory {
     }
 
     @Override
-    public CompletableFuture<byte[]> answerHelper(byte[] message) {
-      return scheduler.answerHelper(message);
+    public CompletableFuture<byte[]> respondToDelegate(byte[] message) {
+      return scheduler.respondToDelegate(message);
     }
 
     @Override

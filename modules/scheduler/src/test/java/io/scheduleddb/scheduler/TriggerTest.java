@@ -97,7 +97,7 @@ class TriggerTest {
 
   @Test
   void theOverlapPolicyAppliesUnlessOverridden() {
-    simulation.receiver = _ -> new SimulatedCourier.Answer(200, seconds(30));
+    simulation.receiver = _ -> new SimulatedCourier.Response(200, seconds(30));
     every(10, Overlap.SKIP);
     simulation.advance(seconds(10));
     Instant skipped = trigger("r", null).due();
@@ -124,7 +124,7 @@ class TriggerTest {
   /// evaluates both.
   @Test
   void isNotSkippedWhenItMayHaveBeenCalled() {
-    simulation.receiver = _ -> new SimulatedCourier.Answer(200, seconds(5));
+    simulation.receiver = _ -> new SimulatedCourier.Response(200, seconds(5));
     every(10, Overlap.SKIP);
     simulation.apply(new Command.PauseJob(new JobId("r"), null, List.of()));
     simulation.advance(seconds(10));
@@ -151,11 +151,11 @@ class TriggerTest {
 
   @Test
   void aFinishedJobIsDeliveredAgain() {
-    simulation.receiver = _ -> new SimulatedCourier.Answer(404, Duration.ofMillis(1));
+    simulation.receiver = _ -> new SimulatedCourier.Response(404, Duration.ofMillis(1));
     simulation.apply(JobSamples.once("a", in(1)));
     simulation.advance(seconds(1));
     assertEquals(JobStatus.FAILED, simulation.job("a").status());
-    simulation.receiver = _ -> new SimulatedCourier.Answer(200, Duration.ofMillis(1));
+    simulation.receiver = _ -> new SimulatedCourier.Response(200, Duration.ofMillis(1));
     assertEquals(JobStatus.PENDING, trigger("a", null).job().status());
     simulation.advance(seconds(1));
     assertEquals(JobStatus.COMPLETED, simulation.job("a").status());
@@ -177,7 +177,7 @@ class TriggerTest {
 
   @Test
   void aCallInFlightContinuesAndAnotherIsMade() {
-    simulation.receiver = _ -> new SimulatedCourier.Answer(200, seconds(5));
+    simulation.receiver = _ -> new SimulatedCourier.Response(200, seconds(5));
     simulation.apply(JobSamples.once("a", in(2)));
     simulation.advance(seconds(1));
     trigger("a", null);

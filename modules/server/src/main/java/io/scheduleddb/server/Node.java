@@ -291,7 +291,7 @@ final class Node implements AutoCloseable {
         whole.connect(
             replicator, courier, disk, tracing, secretKeys.cipher(), replicator.exchange());
     replicator.verifyWith(verifier::verifyInBackground);
-    replicator.answerCalls(scheduler::answerHelper);
+    replicator.serveCalls(scheduler::respondToDelegate);
     replicator.handOverWhen(scheduler::isSettled);
     DispatchLoop loop = new DispatchLoop(scheduler, clock, failStop);
     loop.start();

@@ -98,9 +98,9 @@ class BadInputTest {
   /// Sends a request and also validates the exchange against the OpenAPI file.
   private static HttpResponse<String> send(HttpRequest request)
       throws IOException, InterruptedException {
-    HttpResponse<String> answer = client.send(request, HttpResponse.BodyHandlers.ofString());
-    assertEquals(List.of(), contract.objections(request, answer));
-    return answer;
+    HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
+    assertEquals(List.of(), contract.objections(request, response));
+    return response;
   }
 
   private static HttpResponse<String> send(String method, String path, String body)
@@ -178,12 +178,13 @@ class BadInputTest {
   void rejectsAnInvalidJob(String pointer, String fields) throws Exception {
     String soon = java.time.Instant.now().plusSeconds(60).toString();
     String before = get("/jobs") + get("/slots?from=2026-01-01T00:00:00Z&to=2026-01-02T00:00:00Z");
-    HttpResponse<String> answer =
+    HttpResponse<String> response =
         post("{" + fields.replace("+1m", soon).strip() + "," + CALL + "}");
-    assertEquals(400, answer.statusCode(), answer.body());
+    assertEquals(400, response.statusCode(), response.body());
     assertEquals(
-        "application/problem+json", answer.headers().firstValue("Content-Type").orElse(""));
-    assertTrue(answer.body().contains("\"pointer\":\"" + pointer.strip() + "\""), answer.body());
+        "application/problem+json", response.headers().firstValue("Content-Type").orElse(""));
+    assertTrue(
+        response.body().contains("\"pointer\":\"" + pointer.strip() + "\""), response.body());
     assertEquals(
         before, get("/jobs") + get("/slots?from=2026-01-01T00:00:00Z&to=2026-01-02T00:00:00Z"));
   }
@@ -214,10 +215,10 @@ class BadInputTest {
   @Test
   void movesAOneTimeJobByADelay() throws Exception {
     post("{\"id\":\"moved\",\"timestamp\":\"2099-01-01T00:00:00Z\"," + CALL + "}");
-    HttpResponse<String> answer = send("PATCH", "/jobs/moved", "{\"delay\":\"24h\"}");
-    assertEquals(200, answer.statusCode(), answer.body());
+    HttpResponse<String> response = send("PATCH", "/jobs/moved", "{\"delay\":\"24h\"}");
+    assertEquals(200, response.statusCode(), response.body());
     String year = Instant.now().plus(Duration.ofHours(24)).toString().substring(0, 4);
-    assertTrue(answer.body().contains("\"timestamp\":\"" + year), answer.body());
+    assertTrue(response.body().contains("\"timestamp\":\"" + year), response.body());
     assertEquals(204, send("DELETE", "/jobs/moved", "").statusCode());
   }
 

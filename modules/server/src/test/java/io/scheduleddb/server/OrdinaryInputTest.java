@@ -135,9 +135,9 @@ class OrdinaryInputTest {
             .header("Content-Type", "application/json")
             .POST(BodyPublishers.ofString(job))
             .build();
-    HttpResponse<String> answer = client.send(request, BodyHandlers.ofString());
-    assertEquals(200, answer.statusCode(), answer.body());
-    assertTrue(answer.body().contains(expected), answer.body());
+    HttpResponse<String> response = client.send(request, BodyHandlers.ofString());
+    assertEquals(200, response.statusCode(), response.body());
+    assertTrue(response.body().contains(expected), response.body());
   }
 
   @Test

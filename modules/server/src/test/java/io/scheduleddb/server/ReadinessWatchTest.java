@@ -3,7 +3,7 @@ package io.scheduleddb.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.scheduleddb.server.ReadinessWatch.Readiness;
-import io.scheduleddb.testkit.checker.ToldEvents;
+import io.scheduleddb.testkit.checker.RecordedEvents;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -11,13 +11,13 @@ import org.junit.jupiter.api.Test;
 
 /// Checks that a node logs each change of readiness or capacity in one line.
 class ReadinessWatchTest {
-  private final ToldEvents told = new ToldEvents();
+  private final RecordedEvents recorded = new RecordedEvents();
   private Readiness readiness = new Readiness(List.of("member"), "2 more nodes", null);
   private String shortage = "";
 
   @AfterEach
   void close() {
-    told.close();
+    recorded.close();
   }
 
   private ReadinessWatch watch() {
@@ -38,13 +38,14 @@ class ReadinessWatchTest {
     watch.look();
     readiness = new Readiness(List.of(), null, null);
     watch.look();
-    assertEquals(List.of("not-ready", "ready", "not-ready", "not-ready", "ready"), told.names());
+    assertEquals(
+        List.of("not-ready", "ready", "not-ready", "not-ready", "ready"), recorded.names());
     assertEquals(
         Map.of("checks", "member", "waiting_for", "2 more nodes"),
-        told.events().getFirst().fields());
+        recorded.events().getFirst().fields());
     assertEquals(
         Map.of("checks", "leader,working", "trouble", "there is no leader"),
-        told.events().get(2).fields());
+        recorded.events().get(2).fields());
   }
 
   @Test
@@ -56,7 +57,7 @@ class ReadinessWatchTest {
       shortage = now;
       watch.look();
     }
-    assertEquals(List.of("ready", "full", "room-again"), told.names());
-    assertEquals(Map.of("limit", "81 %"), told.events("full").getFirst().fields());
+    assertEquals(List.of("ready", "full", "room-again"), recorded.names());
+    assertEquals(Map.of("limit", "81 %"), recorded.events("full").getFirst().fields());
   }
 }

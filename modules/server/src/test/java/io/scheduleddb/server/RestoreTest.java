@@ -226,7 +226,7 @@ class RestoreTest {
     assertEquals("0123456789abcdef".repeat(4), none.configuration(variable).operatorToken());
   }
 
-  private static String url(@Nullable String said, String host) {
-    return NodeUrl.of(said, new Configuration.Address(host, 8080), false).toString();
+  private static String url(@Nullable String given, String host) {
+    return NodeUrl.of(given, new Configuration.Address(host, 8080), false).toString();
   }
 }

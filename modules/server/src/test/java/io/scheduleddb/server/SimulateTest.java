@@ -271,20 +271,20 @@ class SimulateTest {
     CountDownLatch end = new CountDownLatch(1);
     var first =
         CompletableFuture.supplyAsync(() ->
-            scratch.lend(store -> {
+            scratch.withStore(store -> {
               begun.countDown();
               await(end);
               return store.applied().index();
             }));
     begun.await();
     ProblemException busy =
-        assertThrows(ProblemException.class, () -> scratch.lend(store -> store));
+        assertThrows(ProblemException.class, () -> scratch.withStore(store -> store));
     assertEquals(Problem.Kind.UNAVAILABLE, busy.problem().kind());
     end.countDown();
     assertEquals(-1L, first.get().longValue());
     assertFalse(Files.exists(folder));
-    assertThrows(IllegalStateException.class, () -> scratch.lend(SimulateTest::broken));
-    assertEquals(-1L, scratch.lend(store -> store.applied().index()).longValue());
+    assertThrows(IllegalStateException.class, () -> scratch.withStore(SimulateTest::broken));
+    assertEquals(-1L, scratch.withStore(store -> store.applied().index()).longValue());
   }
 
   private static Object broken(Object store) {

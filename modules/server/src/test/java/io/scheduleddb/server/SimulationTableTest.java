@@ -64,9 +64,9 @@ class SimulationTableTest {
                 .header("Content-Type", "application/json")
                 .POST(BodyPublishers.ofString(body(row[2].replace("`", ""))))
                 .build();
-        var answer = client.send(request, BodyHandlers.ofString());
-        assertEquals(List.of(), contract.objections(request, answer));
-        assertEquals(row[3], told(answer.body()), row[1]);
+        var response = client.send(request, BodyHandlers.ofString());
+        assertEquals(List.of(), contract.objections(request, response));
+        assertEquals(row[3], describeResult(response.body()), row[1]);
       }
     }
   }
@@ -85,16 +85,16 @@ class SimulationTableTest {
         + "}";
   }
 
-  private static String told(String json) {
-    Map<String, @Nullable Object> answer = Json.object(json);
-    StringJoiner told = new StringJoiner(", ");
-    for (Map<String, @Nullable Object> each : Json.objects(answer, "occurrences")) {
+  private static String describeResult(String json) {
+    Map<String, @Nullable Object> response = Json.object(json);
+    StringJoiner describeResult = new StringJoiner(", ");
+    for (Map<String, @Nullable Object> each : Json.objects(response, "occurrences")) {
       String local = String.valueOf(each.get("local_time")).substring(11, 16);
       int calls = ((List<?>) each.getOrDefault("called_at", List.of())).size();
       Object outcome = each.getOrDefault("outcome", "open");
-      told.add(local + " " + outcome + (calls < 2 ? "" : " (" + calls + " calls)"));
+      describeResult.add(local + " " + outcome + (calls < 2 ? "" : " (" + calls + " calls)"));
     }
-    Object status = Json.child(answer, "job").get("status");
-    return "paused".equals(status) ? told + ", then paused" : told.toString();
+    Object status = Json.child(response, "job").get("status");
+    return "paused".equals(status) ? describeResult + ", then paused" : describeResult.toString();
   }
 }

@@ -129,7 +129,7 @@ final class OpenDatabase {
 
   private void makeDurable() {
     DatabaseFiles.sync(log());
-    readers.lend(idle -> {
+    readers.withSession(idle -> {
       if (!longReads.running()) {
         idle.checkpoint();
       }

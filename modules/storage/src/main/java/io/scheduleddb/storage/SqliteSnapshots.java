@@ -91,21 +91,21 @@ public final class SqliteSnapshots implements Snapshots {
 
   @Override
   public Copy open() {
-    return lend(downloads, "other nodes are downloading the store", this::fresh);
+    return acquireCopy(downloads, "other nodes are downloading the store", this::fresh);
   }
 
   @Override
   public Copy backup(BackupLabel label) {
-    return lend(backups, "another backup is being made or downloaded", () -> own(label));
+    return acquireCopy(backups, "another backup is being made or downloaded", () -> own(label));
   }
 
-  private Copy lend(Semaphore permits, String busyMessage, Supplier<SharedImage> making) {
+  private Copy acquireCopy(Semaphore permits, String busyMessage, Supplier<SharedImage> making) {
     if (!permits.tryAcquire()) {
       throw new ProblemException(Problem.Kind.UNAVAILABLE, busyMessage);
     }
     boolean lent = false;
     try {
-      Copy copy = new Lent(making.get(), permits);
+      Copy copy = new AcquiredCopy(making.get(), permits);
       lent = true;
       return copy;
     } finally {
@@ -254,12 +254,12 @@ public final class SqliteSnapshots implements Snapshots {
     }
   }
 
-  private final class Lent implements Copy {
+  private final class AcquiredCopy implements Copy {
     private final SharedImage made;
     private final Semaphore permits;
     private boolean closed;
 
-    Lent(SharedImage made, Semaphore permits) {
+    AcquiredCopy(SharedImage made, Semaphore permits) {
       this.made = made;
       this.permits = permits;
     }

@@ -14,7 +14,7 @@ record RequestSpan(Span span) implements Tracing.Request {
   }
 
   @Override
-  public void answered(int status) {
+  public void responded(int status) {
     span.setAttribute(SpanAttributes.STATUS, (long) status);
     if (status >= 500) {
       span.setAttribute(SpanAttributes.ERROR, Integer.toString(status));

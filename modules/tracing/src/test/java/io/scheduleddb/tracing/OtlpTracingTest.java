@@ -50,7 +50,7 @@ class OtlpTracingTest {
   void aRequestContinuesTheTraceOfItsCaller() {
     Tracing.Request request =
         tracing.request("GET", "/jobs/{id}", "/jobs/job-1", TracingSamples.CALLER);
-    request.answered(404);
+    request.responded(404);
     CollectedSpan span = only("GET /jobs/{id}");
     assertEquals(TracingSamples.CALLER.trace(), span.trace());
     assertEquals(TracingSamples.CALLER.span(), span.parent());
@@ -65,7 +65,7 @@ class OtlpTracingTest {
 
   @Test
   void aServerErrorMarksTheSpanAsFailed() {
-    tracing.request("POST", "/jobs", "/jobs", null).answered(503);
+    tracing.request("POST", "/jobs", "/jobs", null).responded(503);
     CollectedSpan span = only("POST /jobs");
     assertTrue(span.failed());
     assertEquals("503", span.attribute("error.type"));
@@ -90,7 +90,7 @@ class OtlpTracingTest {
           proposal.applied(new LogPosition(5, 77), Duration.ofNanos(1_000));
           proposal.ended(null);
         });
-    request.answered(201);
+    request.responded(201);
     CollectedSpan propose = only("propose");
     CollectedSpan apply = only("apply");
     assertTrue(propose.isChildOf(only("POST /jobs")));
@@ -133,7 +133,7 @@ class OtlpTracingTest {
             TracingSamples.ENTRY,
             TracingSamples.GRANT.fence(),
             granting.context());
-    TraceContext told = Objects.requireNonNull(sending.context());
+    TraceContext propagated = Objects.requireNonNull(sending.context());
     sending.ended(TracingSamples.result(200, null));
     CollectedSpan grant = only("grant");
     CollectedSpan deliver = only("deliver");
@@ -147,8 +147,9 @@ class OtlpTracingTest {
     assertEquals(TracingSamples.CALLER.span(), deliver.links().get(1).span());
     assertEquals("request", deliver.links().get(1).attributes().get("scheduled_db.link"));
     assertEquals("", deliver.parent());
-    assertEquals(List.of(deliver.trace(), deliver.id()), List.of(told.trace(), told.span()));
-    assertTrue(told.isSampled());
+    assertEquals(
+        List.of(deliver.trace(), deliver.id()), List.of(propagated.trace(), propagated.span()));
+    assertTrue(propagated.isSampled());
     assertDescribed(deliver);
   }
 
@@ -224,7 +225,7 @@ class OtlpTracingTest {
       assertEquals(called, Objects.requireNonNull(request.context()).isSampled());
       Tracing.Granting granting = sampled.granting(1, 1);
       assertEquals(begun, Objects.requireNonNull(granting.context()).isSampled());
-      request.answered(200);
+      request.responded(200);
       granting.granted(TracingSamples.GRANT);
     }
     assertEquals((called ? 1 : 0) + (begun ? 1 : 0), collector.spans().size());

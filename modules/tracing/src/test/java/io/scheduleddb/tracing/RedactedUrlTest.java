@@ -20,8 +20,8 @@ class RedactedUrlTest {
     "http://a/p#frag,http://a/p",
     "http://my_service:8080/x,http://my_service:8080/x",
   })
-  void redactsSecrets(String url, String told) {
-    assertEquals(told, Objects.requireNonNull(RedactedUrl.of(url)).url());
+  void redactsSecrets(String url, String expected) {
+    assertEquals(expected, Objects.requireNonNull(RedactedUrl.of(url)).url());
   }
 
   @Test

@@ -34,15 +34,16 @@ class UnavailableCollectorTest {
 
   @Test
   void aRejectedExportIsLoggedWithItsStatus() throws Exception {
-    try (Collector collector = new Collector().answering(401)) {
-      List<String> told = new CopyOnWriteArrayList<>();
-      Handler listening = listening(told);
+    try (Collector collector = new Collector().responding(401)) {
+      List<String> logged = new CopyOnWriteArrayList<>();
+      Handler listening = listening(logged);
       LOG.addHandler(listening);
       OtlpTracing tracing = TracingSamples.tracing(collector.url());
       tracing.granting(1, 1).granted(TracingSamples.GRANT);
       tracing.close();
-      Await.until(TIMEOUT, () -> !told.isEmpty(), () -> "nothing was logged");
-      assertEquals(List.of("1 spans were lost in total: the collector returned status 401"), told);
+      Await.until(TIMEOUT, () -> !logged.isEmpty(), () -> "nothing was logged");
+      assertEquals(
+          List.of("1 spans were lost in total: the collector returned status 401"), logged);
       LOG.removeHandler(listening);
     }
   }
@@ -123,8 +124,8 @@ class UnavailableCollectorTest {
 
   @Test
   void anUnavailableCollectorIsLoggedOnceAMinuteAndDoesNotDelayShutdown() throws Exception {
-    List<String> told = new CopyOnWriteArrayList<>();
-    Handler listening = listening(told);
+    List<String> logged = new CopyOnWriteArrayList<>();
+    Handler listening = listening(logged);
     LOG.addHandler(listening);
     Slow exporter = new Slow();
     exporter.fails = true;
@@ -140,18 +141,19 @@ class UnavailableCollectorTest {
     long start = System.nanoTime();
     queue.close();
     assertTrue(System.nanoTime() - start < Duration.ofSeconds(1).toNanos());
-    assertEquals(1, told.size(), told.toString());
+    assertEquals(1, logged.size(), logged.toString());
     assertTrue(
-        told.getFirst().contains("512 spans were lost") && told.getFirst().contains("gone fishing"),
-        told.toString());
+        logged.getFirst().contains("512 spans were lost")
+            && logged.getFirst().contains("gone fishing"),
+        logged.toString());
     LOG.removeHandler(listening);
   }
 
-  private static Handler listening(List<String> told) {
+  private static Handler listening(List<String> logged) {
     return new Handler() {
       @Override
       public void publish(LogRecord record) {
-        told.add(new SimpleFormatter().formatMessage(record));
+        logged.add(new SimpleFormatter().formatMessage(record));
       }
 
       @Override

@@ -149,7 +149,7 @@ final class Endpoints {
         Endpoint.free("/health/live", probes::live),
         Endpoint.free("/health/ready", probes::ready),
         Endpoint.free("/health/started", probes::started),
-        Endpoint.free("/metrics", metrics::answer).needing(Permission.METRICS),
+        Endpoint.free("/metrics", metrics::respond).needing(Permission.METRICS),
         Endpoint.get("/debug/cluster", Set.of(), HealthEndpoints::cluster)
             .needing(Permission.OVERVIEW),
         Endpoint.free("/cluster/self", ClusterEndpoints::self),
@@ -165,6 +165,6 @@ final class Endpoints {
         Endpoint.cluster("GET", "/admin/tz-impact", paged, ZoneEndpoints::look),
         Endpoint.cluster(
             "POST", "/admin/tz-impact/apply", Set.of("cursor", "limit"), ZoneEndpoints::apply),
-        Endpoint.free("/openapi.yaml", OpenApiEndpoint::answer));
+        Endpoint.free("/openapi.yaml", OpenApiEndpoint::respond));
   }
 }

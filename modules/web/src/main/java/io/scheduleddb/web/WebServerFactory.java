@@ -95,11 +95,15 @@ final class WebServerFactory {
   /// Builds the response to a request that Helidon rejects before routing.
   private static DirectHandler.TransportResponse refused(
       RequestHandler handler, Status status, String detail) {
-    ApiResponse answer = ProblemWriter.transport(status, detail);
-    handler.meters().decided(answer);
-    var response = DirectHandler.TransportResponse.builder().status(answer.status());
+    ApiResponse apiResponse = ProblemWriter.transport(status, detail);
+    handler.meters().decided(apiResponse);
+    var response = DirectHandler.TransportResponse.builder().status(apiResponse.status());
     handler.common().forEach(response::header);
-    return response.header(answer.type()).keepAlive(false).entity(answer.body().toBytes()).build();
+    return response
+        .header(apiResponse.type())
+        .keepAlive(false)
+        .entity(apiResponse.body().toBytes())
+        .build();
   }
 
   /// Describes the error and names the exceeded limit, which Helidon's own messages omit.

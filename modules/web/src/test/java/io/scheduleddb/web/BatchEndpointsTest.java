@@ -59,7 +59,7 @@ final class BatchEndpointsTest {
 
   @Test
   void returnsOneResultPerJobInOrder() {
-    var answer =
+    var response =
         server.post(
             "/jobs/batch",
             " [ "
@@ -69,7 +69,7 @@ final class BatchEndpointsTest {
                 + ","
                 + job("c")
                 + "]\n");
-    assertEquals(200, answer.statusCode(), answer.body());
+    assertEquals(200, response.statusCode(), response.body());
     assertEquals(
         "{\"results\":["
             + stored(0, 201, "a")
@@ -81,16 +81,16 @@ final class BatchEndpointsTest {
             + ","
             + stored(3, 201, "c")
             + "],\"created\":2,\"existing\":1,\"refused\":1}",
-        answer.body());
+        response.body());
   }
 
   @Test
   void matchesTheExampleInTheManual() throws IOException {
     String page = Files.readString(Path.of("../../docs/batches.md"));
-    var answer = lines(between(page, "<<'EOF'\n", "EOF"));
+    var response = lines(between(page, "<<'EOF'\n", "EOF"));
     assertEquals(
         between(page, "```json\n", "```").replaceAll("\n *", "").replaceAll(NEXT_DUE, ""),
-        answer.body().replaceAll(NEXT_DUE, ""));
+        response.body().replaceAll(NEXT_DUE, ""));
   }
 
   private static String between(String text, String begin, String end) {
@@ -100,23 +100,23 @@ final class BatchEndpointsTest {
 
   @Test
   void acceptsJobsWithoutAUrl() {
-    var answer =
+    var response =
         server.post("/jobs/batch", "[{\"id\":\"a\",\"timestamp\":\"2030-01-01T00:00:00Z\"}]");
-    assertEquals(200, answer.statusCode(), answer.body());
-    assertTrue(answer.body().contains(stored(0, 201, "a")), answer.body());
+    assertEquals(200, response.statusCode(), response.body());
+    assertTrue(response.body().contains(stored(0, 201, "a")), response.body());
   }
 
   @Test
   void readsOneJobPerLine() {
-    var answer = lines(job("a") + "\r\n\n  \n" + job("b") + "\n{\"id\":\n");
-    assertEquals(200, answer.statusCode(), answer.body());
+    var response = lines(job("a") + "\r\n\n  \n" + job("b") + "\n{\"id\":\n");
+    assertEquals(200, response.statusCode(), response.body());
     assertTrue(
-        answer
+        response
             .body()
             .startsWith("{\"results\":[" + stored(0, 201, "a") + "," + stored(1, 201, "b")));
-    assertTrue(answer.body().contains("\"pointer\":\"/2\""), answer.body());
+    assertTrue(response.body().contains("\"pointer\":\"/2\""), response.body());
     assertTrue(
-        answer.body().endsWith("\"created\":2,\"existing\":0,\"refused\":1}"), answer.body());
+        response.body().endsWith("\"created\":2,\"existing\":0,\"refused\":1}"), response.body());
   }
 
   /// PowerShell writes UTF-16, and concatenated files each keep their own byte-order mark.
@@ -127,13 +127,13 @@ final class BatchEndpointsTest {
           List.of("[" + job("a") + "," + job("b") + "]", job("a") + "\n\uFEFF" + job("b"))) {
         server.scheduling.jobs.clear();
         String type = body.startsWith("[") ? "application/json" : "application/x-ndjson";
-        var answer =
+        var response =
             server.send(
                 server
                     .request("/jobs/batch")
                     .header("Content-Type", type)
                     .POST(BodyPublishers.ofByteArray(("\uFEFF" + body).getBytes(charset))));
-        assertTrue(answer.body().contains("\"created\":2"), answer.body());
+        assertTrue(response.body().contains("\"created\":2"), response.body());
       }
     }
     assertEquals(200, server.create("\uFEFF" + job("a")).statusCode());
@@ -141,8 +141,8 @@ final class BatchEndpointsTest {
 
   @Test
   void detectsAnArraySentAsNdjson() {
-    var answer = lines("\n[" + job("a") + ",\n" + job("b") + "]\n");
-    assertTrue(answer.body().contains("\"created\":2"), answer.body());
+    var response = lines("\n[" + job("a") + ",\n" + job("b") + "]\n");
+    assertTrue(response.body().contains("\"created\":2"), response.body());
     var array = server.post("/jobs/batch", job("a") + "\n" + job("b"));
     assertTrue(array.body().contains("application/x-ndjson with one job per line"), array.body());
   }
@@ -168,15 +168,15 @@ final class BatchEndpointsTest {
 
   @Test
   void aDryRunStoresNothing() {
-    var answer = server.post("/jobs/batch?dry_run=true", "[" + job("a") + ",7]");
-    assertEquals(200, answer.statusCode());
+    var response = server.post("/jobs/batch?dry_run=true", "[" + job("a") + ",7]");
+    assertEquals(200, response.statusCode());
     assertTrue(
-        answer
+        response
             .body()
             .startsWith("{\"results\":[{\"index\":0,\"status\":200,\"id\":\"a\",\"next_due\":"),
-        answer.body());
+        response.body());
     assertTrue(
-        answer
+        response
             .body()
             .contains("{\"pointer\":\"/1\",\"detail\":\"the body must be a JSON object\"}"));
     assertEquals(0, server.scheduling.jobs.size());
@@ -205,18 +205,18 @@ final class BatchEndpointsTest {
   void readsABodyThatIsTooLargeForMemory() {
     String space = " ".repeat(500_000);
     String array = "[" + job("a") + "," + space + job("b") + space + "," + job("c") + "]";
-    var answer = server.post("/jobs/batch", array);
-    assertTrue(answer.body().contains("\"created\":3"), answer.body());
-    answer = lines(job("d") + "\n" + space + "\n" + job("e"));
-    assertTrue(answer.body().contains("\"created\":2"), answer.body());
+    var response = server.post("/jobs/batch", array);
+    assertTrue(response.body().contains("\"created\":3"), response.body());
+    response = lines(job("d") + "\n" + space + "\n" + job("e"));
+    assertTrue(response.body().contains("\"created\":2"), response.body());
   }
 
   @Test
   void acceptsAtMostTenThousandJobs() {
     String many = IntStream.range(0, 10_001).mapToObj(_ -> "7").collect(Collectors.joining(","));
-    var answer = server.post("/jobs/batch", "[" + many + "]");
-    assertEquals(413, answer.statusCode());
-    assertTrue(answer.body().contains("limit of 10000 jobs"), answer.body());
+    var response = server.post("/jobs/batch", "[" + many + "]");
+    assertEquals(413, response.statusCode());
+    assertTrue(response.body().contains("limit of 10000 jobs"), response.body());
     assertEquals(200, server.post("/jobs/batch", "[" + many.substring(2) + "]").statusCode());
   }
 
@@ -275,12 +275,12 @@ final class BatchEndpointsTest {
 
   @Test
   void rejectsUnsupportedContentTypes() {
-    var answer =
+    var response =
         server.send(
             server
                 .request("/jobs/batch")
                 .header("Content-Type", "text/csv")
                 .POST(BodyPublishers.ofString("a")));
-    assertEquals(415, answer.statusCode());
+    assertEquals(415, response.statusCode());
   }
 }

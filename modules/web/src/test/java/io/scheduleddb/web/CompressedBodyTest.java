@@ -56,9 +56,9 @@ final class CompressedBodyTest {
   void limitsTheDecompressedSize() throws IOException {
     byte[] blanks = new byte[50 << 20];
     Arrays.fill(blanks, (byte) ' ');
-    HttpResponse<String> answer = post("/jobs", "gzip", gzip(blanks));
-    assertEquals(413, answer.statusCode());
-    assertTrue(answer.body().contains("1048576 bytes"), answer.body());
+    HttpResponse<String> response = post("/jobs", "gzip", gzip(blanks));
+    assertEquals(413, response.statusCode());
+    assertTrue(response.body().contains("1048576 bytes"), response.body());
   }
 
   @Test
@@ -70,9 +70,9 @@ final class CompressedBodyTest {
     byte[] compressed = gzip(job);
     for (byte[] bad :
         new byte[][] {job, new byte[] {31}, Arrays.copyOf(compressed, compressed.length - 9)}) {
-      HttpResponse<String> answer = post("/jobs", "gzip", bad);
-      assertEquals(400, answer.statusCode());
-      assertTrue(answer.body().contains("the body is not valid gzip"), answer.body());
+      HttpResponse<String> response = post("/jobs", "gzip", bad);
+      assertEquals(400, response.statusCode());
+      assertTrue(response.body().contains("the body is not valid gzip"), response.body());
     }
   }
 

@@ -47,10 +47,10 @@ final class ConditionalReadTest {
           1               | 200
           """)
   void returns304OnlyForACurrentTag(String tags, int status) {
-    HttpResponse<String> answer = read("/jobs/a", tags);
-    assertEquals(status, answer.statusCode());
-    assertEquals("\"1\"", answer.headers().firstValue("ETag").orElse(""));
-    assertEquals(status == 304, answer.body().isEmpty());
+    HttpResponse<String> response = read("/jobs/a", tags);
+    assertEquals(status, response.statusCode());
+    assertEquals("\"1\"", response.headers().firstValue("ETag").orElse(""));
+    assertEquals(status == 304, response.body().isEmpty());
   }
 
   @Test

@@ -205,14 +205,14 @@ final class CreateRefusalTest {
         GOOD.replaceFirst("\"timestamp\":\"[^\"]*\",?", row.field.equals("timestamp") ? "" : "$0")
             .replaceFirst(",?\"webhook_url\":.*", row.field.equals("webhook_url") ? "" : "$0");
     String body = "{" + others + (others.isEmpty() || others.endsWith(",") ? "" : ",");
-    var answer = server.create(body + '"' + row.field + "\":" + row.value + "}");
-    assertEquals(400, answer.statusCode(), answer.body());
+    var response = server.create(body + '"' + row.field + "\":" + row.value + "}");
+    assertEquals(400, response.statusCode(), response.body());
     assertEquals(
-        "application/problem+json", answer.headers().firstValue("Content-Type").orElse(""));
+        "application/problem+json", response.headers().firstValue("Content-Type").orElse(""));
     JsonBuffer pointer = new JsonBuffer().text(row.pointer);
     String text = new String(pointer.toBytes(), StandardCharsets.UTF_8);
-    assertTrue(answer.body().contains("{\"pointer\":" + text), answer.body());
-    assertTrue(answer.body().contains(row.detail), answer.body());
+    assertTrue(response.body().contains("{\"pointer\":" + text), response.body());
+    assertTrue(response.body().contains(row.detail), response.body());
     assertTrue(server.scheduling.drafts.isEmpty(), "the scheduler was asked");
   }
 
@@ -226,9 +226,9 @@ final class CreateRefusalTest {
   @ParameterizedTest
   @MethodSource("bodies")
   void refusesABadBody(List<String> row) {
-    var answer = server.create(row.getFirst());
-    assertEquals(400, answer.statusCode(), answer.body());
-    assertTrue(answer.body().contains(row.get(1)), answer.body());
+    var response = server.create(row.getFirst());
+    assertEquals(400, response.statusCode(), response.body());
+    assertTrue(response.body().contains(row.get(1)), response.body());
     assertTrue(server.scheduling.drafts.isEmpty(), "the scheduler was asked");
   }
 
@@ -261,38 +261,38 @@ final class CreateRefusalTest {
   void refusesBytesThatAreNotUtf8() {
     byte[] body = ("{" + GOOD + ",\"description\":\"?\"}").getBytes(StandardCharsets.UTF_8);
     body[body.length - 3] = (byte) 0xff;
-    var answer =
+    var response =
         server.send(
             server
                 .request("/jobs")
                 .header("Content-Type", "application/json")
                 .POST(BodyPublishers.ofByteArray(body)));
-    assertEquals(400, answer.statusCode());
-    assertTrue(answer.body().contains("UTF-8"), answer.body());
+    assertEquals(400, response.statusCode());
+    assertTrue(response.body().contains("UTF-8"), response.body());
   }
 
   @Test
   void reportsAllInvalidFieldsTogether() {
-    var answer =
+    var response =
         server.create(
             "{\"id\":1,\"retry\":{\"jitter\":2,\"max_attempts\":0},\"timeout\":\"x\","
                 + "\"queue\":\"q\"}");
     for (String pointer :
         List.of("/id", "/retry/jitter", "/retry/max_attempts", "/timeout", "/webhook_url")) {
-      assertTrue(answer.body().contains("\"pointer\":\"" + pointer + '"'), answer.body());
+      assertTrue(response.body().contains("\"pointer\":\"" + pointer + '"'), response.body());
     }
   }
 
   @Test
   void reportsAnInvalidUrlAsInvalidAndNotAsMissing() {
-    var answer = server.create("{\"timestamp\":1,\"webhook_url\":\"ftp://h\"}");
-    assertTrue(answer.body().contains("must begin with http://"), answer.body());
-    assertFalse(answer.body().contains("is required"), answer.body());
+    var response = server.create("{\"timestamp\":1,\"webhook_url\":\"ftp://h\"}");
+    assertTrue(response.body().contains("must begin with http://"), response.body());
+    assertFalse(response.body().contains("is required"), response.body());
   }
 
   @Test
   void refusesASecondIdempotencyKey() {
-    var answer =
+    var response =
         server.send(
             server
                 .request("/jobs")
@@ -300,16 +300,16 @@ final class CreateRefusalTest {
                 .header("Idempotency-Key", "a")
                 .header("Idempotency-Key", "b")
                 .POST(BodyPublishers.ofString("{" + GOOD + "}")));
-    assertEquals(400, answer.statusCode());
-    assertTrue(answer.body().contains("more than one Idempotency-Key"), answer.body());
+    assertEquals(400, response.statusCode());
+    assertTrue(response.body().contains("more than one Idempotency-Key"), response.body());
   }
 
   @Test
   void refusesABodyAboveTheLimitByLengthAndByChunks() {
     String large = "{" + GOOD + ",\"description\":\"" + "a".repeat(1 << 20) + "\"}";
-    var answer = server.create(large);
-    assertEquals(413, answer.statusCode());
-    assertTrue(answer.body().contains("1048576 bytes"), answer.body());
+    var response = server.create(large);
+    assertEquals(413, response.statusCode());
+    assertTrue(response.body().contains("1048576 bytes"), response.body());
     byte[] bytes = large.getBytes(StandardCharsets.UTF_8);
     var chunked =
         server.send(
@@ -325,13 +325,13 @@ final class CreateRefusalTest {
   void refusesOtherMediaTypes() {
     for (String type :
         List.of("text/plain", "application/xml", "application/json;charset=latin1")) {
-      var answer =
+      var response =
           server.send(
               server
                   .request("/jobs")
                   .header("Content-Type", type)
                   .POST(BodyPublishers.ofString("{" + GOOD + "}")));
-      assertEquals(415, answer.statusCode(), type);
+      assertEquals(415, response.statusCode(), type);
     }
   }
 }

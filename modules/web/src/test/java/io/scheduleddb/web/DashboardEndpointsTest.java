@@ -43,8 +43,8 @@ final class DashboardEndpointsTest {
     server.close();
   }
 
-  private static String header(HttpResponse<?> answer, String name) {
-    return answer.headers().firstValue(name).orElse("");
+  private static String header(HttpResponse<?> response, String name) {
+    return response.headers().firstValue(name).orElse("");
   }
 
   /// Bypasses the OpenAPI validation, because the file doesn't describe the dashboard.
@@ -84,11 +84,11 @@ final class DashboardEndpointsTest {
     for (Path file : files) {
       HttpRequest.Builder request =
           server.request("/ui/" + file.getFileName()).header("Accept-Encoding", "gzip");
-      HttpResponse<byte[]> answer = client.send(request.build(), BodyHandlers.ofByteArray());
-      assertEquals(200, answer.statusCode(), file.toString());
-      assertEquals("gzip", header(answer, "Content-Encoding"));
-      sum += answer.body().length;
-      request.header("If-None-Match", header(answer, "ETag"));
+      HttpResponse<byte[]> response = client.send(request.build(), BodyHandlers.ofByteArray());
+      assertEquals(200, response.statusCode(), file.toString());
+      assertEquals("gzip", header(response, "Content-Encoding"));
+      sum += response.body().length;
+      request.header("If-None-Match", header(response, "ETag"));
       assertEquals(304, client.send(request.build(), BodyHandlers.discarding()).statusCode());
     }
     assertTrue(sum <= MAX_BYTES, sum + " bytes");
@@ -106,12 +106,12 @@ final class DashboardEndpointsTest {
   void aSessionIsACookieThatOnlyOurPagesCanUse() {
     assertEquals(401, signIn("sdb_wrong").statusCode());
     assertFalse(server.get("/session").body().contains("scopes"));
-    HttpResponse<String> answer = signIn(ADMIN);
-    String cookie = header(answer, "Set-Cookie");
+    HttpResponse<String> response = signIn(ADMIN);
+    String cookie = header(response, "Set-Cookie");
     assertTrue(cookie.endsWith("; Path=/; HttpOnly; SameSite=Strict"), cookie);
     String sent = cookie.substring(0, cookie.indexOf(';'));
-    assertTrue(answer.body().contains("\"name\":\"administrator\""), answer.body());
-    assertTrue(answer.body().contains("\"manages_cluster\":true"), answer.body());
+    assertTrue(response.body().contains("\"name\":\"administrator\""), response.body());
+    assertTrue(response.body().contains("\"manages_cluster\":true"), response.body());
     assertEquals(200, server.send(server.request("/jobs").header("Cookie", sent)).statusCode());
     HttpRequest.Builder delete = server.request("/jobs/missing").header("Cookie", sent).DELETE();
     assertEquals(401, server.send(delete).statusCode(), "as if from another site");

@@ -31,9 +31,9 @@ final class Http10Test {
         .formatted(version, JOB.length(), headers, JOB);
   }
 
-  private static List<String> statuses(String answers) {
+  private static List<String> statuses(String responses) {
     return Pattern.compile("HTTP/1.1 (\\d+)")
-        .matcher(answers)
+        .matcher(responses)
         .results()
         .map(r -> r.group(1))
         .toList();
@@ -43,18 +43,18 @@ final class Http10Test {
   void respondsAndClosesWithOrWithoutAHost() throws IOException {
     for (String headers : List.of("", "Host: h\r\n", "Host:\r\nConnection: close\r\n")) {
       for (String path : List.of("/health/ready", "/metrics", "/jobs")) {
-        String answer = exchange("GET " + path + " HTTP/1.0\r\n" + headers + "\r\n");
-        assertTrue(answer.startsWith("HTTP/1.1 200"), answer);
-        assertTrue(answer.contains("Connection: close\r\n"), answer);
-        assertFalse(answer.contains("chunked"), answer);
+        String response = exchange("GET " + path + " HTTP/1.0\r\n" + headers + "\r\n");
+        assertTrue(response.startsWith("HTTP/1.1 200"), response);
+        assertTrue(response.contains("Connection: close\r\n"), response);
+        assertFalse(response.contains("chunked"), response);
       }
     }
   }
 
   @Test
   void acceptsABodyAndIgnoresExpect() throws IOException {
-    String answer = exchange(post("1.0", "Expect: 100-continue\r\n"));
-    assertEquals(List.of("201"), statuses(answer), answer);
+    String response = exchange(post("1.0", "Expect: 100-continue\r\n"));
+    assertEquals(List.of("201"), statuses(response), response);
   }
 
   @Test
@@ -73,15 +73,15 @@ final class Http10Test {
   void refusesATransferEncoding() throws IOException {
     String chunked =
         "POST /jobs HTTP/1.0\r\nContent-Type: application/json\r\nTransfer-Encoding: chunked\r\n\r\n";
-    String answer = exchange(chunked + "2\r\n{}\r\n0\r\n\r\n");
-    assertTrue(answer.startsWith("HTTP/1.1 505"), answer);
-    assertTrue(answer.contains("send Content-Length"), answer);
+    String response = exchange(chunked + "2\r\n{}\r\n0\r\n\r\n");
+    assertTrue(response.startsWith("HTTP/1.1 505"), response);
+    assertTrue(response.contains("send Content-Length"), response);
   }
 
   @Test
   void reportsOversizedHeaders() throws IOException {
-    String answer = exchange("GET /jobs HTTP/1.0\r\nX: " + "a".repeat(20_000) + "\r\n\r\n");
-    assertTrue(answer.startsWith("HTTP/1.1 400") && answer.contains("16384 bytes"), answer);
+    String response = exchange("GET /jobs HTTP/1.0\r\nX: " + "a".repeat(20_000) + "\r\n\r\n");
+    assertTrue(response.startsWith("HTTP/1.1 400") && response.contains("16384 bytes"), response);
   }
 
   @Test

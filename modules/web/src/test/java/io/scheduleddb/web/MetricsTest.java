@@ -58,7 +58,7 @@ final class MetricsTest {
     telemetry.log().leaderChanged();
     telemetry.store().committed(Duration.ofNanos(200_000));
     telemetry.store().checkpointed(Duration.ofMillis(30));
-    telemetry.link().asked(Telemetry.Answered.REFUSED);
+    telemetry.link().asked(Telemetry.RequestResult.REFUSED);
     expect(
         Map.ofEntries(
             Map.entry("scheduled_db_attempts_total{error_type=\"timeout\"}", 1.0),

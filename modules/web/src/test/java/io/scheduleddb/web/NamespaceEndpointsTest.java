@@ -48,9 +48,9 @@ final class NamespaceEndpointsTest {
   }
 
   private String body(String path) {
-    HttpResponse<String> answer = ask("GET", path, "");
-    assertEquals(200, answer.statusCode(), answer.body());
-    return answer.body();
+    HttpResponse<String> response = ask("GET", path, "");
+    assertEquals(200, response.statusCode(), response.body());
+    return response.body();
   }
 
   @Test

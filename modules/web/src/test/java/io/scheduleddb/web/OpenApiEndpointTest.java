@@ -46,15 +46,15 @@ final class OpenApiEndpointTest {
     for (Endpoint endpoint : EndpointTable.api()) {
       served.add(endpoint.route() + new TreeSet<>(endpoint.query()));
     }
-    Set<String> told = new TreeSet<>();
+    Set<String> documented = new TreeSet<>();
     for (String path : at("paths").keySet()) {
       for (String method : at("paths", path).keySet()) {
         if (!method.equals("parameters")) {
-          told.add(method.toUpperCase(Locale.ROOT) + " " + path + query(path, method));
+          documented.add(method.toUpperCase(Locale.ROOT) + " " + path + query(path, method));
         }
       }
     }
-    assertEquals(told, served);
+    assertEquals(documented, served);
   }
 
   @Test
@@ -62,10 +62,10 @@ final class OpenApiEndpointTest {
     for (String path : at("paths").keySet()) {
       for (String method : at("paths", path).keySet()) {
         if (!method.equals("parameters")) {
-          Set<String> told = at("paths", path, method, "responses").keySet();
+          Set<String> documented = at("paths", path, method, "responses").keySet();
           boolean body = at("paths", path, method).containsKey("requestBody");
-          assertTrue(!body || told.containsAll(Set.of("400", "413", "415")), path);
-          assertTrue(!path.contains("{") || told.contains("404"), path);
+          assertTrue(!body || documented.containsAll(Set.of("400", "413", "415")), path);
+          assertTrue(!path.contains("{") || documented.contains("404"), path);
         }
       }
     }

@@ -101,19 +101,19 @@ final class ProtocolTest {
             "GET /jobs HTTP/1.1\r\n\r\n",
             "GET /jobs HTTP/1.1\r\nHost: h\r\nX: " + large + "\r\n\r\n",
             "nonsense\r\n\r\n")) {
-      String answer = exchange(bad);
-      assertTrue(answer.startsWith("HTTP/1.1 4"), answer);
-      assertTrue(answer.contains("Scheduled-Db-Index: 42\r\n"), answer);
-      assertTrue(answer.contains("application/problem+json"), answer);
-      assertTrue(answer.contains("\"type\":\"/problems/"), answer);
+      String response = exchange(bad);
+      assertTrue(response.startsWith("HTTP/1.1 4"), response);
+      assertTrue(response.contains("Scheduled-Db-Index: 42\r\n"), response);
+      assertTrue(response.contains("application/problem+json"), response);
+      assertTrue(response.contains("\"type\":\"/problems/"), response);
     }
   }
 
   @Test
   void refusesABodyThatIsFarTooLargeWithoutReadingIt() throws IOException {
-    String answer = exchange(post("").replaceFirst("Length: \\d+", "Length: 99999999999"));
-    assertTrue(answer.startsWith("HTTP/1.1 413"), answer);
-    assertTrue(answer.contains("/problems/too-large"), answer);
+    String response = exchange(post("").replaceFirst("Length: \\d+", "Length: 99999999999"));
+    assertTrue(response.startsWith("HTTP/1.1 413"), response);
+    assertTrue(response.contains("/problems/too-large"), response);
   }
 
   @Test
@@ -134,8 +134,9 @@ final class ProtocolTest {
   @Test
   void rejectsOtherProtocolsImmediately() throws IOException {
     for (String other : List.of("\u0016\u0003\u0001\u0002", "GET(x /jobs HTTP/1.1\r\n\r\n", "{}")) {
-      String answer = exchange(other);
-      assertTrue(answer.startsWith("HTTP/1.1 400") && answer.contains("request line must"), answer);
+      String response = exchange(other);
+      assertTrue(
+          response.startsWith("HTTP/1.1 400") && response.contains("request line must"), response);
     }
   }
 
@@ -167,9 +168,9 @@ final class ProtocolTest {
     for (String type :
         List.of("application/x-www-form-urlencoded", "application/json;charset=latin1")) {
       HttpRequest.Builder post = server.request("/jobs").header("Content-Type", type);
-      var answer = server.send(post.POST(BodyPublishers.ofString(JOB)));
-      assertEquals(415, answer.statusCode());
-      assertTrue(answer.body().contains(", not " + type + "\""));
+      var response = server.send(post.POST(BodyPublishers.ofString(JOB)));
+      assertEquals(415, response.statusCode());
+      assertTrue(response.body().contains(", not " + type + "\""));
     }
   }
 
@@ -215,9 +216,9 @@ final class ProtocolTest {
           GET /jobs?label=ë:b HTTP/1.1~Host: h~Connection: close           | 400 | ?label: is not correctly
           """)
   void explainsAMalformedRequest(String request, int status, String why) throws IOException {
-    String answer = exchange(request.replace("~", "\r\n") + "\r\n\r\n");
-    assertTrue(answer.startsWith("HTTP/1.1 " + status) && answer.contains(why), answer);
-    assertTrue(answer.contains("/invalid-request"), answer);
+    String response = exchange(request.replace("~", "\r\n") + "\r\n\r\n");
+    assertTrue(response.startsWith("HTTP/1.1 " + status) && response.contains(why), response);
+    assertTrue(response.contains("/invalid-request"), response);
   }
 
   @Test

@@ -64,8 +64,8 @@ final class QueueEndpointsTest {
         "{\"name\":\"mail\",\"concurrency\":10,\"key_concurrency\":1,\"paused\":false,\"reason\":\"x\","
             + "\"waiting\":3,\"waiting_since\":\"2026-01-02T03:02:35.006Z\","
             + "\"held_until\":\"2026-01-02T03:05:00.000Z\",\"in_flight\":2}";
-    var answer = put("mail", shown);
-    assertEquals(201, answer.statusCode(), answer.body());
+    var response = put("mail", shown);
+    assertEquals(201, response.statusCode(), response.body());
   }
 
   @Test
@@ -105,10 +105,10 @@ final class QueueEndpointsTest {
           {"limit":7}                           | /limit           | not a known field
           """)
   void refusesABadFieldByItsPointer(String body, String pointer, String detail) {
-    var answer = put("mail", body);
-    assertEquals(400, answer.statusCode(), answer.body());
-    assertTrue(answer.body().contains("{\"pointer\":\"" + pointer + "\""), answer.body());
-    assertTrue(answer.body().contains(detail), answer.body());
+    var response = put("mail", body);
+    assertEquals(400, response.statusCode(), response.body());
+    assertTrue(response.body().contains("{\"pointer\":\"" + pointer + "\""), response.body());
+    assertTrue(response.body().contains(detail), response.body());
   }
 
   @Test

@@ -31,9 +31,9 @@ final class RedeliveryEndpointsTest {
     server.close();
   }
 
-  private void refuses(HttpResponse<String> answer, int status, String why) {
-    assertEquals(status, answer.statusCode(), answer.body());
-    assertTrue(answer.body().contains(why), answer.body());
+  private void refuses(HttpResponse<String> response, int status, String why) {
+    assertEquals(status, response.statusCode(), response.body());
+    assertTrue(response.body().contains(why), response.body());
   }
 
   @Test

@@ -182,7 +182,7 @@ public final class RunningServer implements AutoCloseable {
             streamsPages ? StreamedPages.of(services) : services,
             replicator,
             () -> STORAGE,
-            (topic, message) -> cluster.answer(topic, message),
+            (topic, message) -> cluster.respond(topic, message),
             cluster,
             () -> clock,
             calls));
@@ -223,10 +223,10 @@ public final class RunningServer implements AutoCloseable {
   public HttpResponse<String> send(HttpRequest.Builder builder) {
     try {
       HttpRequest request = builder.build();
-      HttpResponse<String> answer = client.send(request, RunningServer::withoutLastLineBreak);
-      assertEquals(List.of(), CONTRACT.objections(request, answer));
-      assertEquals(List.of(), surprises(request, answer));
-      return answer;
+      HttpResponse<String> response = client.send(request, RunningServer::withoutLastLineBreak);
+      assertEquals(List.of(), CONTRACT.objections(request, response));
+      assertEquals(List.of(), surprises(request, response));
+      return response;
     } catch (IOException e) {
       throw new IllegalStateException("no answer", e);
     } catch (InterruptedException e) {
@@ -235,8 +235,8 @@ public final class RunningServer implements AutoCloseable {
   }
 
   /// Jobs without a URL were added later, and only clients that create one see them.
-  private static List<String> surprises(HttpRequest request, HttpResponse<String> answer) {
-    return RELEASED.surprises(request, answer).stream()
+  private static List<String> surprises(HttpRequest request, HttpResponse<String> response) {
+    return RELEASED.surprises(request, response).stream()
         .filter(each -> !each.contains("required property 'webhook_"))
         .toList();
   }

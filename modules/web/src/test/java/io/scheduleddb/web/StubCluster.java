@@ -81,16 +81,16 @@ public final class StubCluster implements ClusterService, Snapshots {
     note("check");
   }
 
-  public CompletableFuture<byte[]> answer(PeerLink.Topic topic, byte[] message) {
+  public CompletableFuture<byte[]> respond(PeerLink.Topic topic, byte[] message) {
     RuntimeException thrown = refusal;
     if (thrown != null) {
       return CompletableFuture.failedFuture(thrown);
     }
-    byte[] answer = message.clone();
-    for (int i = 0; i < answer.length; i++) {
-      answer[i] += (byte) (topic.ordinal() + 1);
+    byte[] response = message.clone();
+    for (int i = 0; i < response.length; i++) {
+      response[i] += (byte) (topic.ordinal() + 1);
     }
-    return CompletableFuture.completedFuture(answer);
+    return CompletableFuture.completedFuture(response);
   }
 
   @Override

@@ -26,7 +26,7 @@ public final class StubReplicator implements Replicator {
           "n1", "n1~a", ClusterView.Role.LEADER, "n1~a", 3, 42, 42, MEMBERS, null, null);
 
   @Override
-  public CompletableFuture<Long> reached(long index, Duration patience) {
+  public CompletableFuture<Long> reached(long index, Duration timeout) {
     return index <= view.appliedIndex()
         ? CompletableFuture.completedFuture(index)
         : CompletableFuture.failedFuture(

@@ -64,7 +64,7 @@ public interface PeerLink extends AutoCloseable {
   /// a `ProblemException`.
   @FunctionalInterface
   interface Handler {
-    CompletableFuture<byte[]> answer(Topic topic, byte[] message);
+    CompletableFuture<byte[]> respond(Topic topic, byte[] message);
   }
 
   /// A node's request to become a member.

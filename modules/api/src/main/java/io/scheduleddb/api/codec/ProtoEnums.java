@@ -31,7 +31,7 @@ public record ProtoEnums<E extends Enum<E>>(List<E> constants) {
       new ProtoEnums<>(List.of(DstRules.Gap.RUN_AFTER, DstRules.Gap.SKIP));
   public static final ProtoEnums<DstRules.Overlap> DST_OVERLAP =
       new ProtoEnums<>(
-          List.of(DstRules.Overlap.UNSAID, DstRules.Overlap.ONCE, DstRules.Overlap.TWICE));
+          List.of(DstRules.Overlap.UNSPECIFIED, DstRules.Overlap.ONCE, DstRules.Overlap.TWICE));
   public static final ProtoEnums<Outcome> OUTCOME =
       new ProtoEnums<>(
           List.of(

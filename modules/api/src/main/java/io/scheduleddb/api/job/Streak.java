@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 /// @param last the latest outcome that wasn't ignored; null if there has been none since the
 ///   cluster reached log format 12
 /// @param failures the number of consecutive failures
-/// @param told whether a notification was sent; only one is sent per run of failures
-public record Streak(@Nullable Outcome last, int failures, boolean told) {
+/// @param notified whether a notification was sent; only one is sent per run of failures
+public record Streak(@Nullable Outcome last, int failures, boolean notified) {
   public static final Streak NONE = new Streak(null, 0, false);
 
   /// Returns the streak after an occurrence with the given outcome.
@@ -20,13 +20,13 @@ public record Streak(@Nullable Outcome last, int failures, boolean told) {
     return switch (outcome) {
       case COMPLETED -> new Streak(outcome, 0, false);
       case FAILED, TIMEOUT, MISSED, UNKNOWN ->
-          new Streak(outcome, again ? Math.max(failures, 1) : failures + 1, told);
+          new Streak(outcome, again ? Math.max(failures, 1) : failures + 1, notified);
       case CANCELLED, SKIPPED -> this;
     };
   }
 
   /// Returns a copy that is marked as notified.
-  public Streak asTold() {
+  public Streak asNotified() {
     return new Streak(last, failures, true);
   }
 }

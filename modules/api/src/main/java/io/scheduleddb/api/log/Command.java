@@ -259,15 +259,15 @@ public sealed interface Command {
   record CloseSlot(long slot, long epoch) implements Command {}
 
   /// Releases the grants of `epoch`. Their holder starts no further calls. It has recorded all of
-  /// its attempts except those described by `underWay`, so only those become uncertain.
-  record ReleaseGrants(long epoch, List<UnderWay> underWay) implements Command {
+  /// its attempts except those described by `inFlight`, so only those become uncertain.
+  record ReleaseGrants(long epoch, List<InFlight> inFlight) implements Command {
     public ReleaseGrants {
-      underWay = List.copyOf(underWay);
+      inFlight = List.copyOf(inFlight);
     }
   }
 
   /// The attempts in `slot` that were planned up to `until` may not have been recorded yet.
-  record UnderWay(long slot, Instant until) {}
+  record InFlight(long slot, Instant until) {}
 
   /// Schedules the next occurrence of a recurring job when the one at `due` starts. `nextDue` is
   /// null if there is none.

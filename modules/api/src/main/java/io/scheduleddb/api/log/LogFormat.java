@@ -156,7 +156,7 @@ public final class LogFormat {
   }
 
   private static int of(DstRules rules) {
-    return rules.equals(DstRules.UNSAID) ? FIRST : 3;
+    return rules.equals(DstRules.UNSPECIFIED) ? FIRST : 3;
   }
 
   private static int of(SlotEntry entry) {

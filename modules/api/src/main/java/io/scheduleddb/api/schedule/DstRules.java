@@ -3,7 +3,7 @@ package io.scheduleddb.api.schedule;
 /// How a schedule handles local times that a daylight saving time transition skips or repeats.
 public record DstRules(Gap gap, Overlap overlap) {
   /// The rules of a job that specifies none.
-  public static final DstRules UNSAID = new DstRules(Gap.RUN_AFTER, Overlap.UNSAID);
+  public static final DstRules UNSPECIFIED = new DstRules(Gap.RUN_AFTER, Overlap.UNSPECIFIED);
 
   /// How to handle local times that don't exist because the clock moves forward.
   public enum Gap {
@@ -17,7 +17,7 @@ public record DstRules(Gap gap, Overlap overlap) {
   public enum Overlap {
     /// Unspecified. Means [#TWICE] for a `unix` cron expression whose hour field begins with `*`,
     /// since it is meant to run continuously, and [#ONCE] otherwise.
-    UNSAID,
+    UNSPECIFIED,
     /// Run only the first time.
     ONCE,
     /// Run both times.

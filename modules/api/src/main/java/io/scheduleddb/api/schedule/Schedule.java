@@ -19,7 +19,7 @@ public sealed interface Schedule {
   record Cron(String expression, String zone, Dialect dialect, DstRules dst) implements Schedule {
     /// Creates a `unix` schedule with the default DST rules.
     public Cron(String expression, String zone) {
-      this(expression, zone, Dialect.UNIX, DstRules.UNSAID);
+      this(expression, zone, Dialect.UNIX, DstRules.UNSPECIFIED);
     }
   }
 
@@ -55,7 +55,7 @@ public sealed interface Schedule {
 
     /// Creates a schedule with the default DST rules.
     public EveryPeriod(Period interval, Instant anchor, String zone) {
-      this(interval, anchor, zone, DstRules.UNSAID);
+      this(interval, anchor, zone, DstRules.UNSPECIFIED);
     }
   }
 

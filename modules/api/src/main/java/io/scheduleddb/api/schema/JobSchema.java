@@ -177,7 +177,7 @@ public final class JobSchema {
       add(
           row("dst_gap", new FieldType.Choice<>(ProtoEnums.DST_GAP))
               .from(spec -> dst(spec).gap())
-              .shownWhen((_, gap) -> gap != DstRules.UNSAID.gap())
+              .shownWhen((_, gap) -> gap != DstRules.UNSPECIFIED.gap())
               .standard("run_after")
               .reply("In lists, present only if it was set explicitly"),
           """
@@ -194,7 +194,7 @@ public final class JobSchema {
                       ProtoEnums.DST_OVERLAP,
                       List.of(DstRules.Overlap.ONCE, DstRules.Overlap.TWICE)))
               .from(spec -> dst(spec).overlap())
-              .shownWhen((_, overlap) -> overlap != DstRules.UNSAID.overlap())
+              .shownWhen((_, overlap) -> overlap != DstRules.UNSPECIFIED.overlap())
               .reply("In lists, present only if it was set explicitly"),
           """
           Whether a cron expression or calendar interval runs once (the first time) or twice for a
@@ -608,7 +608,7 @@ public final class JobSchema {
     return switch (spec.schedule()) {
       case Schedule.Cron cron -> cron.dst();
       case Schedule.EveryPeriod every -> every.dst();
-      default -> DstRules.UNSAID;
+      default -> DstRules.UNSPECIFIED;
     };
   }
 }

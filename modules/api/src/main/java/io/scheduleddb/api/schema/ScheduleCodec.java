@@ -73,7 +73,7 @@ final class ScheduleCodec {
     String zone = "";
     Dialect dialect = Dialect.UNIX;
     Gap gap = Gap.RUN_AFTER;
-    Overlap overlap = Overlap.UNSAID;
+    Overlap overlap = Overlap.UNSPECIFIED;
     while (in.next()) {
       switch (in.field()) {
         case 1 -> expression = in.text();
@@ -121,7 +121,7 @@ final class ScheduleCodec {
     Instant anchor = Instant.EPOCH;
     String zone = "";
     Gap gap = Gap.RUN_AFTER;
-    Overlap overlap = Overlap.UNSAID;
+    Overlap overlap = Overlap.UNSPECIFIED;
     while (in.next()) {
       switch (in.field()) {
         case 1 -> interval = interval.withYears(in.small());

@@ -10,5 +10,5 @@ public interface TemporaryStores {
   ///
   /// @throws ProblemException of kind `UNAVAILABLE` if other tasks are ahead of it or no store is
   ///   available
-  <R> R lend(Function<JobStore, R> work);
+  <R> R withStore(Function<JobStore, R> work);
 }

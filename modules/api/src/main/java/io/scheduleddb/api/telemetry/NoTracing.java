@@ -46,7 +46,7 @@ enum NoTracing
   }
 
   @Override
-  public void answered(int status) {}
+  public void responded(int status) {}
 
   @Override
   public void broken(Throwable why) {}

@@ -85,11 +85,11 @@ public record Telemetry(Deliveries deliveries, Log log, Store store, Link link) 
     Link NONE = new Link() {};
 
     /// A request to another node ended.
-    default void asked(Answered answered) {}
+    default void asked(RequestResult result) {}
   }
 
   /// The result of a request to another node.
-  public enum Answered {
+  public enum RequestResult {
     /// The request succeeded.
     OK,
     /// The other node rejected the request.

@@ -57,7 +57,7 @@ public interface Tracing extends AutoCloseable {
     /// Returns the span's context, or null if there is no span.
     @Nullable TraceContext context();
 
-    void answered(int status);
+    void responded(int status);
 
     /// Ends the span of a request that got no response.
     void broken(Throwable why);

@@ -2,8 +2,8 @@ package io.scheduleddb.cli.apply;
 
 import io.scheduleddb.cli.connection.RefusedException;
 import io.scheduleddb.cli.connection.RequestUrl;
-import io.scheduleddb.cli.connection.ServerAnswer;
 import io.scheduleddb.cli.connection.ServerConnection;
+import io.scheduleddb.cli.connection.ServerResponse;
 import io.scheduleddb.cli.invocation.Invocation;
 import io.scheduleddb.cli.job.JobDocuments;
 import io.scheduleddb.cli.terminal.JsonDocuments;
@@ -58,7 +58,7 @@ final class ChangePlanner {
     return changes;
   }
 
-  private @Nullable ServerAnswer stored(Resource resource) {
+  private @Nullable ServerResponse stored(Resource resource) {
     try {
       return server.get(RequestUrl.of(resource.kind().list, resource.name()));
     } catch (RefusedException e) {
@@ -75,7 +75,7 @@ final class ChangePlanner {
   }
 
   private Change calendar(Resource calendar) {
-    ServerAnswer stored = stored(calendar);
+    ServerResponse stored = stored(calendar);
     if (stored == null) {
       newCalendars.add(calendar.name());
     }
@@ -88,7 +88,7 @@ final class ChangePlanner {
   /// Plans a queue. Queues exist implicitly, so this is never a creation. Runtime state, including
   /// the pause, is not compared.
   private Change queue(Resource queue) {
-    ServerAnswer stored = stored(queue);
+    ServerResponse stored = stored(queue);
     JsonObject before = stored == null ? JsonValue.EMPTY_JSON_OBJECT : stored.body();
     JsonObject after = preview(queue, queue.body());
     List<String> state =
@@ -98,7 +98,7 @@ final class ChangePlanner {
   }
 
   private Change job(Resource job) {
-    ServerAnswer stored = stored(job);
+    ServerResponse stored = stored(job);
     JsonObject before = stored == null ? null : JobDocuments.editable(stored.body());
     JsonObject body = withSetLabel(job, before);
     JsonObject preview = preview(job, withoutNewCalendars(body)).getJsonObject("job");

@@ -2,7 +2,7 @@ package io.scheduleddb.cli.command;
 
 import io.scheduleddb.cli.connection.RefusedException;
 import io.scheduleddb.cli.connection.RequestUrl;
-import io.scheduleddb.cli.connection.ServerAnswer;
+import io.scheduleddb.cli.connection.ServerResponse;
 import io.scheduleddb.cli.invocation.CommandBuilder;
 import io.scheduleddb.cli.invocation.Invocation;
 import io.scheduleddb.cli.terminal.CliException;
@@ -118,7 +118,7 @@ final class CalendarCommands {
     }
     RequestUrl url = RequestUrl.of("calendars", name);
     String text = file.endsWith(".ics") ? TextFile.read(file, invocation.terminal()) : "";
-    ServerAnswer response;
+    ServerResponse response;
     if (text.isEmpty()) {
       SourceValue calendar =
           DocumentFile.single(DocumentFile.parse(file, invocation.terminal()), file, "calendar");

@@ -3,8 +3,8 @@ package io.scheduleddb.cli.command;
 import io.scheduleddb.cli.connection.Credentials;
 import io.scheduleddb.cli.connection.RefusedException;
 import io.scheduleddb.cli.connection.RequestUrl;
-import io.scheduleddb.cli.connection.ServerAnswer;
 import io.scheduleddb.cli.connection.ServerConnection;
+import io.scheduleddb.cli.connection.ServerResponse;
 import io.scheduleddb.cli.connection.ServerSettings;
 import io.scheduleddb.cli.invocation.CommandBuilder;
 import io.scheduleddb.cli.invocation.Invocation;
@@ -59,7 +59,7 @@ final class LoginCommands {
     // Check these now, so that the user doesn't complete a sign-in that would fail at the end.
     invocation.format();
     file.check();
-    ServerAnswer server;
+    ServerResponse server;
     try (ServerConnection anonymous = new ServerConnection(settings, new NewToken(null))) {
       server = anonymous.get(WhoamiCommand.SESSION);
     }

@@ -2,7 +2,7 @@ package io.scheduleddb.cli.command;
 
 import io.scheduleddb.cli.connection.RefusedException;
 import io.scheduleddb.cli.connection.RequestUrl;
-import io.scheduleddb.cli.connection.ServerAnswer;
+import io.scheduleddb.cli.connection.ServerResponse;
 import io.scheduleddb.cli.invocation.CommandBuilder;
 import io.scheduleddb.cli.invocation.Invocation;
 import io.scheduleddb.cli.terminal.CliException;
@@ -43,7 +43,7 @@ final class NamespaceDeletion {
     }
     RequestUrl deletion =
         RequestUrl.of("namespaces", name).with("force", invocation.has("--force") ? true : null);
-    ServerAnswer response = invocation.server().send("DELETE", deletion, null);
+    ServerResponse response = invocation.server().send("DELETE", deletion, null);
     if (response.status() == ACCEPTED) {
       await(url, invocation);
     }

@@ -33,7 +33,7 @@ public final class RefusedException extends RuntimeException {
   /// invalid.
   ///
   /// @param advice what the user can do about it; may be empty
-  static RefusedException of(HttpResult.Answer response, String advice) {
+  static RefusedException of(HttpResult.Response response, String advice) {
     JsonObject problem = problem(response.body());
     List<FieldError> errors = FieldError.of(problem);
     String detail =

@@ -47,14 +47,14 @@ public final class ServerConnection implements AutoCloseable {
   }
 
   /// @throws RefusedException if the server rejects the request
-  public ServerAnswer get(RequestUrl url) {
+  public ServerResponse get(RequestUrl url) {
     return send("GET", url, null);
   }
 
   /// @param body the body, or null for none
   /// @param headers alternating names and values
   /// @throws RefusedException if the server rejects the request
-  public ServerAnswer send(
+  public ServerResponse send(
       String method, RequestUrl url, @Nullable JsonValue body, String... headers) {
     Map<String, String> all = new HashMap<>();
     if (body != null) {
@@ -67,24 +67,24 @@ public final class ServerConnection implements AutoCloseable {
     for (int i = 0; i < headers.length; i += 2) {
       all.put(headers[i], headers[i + 1]);
     }
-    return answer(exchange(method, url, all, body == null ? null : JsonDocuments.compact(body)));
+    return respond(exchange(method, url, all, body == null ? null : JsonDocuments.compact(body)));
   }
 
   /// Sends a body that is not JSON.
   ///
   /// @throws RefusedException if the server rejects the request
-  public ServerAnswer sendText(String method, RequestUrl url, String type, String body) {
-    return answer(exchange(method, url, Map.of("Content-Type", type), body));
+  public ServerResponse sendText(String method, RequestUrl url, String type, String body) {
+    return respond(exchange(method, url, Map.of("Content-Type", type), body));
   }
 
-  private ServerAnswer answer(HttpResult.Answer response) {
+  private ServerResponse respond(HttpResult.Response response) {
     warnings.report(response.headers());
     String revision = response.headers().firstValue("ETag").orElse("");
     try (InputStream in = response.content().stream()) {
       byte[] bytes = in.readAllBytes();
-      JsonObject answer = bytes.length == 0 ? JsonValue.EMPTY_JSON_OBJECT : object(bytes);
-      return new ServerAnswer(
-          response.status(), revision, ResponseDate.of(response.headers()), answer);
+      JsonObject received = bytes.length == 0 ? JsonValue.EMPTY_JSON_OBJECT : object(bytes);
+      return new ServerResponse(
+          response.status(), revision, ResponseDate.of(response.headers()), received);
     } catch (JsonException e) {
       throw strange();
     } catch (IOException e) {
@@ -130,7 +130,7 @@ public final class ServerConnection implements AutoCloseable {
   }
 
   private @Nullable String page(RequestUrl url, String list, Consumer<JsonObject> each) {
-    HttpResult.Answer response = exchange("GET", url, Map.of(), null);
+    HttpResult.Response response = exchange("GET", url, Map.of(), null);
     String cursor = null;
     try (InputStream in = response.content().stream();
         JsonParser parser = JsonDocuments.JSON.createParser(in)) {
@@ -158,7 +158,7 @@ public final class ServerConnection implements AutoCloseable {
   }
 
   /// Sends a request and returns its successful response.
-  private HttpResult.Answer exchange(
+  private HttpResult.Response exchange(
       String method, RequestUrl url, Map<String, String> headers, @Nullable String body) {
     try {
       return transport.send(method, url.path(settings.namespace()), headers, body);

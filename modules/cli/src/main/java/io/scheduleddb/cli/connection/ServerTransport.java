@@ -54,17 +54,17 @@ final class ServerTransport implements AutoCloseable {
   /// and retries once.
   ///
   /// @throws RefusedException if the server rejects the request
-  HttpResult.Answer send(
+  HttpResult.Response send(
       String method, String target, Map<String, String> headers, @Nullable String body) {
-    HttpResult.Answer answer = await(call(method, target, headers, body));
-    if (answer.status() == UNAUTHORIZED && credentials.renew()) {
-      answer = await(call(method, target, headers, body));
+    HttpResult.Response response = await(call(method, target, headers, body));
+    if (response.status() == UNAUTHORIZED && credentials.renew()) {
+      response = await(call(method, target, headers, body));
     }
-    if (answer.status() / 100 != 2) {
-      String advice = answer.status() == UNAUTHORIZED ? credentials.advice() : "";
-      throw RefusedException.of(answer, advice);
+    if (response.status() / 100 != 2) {
+      String advice = response.status() == UNAUTHORIZED ? credentials.advice() : "";
+      throw RefusedException.of(response, advice);
     }
-    return answer;
+    return response;
   }
 
   private HttpCall call(
@@ -78,11 +78,11 @@ final class ServerTransport implements AutoCloseable {
     return HttpCall.streamed(method, target, all, bytes, TIME_LIMIT);
   }
 
-  private HttpResult.Answer await(HttpCall call) {
+  private HttpResult.Response await(HttpCall call) {
     CompletableFuture<HttpResult> result = nodes.send(call);
     try {
       return switch (result.get()) {
-        case HttpResult.Answer answer -> answer;
+        case HttpResult.Response response -> response;
         case HttpResult.Silence silence -> throw unserved(silence);
       };
     } catch (ExecutionException e) {
@@ -98,7 +98,7 @@ final class ServerTransport implements AutoCloseable {
     if (silence.cause() != null) {
       return lost(silence.cause());
     }
-    HttpResult.Answer last = silence.lastRefusal();
+    HttpResult.Response last = silence.lastRefusal();
     if (last == null) {
       return new CliException(CliException.UNAVAILABLE, "no response from " + url);
     }

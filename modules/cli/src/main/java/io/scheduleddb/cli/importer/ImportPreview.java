@@ -2,8 +2,8 @@ package io.scheduleddb.cli.importer;
 
 import io.scheduleddb.cli.connection.RefusedException;
 import io.scheduleddb.cli.connection.RequestUrl;
-import io.scheduleddb.cli.connection.ServerAnswer;
 import io.scheduleddb.cli.connection.ServerConnection;
+import io.scheduleddb.cli.connection.ServerResponse;
 import io.scheduleddb.cli.importer.entry.ImportResult;
 import io.scheduleddb.cli.importer.entry.ImportedJob;
 import io.scheduleddb.cli.terminal.CliException;
@@ -77,12 +77,12 @@ final class ImportPreview {
   private void check(ImportedJob job) {
     try {
       RequestUrl url = RequestUrl.of("jobs", job.id()).with("dry_run", true);
-      ServerAnswer answer = server.send("PUT", url, job.toJson());
-      if (answer.body().get("next") instanceof JsonArray times && !times.isEmpty()) {
+      ServerResponse response = server.send("PUT", url, job.toJson());
+      if (response.body().get("next") instanceof JsonArray times && !times.isEmpty()) {
         List<Instant> after =
             times.stream().limit(SHOWN).map(JsonFields::text).map(Instant::parse).toList();
         // Both columns must start at the time at which the server computed its own.
-        Instant date = Objects.requireNonNullElse(answer.date(), result.options().now());
+        Instant date = Objects.requireNonNullElse(response.date(), result.options().now());
         Instant from = after.getFirst().isAfter(date) ? date : after.getFirst().minusMillis(1);
         checked.put(job, new Times(job.schedule().sourceTimes(from), after));
       }

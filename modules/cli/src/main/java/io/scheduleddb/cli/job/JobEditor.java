@@ -2,7 +2,7 @@ package io.scheduleddb.cli.job;
 
 import io.scheduleddb.cli.connection.RefusedException;
 import io.scheduleddb.cli.connection.RequestUrl;
-import io.scheduleddb.cli.connection.ServerAnswer;
+import io.scheduleddb.cli.connection.ServerResponse;
 import io.scheduleddb.cli.invocation.Invocation;
 import io.scheduleddb.cli.terminal.CellText;
 import io.scheduleddb.cli.terminal.CliException;
@@ -30,7 +30,7 @@ final class JobEditor {
   static int edit(Invocation invocation) {
     String id = JobIds.of(invocation.arguments().getFirst());
     RequestUrl url = RequestUrl.of("jobs", id);
-    ServerAnswer stored = invocation.server().get(url);
+    ServerResponse stored = invocation.server().get(url);
     String old = YamlDocuments.write(JobDocuments.editable(stored.body()));
     Terminal terminal = invocation.terminal();
     String text = HINT + old;

@@ -2,7 +2,7 @@ package io.scheduleddb.cli.job;
 
 import io.scheduleddb.api.DurationParser;
 import io.scheduleddb.cli.connection.RequestUrl;
-import io.scheduleddb.cli.connection.ServerAnswer;
+import io.scheduleddb.cli.connection.ServerResponse;
 import io.scheduleddb.cli.invocation.Invocation;
 import io.scheduleddb.cli.terminal.CliException;
 import io.scheduleddb.cli.terminal.JsonDocuments;
@@ -21,7 +21,7 @@ final class JobMove {
     if (by == null) {
       throw CliException.usage("--by: \"" + text + "\" must be " + DurationParser.SHAPE);
     }
-    ServerAnswer job = invocation.server().get(RequestUrl.of("jobs", id));
+    ServerResponse job = invocation.server().get(RequestUrl.of("jobs", id));
     Instant due = JsonFields.instant(job.body(), "next_due");
     if (due == null || !isMovable(job.body(), due, invocation)) {
       throw new CliException(

@@ -2,7 +2,7 @@ package io.scheduleddb.cli.job;
 
 import io.scheduleddb.cli.connection.RefusedException;
 import io.scheduleddb.cli.connection.RequestUrl;
-import io.scheduleddb.cli.connection.ServerAnswer;
+import io.scheduleddb.cli.connection.ServerResponse;
 import io.scheduleddb.cli.invocation.CommandBuilder;
 import io.scheduleddb.cli.invocation.Invocation;
 import io.scheduleddb.cli.terminal.CliException;
@@ -100,7 +100,7 @@ public final class JobWriteCommands {
       printNextTimes(preview, terminal);
       return 0;
     }
-    ServerAnswer response = invocation.server().send("POST", RequestUrl.of("jobs"), job);
+    ServerResponse response = invocation.server().send("POST", RequestUrl.of("jobs"), job);
     String id = JsonFields.text(response.body(), "id");
     switch (invocation.option("--output", "").toLowerCase(Locale.ROOT)) {
       case "" -> {

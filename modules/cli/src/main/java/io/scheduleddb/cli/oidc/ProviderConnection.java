@@ -3,7 +3,7 @@ package io.scheduleddb.cli.oidc;
 import io.scheduleddb.cli.connection.CaFile;
 import io.scheduleddb.cli.connection.LostConnection;
 import io.scheduleddb.cli.connection.ResponseDate;
-import io.scheduleddb.cli.connection.ServerAnswer;
+import io.scheduleddb.cli.connection.ServerResponse;
 import io.scheduleddb.cli.terminal.CliException;
 import io.scheduleddb.cli.terminal.JsonDocuments;
 import io.scheduleddb.cli.terminal.JsonFields;
@@ -89,7 +89,7 @@ public final class ProviderConnection implements AutoCloseable {
   /// @throws OauthException if the provider rejects the request
   /// @throws CliException if the provider is unreachable or unavailable
   TokenSet tokens(Map<String, String> form, InstantSource clock) {
-    ServerAnswer response = post(endpoints().tokens(), form);
+    ServerResponse response = post(endpoints().tokens(), form);
     return TokenSet.of(response, registration, clock.instant());
   }
 
@@ -114,7 +114,7 @@ public final class ProviderConnection implements AutoCloseable {
   ///
   /// @throws OauthException if the provider rejects the request
   /// @throws CliException if the provider is unreachable or unavailable
-  ServerAnswer post(URI url, Map<String, String> form) {
+  ServerResponse post(URI url, Map<String, String> form) {
     Map<String, String> fields = new LinkedHashMap<>();
     fields.put("client_id", registration.clientId());
     if (!registration.clientSecret().isEmpty()) {
@@ -150,7 +150,7 @@ public final class ProviderConnection implements AutoCloseable {
         "the identity provider's address \"" + text + "\" is not an HTTP or HTTPS URL");
   }
 
-  private ServerAnswer send(URI url, HttpRequest.Builder request) {
+  private ServerResponse send(URI url, HttpRequest.Builder request) {
     ProxyVariables.HttpProxy proxy = proxies.proxy(url);
     if (proxy != null && proxy.authorization() != null) {
       request.header("Proxy-Authorization", proxy.authorization());
@@ -173,7 +173,7 @@ public final class ProviderConnection implements AutoCloseable {
     }
   }
 
-  private ServerAnswer parse(HttpResponse<String> response) {
+  private ServerResponse parse(HttpResponse<String> response) {
     int status = response.statusCode();
     if (status >= 500 || status == TOO_MANY_REQUESTS) {
       throw unavailable("is unavailable: status " + status);
@@ -189,7 +189,7 @@ public final class ProviderConnection implements AutoCloseable {
           "the identity provider %s returned status %d for %s"
               .formatted(registration.issuer(), status, response.uri().getPath()));
     }
-    return new ServerAnswer(status, "", ResponseDate.of(response.headers()), body);
+    return new ServerResponse(status, "", ResponseDate.of(response.headers()), body);
   }
 
   /// Parses a body. Returns an empty object if it is not JSON or is absent, as after a revocation.

@@ -1,7 +1,7 @@
 package io.scheduleddb.cli.oidc;
 
 import io.scheduleddb.cli.connection.Credentials;
-import io.scheduleddb.cli.connection.ServerAnswer;
+import io.scheduleddb.cli.connection.ServerResponse;
 import io.scheduleddb.cli.connection.ServerSettings;
 import io.scheduleddb.cli.terminal.CliException;
 import io.scheduleddb.cli.terminal.JsonFields;
@@ -88,7 +88,7 @@ public final class RefreshingCredentials implements Credentials {
     }
     try (ProviderConnection provider =
         new ProviderConnection(old.client(), server.authorities(), terminal)) {
-      ServerAnswer response =
+      ServerResponse response =
           provider.post(
               provider.endpoints().tokens(),
               Map.of("grant_type", "refresh_token", "refresh_token", old.refreshToken()));

@@ -1,6 +1,6 @@
 package io.scheduleddb.cli.oidc;
 
-import io.scheduleddb.cli.connection.ServerAnswer;
+import io.scheduleddb.cli.connection.ServerResponse;
 import io.scheduleddb.cli.terminal.CliException;
 import io.scheduleddb.cli.terminal.JsonDocuments;
 import io.scheduleddb.cli.terminal.JsonFields;
@@ -30,7 +30,7 @@ public record TokenSet(
   /// to the server.
   ///
   /// @param now when the response arrived
-  static TokenSet of(ServerAnswer response, OidcClient client, Instant now) {
+  static TokenSet of(ServerResponse response, OidcClient client, Instant now) {
     String idToken = JsonFields.text(response.body(), "id_token");
     JsonObject claims = claims(idToken);
     // Some providers backdate their tokens to allow for servers with slow clocks.
@@ -74,7 +74,7 @@ public record TokenSet(
   }
 
   /// Returns these tokens with the refresh token of `response`, if it has one.
-  TokenSet withRefreshTokenOf(ServerAnswer response) {
+  TokenSet withRefreshTokenOf(ServerResponse response) {
     String next = JsonFields.text(response.body(), "refresh_token");
     return next.isEmpty() ? this : new TokenSet(client, idToken, next, issuedAt, expiresAt);
   }

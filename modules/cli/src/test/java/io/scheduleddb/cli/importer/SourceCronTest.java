@@ -111,8 +111,10 @@ class SourceCronTest {
   private static List<Instant> serverTimes(Map<String, String> fields, Instant after) {
     DstRules dst =
         new DstRules(
-            fields.containsKey("dst_gap") ? DstRules.Gap.SKIP : DstRules.UNSAID.gap(),
-            fields.containsKey("dst_overlap") ? DstRules.Overlap.TWICE : DstRules.UNSAID.overlap());
+            fields.containsKey("dst_gap") ? DstRules.Gap.SKIP : DstRules.UNSPECIFIED.gap(),
+            fields.containsKey("dst_overlap")
+                ? DstRules.Overlap.TWICE
+                : DstRules.UNSPECIFIED.overlap());
     Schedule.Dialect dialect =
         Schedule.Dialect.valueOf(
             fields.getOrDefault("cron_dialect", "unix").toUpperCase(Locale.ROOT));

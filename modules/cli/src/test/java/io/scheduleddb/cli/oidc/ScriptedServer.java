@@ -19,17 +19,17 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /// Acts as an identity provider and as a server that accepts its tokens. Each path returns its
 /// scripted responses in order, and then repeats the last one.
 public final class ScriptedServer implements AutoCloseable {
-  private record Answer(int status, String body) {}
+  private record Response(int status, String body) {}
 
   /// Each request's path, followed by its form or its `Authorization` header.
   public final List<String> requests = new CopyOnWriteArrayList<>();
 
-  private final Map<String, Deque<Answer>> answers = new ConcurrentHashMap<>();
+  private final Map<String, Deque<Response>> responses = new ConcurrentHashMap<>();
   private final HttpServer server;
 
   public ScriptedServer() throws IOException {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.createContext("/", this::answer);
+    server.createContext("/", this::respond);
     server.start();
     String metadata =
         """
@@ -60,12 +60,12 @@ public final class ScriptedServer implements AutoCloseable {
   }
 
   public void add(String path, int status, String body) {
-    answers.computeIfAbsent(path, each -> new ArrayDeque<>()).add(new Answer(status, body));
+    responses.computeIfAbsent(path, each -> new ArrayDeque<>()).add(new Response(status, body));
   }
 
   /// Replaces all scripted responses for a path.
   public void set(String path, int status, String body) {
-    answers.remove(path);
+    responses.remove(path);
     add(path, status, body);
   }
 
@@ -82,17 +82,17 @@ public final class ScriptedServer implements AutoCloseable {
             refreshToken);
   }
 
-  private void answer(HttpExchange exchange) throws IOException {
+  private void respond(HttpExchange exchange) throws IOException {
     String form = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
     String path = exchange.getRequestURI().getPath();
     String token = exchange.getRequestHeaders().getFirst("Authorization");
     requests.add(
         path + " " + (form.isEmpty() ? token : URLDecoder.decode(form, StandardCharsets.UTF_8)));
-    Deque<Answer> left = answers.get(path);
-    Answer answer =
-        left == null ? new Answer(404, "") : left.size() > 1 ? left.remove() : left.element();
-    byte[] body = answer.body.getBytes(StandardCharsets.UTF_8);
-    exchange.sendResponseHeaders(answer.status, body.length == 0 ? -1 : body.length);
+    Deque<Response> left = responses.get(path);
+    Response response =
+        left == null ? new Response(404, "") : left.size() > 1 ? left.remove() : left.element();
+    byte[] body = response.body.getBytes(StandardCharsets.UTF_8);
+    exchange.sendResponseHeaders(response.status, body.length == 0 ? -1 : body.length);
     exchange.getResponseBody().write(body);
     exchange.close();
   }

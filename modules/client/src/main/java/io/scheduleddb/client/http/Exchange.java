@@ -50,13 +50,13 @@ final class Exchange {
   private @Nullable Throwable cause;
 
   /** The last response that was valid but incomplete. It is returned if no better one arrives. */
-  private HttpResult.@Nullable Answer open;
+  private HttpResult.@Nullable Response open;
 
   /** The last response in which a node reported an exceeded quota. */
-  private HttpResult.@Nullable Answer limit;
+  private HttpResult.@Nullable Response limit;
 
   /** The last response in which a node or proxy asked for a retry. */
-  private HttpResult.@Nullable Answer lastRefusal;
+  private HttpResult.@Nullable Response lastRefusal;
 
   private volatile @Nullable CompletableFuture<?> current;
 
@@ -117,27 +117,27 @@ final class Exchange {
     // The HTTP client's own timeout distinguishes connect failures, but does not cover the body.
     sent.copy()
         .orTimeout(limit.toMillis() + GRACE_MS, TimeUnit.MILLISECONDS)
-        .whenComplete((answer, thrown) -> {
+        .whenComplete((received, thrown) -> {
           if (sent.isDone()) {
-            ended(asked, answer, thrown, before);
+            ended(asked, received, thrown, before);
           } else {
             sent.cancel(true);
             // Continue on another thread, to avoid blocking the timer thread that all timeouts
             // share.
-            result.defaultExecutor().execute(() -> ended(asked, answer, thrown, before));
+            result.defaultExecutor().execute(() -> ended(asked, received, thrown, before));
           }
         });
   }
 
   private void ended(
       URI asked,
-      @Nullable HttpResponse<ResponseBody> answer,
+      @Nullable HttpResponse<ResponseBody> received,
       @Nullable Throwable thrown,
       long before) {
     client.turns().end();
     try {
-      if (answer != null) {
-        answered(asked, answer, before);
+      if (received != null) {
+        responded(asked, received, before);
       } else if (thrown != null) {
         failed(asked, FailedAttempt.of(thrown));
       }
@@ -158,26 +158,26 @@ final class Exchange {
         canFailOver ? Math.min(left, call.timeLimit().toNanos() / 3 + 1) : left);
   }
 
-  private void answered(URI asked, HttpResponse<ResponseBody> response, long before) {
+  private void responded(URI asked, HttpResponse<ResponseBody> response, long before) {
     client.index().received(call, response.headers(), before);
     int status = response.statusCode();
-    HttpResult.Answer answer =
-        new HttpResult.Answer(asked, status, response.headers(), response.body(), mayHaveArrived);
+    HttpResult.Response received =
+        new HttpResult.Response(asked, status, response.headers(), response.body(), mayHaveArrived);
     if (UNAVAILABLE.contains(status) || status == TOO_MANY) {
-      failures.put(asked, RefusalText.of(status, answer.body()));
-      lastRefusal = answer;
+      failures.put(asked, RefusalText.of(status, received.body()));
+      lastRefusal = received;
       mayHaveArrived |= status != TOO_MANY;
-    } else if (call.isOpen().test(answer)) {
-      open = answer;
+    } else if (call.isOpen().test(received)) {
+      open = received;
     } else {
       client.prefer(node);
-      result.complete(answer);
+      result.complete(received);
       return;
     }
     long wanted = retryAfterMs(response);
     if (status == TOO_MANY && isProblem(response)) {
       // A quota applies on all nodes, so back off before the next attempt.
-      limit = answer;
+      limit = received;
       retryAfterMs = wanted;
       next(backoffMs(tries));
       return;
@@ -247,7 +247,7 @@ final class Exchange {
   private void giveUp() {
     List<HttpResult.Failure> all = new ArrayList<>();
     failures.forEach((each, reason) -> all.add(new HttpResult.Failure(each, reason)));
-    HttpResult.Answer last = open == null && !mayHaveArrived ? limit : open;
+    HttpResult.Response last = open == null && !mayHaveArrived ? limit : open;
     result.complete(
         last == null
             ? new HttpResult.Silence(all, tries, mayHaveArrived, cause, lastRefusal)

@@ -24,7 +24,7 @@ public record HttpCall(
     boolean isRepeatable,
     boolean isStreamed,
     Duration timeLimit,
-    Predicate<HttpResult.Answer> isOpen) {
+    Predicate<HttpResult.Response> isOpen) {
 
   /** Returns a repeatable request whose response is streamed. */
   public static HttpCall streamed(
@@ -33,6 +33,6 @@ public record HttpCall(
       Map<String, String> headers,
       byte @Nullable [] body,
       Duration timeLimit) {
-    return new HttpCall(method, target, headers, body, true, true, timeLimit, answer -> false);
+    return new HttpCall(method, target, headers, body, true, true, timeLimit, response -> false);
   }
 }

@@ -12,7 +12,7 @@ public sealed interface HttpResult {
    *
    * @param followsLostResponse whether an earlier attempt got no response and may have succeeded
    */
-  record Answer(
+  record Response(
       URI node, int status, HttpHeaders headers, ResponseBody content, boolean followsLostResponse)
       implements HttpResult {
     /** Returns the body of a response that is not streamed. */
@@ -33,7 +33,7 @@ public sealed interface HttpResult {
       int tries,
       boolean mayHaveArrived,
       @Nullable Throwable cause,
-      @Nullable Answer lastRefusal)
+      @Nullable Response lastRefusal)
       implements HttpResult {}
 
   /** The last failure of one node. */

@@ -31,8 +31,8 @@ final class LogIndex {
    *
    * @param before the index seen when the request was sent
    */
-  void received(HttpCall call, HttpHeaders answer, long before) {
-    long now = answer.firstValueAsLong(HEADER).orElse(-1);
+  void received(HttpCall call, HttpHeaders response, long before) {
+    long now = response.firstValueAsLong(HEADER).orElse(-1);
     if (now < 0) {
       return;
     }

@@ -60,7 +60,7 @@ final class FormationMessages {
         .formatted(list(view.removed(), a -> a.status().peer().node() + " at " + a.address()));
   }
 
-  static String otherSlotGap(NodeIdentity self, PeerObservation.Answer member) {
+  static String otherSlotGap(NodeIdentity self, PeerObservation.Response member) {
     return "SLOT_GAP: \"%s\" conflicts with cluster \"%s\", whose member %s has \"%s\""
         .formatted(self.slotGap(), self.clusterName(), member.address(), member.status().slotGap());
   }

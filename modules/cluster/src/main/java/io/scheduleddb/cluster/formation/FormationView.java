@@ -28,8 +28,8 @@ final class FormationView {
   FormationView(NodeIdentity self, MembershipState state, List<PeerObservation> observations) {
     this.self = self;
     this.observations = observations;
-    answers(this::takesPart)
-        .map(answer -> answer.status())
+    responses(this::takesPart)
+        .map(response -> response.status())
         .forEach(s -> add(new FounderCandidate(s.peer().id(), s.endorses())));
     add(new FounderCandidate(self.id(), state.endorses()));
   }
@@ -47,32 +47,32 @@ final class FormationView {
   }
 
   /// Returns the responses that match `which` from other nodes with this cluster name.
-  private Stream<PeerObservation.Answer> answers(Predicate<PeerStatus> which) {
-    return PeerObservation.answers(observations).stream()
-        .filter(answer -> answer.status().clusterName().equals(self.clusterName()))
-        .filter(answer -> !answer.status().peer().id().equals(self.id()))
-        .filter(answer -> which.test(answer.status()));
+  private Stream<PeerObservation.Response> responses(Predicate<PeerStatus> which) {
+    return PeerObservation.responses(observations).stream()
+        .filter(response -> response.status().clusterName().equals(self.clusterName()))
+        .filter(response -> !response.status().peer().id().equals(self.id()))
+        .filter(response -> which.test(response.status()));
   }
 
   /// Returns the nodes that are members of a cluster with this name, or are joining it.
-  List<PeerObservation.Answer> members() {
-    return answers(s -> s.stage() == Stage.MEMBER && s.cluster() != null).toList();
+  List<PeerObservation.Response> members() {
+    return responses(s -> s.stage() == Stage.MEMBER && s.cluster() != null).toList();
   }
 
   /// Returns the nodes that were removed from a cluster with this name.
-  List<PeerObservation.Answer> removed() {
-    return answers(s -> s.stage() == Stage.REMOVED).toList();
+  List<PeerObservation.Response> removed() {
+    return responses(s -> s.stage() == Stage.REMOVED).toList();
   }
 
   /// Returns the empty nodes with a different `SLOT_GAP`.
-  List<PeerObservation.Answer> otherGap() {
-    return answers(s -> s.stage() == Stage.FORMING && !sameGap(s)).toList();
+  List<PeerObservation.Response> otherGap() {
+    return responses(s -> s.stage() == Stage.FORMING && !sameGap(s)).toList();
   }
 
   /// Returns the nodes with a different `CLUSTER_NAME`.
-  List<PeerObservation.Answer> otherClusterName() {
-    return PeerObservation.answers(observations).stream()
-        .filter(answer -> !answer.status().clusterName().equals(self.clusterName()))
+  List<PeerObservation.Response> otherClusterName() {
+    return PeerObservation.responses(observations).stream()
+        .filter(response -> !response.status().clusterName().equals(self.clusterName()))
         .toList();
   }
 
@@ -87,7 +87,7 @@ final class FormationView {
   /// node names, which can only make the number higher and is therefore safe.
   private int total() {
     Set<String> ids =
-        answers(any -> true).map(answer -> answer.status().peer().id()).collect(names());
+        responses(any -> true).map(response -> response.status().peer().id()).collect(names());
     ids.add(self.id());
     return ids.size() + silent().size();
   }
@@ -128,7 +128,7 @@ final class FormationView {
   /// Returns the node names that several peers share, with their peer IDs.
   Map<String, Set<String>> duplicateNames() {
     Map<String, Set<String>> byName = new TreeMap<>();
-    Stream.concat(Stream.of(self.peer()), answers(any -> true).map(a -> a.status().peer()))
+    Stream.concat(Stream.of(self.peer()), responses(any -> true).map(a -> a.status().peer()))
         .map(Peer::id)
         .forEach(id -> byName.computeIfAbsent(Peer.nodeOf(id), n -> new TreeSet<>()).add(id));
     byName.values().removeIf(ids -> ids.size() == 1);

@@ -68,12 +68,12 @@ public class FoundingRules {
   private FormationStep existing(FormationView view) {
     Set<UUID> clusters =
         view.members().stream()
-            .map(answer -> answer.status().cluster())
+            .map(response -> response.status().cluster())
             .collect(toCollection(TreeSet::new));
     if (clusters.size() > 1) {
       return new FormationStep.Wait(FormationMessages.twoClusters(self, view));
     }
-    PeerObservation.Answer member = view.members().getFirst();
+    PeerObservation.Response member = view.members().getFirst();
     if (!member.status().slotGap().equals(self.slotGap())) {
       throw new SettingConflictException(FormationMessages.otherSlotGap(self, member));
     }

@@ -6,7 +6,7 @@ import java.util.List;
 /// The result of requesting the status of the node at an address.
 public sealed interface PeerObservation {
   /// The node responded. Its status may be stale.
-  record Answer(String address, PeerStatus status) implements PeerObservation {}
+  record Response(String address, PeerStatus status) implements PeerObservation {}
 
   /// The node did not respond with a status.
   record Silence(String address, String reason) implements PeerObservation {
@@ -17,8 +17,11 @@ public sealed interface PeerObservation {
   }
 
   /// Returns the responses among `observations`.
-  static List<Answer> answers(List<PeerObservation> observations) {
-    return observations.stream().filter(Answer.class::isInstance).map(Answer.class::cast).toList();
+  static List<Response> responses(List<PeerObservation> observations) {
+    return observations.stream()
+        .filter(Response.class::isInstance)
+        .map(Response.class::cast)
+        .toList();
   }
 
   /// Returns the observations without a response.

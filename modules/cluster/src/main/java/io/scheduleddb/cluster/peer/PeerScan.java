@@ -16,14 +16,14 @@ public final class PeerScan {
   private final String self;
   private final UUID cluster;
   private final List<PeerObservation> observations;
-  private final List<PeerObservation.Answer> members;
+  private final List<PeerObservation.Response> members;
 
   public PeerScan(JoinRequest request, List<PeerObservation> observations) {
     this.self = request.peer().id();
     this.cluster = request.cluster();
     this.observations = observations;
     this.members =
-        PeerObservation.answers(observations).stream()
+        PeerObservation.responses(observations).stream()
             .filter(each -> cluster.equals(each.status().cluster()))
             .filter(each -> each.status().stage() == Stage.MEMBER)
             .filter(each -> !each.status().peer().id().equals(self))
@@ -38,7 +38,7 @@ public final class PeerScan {
   /// Returns the address of a leader, or otherwise of a member that can forward a request to one.
   public @Nullable String joinAddress() {
     return Stream.concat(leaders(), members.stream().filter(m -> m.status().leader() != null))
-        .map(PeerObservation.Answer::address)
+        .map(PeerObservation.Response::address)
         .findFirst()
         .orElse(null);
   }
@@ -51,7 +51,7 @@ public final class PeerScan {
     return ("nodes (%s) belong to cluster %s but know no leader%s. If its members' data is"
             + " permanently lost, stop the waiting nodes and delete their data directories")
         .formatted(
-            members.stream().map(PeerObservation.Answer::address).collect(joining(", ")),
+            members.stream().map(PeerObservation.Response::address).collect(joining(", ")),
             cluster,
             this);
   }
@@ -59,14 +59,14 @@ public final class PeerScan {
   /// Returns the peer ID of the leader if it doesn't list this node as a member. Returns null if it
   /// does, or if the scan didn't find exactly one leader.
   public @Nullable String leaderThatExcludes() {
-    List<PeerStatus> all = leaders().map(PeerObservation.Answer::status).toList();
+    List<PeerStatus> all = leaders().map(PeerObservation.Response::status).toList();
     List<String> ids = all.stream().map(each -> each.peer().id()).distinct().toList();
     return ids.size() == 1 && all.stream().noneMatch(each -> each.members().contains(self))
         ? ids.getFirst()
         : null;
   }
 
-  private Stream<PeerObservation.Answer> leaders() {
+  private Stream<PeerObservation.Response> leaders() {
     return members.stream()
         .filter(each -> each.status().peer().httpAddress().equals(each.status().leader()));
   }

@@ -47,9 +47,9 @@ public final class PeerScanner {
     return List.copyOf(observations);
   }
 
-  private void await(CompletableFuture<?> answers) throws InterruptedException {
+  private void await(CompletableFuture<?> responses) throws InterruptedException {
     try {
-      answers.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+      responses.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {
       // Peers that have not responded yet are reported as silent.
     } catch (ExecutionException e) {
@@ -61,12 +61,12 @@ public final class PeerScanner {
     PeerObservation late =
         new PeerObservation.Silence(
             address, "no response within %d ms".formatted(timeout.toMillis()));
-    CompletableFuture<PeerObservation> answer = inFlight.get(address);
-    if (answer == null || !answer.isDone()) {
+    CompletableFuture<PeerObservation> response = inFlight.get(address);
+    if (response == null || !response.isDone()) {
       return late;
     }
     inFlight.remove(address);
-    return answer.getNow(late);
+    return response.getNow(late);
   }
 
   private CompletableFuture<PeerObservation> ask(String address) {
@@ -76,7 +76,7 @@ public final class PeerScanner {
 
   private PeerObservation observe(String address) {
     try {
-      return new PeerObservation.Answer(address, link.self(address));
+      return new PeerObservation.Response(address, link.self(address));
     } catch (PeerLinkException | ProblemException e) {
       return new PeerObservation.Silence(address, String.valueOf(e.getMessage()));
     }

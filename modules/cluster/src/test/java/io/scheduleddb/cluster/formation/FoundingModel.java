@@ -92,7 +92,7 @@ final class FoundingModel {
     look(state, node, other + 1, observations);
     if (other != node) {
       for (MembershipState then : state.histories().get(other)) {
-        observations.add(FoundingNodes.answer(ids.get(other), then));
+        observations.add(FoundingNodes.respond(ids.get(other), then));
         look(state, node, other + 1, observations);
         observations.removeLast();
       }
@@ -130,7 +130,7 @@ final class FoundingModel {
     List<PeerObservation> observations = new ArrayList<>();
     for (int other = 0; other < ids.size(); other++) {
       if (other != node) {
-        observations.add(FoundingNodes.answer(ids.get(other), state.now(other)));
+        observations.add(FoundingNodes.respond(ids.get(other), state.now(other)));
       }
     }
     return observations;

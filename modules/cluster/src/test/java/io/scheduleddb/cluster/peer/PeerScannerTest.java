@@ -28,7 +28,7 @@ class PeerScannerTest {
 
   @Test
   void aSlowPeerDelaysNoOtherAndIsFoundInALaterScan() throws InterruptedException {
-    CountDownLatch mayAnswer = new CountDownLatch(1);
+    CountDownLatch mayRespond = new CountDownLatch(1);
     AtomicInteger asked = new AtomicInteger();
     network.add(FoundingNodes.status("n1", MembershipState.NEW));
     network.add(FoundingNodes.status("n2", MembershipState.NEW));
@@ -36,21 +36,21 @@ class PeerScannerTest {
         "n2:8080",
         () -> {
           asked.incrementAndGet();
-          mayAnswer.await();
+          mayRespond.await();
         });
     PeerScanner brief = new PeerScanner(network, options(BRIEF, 8));
     List<PeerObservation> seen =
         List.of(
-            FoundingNodes.answer("n1", MembershipState.NEW),
+            FoundingNodes.respond("n1", MembershipState.NEW),
             new PeerObservation.Silence("n2:8080", "no response within 100 ms"));
     assertEquals(seen, brief.scan(network.peers()));
     assertEquals(seen, brief.scan(network.peers()));
     assertEquals(1, asked.get(), "it is asked once at a time");
-    mayAnswer.countDown();
+    mayRespond.countDown();
     List<PeerObservation> all =
         List.of(
-            FoundingNodes.answer("n1", MembershipState.NEW),
-            FoundingNodes.answer("n2", MembershipState.NEW));
+            FoundingNodes.respond("n1", MembershipState.NEW),
+            FoundingNodes.respond("n2", MembershipState.NEW));
     while (!brief.scan(network.peers()).equals(all)) {
       // Its response is still in flight.
     }
@@ -62,7 +62,7 @@ class PeerScannerTest {
     PeerScanner scanner = new PeerScanner(network, options(LONG, 1));
     assertEquals(
         List.of(
-            FoundingNodes.answer("n1", MembershipState.NEW),
+            FoundingNodes.respond("n1", MembershipState.NEW),
             new PeerObservation.Silence("n2:8080", "too many peers to scan")),
         scanner.scan(Set.of("n2:8080", "n1:8080")));
   }

@@ -48,7 +48,7 @@ public final class PeerMessages {
 
   /// @param time the member's system time
   /// @param reads the newest log format that the member can read
-  public record PulseAnswer(
+  public record PulseResponse(
       String peer,
       long term,
       Instant time,
@@ -291,19 +291,19 @@ public final class PeerMessages {
     return new Pulse(cluster, term, leader, address, agreed, stamp, time, committed, formats);
   }
 
-  public static byte[] write(PulseAnswer answer) {
+  public static byte[] write(PulseResponse response) {
     ProtoWriter out = new ProtoWriter();
-    out.text(1, answer.peer);
-    out.number(2, answer.term);
-    out.time(3, answer.time);
-    out.maybeText(4, answer.shortage);
-    write(out, 8, answer.content);
-    out.number(9, answer.reads);
-    out.flag(10, answer.diskPressure);
+    out.text(1, response.peer);
+    out.number(2, response.term);
+    out.time(3, response.time);
+    out.maybeText(4, response.shortage);
+    write(out, 8, response.content);
+    out.number(9, response.reads);
+    out.flag(10, response.diskPressure);
     return out.toBytes();
   }
 
-  public static PulseAnswer readPulseAnswer(byte[] bytes) {
+  public static PulseResponse readPulseResponse(byte[] bytes) {
     ProtoReader in = reader(bytes);
     String peer = "";
     long term = 0;
@@ -324,7 +324,7 @@ public final class PeerMessages {
         default -> in.skip();
       }
     }
-    return new PulseAnswer(peer, term, time, shortage, content, reads, diskPressure);
+    return new PulseResponse(peer, term, time, shortage, content, reads, diskPressure);
   }
 
   private static void write(ProtoWriter out, int field, Content content) {

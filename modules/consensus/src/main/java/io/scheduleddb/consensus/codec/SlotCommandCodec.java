@@ -53,28 +53,28 @@ final class SlotCommandCodec {
 
   static void writeRelease(ProtoWriter out, Command.ReleaseGrants release) {
     out.number(1, release.epoch());
-    release.underWay().forEach(each -> out.message(2, each, SlotCommandCodec::writeUnderWay));
+    release.inFlight().forEach(each -> out.message(2, each, SlotCommandCodec::writeInFlight));
   }
 
-  private static void writeUnderWay(ProtoWriter out, Command.UnderWay underWay) {
-    out.number(1, underWay.slot());
-    out.time(2, underWay.until());
+  private static void writeInFlight(ProtoWriter out, Command.InFlight inFlight) {
+    out.number(1, inFlight.slot());
+    out.time(2, inFlight.until());
   }
 
   static Command readRelease(ProtoReader in) {
     long epoch = 0;
-    List<Command.UnderWay> underWay = new ArrayList<>();
+    List<Command.InFlight> inFlight = new ArrayList<>();
     while (in.next()) {
       switch (in.field()) {
         case 1 -> epoch = in.number();
-        case 2 -> underWay.add(in.message(SlotCommandCodec::readUnderWay));
+        case 2 -> inFlight.add(in.message(SlotCommandCodec::readInFlight));
         default -> in.skip();
       }
     }
-    return new Command.ReleaseGrants(epoch, underWay);
+    return new Command.ReleaseGrants(epoch, inFlight);
   }
 
-  private static Command.UnderWay readUnderWay(ProtoReader in) {
+  private static Command.InFlight readInFlight(ProtoReader in) {
     long slot = 0;
     Instant until = Instant.EPOCH;
     while (in.next()) {
@@ -84,7 +84,7 @@ final class SlotCommandCodec {
         default -> in.skip();
       }
     }
-    return new Command.UnderWay(slot, until);
+    return new Command.InFlight(slot, until);
   }
 
   static void writeAdvance(ProtoWriter out, Command.AdvanceJob advance) {

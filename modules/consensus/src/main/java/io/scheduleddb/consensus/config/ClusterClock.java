@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// Members report their system time, not this clock's time. Otherwise a jump that affects all of
 /// them, for example when their shared host is suspended, would never be accepted, because each
 /// would wait for the others to follow it. The leader determines the majority's time ([#compare]),
-/// and the followers adopt the leader's ([#told]).
+/// and the followers adopt the leader's ([#adoptLeaderTime]).
 ///
 /// A leader's clock is [Standing#SKEWED] if more than half of the voters are ahead of it by more
 /// than the tolerance, or more than half are behind it. Such a leader appends no commands and
@@ -73,11 +73,11 @@ public final class ClusterClock implements InstantSource {
     Base from = base;
     long now = nanos.getAsLong();
     Instant kept = from.time.plusNanos(now - from.nanos);
-    Instant told = wall.instant().minus(from.ignored);
-    Duration step = Duration.between(kept, told);
+    Instant systemTime = wall.instant().minus(from.ignored);
+    Duration step = Duration.between(kept, systemTime);
     if (isWithinTolerance(step)) {
-      follow(from, told, now);
-      return told;
+      follow(from, systemTime, now);
+      return systemTime;
     }
     return jumped(from).time;
   }
@@ -88,21 +88,23 @@ public final class ClusterClock implements InstantSource {
   }
 
   /// Advances the base periodically, so that slow drift doesn't add up to a jump.
-  private void follow(Base from, Instant told, long now) {
+  private void follow(Base from, Instant systemTime, long now) {
     if (now - from.nanos > TOLERANCE.toNanos()) {
-      replace(from, new Base(told, now, from.ignored));
+      replace(from, new Base(systemTime, now, from.ignored));
     }
   }
 
   /// Handles a jump of the system clock, either away from this clock's time or back to it.
   private Base jumped(Base from) {
     long now = nanos.getAsLong();
-    Instant told = wall.instant();
+    Instant systemTime = wall.instant();
     Instant kept = from.time.plusNanos(now - from.nanos);
-    Duration ahead = Duration.between(kept, told);
+    Duration ahead = Duration.between(kept, systemTime);
     return replace(
         from,
-        isWithinTolerance(ahead) ? new Base(told, now, Duration.ZERO) : new Base(kept, now, ahead));
+        isWithinTolerance(ahead)
+            ? new Base(systemTime, now, Duration.ZERO)
+            : new Base(kept, now, ahead));
   }
 
   /// Replaces `from` with `next` unless another thread was first. Returns the current base.
@@ -139,7 +141,7 @@ public final class ClusterClock implements InstantSource {
   }
 
   /// Compares this clock with the leader's `time`, which the leader has verified with the voters.
-  public synchronized void told(Instant time) {
+  public synchronized void adoptLeaderTime(Instant time) {
     Duration offset = Duration.between(instant(), time);
     Duration ignored = base.ignored;
     if (isWithinTolerance(offset)) {

@@ -2,7 +2,7 @@ package io.scheduleddb.consensus.quorum;
 
 import io.scheduleddb.consensus.leadership.LeaderLease;
 import io.scheduleddb.consensus.leadership.Leadership;
-import io.scheduleddb.consensus.quorum.MemberAnswers.Answer;
+import io.scheduleddb.consensus.quorum.MemberResponses.Response;
 import io.scheduleddb.consensus.replication.ReplicaCheck;
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
@@ -15,25 +15,25 @@ public final class MemberPoll {
   private final Leadership leadership;
   private final LeaderLease lease;
   private final QuorumCheck quorum;
-  private final MemberAnswers answers;
+  private final MemberResponses responses;
   private final VoterClocks clocks;
   private final VoterCapacity capacity;
   private final ReplicaCheck replicaCheck;
   private long polledTerm = Leadership.NONE;
 
-  /// @param answers the responses that `quorum` collects
+  /// @param responses the responses that `quorum` collects
   public MemberPoll(
       Leadership leadership,
       LeaderLease lease,
       QuorumCheck quorum,
-      MemberAnswers answers,
+      MemberResponses responses,
       VoterClocks clocks,
       VoterCapacity capacity,
       ReplicaCheck replicaCheck) {
     this.leadership = leadership;
     this.lease = lease;
     this.quorum = quorum;
-    this.answers = answers;
+    this.responses = responses;
     this.clocks = clocks;
     this.capacity = capacity;
     this.replicaCheck = replicaCheck;
@@ -44,7 +44,7 @@ public final class MemberPoll {
     long term = leadership.term();
     if (term != polledTerm) {
       polledTerm = term;
-      answers.forget();
+      responses.forget();
       clocks.forget();
       capacity.forget();
       replicaCheck.forget();
@@ -72,10 +72,10 @@ public final class MemberPoll {
   }
 
   private void evaluate(long term) {
-    Collection<RaftPeer> voters = answers.voters();
-    Collection<Answer> told = answers.of(voters).values();
-    clocks.compare(term, told, voters.size());
-    capacity.told(told);
-    replicaCheck.compare(told.stream().map(one -> one.told().content()).toList(), voters.size());
+    Collection<RaftPeer> voters = responses.voters();
+    Collection<Response> latest = responses.of(voters).values();
+    clocks.compare(term, latest, voters.size());
+    capacity.update(latest);
+    replicaCheck.compare(latest.stream().map(one -> one.pulse().content()).toList(), voters.size());
   }
 }

@@ -50,12 +50,12 @@ public final class PeerRequestHandler implements PeerLink.Handler {
   }
 
   /// Sets the handler for messages from members that make calls for the leader.
-  public void answerCalls(Function<byte[], CompletableFuture<byte[]>> handler) {
+  public void serveCalls(Function<byte[], CompletableFuture<byte[]>> handler) {
     calls = handler;
   }
 
   /// Sets the source of the response to [PeerLink.Topic#KEYS].
-  public void answerKeys(Supplier<byte[]> response) {
+  public void serveKeys(Supplier<byte[]> response) {
     keys = () -> CompletableFuture.completedFuture(response.get());
   }
 
@@ -70,7 +70,7 @@ public final class PeerRequestHandler implements PeerLink.Handler {
   }
 
   @Override
-  public CompletableFuture<byte[]> answer(PeerLink.Topic topic, byte[] message) {
+  public CompletableFuture<byte[]> respond(PeerLink.Topic topic, byte[] message) {
     try {
       return switch (topic) {
         case PROPOSE -> propose(decode(PeerMessages::readPropose, message));
@@ -110,12 +110,12 @@ public final class PeerRequestHandler implements PeerLink.Handler {
   private CompletableFuture<byte[]> pulse(PeerMessages.Pulse asked) {
     requireCluster(asked.cluster());
     routes.learn(asked.leader(), asked.address());
-    return CompletableFuture.completedFuture(PeerMessages.write(poll.answer(asked)));
+    return CompletableFuture.completedFuture(PeerMessages.write(poll.respond(asked)));
   }
 
   private CompletableFuture<byte[]> places(PeerAddresses theirs) {
     requireCluster(theirs.cluster());
-    return CompletableFuture.completedFuture(announcer.answer(theirs));
+    return CompletableFuture.completedFuture(announcer.respond(theirs));
   }
 
   private CompletableFuture<byte[]> reach(PeerAddresses others) {

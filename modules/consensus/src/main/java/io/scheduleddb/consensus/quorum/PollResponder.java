@@ -3,7 +3,7 @@ package io.scheduleddb.consensus.quorum;
 import io.scheduleddb.api.log.LogFormat;
 import io.scheduleddb.api.store.Capacity;
 import io.scheduleddb.consensus.codec.PeerMessages.Pulse;
-import io.scheduleddb.consensus.codec.PeerMessages.PulseAnswer;
+import io.scheduleddb.consensus.codec.PeerMessages.PulseResponse;
 import io.scheduleddb.consensus.config.ClusterClock;
 import io.scheduleddb.consensus.config.ConsensusOptions;
 import io.scheduleddb.consensus.leadership.EntryClock;
@@ -41,13 +41,13 @@ public final class PollResponder {
   }
 
   /// Returns this node's response. Records the leader's state only if the terms match.
-  PulseAnswer answer(Pulse question) {
+  PulseResponse respond(Pulse question) {
     ClusterClock clock = options.clock();
     long term = division.getInfo().getCurrentTerm();
     if (question.term() == term) {
       learn(question);
     }
-    return new PulseAnswer(
+    return new PulseResponse(
         options.self().id(),
         term,
         Instant.ofEpochMilli(clock.wall().toEpochMilli()),
@@ -66,7 +66,7 @@ public final class PollResponder {
     formats.leads(question.term(), question.formats().reads());
     formats.saw(question.formats().used());
     if (!question.time().equals(Instant.EPOCH)) {
-      options.clock().told(question.time());
+      options.clock().adoptLeaderTime(question.time());
     }
   }
 }

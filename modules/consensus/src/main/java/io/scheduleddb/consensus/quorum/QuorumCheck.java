@@ -31,20 +31,20 @@ public final class QuorumCheck {
   private final MemberRoutes routes;
   private final PeerLink link;
   private final PollQuestion question;
-  private final MemberAnswers answers;
+  private final MemberResponses responses;
 
-  /// @param answers receives every response
+  /// @param responses receives every response
   public QuorumCheck(
       RaftServer.Division division,
       MemberRoutes routes,
       PeerLink link,
       PollQuestion question,
-      MemberAnswers answers) {
+      MemberResponses responses) {
     this.division = division;
     this.routes = routes;
     this.link = link;
     this.question = question;
-    this.answers = answers;
+    this.responses = responses;
   }
 
   /// Polls the members, and completes with whether a majority, including this node, confirmed
@@ -72,11 +72,11 @@ public final class QuorumCheck {
     // A member that doesn't respond isn't counted.
     var _ =
         link.send(address, PeerLink.Topic.PULSE, message, TIMEOUT)
-            .thenApply(PeerMessages::readPulseAnswer)
-            .thenAccept(answer -> {
-              if (answer.peer().equals(peer.toString())) {
-                answers.add(peer, answer, sent);
-                round.count(peer, answer.term() == round.term);
+            .thenApply(PeerMessages::readPulseResponse)
+            .thenAccept(response -> {
+              if (response.peer().equals(peer.toString())) {
+                responses.add(peer, response, sent);
+                round.count(peer, response.term() == round.term);
               }
             });
   }

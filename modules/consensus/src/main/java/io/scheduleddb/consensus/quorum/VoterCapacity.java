@@ -1,8 +1,8 @@
 package io.scheduleddb.consensus.quorum;
 
 import io.scheduleddb.api.store.Capacity;
-import io.scheduleddb.consensus.codec.PeerMessages.PulseAnswer;
-import io.scheduleddb.consensus.quorum.MemberAnswers.Answer;
+import io.scheduleddb.consensus.codec.PeerMessages.PulseResponse;
+import io.scheduleddb.consensus.quorum.MemberResponses.Response;
 import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
@@ -18,19 +18,19 @@ public final class VoterCapacity implements Capacity {
   }
 
   /// Records the disk status from the voters' responses.
-  void told(Collection<Answer> answers) {
+  void update(Collection<Response> responses) {
     others =
-        answers.stream()
-            .map(Answer::told)
+        responses.stream()
+            .map(Response::pulse)
             .filter(each -> each.shortage() != null)
             .map(VoterCapacity::describe)
             .findFirst()
             .orElse(null);
-    othersUnderPressure = answers.stream().anyMatch(each -> each.told().diskPressure());
+    othersUnderPressure = responses.stream().anyMatch(each -> each.pulse().diskPressure());
   }
 
-  private static String describe(PulseAnswer answer) {
-    return "member " + answer.peer() + ": " + answer.shortage();
+  private static String describe(PulseResponse response) {
+    return "member " + response.peer() + ": " + response.shortage();
   }
 
   /// Discards the reports of an earlier term.

@@ -2,7 +2,7 @@ package io.scheduleddb.consensus.quorum;
 
 import io.scheduleddb.consensus.config.ClusterClock;
 import io.scheduleddb.consensus.leadership.ClockGate;
-import io.scheduleddb.consensus.quorum.MemberAnswers.Answer;
+import io.scheduleddb.consensus.quorum.MemberResponses.Response;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -17,16 +17,16 @@ import org.jspecify.annotations.Nullable;
 public final class VoterClocks {
   private final ClusterClock clock;
   private final ClockGate gate;
-  private final MemberAnswers answers;
+  private final MemberResponses polled;
 
-  public VoterClocks(ClusterClock clock, ClockGate gate, MemberAnswers answers) {
+  public VoterClocks(ClusterClock clock, ClockGate gate, MemberResponses polled) {
     this.clock = clock;
     this.gate = gate;
-    this.answers = answers;
+    this.polled = polled;
   }
 
   /// @param voters the number of voters, including this node
-  void compare(long term, Collection<Answer> responses, int voters) {
+  void compare(long term, Collection<Response> responses, int voters) {
     gate.compared(
         term, clock.compare(responses.stream().map(each -> each.ahead(clock)).toList(), voters));
   }
@@ -45,7 +45,7 @@ public final class VoterClocks {
   /// no voter has reported its time. That voter takes over if this node's clock is skewed.
   public @Nullable String closestToMedian() {
     Map<RaftPeerId, Duration> ahead = new LinkedHashMap<>();
-    answers.of(answers.voters()).forEach((peer, one) -> ahead.put(peer, one.ahead(clock)));
+    polled.of(polled.voters()).forEach((peer, one) -> ahead.put(peer, one.ahead(clock)));
     List<Duration> sorted = new ArrayList<>(ahead.values());
     sorted.add(Duration.ZERO);
     sorted.sort(null);

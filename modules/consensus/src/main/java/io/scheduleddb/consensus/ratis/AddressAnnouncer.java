@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
 /// An announced address is used only if the node responds there with its peer ID, because some
 /// addresses are valid only inside a node's own network. The known addresses are stored for the
 /// next startup ([PeerAddressFile]). A node also announces its shutdown ([PlannedShutdowns]). The
-/// work runs on virtual threads; [#answer] is thread-safe.
+/// work runs on virtual threads; [#response] is thread-safe.
 public final class AddressAnnouncer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(AddressAnnouncer.class);
   private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
@@ -135,9 +135,9 @@ public final class AddressAnnouncer implements AutoCloseable {
       places.put(self, ownIp(raftAddress));
       PeerAddresses announcement =
           new PeerAddresses(options.cluster().toString(), places(), self, "");
-      byte[] answer =
+      byte[] response =
           link.send(address, PeerLink.Topic.PLACES, announcement.write(), TIMEOUT).join();
-      receive(PeerAddresses.read(answer));
+      receive(PeerAddresses.read(response));
       return true;
     } catch (CompletionException e) {
       // A node of an older version rejects the request; don't retry.
@@ -163,7 +163,7 @@ public final class AddressAnnouncer implements AutoCloseable {
   }
 
   /// Handles another node's announcement and returns the addresses that this node knows.
-  public byte[] answer(PeerAddresses theirs) {
+  public byte[] respond(PeerAddresses theirs) {
     receive(theirs);
     return new PeerAddresses(options.cluster().toString(), places()).write();
   }

@@ -31,14 +31,14 @@ final class LostReplyFilter implements ServerInterceptor {
   public <Q, A> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
     Heartbeats heartbeats = new Heartbeats();
-    ServerCall<Q, A> answering =
+    ServerCall<Q, A> responding =
         new SimpleForwardingServerCall<>(call) {
           @Override
           public void sendMessage(A message) {
-            super.sendMessage(heartbeats.answer(message));
+            super.sendMessage(heartbeats.respond(message));
           }
         };
-    return new SimpleForwardingServerCallListener<>(next.startCall(answering, headers)) {
+    return new SimpleForwardingServerCallListener<>(next.startCall(responding, headers)) {
       @Override
       public void onMessage(Q message) {
         heartbeats.receive(message);
@@ -80,11 +80,11 @@ final class LostReplyFilter implements ServerInterceptor {
     }
 
     @SuppressWarnings("unchecked") // the result has the type of the argument
-    <A> A answer(A message) {
-      return message instanceof AppendEntriesReplyProto reply ? (A) answer(reply) : message;
+    <A> A respond(A message) {
+      return message instanceof AppendEntriesReplyProto reply ? (A) respond(reply) : message;
     }
 
-    private synchronized AppendEntriesReplyProto answer(AppendEntriesReplyProto reply) {
+    private synchronized AppendEntriesReplyProto respond(AppendEntriesReplyProto reply) {
       boolean asked = reply.getIsHearbeat() && reply.getServerReply().getCallId() == resendCallId;
       if (!asked || reply.getResult() != AppendResult.SUCCESS) {
         return reply;

@@ -234,7 +234,7 @@ public final class RatisStateMachine extends BaseStateMachine {
   @Override
   public void notifyServerShutdown(RoleInfoProto role, boolean allServer) {
     if (!allServer) {
-      removal.told();
+      removal.reportedByRatis();
       return;
     }
     failure.fail("Ratis has shut down", new IllegalStateException("in role " + role.getRole()));

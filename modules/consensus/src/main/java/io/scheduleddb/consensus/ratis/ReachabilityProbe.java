@@ -34,15 +34,15 @@ public final class ReachabilityProbe {
   /// Completes with the members of `asked` that respond within half a second. Doesn't block.
   public CompletableFuture<List<String>> of(List<String> asked) {
     List<String> peers = raft.others().stream().filter(asked::contains).toList();
-    Set<String> answered = ConcurrentHashMap.newKeySet();
+    Set<String> responded = ConcurrentHashMap.newKeySet();
     CompletableFuture<?>[] all =
         peers.stream()
-            .map(peer -> CompletableFuture.runAsync(() -> ask(peer, answered), THREADS))
+            .map(peer -> CompletableFuture.runAsync(() -> ask(peer, responded), THREADS))
             .toArray(CompletableFuture[]::new);
     return CompletableFuture.allOf(all)
         .completeOnTimeout(null, TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
         .thenApply(_ -> {
-          List<String> reached = peers.stream().filter(answered::contains).toList();
+          List<String> reached = peers.stream().filter(responded::contains).toList();
           peers.stream()
               .filter(peer -> !reached.contains(peer))
               .forEach(peer -> THREADS.execute(() -> raft.resetChannel(peer)));
@@ -50,7 +50,7 @@ public final class ReachabilityProbe {
         });
   }
 
-  private void ask(String peer, Set<String> answered) {
+  private void ask(String peer, Set<String> responded) {
     RaftServer.Division division = raft.division();
     TermIndex last = division.getRaftLog().getLastEntryTermIndex();
     RequestVoteRequestProto.Builder question =
@@ -66,7 +66,7 @@ public final class ReachabilityProbe {
     }
     try {
       division.getRaftServer().getServerRpc().requestVote(question.build());
-      answered.add(peer);
+      responded.add(peer);
     } catch (IOException | RuntimeException e) {
       LOG.debug("Cannot reach {} over Raft", peer, e);
     }

@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 public final class RemovalNotice {
   private final Runnable onRemoved;
   private final AtomicBoolean happened = new AtomicBoolean();
-  private volatile boolean told;
+  private volatile boolean reportedByRatis;
 
   /// @param onRemoved called once, when the removal is confirmed
   public RemovalNotice(Runnable onRemoved) {
@@ -16,12 +16,12 @@ public final class RemovalNotice {
 
   /// Records that Ratis is closing the group because this node isn't a member, according to either
   /// a leader or its own configuration.
-  void told() {
-    told = true;
+  void reportedByRatis() {
+    reportedByRatis = true;
   }
 
-  boolean isTold() {
-    return told;
+  boolean isReportedByRatis() {
+    return reportedByRatis;
   }
 
   /// Confirms the removal.

@@ -76,7 +76,7 @@ public final class SuccessorSelector {
     }
     PeerAddresses question = new PeerAddresses(cluster, others.stream().map(Place::of).toList());
     return link.send(address, PeerLink.Topic.REACH, question.write(), TIMEOUT)
-        .thenApply(answer -> PeerAddresses.read(answer).all().size())
+        .thenApply(response -> PeerAddresses.read(response).all().size())
         .exceptionally(_ -> 0);
   }
 }

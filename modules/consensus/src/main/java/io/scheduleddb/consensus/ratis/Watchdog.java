@@ -87,7 +87,7 @@ public final class Watchdog implements AutoCloseable {
 
   /// Handles a closed group. The reason may be reported slightly after the state changes.
   private void ended(LifeCycle.State state) {
-    if (removal.isTold() || !(votes() || listens())) {
+    if (removal.isReportedByRatis() || !(votes() || listens())) {
       removal.happened();
     } else if (++checksClosed >= MAX_CHECKS_CLOSED) {
       failure.fail("Ratis has stopped", new IllegalStateException("state " + state));

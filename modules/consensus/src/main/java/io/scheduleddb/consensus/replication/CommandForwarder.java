@@ -94,7 +94,7 @@ public final class CommandForwarder implements AutoCloseable {
     } else {
       queue.add(request);
     }
-    return request.answer();
+    return request.response();
   }
 
   /// Resends the requests that were lost with earlier terms, after an entry of `term` was applied.
@@ -139,7 +139,7 @@ public final class CommandForwarder implements AutoCloseable {
 
   /// Waits for a leader and sends `first` to it. Blocking here preserves the order of requests.
   private void forward(PendingRequest first) throws InterruptedException {
-    while (!first.answer().isDone()) {
+    while (!first.response().isDone()) {
       if (leadership.term() != Leadership.NONE) {
         propose(first);
         return;
@@ -166,7 +166,7 @@ public final class CommandForwarder implements AutoCloseable {
     int bytes = 0;
     @Nullable PendingRequest next = first;
     while (next != null) {
-      if (!next.answer().isDone()) {
+      if (!next.response().isDone()) {
         batch.add(next);
         bytes += next.weight();
       }
@@ -188,10 +188,10 @@ public final class CommandForwarder implements AutoCloseable {
     // The response lists only rejected commands; the others complete when they are applied.
     var _ =
         link.send(leader.address(), PeerLink.Topic.PROPOSE, message, timeout)
-            .whenComplete((answer, failure) -> {
+            .whenComplete((response, failure) -> {
               messagePermits.release();
               if (failure == null) {
-                turned(leader.term(), batch, PeerMessages.readProposed(answer));
+                turned(leader.term(), batch, PeerMessages.readProposed(response));
               } else {
                 failed(leader.term(), batch, failure);
               }
@@ -323,7 +323,7 @@ public final class CommandForwarder implements AutoCloseable {
     /// idempotent, so the scheduler can resend one instead of waiting.
     @Override
     public void ended() {
-      if (!request.isFromClient() && !request.answer().isDone()) {
+      if (!request.isFromClient() && !request.response().isDone()) {
         requests.refuse(request, unavailable("this node lost leadership; the outcome is unknown"));
       }
     }

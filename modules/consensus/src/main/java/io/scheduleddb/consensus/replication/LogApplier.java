@@ -223,7 +223,7 @@ public final class LogApplier implements AutoCloseable {
     LogPosition last = run.getLast().entry.position();
     applied = last;
     for (int i = 0; i < replies.size(); i++) {
-      requests.answer(run.get(i).origins, replies.get(i), run.get(i).entry.position(), took);
+      requests.respond(run.get(i).origins, replies.get(i), run.get(i).entry.position(), took);
       ProposalBatch batch = run.get(i).batch;
       if (batch != null) {
         batch.ended(stateMachine, run.get(i).entry.commands().size());

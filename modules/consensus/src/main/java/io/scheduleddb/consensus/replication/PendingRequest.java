@@ -16,7 +16,7 @@ public final class PendingRequest {
   private final Tracing.Proposal trace;
   private final int weight;
   private final long deadline;
-  private final CompletableFuture<Reply> answer = new CompletableFuture<>();
+  private final CompletableFuture<Reply> response = new CompletableFuture<>();
   private final AtomicLong sentIn = new AtomicLong(UNSENT);
 
   /// @param deadline a `System.nanoTime` value
@@ -44,8 +44,8 @@ public final class PendingRequest {
     return trace;
   }
 
-  public CompletableFuture<Reply> answer() {
-    return answer;
+  public CompletableFuture<Reply> response() {
+    return response;
   }
 
   /// Returns whether this is a client command. Only those are forwarded, or resent in a later term.

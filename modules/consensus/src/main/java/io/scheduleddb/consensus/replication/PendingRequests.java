@@ -56,7 +56,7 @@ public final class PendingRequests {
   /// Completes this process's requests in an applied entry.
   ///
   /// @param took the duration of the transaction that applied the entry
-  void answer(
+  void respond(
       List<RequestOrigin> origins, List<Reply> replies, LogPosition position, Duration took) {
     int at = 0;
     for (RequestOrigin origin : origins) {
@@ -66,7 +66,7 @@ public final class PendingRequests {
         if (request != null) {
           request.trace().applied(position, took);
           request.trace().ended(null);
-          request.answer().complete(replies.get(at + i));
+          request.response().complete(replies.get(at + i));
         }
       }
       at += origin.count();
@@ -82,7 +82,7 @@ public final class PendingRequests {
   void fail(PendingRequest request, RuntimeException failure) {
     open.remove(request.number());
     request.trace().ended(failure);
-    request.answer().completeExceptionally(failure);
+    request.response().completeExceptionally(failure);
   }
 
   /// Returns the pending requests that were sent before `term`, marked as unsent so that they can

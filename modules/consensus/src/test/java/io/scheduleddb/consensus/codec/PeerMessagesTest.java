@@ -17,7 +17,7 @@ import io.scheduleddb.consensus.codec.PeerMessages.Content;
 import io.scheduleddb.consensus.codec.PeerMessages.Item;
 import io.scheduleddb.consensus.codec.PeerMessages.Propose;
 import io.scheduleddb.consensus.codec.PeerMessages.Pulse;
-import io.scheduleddb.consensus.codec.PeerMessages.PulseAnswer;
+import io.scheduleddb.consensus.codec.PeerMessages.PulseResponse;
 import io.scheduleddb.consensus.codec.PeerMessages.Read;
 import io.scheduleddb.consensus.codec.PeerMessages.Turned;
 import java.time.Instant;
@@ -96,10 +96,10 @@ class PeerMessagesTest {
     assertEquals(pulse, PeerMessages.readPulse(PeerMessages.write(pulse)));
     for (String shortage : new String[] {null, "", "limit: 80 %"}) {
       Content content = new Content(9, 1, "00ff");
-      PulseAnswer answer =
-          new PulseAnswer("n2~b", 3, LogSamples.TIME, shortage, content, 4, shortage != null);
-      assertFits("PulseAnswer", PeerMessages.write(answer));
-      assertEquals(answer, PeerMessages.readPulseAnswer(PeerMessages.write(answer)));
+      PulseResponse response =
+          new PulseResponse("n2~b", 3, LogSamples.TIME, shortage, content, 4, shortage != null);
+      assertFits("PulseResponse", PeerMessages.write(response));
+      assertEquals(response, PeerMessages.readPulseResponse(PeerMessages.write(response)));
     }
   }
 
@@ -108,16 +108,16 @@ class PeerMessagesTest {
   void nodesOfTheFirstVersionExchangeNoDigest() {
     Content content = new Content(9, 2, "00ff");
     Pulse pulse = new Pulse(CLUSTER, 3, "n1~a", "n1:8080", content, MINUTE, MINUTE, 4711, FORMATS);
-    PulseAnswer answer = new PulseAnswer("n2~b", 3, MINUTE, null, content, 4, false);
+    PulseResponse response = new PulseResponse("n2~b", 3, MINUTE, null, content, 4, false);
     assertEquals(Set.of(1, 2, 3, 4, 7, 8, 9, 11, 12, 13), fields(PeerMessages.write(pulse)));
-    assertEquals(Set.of(1, 2, 3, 8, 9), fields(PeerMessages.write(answer)));
+    assertEquals(Set.of(1, 2, 3, 8, 9), fields(PeerMessages.write(response)));
     ProtoWriter old = new ProtoWriter();
     old.number(5, 9);
     old.text(6, "00ff");
     assertEquals(Content.NONE, PeerMessages.readPulse(old.toBytes()).agreed());
-    assertEquals(Content.NONE, PeerMessages.readPulseAnswer(old.toBytes()).content());
+    assertEquals(Content.NONE, PeerMessages.readPulseResponse(old.toBytes()).content());
     assertEquals(PeerMessages.Formats.UNREPORTED, PeerMessages.readPulse(old.toBytes()).formats());
-    assertEquals(LogFormat.FIRST, PeerMessages.readPulseAnswer(old.toBytes()).reads());
+    assertEquals(LogFormat.FIRST, PeerMessages.readPulseResponse(old.toBytes()).reads());
   }
 
   private static Set<Integer> fields(byte[] message) {

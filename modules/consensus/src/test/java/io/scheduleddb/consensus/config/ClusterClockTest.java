@@ -96,12 +96,12 @@ class ClusterClockTest {
   void followsAJumpToTheLeadersTime() {
     wall = wall.plus(HOUR);
     Instant kept = clock.instant();
-    clock.told(kept);
+    clock.adoptLeaderTime(kept);
     assertEquals(kept, clock.instant());
     assertTrue(String.valueOf(clock.trouble()).contains("jumped"), clock.trouble());
-    clock.told(wall.minusMillis(300));
+    clock.adoptLeaderTime(wall.minusMillis(300));
     assertEquals(kept, clock.instant(), "one message may have taken an hour");
-    clock.told(wall.minusMillis(300));
+    clock.adoptLeaderTime(wall.minusMillis(300));
     assertEquals(wall, clock.instant());
     assertNull(clock.trouble());
   }
@@ -109,12 +109,12 @@ class ClusterClockTest {
   @Test
   void reportsSkewAfterThreeMismatchesWithTheLeader() {
     for (int i = 0; i < 2; i++) {
-      clock.told(wall.plus(HOUR));
+      clock.adoptLeaderTime(wall.plus(HOUR));
       assertNull(clock.trouble());
     }
-    clock.told(wall.plus(HOUR));
+    clock.adoptLeaderTime(wall.plus(HOUR));
     assertTrue(String.valueOf(clock.trouble()).contains("leader"), clock.trouble());
-    clock.told(wall);
+    clock.adoptLeaderTime(wall);
     assertNull(clock.trouble());
   }
 
@@ -125,7 +125,7 @@ class ClusterClockTest {
     pass(Duration.ofSeconds(5));
     wall = wall.minus(HOUR).plusMillis(3);
     assertEquals(wall, clock.instant());
-    clock.told(wall);
+    clock.adoptLeaderTime(wall);
     assertNull(clock.trouble());
   }
 

@@ -11,20 +11,20 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class LeadershipTest {
-  private final List<String> told = new ArrayList<>();
+  private final List<String> recorded = new ArrayList<>();
   private Runnable whileLeading = () -> {};
   private final Leadership leadership =
       new Leadership(
           new CountingStateMachine() {
             @Override
             public void leading(long term) {
-              told.add("leading " + term);
+              recorded.add("leading " + term);
               whileLeading.run();
             }
 
             @Override
             public void following() {
-              told.add("following");
+              recorded.add("following");
             }
           });
 
@@ -36,7 +36,7 @@ class LeadershipTest {
     assertTrue(leadership.leads());
     leadership.lose();
     assertFalse(leadership.leads());
-    assertEquals(List.of("leading 3", "following"), told);
+    assertEquals(List.of("leading 3", "following"), recorded);
   }
 
   @Test
@@ -45,7 +45,7 @@ class LeadershipTest {
     leadership.lose();
     leadership.tell(3);
     assertFalse(leadership.leads());
-    assertEquals(List.of("following"), told);
+    assertEquals(List.of("following"), recorded);
   }
 
   @Test
@@ -54,7 +54,7 @@ class LeadershipTest {
     leadership.win(3);
     leadership.tell(3);
     assertFalse(leadership.leads());
-    assertEquals(List.of("leading 3", "following", "following"), told);
+    assertEquals(List.of("leading 3", "following", "following"), recorded);
   }
 
   @Test

@@ -43,12 +43,12 @@ class CoalescedQueryTest {
   @Test
   void anAnswerIsNeverOlderThanTheCall() throws Exception {
     AtomicLong clock = new AtomicLong();
-    try (ExecutorService answering = Executors.newSingleThreadExecutor();
+    try (ExecutorService responding = Executors.newSingleThreadExecutor();
         ExecutorService asking = Executors.newFixedThreadPool(8)) {
       CoalescedQuery<Long> question =
           new CoalescedQuery<>(() -> {
             long now = clock.incrementAndGet();
-            return CompletableFuture.supplyAsync(() -> now, answering);
+            return CompletableFuture.supplyAsync(() -> now, responding);
           });
       List<CompletableFuture<Void>> all = new ArrayList<>();
       for (int i = 0; i < 8; i++) {

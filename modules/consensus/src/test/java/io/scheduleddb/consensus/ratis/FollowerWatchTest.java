@@ -14,7 +14,7 @@ class FollowerWatchTest {
   private final List<String> done = new ArrayList<>();
   private Role role = Role.LEADER;
   private Duration silence = Duration.ZERO;
-  private boolean answers;
+  private boolean responses;
 
   private final FollowerWatch watch =
       new FollowerWatch(
@@ -26,11 +26,11 @@ class FollowerWatchTest {
             }
 
             @Override
-            public void handOver(Duration patience) {
+            public void handOver(Duration timeout) {
               done.add("hand over");
             }
           },
-          _ -> answers,
+          _ -> responses,
           _ -> false);
 
   private ClusterView view() {
@@ -60,7 +60,7 @@ class FollowerWatchTest {
   void transfersLeadershipOnceIfASilentFollowerRespondsOverHttp() {
     pass(35);
     assertEquals(List.of("reset n2~a", "reset n2~a", "reset n2~a"), done);
-    answers = true;
+    responses = true;
     pass(60);
     assertEquals(1, done.stream().filter("hand over"::equals).count());
   }
@@ -68,7 +68,7 @@ class FollowerWatchTest {
   @Test
   void givesAFollowerThatIsStartingTimeToTakePartInTheLog() {
     pass(25);
-    answers = true;
+    responses = true;
     pass(10);
     assertEquals(List.of("reset n2~a", "reset n2~a", "reset n2~a"), done);
     pass(10);
@@ -77,7 +77,7 @@ class FollowerWatchTest {
 
   @Test
   void transfersLeadershipAfterHalfAMinuteOfHttpResponsesOnly() {
-    answers = true;
+    responses = true;
     pass(29);
     assertEquals(List.of("reset n2~a", "reset n2~a"), done);
     pass(1);

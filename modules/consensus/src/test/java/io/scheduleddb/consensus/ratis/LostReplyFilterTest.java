@@ -79,11 +79,11 @@ class LostReplyFilterTest {
         .setLeaderCommit(committed);
   }
 
-  private AppendResult answer = AppendResult.SUCCESS;
+  private AppendResult response = AppendResult.SUCCESS;
   private long nextIndex;
 
   private void send(AppendEntriesRequestProto request, AppendResult result, long next) {
-    answer = result;
+    response = result;
     nextIndex = next;
     connection.onMessage(request);
   }
@@ -112,7 +112,7 @@ class LostReplyFilterTest {
     return AppendEntriesReplyProto.newBuilder()
         .setServerReply(RaftRpcReplyProto.newBuilder().setCallId(id).setSuccess(true))
         .setIsHearbeat(request.getEntriesCount() == 0)
-        .setResult(answer)
+        .setResult(response)
         .setNextIndex(nextIndex)
         .build();
   }

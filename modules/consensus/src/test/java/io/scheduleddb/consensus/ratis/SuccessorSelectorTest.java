@@ -44,10 +44,10 @@ class SuccessorSelectorTest {
     try (Company company = new Company(directory, ConsensusOptions.Limits.DEFAULT)) {
       company.form("n1~a", "n2~a", "n3~a");
       cut("n2~a", "n3~a");
-      company.leader().node().membership().transfer(null, Company.PATIENCE);
+      company.leader().node().membership().transfer(null, Company.WAIT_TIMEOUT);
       assertEquals("n3~a", company.leader().self.id());
       cut("n1~a", "n2~a");
-      company.leader().node().membership().transfer(null, Company.PATIENCE);
+      company.leader().node().membership().transfer(null, Company.WAIT_TIMEOUT);
       assertEquals("n2~a", company.leader().self.id());
     }
   }

@@ -11,7 +11,7 @@ import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.log.Command;
 import io.scheduleddb.api.log.LogPosition;
 import io.scheduleddb.api.log.Reply;
-import io.scheduleddb.consensus.ToldProposals;
+import io.scheduleddb.consensus.RecordedProposals;
 import io.scheduleddb.consensus.codec.RequestOrigin;
 import java.time.Duration;
 import java.util.List;
@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 class PendingRequestsTest {
   private static final LogPosition AT = new LogPosition(5, 77);
 
-  private final ToldProposals told = new ToldProposals();
-  private final PendingRequests requests = new PendingRequests(Duration.ofMinutes(1), told);
+  private final RecordedProposals proposals = new RecordedProposals();
+  private final PendingRequests requests = new PendingRequests(Duration.ofMinutes(1), proposals);
   private final Command command = new Command.DeleteJob(new JobId("a"));
 
   @Test
@@ -35,9 +35,9 @@ class PendingRequestsTest {
             new RequestOrigin(requests.process(), one.number(), 2));
     List<Reply> replies =
         List.of(new Reply.Stale(), new Reply.Stale(), new Reply.Deleted(), new Reply.Done(3));
-    requests.answer(origins, replies, AT, Duration.ofMillis(3));
-    assertEquals(new Reply.Deleted(), one.answer().join());
-    assertEquals(new Reply.Done(3), two.answer().join());
+    requests.respond(origins, replies, AT, Duration.ofMillis(3));
+    assertEquals(new Reply.Deleted(), one.response().join());
+    assertEquals(new Reply.Done(3), two.response().join());
     assertTrue(requests.isEmpty());
   }
 
@@ -54,7 +54,7 @@ class PendingRequestsTest {
 
   @Test
   void anExpiredUnsentRequestIsWithdrawnPermanently() {
-    PendingRequests hasty = new PendingRequests(Duration.ofNanos(1), told);
+    PendingRequests hasty = new PendingRequests(Duration.ofNanos(1), proposals);
     PendingRequest waiting = hasty.add(command);
     PendingRequest sent = hasty.add(command);
     assertTrue(sent.sent(1));
@@ -67,23 +67,23 @@ class PendingRequestsTest {
   @Test
   void tracesThePositionAndDurationOfEachRequest() {
     PendingRequest request = requests.add(command);
-    requests.answer(
+    requests.respond(
         List.of(new RequestOrigin(requests.process(), request.number(), 1)),
         List.of(new Reply.Deleted()),
         AT,
         Duration.ofMillis(3));
-    assertEquals(List.of("applied " + AT + " PT0.003S", "ended null"), told.all());
+    assertEquals(List.of("applied " + AT + " PT0.003S", "ended null"), proposals.all());
   }
 
   @Test
   void tracesFailedRequests() {
     requests.refuse(requests.add(command), Problem.of(Problem.Kind.UNAVAILABLE, "stops"));
-    assertTrue(told.all().getFirst().startsWith("ended") && told.all().size() == 1);
-    assertTrue(told.all().getFirst().contains("stops"), told.all().toString());
+    assertTrue(proposals.all().getFirst().startsWith("ended") && proposals.all().size() == 1);
+    assertTrue(proposals.all().getFirst().contains("stops"), proposals.all().toString());
   }
 
   private static String refusal(PendingRequest request) {
-    CompletionException e = assertThrows(CompletionException.class, request.answer()::join);
+    CompletionException e = assertThrows(CompletionException.class, request.response()::join);
     return ((ProblemException) e.getCause()).problem().detail();
   }
 }

@@ -110,14 +110,14 @@ class ProposerTest {
   }
 
   private void offer(long number) {
-    proposer.offer(new Proposal(command(number), 10, 1, number, Proposal.ANY, new Untold()));
+    proposer.offer(new Proposal(command(number), 10, 1, number, Proposal.ANY, new NoOpListener()));
   }
 
   private static Command command(long number) {
     return TestNodes.numbered(number);
   }
 
-  private static final class Untold implements Proposal.Listener {
+  private static final class NoOpListener implements Proposal.Listener {
     @Override
     public boolean sent(long term) {
       return true;

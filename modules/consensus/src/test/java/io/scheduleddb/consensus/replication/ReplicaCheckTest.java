@@ -95,9 +95,9 @@ class ReplicaCheckTest {
       trio.company.write(0, 3);
       check(trio);
       TestNodes.await(() -> trio.nodes.stream().allMatch(node -> node.view().content() != null));
-      List<ClusterView.Content> told =
+      List<ClusterView.Content> reported =
           trio.nodes.stream().map(node -> Objects.requireNonNull(node.view().content())).toList();
-      assertEquals(1, told.stream().distinct().count(), told.toString());
+      assertEquals(1, reported.stream().distinct().count(), reported.toString());
       assertNoNodeStops(trio);
     }
   }

@@ -15,7 +15,7 @@ public final class ResponseReader {
   private final byte[] buffer = new byte[4096];
   private int position;
   private int end;
-  private boolean answered;
+  private boolean responded;
   private int count;
 
   public ResponseReader(InputStream in) {
@@ -24,13 +24,13 @@ public final class ResponseReader {
 
   /// Prepares for the next response.
   public void begin() {
-    answered = false;
+    responded = false;
     count = 0;
   }
 
   /// Returns whether any byte has arrived since [#begin].
-  public boolean isAnswered() {
-    return answered;
+  public boolean hasResponse() {
+    return responded;
   }
 
   /// Returns the number of bytes read as lines since [#begin].
@@ -98,7 +98,7 @@ public final class ResponseReader {
       return false;
     }
     end = read;
-    answered = true;
+    responded = true;
     return true;
   }
 }

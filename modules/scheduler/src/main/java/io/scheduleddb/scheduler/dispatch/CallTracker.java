@@ -207,14 +207,14 @@ public final class CallTracker {
   }
 
   /// Returns the latest planned start of an unsettled call in each slot.
-  List<Command.UnderWay> underWay() {
+  List<Command.InFlight> inFlight() {
     SortedMap<Long, Instant> latest = new TreeMap<>();
     Stream.concat(unsettled.keySet().stream(), lost.keySet().stream())
         .forEach(entry ->
             latest.merge(
                 entry.slot(), entry.at(), (one, other) -> one.isAfter(other) ? one : other));
     return latest.entrySet().stream()
-        .map(slot -> new Command.UnderWay(slot.getKey(), slot.getValue()))
+        .map(slot -> new Command.InFlight(slot.getKey(), slot.getValue()))
         .toList();
   }
 }

@@ -371,7 +371,7 @@ public final class Dispatcher {
       }
     } else if ((givingBack && !sharing.isStarting()) || processor.calls().allSettled()) {
       releasing = true;
-      commandSender.send(new Command.ReleaseGrants(granter.epoch(), processor.calls().underWay()));
+      commandSender.send(new Command.ReleaseGrants(granter.epoch(), processor.calls().inFlight()));
     }
   }
 

@@ -8,7 +8,7 @@ import io.scheduleddb.api.schedule.WorkMeter;
 import io.scheduleddb.api.store.JobStore;
 import io.scheduleddb.scheduler.config.SearchExecutor;
 import io.scheduleddb.scheduler.coordination.CalendarCache;
-import io.scheduleddb.scheduler.search.SearchResults.Answer;
+import io.scheduleddb.scheduler.search.SearchResults.SearchValue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -67,7 +67,7 @@ public final class DeferredSearches implements DueSource {
   @Override
   public @Nullable String exclusion(JobSpec spec, Instant at) {
     SearchResults results = results(spec);
-    Answer<String> known = results == null ? null : results.exclusion(at);
+    SearchValue<String> known = results == null ? null : results.exclusion(at);
     return known != null
         ? known.value()
         : budget
@@ -146,7 +146,7 @@ public final class DeferredSearches implements DueSource {
     public @Nullable Instant next(Instant after) {
       first = after.isBefore(first) ? after : first;
       latest = after;
-      Answer<Instant> known = results == null ? null : results.next(after);
+      SearchValue<Instant> known = results == null ? null : results.next(after);
       return known != null
           ? known.value()
           : meter.<@Nullable Instant>measure(() -> inline.next(after));

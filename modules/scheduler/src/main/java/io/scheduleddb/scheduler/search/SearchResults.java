@@ -29,12 +29,12 @@ final class SearchResults {
 
   private final Inputs inputs;
   private final long calendarVersion;
-  private final NavigableMap<Instant, Answer<Instant>> successors = new TreeMap<>();
-  private final Map<Instant, Answer<String>> exclusions = new HashMap<>();
+  private final NavigableMap<Instant, SearchValue<Instant>> successors = new TreeMap<>();
+  private final Map<Instant, SearchValue<String>> exclusions = new HashMap<>();
   private @Nullable ZoneRulesException unknownZone;
 
   /// A known result, which may be "none".
-  record Answer<T>(@Nullable T value) {}
+  record SearchValue<T>(@Nullable T value) {}
 
   /// The parts of a job that determine its due instants. Its own exclusions can be large, so only
   /// their digest is kept.
@@ -73,7 +73,7 @@ final class SearchResults {
     try {
       switch (query) {
         case Query.Exclusion(Instant at) ->
-            results.exclusions.put(at, new Answer<>(source.exclusion(spec, at)));
+            results.exclusions.put(at, new SearchValue<>(source.exclusion(spec, at)));
         case Query.Next(Instant after) -> results.follow(source.search(spec, null), after, after);
         case Query.Series(Instant after, Instant until) ->
             results.follow(source.search(spec, until), after, until);
@@ -90,9 +90,9 @@ final class SearchResults {
     for (int found = 0;
         due != null && (found < MAX_SERIES || successors.size() == known);
         found++) {
-      Answer<Instant> next = next(due);
+      SearchValue<Instant> next = next(due);
       if (next == null) {
-        next = new Answer<>(search.next(due));
+        next = new SearchValue<>(search.next(due));
         successors.put(due, next);
       }
       due = next.value == null || next.value.isAfter(until) ? null : next.value;
@@ -111,24 +111,24 @@ final class SearchResults {
   /// Returns the first due instant after `after`, or null if it isn't known.
   ///
   /// @throws ZoneRulesException if the search failed with it
-  @Nullable Answer<Instant> next(Instant after) {
-    Map.Entry<Instant, Answer<Instant>> earlier = successors.floorEntry(after);
-    Answer<Instant> answer = earlier == null ? null : earlier.getValue();
-    boolean passed = answer != null && answer.value != null && !answer.value.isAfter(after);
-    return checked(passed ? null : answer);
+  @Nullable SearchValue<Instant> next(Instant after) {
+    Map.Entry<Instant, SearchValue<Instant>> earlier = successors.floorEntry(after);
+    SearchValue<Instant> response = earlier == null ? null : earlier.getValue();
+    boolean passed = response != null && response.value != null && !response.value.isAfter(after);
+    return checked(passed ? null : response);
   }
 
   /// Returns what excludes `at`, or null if it isn't known.
   ///
   /// @throws ZoneRulesException if the search failed with it
-  @Nullable Answer<String> exclusion(Instant at) {
+  @Nullable SearchValue<String> exclusion(Instant at) {
     return checked(exclusions.get(at));
   }
 
-  private <T> @Nullable Answer<T> checked(@Nullable Answer<T> answer) {
-    if (answer == null && unknownZone != null) {
+  private <T> @Nullable SearchValue<T> checked(@Nullable SearchValue<T> response) {
+    if (response == null && unknownZone != null) {
       throw unknownZone;
     }
-    return answer;
+    return response;
   }
 }

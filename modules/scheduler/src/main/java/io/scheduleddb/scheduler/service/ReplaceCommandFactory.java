@@ -87,7 +87,7 @@ record ReplaceCommandFactory(JobAdmission admission, DueTimes dueTimes) {
   private static Schedule withoutDstRules(Schedule schedule) {
     return switch (schedule) {
       case Schedule.Cron cron ->
-          new Schedule.Cron(cron.expression(), cron.zone(), cron.dialect(), DstRules.UNSAID);
+          new Schedule.Cron(cron.expression(), cron.zone(), cron.dialect(), DstRules.UNSPECIFIED);
       case Schedule.EveryPeriod every ->
           new Schedule.EveryPeriod(every.interval(), every.anchor(), every.zone());
       case Schedule.Once _, Schedule.Every _, Schedule.Recurrence _ -> schedule;

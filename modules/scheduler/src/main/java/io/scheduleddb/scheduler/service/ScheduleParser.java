@@ -215,8 +215,8 @@ record ScheduleParser(JobDraft draft, Instant now) {
 
   private DstRules dst() {
     return new DstRules(
-        draft.get(JobSchema.DST_GAP, DstRules.UNSAID.gap()),
-        draft.get(JobSchema.DST_OVERLAP, DstRules.UNSAID.overlap()));
+        draft.get(JobSchema.DST_GAP, DstRules.UNSPECIFIED.gap()),
+        draft.get(JobSchema.DST_OVERLAP, DstRules.UNSPECIFIED.overlap()));
   }
 
   private ZoneId zone() {

@@ -48,7 +48,7 @@ final class CallMessages {
   /// @param time the leader's current time
   /// @param orders the calls to make
   /// @param aborted the numbers of the calls to abort
-  record Answer(
+  record Response(
       DelegationSession session,
       long lease,
       Instant time,
@@ -122,13 +122,13 @@ final class CallMessages {
   }
 
   /// @param cipher encrypts calls that contain secrets
-  static byte[] write(Answer answer, SecretCipher cipher) {
+  static byte[] write(Response response, SecretCipher cipher) {
     ProtoWriter out = new ProtoWriter();
-    out.number(1, answer.session.epoch());
-    out.number(2, answer.session.number());
-    out.number(3, answer.lease);
-    out.time(4, answer.time);
-    for (Order order : answer.orders) {
+    out.number(1, response.session.epoch());
+    out.number(2, response.session.number());
+    out.number(3, response.lease);
+    out.time(4, response.time);
+    for (Order order : response.orders) {
       out.message(
           5,
           order,
@@ -137,11 +137,11 @@ final class CallMessages {
             DeliveryCodec.write(inner, one.delivery, cipher);
           });
     }
-    answer.aborted.forEach(number -> out.maybeNumber(6, number));
+    response.aborted.forEach(number -> out.maybeNumber(6, number));
     return out.toBytes();
   }
 
-  static Answer readAnswer(byte[] bytes, SecretCipher cipher) {
+  static Response readResponse(byte[] bytes, SecretCipher cipher) {
     ProtoReader in = new ProtoReader(bytes);
     long epoch = 0;
     long number = 0;
@@ -160,7 +160,7 @@ final class CallMessages {
         default -> in.skip();
       }
     }
-    return new Answer(new DelegationSession(epoch, number), lease, time, orders, aborted);
+    return new Response(new DelegationSession(epoch, number), lease, time, orders, aborted);
   }
 
   private static Order order(ProtoReader in, SecretCipher cipher) {

@@ -8,10 +8,10 @@ import io.scheduleddb.api.delivery.Courier.Caller;
 import io.scheduleddb.api.delivery.Courier.Delivery;
 import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.secret.SecretCipher;
-import io.scheduleddb.scheduler.sharing.CallMessages.Answer;
 import io.scheduleddb.scheduler.sharing.CallMessages.Ask;
 import io.scheduleddb.scheduler.sharing.CallMessages.Order;
 import io.scheduleddb.scheduler.sharing.CallMessages.Report;
+import io.scheduleddb.scheduler.sharing.CallMessages.Response;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
@@ -140,9 +140,9 @@ final class CallPool {
   }
 
   /// Handles a delegate's request, which reports results and asks for calls.
-  CompletableFuture<byte[]> answer(Ask ask) {
+  CompletableFuture<byte[]> respond(Ask ask) {
     FollowUps next = new FollowUps();
-    CompletableFuture<byte[]> answer = new CompletableFuture<>();
+    CompletableFuture<byte[]> response = new CompletableFuture<>();
     synchronized (this) {
       if (epoch == CallExchange.NOBODY) {
         return CompletableFuture.failedFuture(notLeading());
@@ -159,17 +159,17 @@ final class CallPool {
       }
       if (ask.immediate()) {
         byte[] message = message(delegate, next);
-        next.add(() -> answer.complete(message));
+        next.add(() -> response.complete(message));
       } else {
         release(delegate, next);
-        delegate.hold(answer, now);
+        delegate.hold(response, now);
       }
       if (hasCallFor(delegate, now)) {
         release(delegate, next);
       }
     }
     next.run();
-    return answer;
+    return response;
   }
 
   /// Returns whether a waiting call can go to this delegate now. An empty response would only make
@@ -232,7 +232,7 @@ final class CallPool {
     List<Order> orders = lease > 0 ? orders(delegate, now, next) : List.of();
     delegate.leased(now + lease);
     return CallMessages.write(
-        new Answer(
+        new Response(
             delegate.session,
             lease,
             clock.instant().truncatedTo(ChronoUnit.MILLIS),

@@ -115,9 +115,9 @@ public final class CallSharing {
   }
 
   /// Handles a delegate's request. Thread-safe.
-  public CompletableFuture<byte[]> answer(byte[] message) {
+  public CompletableFuture<byte[]> respond(byte[] message) {
     try {
-      return pool.answer(CallMessages.readAsk(message));
+      return pool.respond(CallMessages.readAsk(message));
     } catch (UnreadableMessageException e) {
       return CompletableFuture.failedFuture(
           new ProblemException(

@@ -92,17 +92,17 @@ final class DelegateNode {
     return held == null && now - leased >= 0 && now - heard >= GONE;
   }
 
-  void hold(CompletableFuture<byte[]> answer, long now) {
-    held = answer;
+  void hold(CompletableFuture<byte[]> response, long now) {
+    held = response;
     heldSince = now;
   }
 
   /// Removes and returns the pending response, which the caller must complete; null if there is
   /// none.
   @Nullable CompletableFuture<byte[]> release() {
-    CompletableFuture<byte[]> answer = held;
+    CompletableFuture<byte[]> response = held;
     held = null;
-    return answer;
+    return response;
   }
 
   boolean isHeld() {

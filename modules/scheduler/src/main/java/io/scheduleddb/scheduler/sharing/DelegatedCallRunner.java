@@ -8,10 +8,10 @@ import io.scheduleddb.api.cluster.PeerLinkException;
 import io.scheduleddb.api.codec.UnreadableMessageException;
 import io.scheduleddb.api.delivery.Courier;
 import io.scheduleddb.api.secret.SecretCipher;
-import io.scheduleddb.scheduler.sharing.CallMessages.Answer;
 import io.scheduleddb.scheduler.sharing.CallMessages.Ask;
 import io.scheduleddb.scheduler.sharing.CallMessages.Order;
 import io.scheduleddb.scheduler.sharing.CallMessages.Report;
+import io.scheduleddb.scheduler.sharing.CallMessages.Response;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
@@ -135,7 +135,7 @@ final class DelegatedCallRunner {
       var _ =
           exchange
               .ask(CallMessages.write(asked.ask), asked.timeout())
-              .whenComplete((answer, failure) -> answered(asked, answer, failure))
+              .whenComplete((response, failure) -> responded(asked, response, failure))
               .exceptionally(this::saveFailure);
     }
   }
@@ -210,7 +210,7 @@ final class DelegatedCallRunner {
         self.node, self.process, stopping ? 0 : self.capacity, immediate, round, kept, reports);
   }
 
-  private void answered(Request request, byte @Nullable [] bytes, @Nullable Throwable failure) {
+  private void responded(Request request, byte @Nullable [] bytes, @Nullable Throwable failure) {
     List<DelegatedCall> start = List.of();
     List<DelegatedCall> abort = List.of();
     synchronized (this) {
@@ -221,12 +221,12 @@ final class DelegatedCallRunner {
         if (bytes == null) {
           fail(pause(failure));
         } else {
-          Answer answer = CallMessages.readAnswer(bytes, cipher);
+          Response response = CallMessages.readResponse(bytes, cipher);
           close(request);
-          abort = take(request, answer);
+          abort = take(request, response);
           start = startable();
           pausedUntil =
-              unstarted.isEmpty() || answer.lease() > 0 ? pausedUntil : later(NO_LEASE_DELAY);
+              unstarted.isEmpty() || response.lease() > 0 ? pausedUntil : later(NO_LEASE_DELAY);
         }
       } catch (UnreadableMessageException | IllegalArgumentException | ProblemException e) {
         Event.of("calls-not-understood")
@@ -281,22 +281,22 @@ final class DelegatedCallRunner {
   }
 
   /// Accepts the calls and the lease in a response. Returns the calls to abort.
-  private List<DelegatedCall> take(Request request, Answer answer) {
-    int order = answer.session().compareTo(session);
+  private List<DelegatedCall> take(Request request, Response response) {
+    int order = response.session().compareTo(session);
     if (order > 0) {
-      begin(answer.session(), request.asked);
+      begin(response.session(), request.asked);
     } else if (order < 0) {
       return List.of();
     }
-    mayStartUntil = Math.max(mayStartUntil, request.asked + answer.lease());
+    mayStartUntil = Math.max(mayStartUntil, request.asked + response.lease());
     Duration ahead =
-        Duration.between(clock.instant().truncatedTo(ChronoUnit.MILLIS), answer.time());
-    for (Order one : answer.orders()) {
+        Duration.between(clock.instant().truncatedTo(ChronoUnit.MILLIS), response.time());
+    for (Order one : response.orders()) {
       DelegatedCall call = new DelegatedCall(this, session, one, ahead);
       calls.put(one.number(), call);
       unstarted.add(call);
     }
-    return answer.aborted().stream().map(calls::get).filter(Objects::nonNull).toList();
+    return response.aborted().stream().map(calls::get).filter(Objects::nonNull).toList();
   }
 
   /// Removes and returns the calls that wait for a lease, if the lease is valid.

@@ -119,10 +119,10 @@ final class GrantTransitions {
   /// Releases a holder's grants. A slot with calls in flight keeps a grant without owners, which
   /// marks those calls as uncertain. The holder never started any other entry.
   static Reply release(Command.ReleaseGrants command, ApplyContext context) {
-    for (Command.UnderWay underWay : command.underWay()) {
-      Grant grant = context.writer().grant(underWay.slot());
+    for (Command.InFlight inFlight : command.inFlight()) {
+      Grant grant = context.writer().grant(inFlight.slot());
       if (grant != null && grant.epoch() == command.epoch()) {
-        context.writer().put(uncertain(grant, underWay.until()));
+        context.writer().put(uncertain(grant, inFlight.until()));
       }
     }
     context.writer().releaseGrants(command.epoch());

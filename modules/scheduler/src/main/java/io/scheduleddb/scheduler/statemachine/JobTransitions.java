@@ -126,8 +126,8 @@ final class JobTransitions {
       // A parked redelivery can't be in flight. If its due time is listed, that call has since
       // ended and the occurrence was reopened.
       boolean waits = context.isSince(16) && entry.isParked() && entry.cause().origin().isRepair();
-      boolean underWay = inFlight.contains(entry.due()) && !waits;
-      if (underWay || GrantTransitions.mayHaveStarted(entry, context)) {
+      boolean isInFlight = inFlight.contains(entry.due()) && !waits;
+      if (isInFlight || GrantTransitions.mayHaveStarted(entry, context)) {
         open = true;
         context.changed(entry);
       } else {

@@ -52,8 +52,8 @@ final class NoticeTransitions {
     Streak after = before.then(outcome, entry.cause().origin().isRepair());
     if (outcome == Outcome.COMPLETED) {
       completed(job, entry.due(), before, context);
-    } else if (after.failures() > before.failures() && !after.told()) {
-      after = failed(job, entry.due(), after, context) ? after.asTold() : after;
+    } else if (after.failures() > before.failures() && !after.notified()) {
+      after = failed(job, entry.due(), after, context) ? after.asNotified() : after;
     }
     if (recurring && !after.equals(before)) {
       context.writer().update(job, job.withStreak(after));
@@ -72,7 +72,7 @@ final class NoticeTransitions {
   private static void completed(Job job, Instant due, Streak before, ApplyContext context) {
     NoticeRules rules = rules(job, context);
     Outcome outcome = Outcome.COMPLETED;
-    if (before.told()) {
+    if (before.notified()) {
       JobEvent recovery = new JobEvent(Kind.RECOVERED, job, due, outcome, before.failures());
       add(rules, recovery, context);
     }
@@ -98,8 +98,8 @@ final class NoticeTransitions {
     Streak streak = job.streak();
     Outcome outcome = Objects.requireNonNullElse(streak.last(), Outcome.FAILED);
     JobEvent pause = new JobEvent(Kind.PAUSED, job, due, outcome, streak.failures());
-    if (context.isSince(SINCE) && add(rules(job, context), pause, context) && !streak.told()) {
-      context.writer().update(job, job.withStreak(streak.asTold()));
+    if (context.isSince(SINCE) && add(rules(job, context), pause, context) && !streak.notified()) {
+      context.writer().update(job, job.withStreak(streak.asNotified()));
     }
   }
 

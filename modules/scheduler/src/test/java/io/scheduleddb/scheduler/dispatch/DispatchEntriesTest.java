@@ -13,7 +13,7 @@ import io.scheduleddb.scheduler.config.SchedulerOptions;
 import io.scheduleddb.scheduler.coordination.CalendarCache;
 import io.scheduleddb.scheduler.leader.SlotReader;
 import io.scheduleddb.scheduler.search.DeferredSearches;
-import io.scheduleddb.testkit.checker.ToldEvents;
+import io.scheduleddb.testkit.checker.RecordedEvents;
 import io.scheduleddb.testkit.simulation.SchedulerFactory.Limits;
 import io.scheduleddb.testkit.store.MemoryJobStore;
 import java.time.Duration;
@@ -31,7 +31,7 @@ class DispatchEntriesTest {
       TestSchedulers.options(new Limits("n1", Duration.ofSeconds(10), 8, 4, 1_000, 10));
 
   private final JobStore.Reader reader = new MemoryJobStore(new MemoryJobStore.Files()).reader();
-  private final ToldEvents told = new ToldEvents();
+  private final RecordedEvents recorded = new RecordedEvents();
   private final DispatchEntries entries =
       new DispatchEntries(
           OPTIONS,
@@ -41,7 +41,7 @@ class DispatchEntriesTest {
 
   @AfterEach
   void close() {
-    told.close();
+    recorded.close();
   }
 
   @Test
@@ -52,7 +52,7 @@ class DispatchEntriesTest {
     entries.settle(ENTRY);
     assertTrue(entries.remove(ENTRY));
     assertFalse(entries.isHeld(ENTRY));
-    assertEquals(List.of(), told.names());
+    assertEquals(List.of(), recorded.names());
   }
 
   @Test
@@ -60,7 +60,7 @@ class DispatchEntriesTest {
     entries.take(ENTRY, null);
     entries.settle(ENTRY);
     assertFalse(entries.isDue(NOW), "it would be judged again");
-    Event event = told.events("entry-misplaced").getFirst();
+    Event event = recorded.events("entry-misplaced").getFirst();
     assertEquals(
         Map.of("from", "SCHEDULED", "to", "SETTLING", "job", 7L, "due", NOW), event.fields());
   }

@@ -57,7 +57,7 @@ class CommandSenderTest {
     }
 
     @Override
-    public CompletableFuture<Long> reached(long index, Duration patience) {
+    public CompletableFuture<Long> reached(long index, Duration timeout) {
       throw new UnsupportedOperationException();
     }
 

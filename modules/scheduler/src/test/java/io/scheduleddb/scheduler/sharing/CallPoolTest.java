@@ -40,7 +40,7 @@ class CallPoolTest {
           List.of("n1", "n2"),
           false);
 
-  private final List<String> told = new ArrayList<>();
+  private final List<String> recorded = new ArrayList<>();
   private final CallPool pool = new CallPool(new Leading(), SecretCipher.NONE, () -> NOW);
 
   /// A leader whose leadership is always confirmed for one more second.
@@ -51,7 +51,7 @@ class CallPoolTest {
     }
 
     @Override
-    public CompletableFuture<byte[]> ask(byte[] message, Duration patience) {
+    public CompletableFuture<byte[]> ask(byte[] message, Duration timeout) {
       throw new AssertionError("a leader asks nobody");
     }
 
@@ -74,12 +74,12 @@ class CallPoolTest {
   private final class Caller implements Courier.Caller {
     @Override
     public void ended(Attempt.Result result) {
-      told.add("ended");
+      recorded.add("ended");
     }
 
     @Override
     public void lost(String node) {
-      told.add("lost");
+      recorded.add("lost");
     }
   }
 
@@ -95,11 +95,11 @@ class CallPoolTest {
   @Test
   void aPollIsHeldWhileNoCallIsWaiting() {
     pool.lead(1);
-    pool.answer(ask("n1", 1, true)).join();
-    CompletableFuture<byte[]> held = pool.answer(ask("n3", 1, false));
+    pool.respond(ask("n1", 1, true)).join();
+    CompletableFuture<byte[]> held = pool.respond(ask("n3", 1, false));
     assertNotNull(pool.offer(CALL, new Caller(), 0));
     assertEquals(List.of(), pool.step());
-    CompletableFuture<byte[]> next = pool.answer(ask("n3", 1, false));
+    CompletableFuture<byte[]> next = pool.respond(ask("n3", 1, false));
     assertEquals(List.of(), pool.step());
     assertTrue(held.isDone());
     assertFalse(next.isDone());
@@ -108,28 +108,29 @@ class CallPoolTest {
   @Test
   void aRestartedNodeGetsTheCallsOfItsPreviousProcess() {
     pool.lead(1);
-    CompletableFuture<byte[]> before = pool.answer(ask(1, false));
+    CompletableFuture<byte[]> before = pool.respond(ask(1, false));
     assertNotNull(pool.offer(CALL, new Caller(), 0));
-    byte[] answer = pool.answer(ask(2, true)).join();
-    assertEquals(1, CallMessages.readAnswer(answer, SecretCipher.NONE).orders().size());
+    byte[] response = pool.respond(ask(2, true)).join();
+    assertEquals(1, CallMessages.readResponse(response, SecretCipher.NONE).orders().size());
     assertTrue(before.isCompletedExceptionally());
-    assertEquals(List.of(), told);
+    assertEquals(List.of(), recorded);
   }
 
   /// A process that has since exited may have sent the poll while the leader was stalled.
   @Test
   void aLatePollTakesNoCallFromTheNextProcess() {
     pool.lead(1);
-    pool.answer(ask(2, true)).join();
+    pool.respond(ask(2, true)).join();
     assertNotNull(pool.offer(CALL, new Caller(), 0));
-    byte[] answer = pool.answer(ask(2, true)).join();
-    long number = CallMessages.readAnswer(answer, SecretCipher.NONE).orders().getFirst().number();
-    pool.answer(ask(1, true)).join();
+    byte[] response = pool.respond(ask(2, true)).join();
+    long number =
+        CallMessages.readResponse(response, SecretCipher.NONE).orders().getFirst().number();
+    pool.respond(ask(1, true)).join();
     assertEquals(List.of(), pool.step());
-    assertEquals(List.of(), told, "it may still start its call");
+    assertEquals(List.of(), recorded, "it may still start its call");
     Attempt.Result result = new Attempt.Result(NOW, NOW, 200, null, null, null, null);
     Report report = new Report(number, result, true);
-    pool.answer(new Ask("n2", 2, 8, true, 1, null, List.of(report))).join();
-    assertEquals(List.of("ended"), told);
+    pool.respond(new Ask("n2", 2, 8, true, 1, null, List.of(report))).join();
+    assertEquals(List.of("ended"), recorded);
   }
 }

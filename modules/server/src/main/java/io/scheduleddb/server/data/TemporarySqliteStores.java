@@ -48,7 +48,7 @@ public final class TemporarySqliteStores implements TemporaryStores {
   }
 
   @Override
-  public <R> R lend(Function<JobStore, R> work) {
+  public <R> R withStore(Function<JobStore, R> work) {
     if (!tryAcquire()) {
       throw new ProblemException(
           Problem.Kind.UNAVAILABLE, "this node is busy with another simulation");

@@ -15,13 +15,13 @@ public final class ProcessHalt implements FailStop {
   @Override
   public void fail(String what, Throwable cause) {
     if (ending.compareAndSet(false, true)) {
-      halt(EXIT_CODE, what + ": " + told(cause));
+      halt(EXIT_CODE, what + ": " + describe(cause));
     }
   }
 
   /// Describes a failure. If the node detected the failure itself, returns only the message,
   /// without the exception's class.
-  static String told(Throwable cause) {
+  static String describe(Throwable cause) {
     String message = cause.getMessage();
     boolean own = cause.getClass() == IllegalStateException.class && cause.getCause() == null;
     return own && message != null ? message : chain(cause);

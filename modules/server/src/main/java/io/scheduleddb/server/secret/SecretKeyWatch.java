@@ -60,7 +60,7 @@ public final class SecretKeyWatch implements AutoCloseable {
   /// Connects the watch to the replicator and starts it.
   public void start(FailStop failStop) {
     replicator.troubleWhen(this::trouble);
-    replicator.answerKeys(() -> {
+    replicator.serveKeys(() -> {
       keys.reload();
       return new KeyReport(replicator.view().peer(), keys.keyIds(), trouble() == null).toBytes();
     });

@@ -170,8 +170,8 @@ class ConfigurationTest {
 
   @Test
   void doesNotRepeatTheValueOfAMisspeltFlag() {
-    String said = refusal(Map.of(), "--cluster-tokn=hunter22");
-    assertTrue(said.contains("\"--cluster-tokn\"") && !said.contains("hunter22"), said);
+    String reported = refusal(Map.of(), "--cluster-tokn=hunter22");
+    assertTrue(reported.contains("\"--cluster-tokn\"") && !reported.contains("hunter22"), reported);
   }
 
   @Test

@@ -13,14 +13,14 @@ import org.junit.jupiter.api.Test;
 class PortWatchTest {
   @Test
   void failsWhenThePortStopsListening() throws Exception {
-    CompletableFuture<String> told = new CompletableFuture<>();
-    try (PortWatch _ = watchAPortThatIsClosed(told)) {
-      String what = told.get(20, TimeUnit.SECONDS);
+    CompletableFuture<String> failure = new CompletableFuture<>();
+    try (PortWatch _ = watchAPortThatIsClosed(failure)) {
+      String what = failure.get(20, TimeUnit.SECONDS);
       assertTrue(what.startsWith("the API is no longer listening"), what);
     }
   }
 
-  private static PortWatch watchAPortThatIsClosed(CompletableFuture<String> told)
+  private static PortWatch watchAPortThatIsClosed(CompletableFuture<String> failure)
       throws IOException {
     try (ServerSocket listening = new ServerSocket(0)) {
       PortWatch watch =
@@ -28,10 +28,10 @@ class PortWatchTest {
               "0.0.0.0",
               listening.getLocalPort(),
               Duration.ofMillis(5),
-              (what, _) -> told.complete(what));
+              (what, _) -> failure.complete(what));
       // The watch has connected, which shows that it checks the right port.
       listening.accept().close();
-      assertFalse(told.isDone());
+      assertFalse(failure.isDone());
       return watch;
     }
   }

@@ -22,8 +22,8 @@ class ProcessHaltTest {
   @Test
   void omitsTheClassOfAFailureThatTheNodeDetected() {
     Exception taken = new IllegalStateException("can't listen on 127.0.0.1:8080: is it taken?");
-    assertEquals("can't listen on 127.0.0.1:8080: is it taken?", ProcessHalt.told(taken));
+    assertEquals("can't listen on 127.0.0.1:8080: is it taken?", ProcessHalt.describe(taken));
     Exception deeper = new IllegalStateException("can't begin", taken);
-    assertEquals(ProcessHalt.chain(deeper), ProcessHalt.told(deeper));
+    assertEquals(ProcessHalt.chain(deeper), ProcessHalt.describe(deeper));
   }
 }

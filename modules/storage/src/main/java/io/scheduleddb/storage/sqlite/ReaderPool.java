@@ -30,7 +30,7 @@ public final class ReaderPool implements AutoCloseable {
 
   /// Runs `query` in a read transaction.
   public <T extends @Nullable Object> T read(Function<Session, T> query) {
-    return lend(session -> {
+    return withSession(session -> {
       try {
         return query.apply(session);
       } finally {
@@ -42,11 +42,11 @@ public final class ReaderPool implements AutoCloseable {
   /// Runs `query`, which must be a single statement. This is cheaper than [#read], which uses an
   /// explicit transaction.
   public <T extends @Nullable Object> T ask(Function<Session, T> query) {
-    return lend(session -> session.<T>alone(query));
+    return withSession(session -> session.<T>alone(query));
   }
 
   /// Runs `use` with a session that has no transaction open.
-  public <T extends @Nullable Object> T lend(Function<Session, T> use) {
+  public <T extends @Nullable Object> T withSession(Function<Session, T> use) {
     free.acquireUninterruptibly();
     try {
       Session session = take();

@@ -181,7 +181,7 @@ final class EnumCodes<E extends Enum<E>> {
           DstRules.Overlap.class,
           overlap ->
               switch (overlap) {
-                case UNSAID -> 0;
+                case UNSPECIFIED -> 0;
                 case ONCE -> 1;
                 case TWICE -> 2;
               });

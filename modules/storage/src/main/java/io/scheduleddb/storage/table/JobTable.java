@@ -198,7 +198,7 @@ public final class JobTable {
     SqlStatement update = session.sql(STREAK);
     (last == null ? update.nothing() : update.number(EnumCodes.OUTCOME.of(last)))
         .number(job.streak().failures())
-        .flag(job.streak().told())
+        .flag(job.streak().notified())
         .number(job.number())
         .run();
   }
@@ -281,7 +281,7 @@ public final class JobTable {
       misfire == null ? null : (long) EnumCodes.MISFIRE.of(misfire),
       last == null ? null : (long) EnumCodes.OUTCOME.of(last),
       (long) job.streak().failures(),
-      job.streak().told() ? 1L : 0L,
+      job.streak().notified() ? 1L : 0L,
       inserted.id().value(),
       inserted.spec().schedule().recurring() ? 1L : 0L
     };
@@ -319,10 +319,11 @@ public final class JobTable {
   private static Streak readStreak(Row row) {
     Long last = row.numberOrNull();
     int failures = row.code();
-    boolean told = row.flag();
-    return last == null && failures == 0 && !told
+    boolean notified = row.flag();
+    return last == null && failures == 0 && !notified
         ? Streak.NONE
-        : new Streak(last == null ? null : EnumCodes.OUTCOME.word(last.intValue()), failures, told);
+        : new Streak(
+            last == null ? null : EnumCodes.OUTCOME.word(last.intValue()), failures, notified);
   }
 
   private static @Nullable Pause readPause(Row row) {

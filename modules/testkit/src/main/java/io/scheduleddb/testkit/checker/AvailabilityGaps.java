@@ -24,10 +24,10 @@ public record AvailabilityGaps(List<Duration> gaps) {
         Stream.concat(
                 history.creates().stream()
                     .filter(create -> create.kind() == Kind.OK)
-                    .map(History.Create::answered),
+                    .map(History.Create::responded),
                 history.cancels().stream()
                     .filter(cancel -> cancel.kind() == Kind.OK)
-                    .map(History.Cancel::answered))
+                    .map(History.Cancel::responded))
             .sorted()
             .toList();
     List<Duration> gaps = new ArrayList<>();

@@ -92,14 +92,15 @@ public final class DeliveryChecker {
   private void checkCancel(String job, List<Received> received) {
     cancels.getOrDefault(job, List.of()).stream()
         .filter(cancel -> cancel.kind() == Kind.OK && cancel.certain())
-        .min(Comparator.comparing(Cancel::answered))
+        .min(Comparator.comparing(Cancel::responded))
         .ifPresent(cancel -> checkNotAfter(cancel, received));
   }
 
   private void checkNotAfter(Cancel cancel, List<Received> received) {
     for (Received call : received) {
-      if (call.at().isAfter(cancel.answered())) {
-        String when = Duration.between(cancel.answered(), call.at()) + " after the cancel response";
+      if (call.at().isAfter(cancel.responded())) {
+        String when =
+            Duration.between(cancel.responded(), call.at()) + " after the cancel response";
         report(
             Violation.Kind.AFTER_CANCEL, cancel.job(), "due " + call.due() + ", delivered " + when);
       }

@@ -28,7 +28,7 @@ public final class FenceChecker {
   private FenceChecker(History history, Tolerance tolerance) {
     this.history = history;
     this.tolerance = tolerance;
-    history.creates().forEach(each -> createdAt.put(each.job(), each.answered()));
+    history.creates().forEach(each -> createdAt.put(each.job(), each.responded()));
     history
         .deliveries()
         .forEach(each -> ofJob.computeIfAbsent(each.job(), any -> new ArrayList<>()).add(each));

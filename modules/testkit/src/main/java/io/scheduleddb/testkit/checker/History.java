@@ -44,18 +44,18 @@ public record History(
   /// @param due the job's first or only due time
   /// @param interval null for a one-time job
   public record Create(
-      String job, Instant due, @Nullable Duration interval, Instant answered, Kind kind) {}
+      String job, Instant due, @Nullable Duration interval, Instant responded, Kind kind) {}
 
   /// A cancel request.
   ///
   /// @param certain whether the response was `cancelled` rather than `in_flight`
-  public record Cancel(String job, Instant asked, Instant answered, Kind kind, boolean certain) {}
+  public record Cancel(String job, Instant asked, Instant responded, Kind kind, boolean certain) {}
 
   /// A linearizable read of a job.
   ///
   /// @param status null if the job wasn't found
   public record Read(
-      String job, String node, Instant asked, Instant answered, @Nullable String status) {}
+      String job, String node, Instant asked, Instant responded, @Nullable String status) {}
 
   /// The final state of a job.
   ///

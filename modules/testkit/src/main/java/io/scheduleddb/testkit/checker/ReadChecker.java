@@ -32,12 +32,12 @@ public final class ReadChecker {
   private ReadChecker(History history) {
     for (Create create : history.creates()) {
       if (create.kind() == Kind.OK) {
-        since(exists, create.job(), create.answered());
+        since(exists, create.job(), create.responded());
       }
     }
     for (Cancel cancel : history.cancels()) {
       if (cancel.kind() == Kind.OK) {
-        since(cancelled, cancel.job(), cancel.answered());
+        since(cancelled, cancel.job(), cancel.responded());
       }
       if (cancel.kind() == Kind.OK && cancel.certain()) {
         neverCalled.add(cancel.job());
@@ -55,12 +55,12 @@ public final class ReadChecker {
 
   private void learn(Read read) {
     if (read.status() != null) {
-      since(exists, read.job(), read.answered());
+      since(exists, read.job(), read.responded());
     }
     if (CANCELLED.equals(read.status())) {
-      since(cancelled, read.job(), read.answered());
+      since(cancelled, read.job(), read.responded());
     } else if (COMPLETED.equals(read.status())) {
-      since(completed, read.job(), read.answered());
+      since(completed, read.job(), read.responded());
     }
   }
 

@@ -51,7 +51,7 @@ public final class ApiClient implements AutoCloseable {
   ///
   /// @param next the path of the next page, or null if there is none
   /// @param index the node's applied log index, or -1 if the response doesn't include it
-  public record Answer(int status, String body, @Nullable String next, long index) {
+  public record Response(int status, String body, @Nullable String next, long index) {
     public boolean isOk() {
       return status / 100 == 2;
     }
@@ -61,22 +61,22 @@ public final class ApiClient implements AutoCloseable {
     }
   }
 
-  public Answer get(String path) throws IOException, InterruptedException {
+  public Response get(String path) throws IOException, InterruptedException {
     return send("GET", path, "", Map.of());
   }
 
-  public Answer post(String path, String json) throws IOException, InterruptedException {
+  public Response post(String path, String json) throws IOException, InterruptedException {
     return send("POST", path, json, Map.of());
   }
 
-  public Answer delete(String path) throws IOException, InterruptedException {
+  public Response delete(String path) throws IOException, InterruptedException {
     return send("DELETE", path, "", Map.of());
   }
 
   /// Sends a request.
   ///
   /// @param body empty for a request without a body
-  public Answer send(String method, String path, String body, Map<String, String> headers)
+  public Response send(String method, String path, String body, Map<String, String> headers)
       throws IOException, InterruptedException {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(base.resolve(path))
@@ -90,7 +90,7 @@ public final class ApiClient implements AutoCloseable {
     }
     HttpResponse<String> response = http.send(request.build(), BodyHandlers.ofString());
     long index = response.headers().firstValueAsLong("Scheduled-Db-Index").orElse(-1);
-    return new Answer(
+    return new Response(
         response.statusCode(), response.body().stripTrailing(), next(response), index);
   }
 

@@ -1,6 +1,6 @@
 package io.scheduleddb.testkit.cluster;
 
-import io.scheduleddb.testkit.cluster.ApiClient.Answer;
+import io.scheduleddb.testkit.cluster.ApiClient.Response;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.time.Duration;
@@ -39,7 +39,7 @@ public final class ClusterClient implements AutoCloseable {
   ///
   /// @param certain whether it is certain that no earlier attempt took effect
   /// @param took the total time of all attempts
-  public record Reached(String node, Answer answer, boolean certain, Duration took) {}
+  public record Reached(String node, Response response, boolean certain, Duration took) {}
 
   public ClusterClient(Options options) {
     this.options = options;
@@ -60,11 +60,11 @@ public final class ClusterClient implements AutoCloseable {
       throws InterruptedException {
     List<Target> order = order(random);
     Instant start = Instant.now();
-    Answer first = tryOne(order.getFirst(), method, path, body);
-    if (isAnswered(first) || !options.retries() || order.size() == 1) {
+    Response first = tryOne(order.getFirst(), method, path, body);
+    if (hasResponse(first) || !options.retries() || order.size() == 1) {
       return new Reached(order.getFirst().node(), first, true, since(start));
     }
-    Answer second = tryOne(order.get(1), method, path, body);
+    Response second = tryOne(order.get(1), method, path, body);
     return new Reached(order.get(1).node(), second, first.status() == UNSENT, since(start));
   }
 
@@ -84,16 +84,16 @@ public final class ClusterClient implements AutoCloseable {
     return avoidedUntil.getOrDefault(target, Instant.MIN).isAfter(now);
   }
 
-  private Answer tryOne(Target target, String method, String path, String body)
+  private Response tryOne(Target target, String method, String path, String body)
       throws InterruptedException {
-    Answer answer = ask(target, method, path, body);
-    if (!isAnswered(answer)) {
+    Response response = ask(target, method, path, body);
+    if (!hasResponse(response)) {
       avoidedUntil.put(target, Instant.now().plus(options.avoid()));
     }
-    return answer;
+    return response;
   }
 
-  private static Answer ask(Target target, String method, String path, String body)
+  private static Response ask(Target target, String method, String path, String body)
       throws InterruptedException {
     try {
       return target.api().send(method, path, body, Map.of());
@@ -104,12 +104,12 @@ public final class ClusterClient implements AutoCloseable {
     }
   }
 
-  private static Answer failed(int status, Target target, IOException e) {
-    return new Answer(status, target.node() + ": " + e.getClass().getSimpleName(), null, -1);
+  private static Response failed(int status, Target target, IOException e) {
+    return new Response(status, target.node() + ": " + e.getClass().getSimpleName(), null, -1);
   }
 
-  private static boolean isAnswered(Answer answer) {
-    return answer.status() != UNSENT && answer.status() < 500;
+  private static boolean hasResponse(Response response) {
+    return response.status() != UNSENT && response.status() < 500;
   }
 
   @Override

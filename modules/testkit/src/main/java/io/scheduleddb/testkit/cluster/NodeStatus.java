@@ -1,6 +1,6 @@
 package io.scheduleddb.testkit.cluster;
 
-import io.scheduleddb.testkit.cluster.ApiClient.Answer;
+import io.scheduleddb.testkit.cluster.ApiClient.Response;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -38,8 +38,8 @@ public record NodeStatus(
   /// Returns a node's status, or null if the request fails.
   public static @Nullable NodeStatus of(ApiClient api) throws InterruptedException {
     try {
-      Answer answer = api.get("/debug/cluster");
-      return answer.isOk() ? read(answer.json()) : null;
+      Response response = api.get("/debug/cluster");
+      return response.isOk() ? read(response.json()) : null;
     } catch (IOException e) {
       return null;
     }

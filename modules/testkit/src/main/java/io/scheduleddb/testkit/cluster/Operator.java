@@ -1,6 +1,6 @@
 package io.scheduleddb.testkit.cluster;
 
-import io.scheduleddb.testkit.cluster.ApiClient.Answer;
+import io.scheduleddb.testkit.cluster.ApiClient.Response;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
@@ -15,12 +15,12 @@ public record Operator(ApiClient api) {
       Map.of("Authorization", "Bearer " + ServerCluster.TOKEN);
 
   /// Removes a member by node name or peer id.
-  public Answer remove(String id) throws IOException, InterruptedException {
+  public Response remove(String id) throws IOException, InterruptedException {
     return api.send("DELETE", "/cluster/nodes/" + id, "", TOKEN);
   }
 
   /// Transfers leadership to the named node.
-  public Answer lead(String node) throws IOException, InterruptedException {
+  public Response lead(String node) throws IOException, InterruptedException {
     return api.send("POST", "/cluster/leader", "{\"node_id\":\"" + node + "\"}", TOKEN);
   }
 
@@ -29,9 +29,9 @@ public record Operator(ApiClient api) {
   public Set<String> contentHashes(List<ServerProcess> nodes, Duration timeout)
       throws IOException, InterruptedException, TimeoutException {
     NodeStatus before = NodeStatus.of(api);
-    Answer answer = api.send("POST", "/cluster/check", "{}", TOKEN);
-    if (!answer.isOk()) {
-      throw new IllegalStateException("the consistency check was rejected: " + answer);
+    Response response = api.send("POST", "/cluster/check", "{}", TOKEN);
+    if (!response.isOk()) {
+      throw new IllegalStateException("the consistency check was rejected: " + response);
     }
     long from = before == null ? 0 : before.commitIndex();
     Set<String> hashes = new HashSet<>();

@@ -143,7 +143,7 @@ public final class ServerCluster implements AutoCloseable {
     String leader = null;
     for (ServerProcess member : members) {
       NodeStatus status = NodeStatus.of(member.api());
-      if (status == null || status.leader() == null || !member.answers("/health/ready")) {
+      if (status == null || status.leader() == null || !member.responses("/health/ready")) {
         return null;
       }
       if (leader != null && !leader.equals(status.leader())) {

@@ -150,7 +150,7 @@ public final class ServerProcess implements AutoCloseable {
   /// Waits until `GET /health` returns 200. A [TimeoutException] includes the end of the output.
   public ServerProcess awaitHealthy(Duration timeout)
       throws TimeoutException, InterruptedException {
-    Await.until(timeout, () -> !isRunning() || answers("/health"), this::describe);
+    Await.until(timeout, () -> !isRunning() || responses("/health"), this::describe);
     if (!isRunning()) {
       throw new TimeoutException(describe());
     }
@@ -158,16 +158,16 @@ public final class ServerProcess implements AutoCloseable {
   }
 
   /// Returns whether a GET of `path` returns 200.
-  public boolean answers(String path) throws InterruptedException {
-    return answers(path, 200);
+  public boolean responses(String path) throws InterruptedException {
+    return responses(path, 200);
   }
 
   /// Returns whether the node reports that it isn't ready. Returns false if it is down.
   public boolean isUnready() throws InterruptedException {
-    return answers("/health/ready", 503);
+    return responses("/health/ready", 503);
   }
 
-  private boolean answers(String path, int status) throws InterruptedException {
+  private boolean responses(String path, int status) throws InterruptedException {
     try {
       return api.get(path).status() == status;
     } catch (IOException e) {

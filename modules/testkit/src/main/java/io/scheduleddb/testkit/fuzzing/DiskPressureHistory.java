@@ -112,11 +112,11 @@ final class DiskPressureHistory implements AutoCloseable {
 
   /// Responds to a call. Whether it fails depends only on its scheduled time, so all attempts of an
   /// execution get the same result.
-  private SimulatedCourier.Answer receive(Courier.Delivery call) {
+  private SimulatedCourier.Response receive(Courier.Delivery call) {
     trace.note(cluster.now(), "call", call.job(), call.due());
     promise.arrived(call, cluster.now());
     boolean fails = call.due().getEpochSecond() % 7 < 2;
-    return new SimulatedCourier.Answer(fails ? 400 : 200, Duration.ofMillis(random.nextInt(300)));
+    return new SimulatedCourier.Response(fails ? 400 : 200, Duration.ofMillis(random.nextInt(300)));
   }
 
   private void act() {

@@ -71,7 +71,7 @@ final class HeldCallsHistory implements AutoCloseable {
         (_, call) -> {
           trace.note(cluster.now(), "call", call.job(), call.due());
           promise.arrived(call);
-          return new SimulatedCourier.Answer(200, Duration.ofMillis(random.nextInt(300)));
+          return new SimulatedCourier.Response(200, Duration.ofMillis(random.nextInt(300)));
         };
   }
 

@@ -81,7 +81,7 @@ final class QuotaHistory implements AutoCloseable {
         (node, delivery) -> {
           Duration duration = Duration.ofMillis(1 + random.nextInt(1_500));
           recorder.arrived(node, delivery, duration);
-          return new SimulatedCourier.Answer(200, duration);
+          return new SimulatedCourier.Response(200, duration);
         };
   }
 

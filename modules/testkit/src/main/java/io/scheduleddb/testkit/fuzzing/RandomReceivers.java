@@ -4,7 +4,7 @@ import io.scheduleddb.api.delivery.Courier.Delivery;
 import io.scheduleddb.testkit.model.SeenNotification;
 import io.scheduleddb.testkit.promises.EventRecorder;
 import io.scheduleddb.testkit.simulation.SimulatedCluster;
-import io.scheduleddb.testkit.simulation.SimulatedCourier.Answer;
+import io.scheduleddb.testkit.simulation.SimulatedCourier.Response;
 import io.scheduleddb.testkit.simulation.SimulatedNode;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,46 +26,46 @@ final class RandomReceivers {
     this.recorder = recorder;
   }
 
-  Answer receive(SimulatedNode node, Delivery delivery) {
-    Answer answer =
+  Response receive(SimulatedNode node, Delivery delivery) {
+    Response response =
         cluster.trouble().isOn()
             ? draw(delivery.target().url(), delivery.target().proof().oauth() != null)
-            : new Answer(200, millis(3));
+            : new Response(200, millis(3));
     Duration timeout = delivery.target().timeout();
-    if (answer.after().compareTo(timeout) > 0) {
-      answer = new Answer(0, timeout);
+    if (response.after().compareTo(timeout) > 0) {
+      response = new Response(0, timeout);
     }
     if (SeenNotification.isNotification(delivery)) {
       recorder.notified(SeenNotification.of(delivery));
-      return answer;
+      return response;
     }
-    if (answer.status() == 410) {
+    if (response.status() == 410) {
       recorder.history(delivery).requests().disturb();
     }
-    recorder.arrived(node, delivery, answer.status(), answer.after());
-    return answer;
+    recorder.arrived(node, delivery, response.status(), response.after());
+    return response;
   }
 
-  private Answer draw(String url, boolean hasToken) {
+  private Response draw(String url, boolean hasToken) {
     Random random = cluster.random();
     if (random.nextInt(60) == 0) {
       hanging.put(url, cluster.now().plusMillis(random.nextInt(30_000)));
     }
     Instant recovery = hanging.getOrDefault(url, Instant.MIN);
     if (recovery.isAfter(cluster.now())) {
-      return new Answer(200, Duration.between(cluster.now(), recovery));
+      return new Response(200, Duration.between(cluster.now(), recovery));
     }
     return switch (random.nextInt(14)) {
-      case 0 -> new Answer(hasToken ? 401 : 404, millis(3));
-      case 1 -> new Answer(503, millis(random.nextInt(1_000)));
-      case 2 -> new Answer(429, millis(5), millis(random.nextInt(8_000)));
-      case 3 -> new Answer(0, Duration.ofDays(1));
-      case 4 -> new Answer(200, millis(random.nextInt(14_000)));
+      case 0 -> new Response(hasToken ? 401 : 404, millis(3));
+      case 1 -> new Response(503, millis(random.nextInt(1_000)));
+      case 2 -> new Response(429, millis(5), millis(random.nextInt(8_000)));
+      case 3 -> new Response(0, Duration.ofDays(1));
+      case 4 -> new Response(200, millis(random.nextInt(14_000)));
       case 5 ->
           random.nextInt(4) == 0
-              ? new Answer(410, millis(1 + random.nextInt(3_000)))
-              : new Answer(200, millis(1));
-      default -> new Answer(200, millis(1 + random.nextInt(50)));
+              ? new Response(410, millis(1 + random.nextInt(3_000)))
+              : new Response(200, millis(1));
+      default -> new Response(200, millis(1 + random.nextInt(50)));
     };
   }
 

@@ -267,7 +267,7 @@ final class RandomUsers {
       return;
     }
     ProblemException refusal = asked.refusal();
-    if (asked.answer() instanceof Job job) {
+    if (asked.response() instanceof Job job) {
       recorder.read(node, history, consistency, job);
     } else if (refusal != null && refusal.problem().kind() == Problem.Kind.NOT_FOUND) {
       recorder.read(node, history, consistency, null);

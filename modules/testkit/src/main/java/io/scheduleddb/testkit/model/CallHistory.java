@@ -11,7 +11,7 @@ import java.util.TreeMap;
 public final class CallHistory {
   private final TreeMap<Instant, List<SeenCall>> started = new TreeMap<>();
   private final TreeMap<Instant, List<SeenCall>> arrived = new TreeMap<>();
-  private final TreeMap<Instant, List<Integer>> answers = new TreeMap<>();
+  private final TreeMap<Instant, List<Integer>> responses = new TreeMap<>();
   private final List<Busy> busy = new ArrayList<>();
   private final Set<Key> lost = new HashSet<>();
 
@@ -31,8 +31,8 @@ public final class CallHistory {
     arrived.computeIfAbsent(call.due(), _ -> new ArrayList<>()).add(call);
   }
 
-  public void answer(Instant due, int status) {
-    answers.computeIfAbsent(due, _ -> new ArrayList<>()).add(status);
+  public void respond(Instant due, int status) {
+    responses.computeIfAbsent(due, _ -> new ArrayList<>()).add(status);
   }
 
   /// Records that the receiver handles a call until `end`, unless the call is aborted.
@@ -82,7 +82,7 @@ public final class CallHistory {
     return arrived.getOrDefault(due, List.of());
   }
 
-  public List<Integer> answers(Instant due) {
-    return answers.getOrDefault(due, List.of());
+  public List<Integer> responses(Instant due) {
+    return responses.getOrDefault(due, List.of());
   }
 }

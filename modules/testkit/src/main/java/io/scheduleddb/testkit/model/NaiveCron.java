@@ -30,7 +30,7 @@ record NaiveCron(
         switch (cron.dst().overlap()) {
           case TWICE -> true;
           case ONCE -> false;
-          case UNSAID -> fields.get(1).startsWith("*");
+          case UNSPECIFIED -> fields.get(1).startsWith("*");
         },
         cron.dst().gap() == DstRules.Gap.SKIP,
         ZoneId.of(cron.zone()));

@@ -36,7 +36,7 @@ final class AtLeastOnce extends Promise {
     Policies policies = history.spec().policies();
     return switch (Objects.requireNonNull(execution.outcome())) {
       case COMPLETED ->
-          history.calls().answers(due).stream().anyMatch(AtLeastOnce::isSuccess)
+          history.calls().responses(due).stream().anyMatch(AtLeastOnce::isSuccess)
               || (history.mayBeUncalled() && execution.recordedAt() != null);
       case FAILED -> history.calls().hasStarted(due) && !execution.attempts().isEmpty();
       case TIMEOUT -> history.calls().hasStarted(due) && !execution.attempts().isEmpty();

@@ -136,7 +136,7 @@ public final class EventRecorder implements SimulationObserver {
     trace.note(cluster.now(), "arrives", status, call);
     all(promise -> promise.arrived(call, history));
     history.calls().arrive(call);
-    history.calls().answer(delivery.due(), status);
+    history.calls().respond(delivery.due(), status);
     history.calls().occupy(call, cluster.now().plus(after));
   }
 

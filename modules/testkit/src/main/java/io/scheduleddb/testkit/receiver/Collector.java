@@ -39,7 +39,7 @@ public final class Collector implements AutoCloseable {
   }
 
   /// Sets the response status. Unless it is 200, spans are discarded.
-  public Collector answering(int status) {
+  public Collector responding(int status) {
     this.status = status;
     return this;
   }
@@ -47,15 +47,15 @@ public final class Collector implements AutoCloseable {
   private void take(HttpExchange exchange) throws IOException {
     try (exchange) {
       headers.add(Map.copyOf(exchange.getRequestHeaders()));
-      int answer = status;
-      if (answer == 200) {
+      int response = status;
+      if (response == 200) {
         ExportTraceServiceRequest request =
             ExportTraceServiceRequest.parseFrom(exchange.getRequestBody());
         request.getResourceSpansList().forEach(each -> spans.addAll(OtlpSpans.of(each)));
       } else {
         exchange.getRequestBody().readAllBytes();
       }
-      exchange.sendResponseHeaders(answer, -1);
+      exchange.sendResponseHeaders(response, -1);
     }
   }
 

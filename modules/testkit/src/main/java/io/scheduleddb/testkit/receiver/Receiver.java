@@ -24,7 +24,7 @@ public final class Receiver implements AutoCloseable {
   private static final int BACKLOG = 4096;
 
   private final ServerSocket server;
-  private final Map<String, Behaviour> behaviours = new ConcurrentHashMap<>();
+  private final Map<String, Behavior> behaviors = new ConcurrentHashMap<>();
   private final Queue<Received> received = new ConcurrentLinkedQueue<>();
   private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
   private final CountDownLatch closed = new CountDownLatch(1);
@@ -54,8 +54,8 @@ public final class Receiver implements AutoCloseable {
   }
 
   /// Sets the behavior for subsequent calls to `path`.
-  public Receiver on(String path, Behaviour behaviour) {
-    behaviours.put(path, behaviour);
+  public Receiver on(String path, Behavior behavior) {
+    behaviors.put(path, behavior);
     return this;
   }
 
@@ -81,7 +81,7 @@ public final class Receiver implements AutoCloseable {
       socket.setTcpNoDelay(true);
       InputStream in = new BufferedInputStream(socket.getInputStream(), 2048);
       OutputStream out = new BufferedOutputStream(socket.getOutputStream(), 512);
-      while (answerNext(in, out)) {}
+      while (respondToNext(in, out)) {}
     } catch (IOException e) {
       // The caller has disconnected. Its requests are already recorded.
     } catch (InterruptedException e) {
@@ -91,7 +91,7 @@ public final class Receiver implements AutoCloseable {
     }
   }
 
-  private boolean answerNext(InputStream in, OutputStream out)
+  private boolean respondToNext(InputStream in, OutputStream out)
       throws IOException, InterruptedException {
     @Nullable IncomingRequest request = IncomingRequest.read(in);
     if (request == null) {
@@ -99,7 +99,7 @@ public final class Receiver implements AutoCloseable {
     }
     int status = 0;
     try {
-      status = behaviours.getOrDefault(request.path(), OK).answer(out, closed);
+      status = behaviors.getOrDefault(request.path(), OK).respond(out, closed);
     } finally {
       received.add(request.received(status));
     }
@@ -108,7 +108,7 @@ public final class Receiver implements AutoCloseable {
     return status != 0;
   }
 
-  private static final Behaviour OK = Behaviour.status(200);
+  private static final Behavior OK = Behavior.status(200);
 
   @Override
   public void close() {

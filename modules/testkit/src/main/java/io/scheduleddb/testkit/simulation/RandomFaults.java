@@ -69,7 +69,7 @@ public final class RandomFaults {
   }
 
   /// Returns whether the reply to the next proposal is lost.
-  boolean losesAnswer() {
+  boolean losesResponse() {
     return on && random.nextInt(20) == 0;
   }
 

@@ -57,7 +57,7 @@ public interface SchedulerFactory {
     Instant step(Instant now);
 
     /// Responds to a node that makes calls on behalf of this one.
-    CompletableFuture<byte[]> answerHelper(byte[] message);
+    CompletableFuture<byte[]> respondToDelegate(byte[] message);
 
     /// Stops starting calls. The result completes when all outcomes are recorded.
     CompletableFuture<Void> stop();

@@ -39,7 +39,7 @@ public final class SimulatedCluster implements AutoCloseable {
   private @Nullable SimulatedNode leader;
 
   /// Determines the response to each call.
-  public Receiver receiver = (_, _) -> new SimulatedCourier.Answer(200, Duration.ofMillis(3));
+  public Receiver receiver = (_, _) -> new SimulatedCourier.Response(200, Duration.ofMillis(3));
 
   /// Receives all events.
   public SimulationObserver observer = SimulationObserver.NONE;
@@ -50,7 +50,7 @@ public final class SimulatedCluster implements AutoCloseable {
   /// Like [SimulatedCourier.Receiver], with the calling node.
   @FunctionalInterface
   public interface Receiver {
-    SimulatedCourier.@Nullable Answer receive(SimulatedNode node, Courier.Delivery delivery);
+    SimulatedCourier.@Nullable Response receive(SimulatedNode node, Courier.Delivery delivery);
   }
 
   public SimulatedCluster(SimulationSettings setting) {

@@ -48,12 +48,12 @@ public final class SimulatedCourier implements Courier {
   /// Returns the response to a call that arrives now, or null to never respond.
   @FunctionalInterface
   public interface Receiver {
-    @Nullable Answer receive(Delivery delivery);
+    @Nullable Response receive(Delivery delivery);
   }
 
   /// A receiver's response and its delay. Status 0 means that the call times out.
-  public record Answer(int status, Duration after, @Nullable Duration retryAfter) {
-    public Answer(int status, Duration after) {
+  public record Response(int status, Duration after, @Nullable Duration retryAfter) {
+    public Response(int status, Duration after) {
       this(status, after, null);
     }
 
@@ -69,13 +69,13 @@ public final class SimulatedCourier implements Courier {
   /// A call in flight.
   ///
   /// @param startedAt the start time, by the node's clock
-  /// @param answer null before the request is sent, or if the receiver never responds
+  /// @param response null before the request is sent, or if the receiver never responds
   /// @param due the time of the call's next event, or null if there is none
   private record Call(
       Delivery delivery,
       Caller caller,
       Instant startedAt,
-      @Nullable Answer answer,
+      @Nullable Response response,
       @Nullable Instant due) {}
 
   public SimulatedCourier(World world) {
@@ -96,8 +96,8 @@ public final class SimulatedCourier implements Courier {
   }
 
   private void runNextStep(Call call) {
-    if (call.answer != null) {
-      call.caller.ended(result(call, call.answer.error(), call.answer));
+    if (call.response != null) {
+      call.caller.ended(result(call, call.response.error(), call.response));
     } else {
       connect(call);
     }
@@ -106,11 +106,11 @@ public final class SimulatedCourier implements Courier {
   private void connect(Call call) {
     ErrorType broken = world.connection.get();
     if (broken != null) {
-      call.caller.ended(result(call, broken, new Answer(0, Duration.ZERO)));
+      call.caller.ended(result(call, broken, new Response(0, Duration.ZERO)));
     } else if (call.caller.mayStart()) {
-      Answer answer = world.receiver.receive(call.delivery);
-      Instant end = answer == null ? null : world.time.instant().plus(answer.after);
-      calls.add(new Call(call.delivery, call.caller, call.startedAt, answer, end));
+      Response response = world.receiver.receive(call.delivery);
+      Instant end = response == null ? null : world.time.instant().plus(response.after);
+      calls.add(new Call(call.delivery, call.caller, call.startedAt, response, end));
     } else {
       call.caller.withheld();
     }
@@ -146,7 +146,7 @@ public final class SimulatedCourier implements Courier {
 
   private void cut(Predicate<Call> which) {
     Instant now = world.time.instant();
-    Answer cut = new Answer(ABORTED, Duration.ZERO);
+    Response cut = new Response(ABORTED, Duration.ZERO);
     calls.replaceAll(call ->
         which.test(call) ? new Call(call.delivery, call.caller, call.startedAt, cut, now) : call);
   }
@@ -156,8 +156,8 @@ public final class SimulatedCourier implements Courier {
     calls.clear();
   }
 
-  private Attempt.Result result(Call call, @Nullable ErrorType error, Answer answer) {
-    int status = Math.max(0, answer.status);
+  private Attempt.Result result(Call call, @Nullable ErrorType error, Response response) {
+    int status = Math.max(0, response.status);
     Instant endedAt = world.clock.instant();
     return new Attempt.Result(
         call.startedAt,
@@ -166,7 +166,7 @@ public final class SimulatedCourier implements Courier {
         status == 0 ? null : echoed(call.delivery),
         error,
         null,
-        answer.retryAfter);
+        response.retryAfter);
   }
 
   /// Returns the value of [#ECHOED_HEADER], or null if the call doesn't have that header.

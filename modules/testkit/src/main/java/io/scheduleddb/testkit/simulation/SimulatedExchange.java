@@ -42,26 +42,26 @@ final class SimulatedExchange implements CallExchange {
 
   @Override
   public CompletableFuture<byte[]> ask(byte[] message, Duration timeout) {
-    CompletableFuture<byte[]> answer = new CompletableFuture<>();
+    CompletableFuture<byte[]> response = new CompletableFuture<>();
     SimulatedNode asked = leader;
     int process = node.process();
-    cluster.after(timeout, () -> fail(answer, process));
+    cluster.after(timeout, () -> fail(response, process));
     if (asked != null) {
-      cluster.after(cluster.trouble().hop(), () -> arrive(asked, message, answer, process));
+      cluster.after(cluster.trouble().hop(), () -> arrive(asked, message, response, process));
     }
-    return answer;
+    return response;
   }
 
   private void arrive(
-      SimulatedNode asked, byte[] message, CompletableFuture<byte[]> answer, int process) {
+      SimulatedNode asked, byte[] message, CompletableFuture<byte[]> response, int process) {
     if (reaches(asked)) {
       var _ =
           asked
               .scheduler()
-              .answerHelper(message)
+              .respondToDelegate(message)
               .whenComplete((bytes, failure) ->
                   cluster.after(
-                      cluster.trouble().hop(), () -> back(asked, bytes, answer, process)));
+                      cluster.trouble().hop(), () -> back(asked, bytes, response, process)));
     }
   }
 
@@ -70,18 +70,21 @@ final class SimulatedExchange implements CallExchange {
   }
 
   private void back(
-      SimulatedNode asked, byte @Nullable [] bytes, CompletableFuture<byte[]> answer, int process) {
+      SimulatedNode asked,
+      byte @Nullable [] bytes,
+      CompletableFuture<byte[]> response,
+      int process) {
     if (bytes == null) {
-      fail(answer, process);
+      fail(response, process);
     } else if (reaches(asked) && node.process() == process) {
-      answer.complete(bytes);
+      response.complete(bytes);
       node.wake();
     }
   }
 
-  private void fail(CompletableFuture<byte[]> answer, int process) {
+  private void fail(CompletableFuture<byte[]> response, int process) {
     if (node.isUp() && node.process() == process) {
-      answer.completeExceptionally(new PeerLinkException("no answer", true));
+      response.completeExceptionally(new PeerLinkException("no answer", true));
     }
   }
 

@@ -36,7 +36,7 @@ public final class SimulatedLog implements Replicator {
 
   /// The result of a user's request: an immediate response, a refusal, or a pending reply.
   public record Asked(
-      @Nullable Object answer,
+      @Nullable Object response,
       @Nullable ProblemException refusal,
       @Nullable CompletableFuture<Reply> reply) {}
 
@@ -97,7 +97,7 @@ public final class SimulatedLog implements Replicator {
   }
 
   @Override
-  public CompletableFuture<Long> reached(long index, Duration patience) {
+  public CompletableFuture<Long> reached(long index, Duration timeout) {
     return readable(Consistency.LINEARIZABLE);
   }
 

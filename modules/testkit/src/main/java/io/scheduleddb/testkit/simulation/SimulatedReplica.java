@@ -189,7 +189,7 @@ final class SimulatedReplica {
       batch.forEach(WaitingCommand::failAsUnknown);
       return;
     }
-    if (cluster.trouble().losesAnswer()) {
+    if (cluster.trouble().losesResponse()) {
       batch.forEach(WaitingCommand::failAsUnknown);
       own.add(cluster.append(node, commands, List.of()));
       return;
@@ -223,7 +223,7 @@ final class SimulatedReplica {
     }
     cluster.observer.caughtUp(node);
     for (int i = 0; i < entries.size(); i++) {
-      answer(entries.get(i), replies.get(i));
+      respond(entries.get(i), replies.get(i));
     }
     if (cluster.trouble().checkpoints()) {
       node.stateMachine().checkpoint();
@@ -232,7 +232,7 @@ final class SimulatedReplica {
     return true;
   }
 
-  private void answer(LogEntry entry, List<Reply> replies) {
+  private void respond(LogEntry entry, List<Reply> replies) {
     own.removeIf(each -> each.entry().position().equals(entry.position()));
     List<WaitingCommand> batch = expected.getOrDefault(entry.position(), List.of());
     for (int i = 0; i < batch.size(); i++) {

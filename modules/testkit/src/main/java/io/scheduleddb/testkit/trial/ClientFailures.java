@@ -1,6 +1,6 @@
 package io.scheduleddb.testkit.trial;
 
-import io.scheduleddb.testkit.cluster.ApiClient.Answer;
+import io.scheduleddb.testkit.cluster.ApiClient.Response;
 import io.scheduleddb.testkit.cluster.ClusterClient.Reached;
 import java.time.Duration;
 import java.util.List;
@@ -20,16 +20,16 @@ public final class ClientFailures {
   /// Records a response's latency, and counts the response if it is an error.
   void note(Reached reached, String job) {
     waited(reached.took());
-    Answer answer = reached.answer();
-    if (answer.isOk()) {
+    Response response = reached.response();
+    if (response.isOk()) {
       return;
     }
-    if (answer.status() < 400 || answer.status() >= 500) {
+    if (response.status() < 400 || response.status() >= 500) {
       unserved++;
     }
-    String message = answer.body().replace(job, "...");
+    String message = response.body().replace(job, "...");
     String start = message.substring(0, Math.min(MAX_CHARS, message.length()));
-    counts.merge(answer.status() + " " + start, 1, Integer::sum);
+    counts.merge(response.status() + " " + start, 1, Integer::sum);
   }
 
   private void waited(Duration took) {

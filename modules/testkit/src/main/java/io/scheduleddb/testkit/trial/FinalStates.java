@@ -3,7 +3,7 @@ package io.scheduleddb.testkit.trial;
 import io.scheduleddb.testkit.checker.History.FinalJob;
 import io.scheduleddb.testkit.checker.History.Occurrence;
 import io.scheduleddb.testkit.cluster.ApiClient;
-import io.scheduleddb.testkit.cluster.ApiClient.Answer;
+import io.scheduleddb.testkit.cluster.ApiClient.Response;
 import io.scheduleddb.testkit.cluster.Json;
 import java.io.IOException;
 import java.time.Instant;
@@ -51,14 +51,14 @@ final class FinalStates {
   }
 
   private Optional<FinalJob> job(String id) throws IOException, InterruptedException {
-    Answer answer = api.get("/jobs/" + id + LOCAL);
-    if (answer.status() == 404) {
+    Response response = api.get("/jobs/" + id + LOCAL);
+    if (response.status() == 404) {
       return Optional.empty();
     }
-    Map<String, @Nullable Object> job = accepted(answer).json();
+    Map<String, @Nullable Object> job = accepted(response).json();
     String status = String.valueOf(Json.text(job, "status"));
     Instant createdAt = Instant.parse(String.valueOf(Json.text(job, "created_at")));
-    StringBuilder responses = new StringBuilder(answer.body());
+    StringBuilder responses = new StringBuilder(response.body());
     List<Occurrence> occurrences = occurrences(id, responses);
     return Optional.of(new FinalJob(status, createdAt, occurrences, responses.toString()));
   }
@@ -68,21 +68,21 @@ final class FinalStates {
     List<Occurrence> occurrences = new ArrayList<>();
     @Nullable String page = "/jobs/" + id + "/executions" + LOCAL;
     while (page != null) {
-      Answer answer = accepted(api.get(page));
-      responses.append(answer.body());
-      for (Map<String, @Nullable Object> execution : Json.objects(answer.json(), "executions")) {
+      Response response = accepted(api.get(page));
+      responses.append(response.body());
+      for (Map<String, @Nullable Object> execution : Json.objects(response.json(), "executions")) {
         Instant due = Instant.parse(String.valueOf(Json.text(execution, "scheduled_at")));
         occurrences.add(new Occurrence(due, Json.text(execution, "outcome")));
       }
-      page = answer.next();
+      page = response.next();
     }
     return occurrences;
   }
 
-  private static Answer accepted(Answer answer) {
-    if (!answer.isOk()) {
-      throw new IllegalStateException("answered " + answer.status() + ": " + answer.body());
+  private static Response accepted(Response response) {
+    if (!response.isOk()) {
+      throw new IllegalStateException("answered " + response.status() + ": " + response.body());
     }
-    return answer;
+    return response;
   }
 }

@@ -1,7 +1,7 @@
 package io.scheduleddb.testkit.trial;
 
 import io.scheduleddb.testkit.checker.History.Read;
-import io.scheduleddb.testkit.cluster.ApiClient.Answer;
+import io.scheduleddb.testkit.cluster.ApiClient.Response;
 import io.scheduleddb.testkit.cluster.ClusterClient;
 import io.scheduleddb.testkit.cluster.ClusterClient.Reached;
 import io.scheduleddb.testkit.cluster.Json;
@@ -47,11 +47,11 @@ final class ReadWorkload {
   private void read(String job) throws InterruptedException {
     Instant asked = Instant.now();
     Reached reached = clusterClient.send("GET", "/jobs/" + job, "", random);
-    Answer answer = reached.answer();
-    if (answer.isOk()) {
-      String status = Json.text(answer.json(), "status");
+    Response response = reached.response();
+    if (response.isOk()) {
+      String status = Json.text(response.json(), "status");
       reads.add(new Read(job, reached.node(), asked, Instant.now(), status));
-    } else if (answer.status() == 404) {
+    } else if (response.status() == 404) {
       reads.add(new Read(job, reached.node(), asked, Instant.now(), null));
     } else {
       failures.note(reached, job);

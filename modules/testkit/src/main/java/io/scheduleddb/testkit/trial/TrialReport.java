@@ -42,8 +42,8 @@ public record TrialReport(History history, List<Violation> violations, ClientFai
   }
 
   private static Duration lateness(Received call, Create create) {
-    boolean known = create.answered().isBefore(call.due());
-    return Duration.between(known ? call.due() : create.answered(), call.at());
+    boolean known = create.responded().isBefore(call.due());
+    return Duration.between(known ? call.due() : create.responded(), call.at());
   }
 
   /// Formats the counts, followed by one line per fault, client error and violation.

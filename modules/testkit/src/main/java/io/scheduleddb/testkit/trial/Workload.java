@@ -3,7 +3,7 @@ package io.scheduleddb.testkit.trial;
 import io.scheduleddb.testkit.checker.History.Cancel;
 import io.scheduleddb.testkit.checker.History.Create;
 import io.scheduleddb.testkit.checker.History.Kind;
-import io.scheduleddb.testkit.cluster.ApiClient.Answer;
+import io.scheduleddb.testkit.cluster.ApiClient.Response;
 import io.scheduleddb.testkit.cluster.ClusterClient;
 import io.scheduleddb.testkit.cluster.ClusterClient.Reached;
 import java.time.Duration;
@@ -118,10 +118,10 @@ final class Workload {
   private int cancel(Create create) throws InterruptedException {
     Instant asked = Instant.now();
     Reached reached = post("/jobs/" + create.job() + "/cancel", "{}", create.job());
-    Answer answer = reached.answer();
-    boolean certain = answer.isOk() && !answer.body().contains("in_flight");
+    Response response = reached.response();
+    boolean certain = response.isOk() && !response.body().contains("in_flight");
     cancels.add(new Cancel(create.job(), asked, Instant.now(), kind(reached), certain));
-    return answer.status();
+    return response.status();
   }
 
   private Reached post(String path, String body, String job) throws InterruptedException {
@@ -131,8 +131,8 @@ final class Workload {
   }
 
   private static Kind kind(Reached reached) {
-    int status = reached.answer().status();
-    if (reached.answer().isOk()) {
+    int status = reached.response().status();
+    if (reached.response().isOk()) {
       return Kind.OK;
     }
     return status < 500 && reached.certain() ? Kind.FAIL : Kind.INFO;

@@ -215,10 +215,10 @@ class DeliveryCheckerTest {
     create(Kind.OK);
     settle(new Occurrence(DUE, "cancelled"));
     receive(DUE, 1, 1, 200);
-    Instant answered = DUE.minusSeconds(1);
-    cancels.add(new Cancel("j", answered.minusMillis(5), answered, Kind.OK, true));
+    Instant responded = DUE.minusSeconds(1);
+    cancels.add(new Cancel("j", responded.minusMillis(5), responded, Kind.OK, true));
     assertEquals(List.of(Violation.Kind.AFTER_CANCEL), found());
-    cancels.set(0, new Cancel("j", answered.minusMillis(5), answered, Kind.OK, false));
+    cancels.set(0, new Cancel("j", responded.minusMillis(5), responded, Kind.OK, false));
     assertEquals(List.of(), found());
   }
 

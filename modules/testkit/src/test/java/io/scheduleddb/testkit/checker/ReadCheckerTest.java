@@ -29,12 +29,12 @@ class ReadCheckerTest {
     return violations.size();
   }
 
-  private void create(long answered, Kind kind) {
-    creates.add(new Create("j", START, null, at(answered), kind));
+  private void create(long responded, Kind kind) {
+    creates.add(new Create("j", START, null, at(responded), kind));
   }
 
-  private void read(long asked, long answered, @Nullable String status) {
-    reads.add(new Read("j", "n1", at(asked), at(answered), status));
+  private void read(long asked, long responded, @Nullable String status) {
+    reads.add(new Read("j", "n1", at(asked), at(responded), status));
   }
 
   private static Instant at(long millis) {

@@ -22,8 +22,8 @@ class ReplicaCheckerTest {
         .toList();
   }
 
-  private static Map<String, FinalJob> says(String said) {
-    return Map.of("j", new FinalJob("completed", NOW, List.of(), said));
+  private static Map<String, FinalJob> says(String description) {
+    return Map.of("j", new FinalJob("completed", NOW, List.of(), description));
   }
 
   @Test

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.testkit.cluster.ClusterClient.Reached;
-import io.scheduleddb.testkit.receiver.Behaviour;
+import io.scheduleddb.testkit.receiver.Behavior;
 import io.scheduleddb.testkit.receiver.Receiver;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -55,8 +55,8 @@ class ClusterClientTest {
 
   @Test
   void reportsWhetherAFailedRequestMayHaveTakenEffect() throws Exception {
-    try (Receiver bad = new Receiver().on("/", Behaviour.status(503));
-        Receiver refuses = new Receiver().on("/", Behaviour.status(409));
+    try (Receiver bad = new Receiver().on("/", Behavior.status(503));
+        Receiver refuses = new Receiver().on("/", Behavior.status(409));
         ServerProcess first = node(bad, "bad");
         ServerProcess second = node(refuses, "refuses");
         ClusterClient gateway = gateway(true, Duration.ZERO)) {
@@ -65,7 +65,7 @@ class ClusterClientTest {
       for (int seed = 0; seed < 20; seed++) {
         int before = bad.received().size();
         Reached reached = send(gateway, seed);
-        assertEquals(409, reached.answer().status());
+        assertEquals(409, reached.response().status());
         assertEquals(bad.received().size() == before, reached.certain());
       }
     }
@@ -74,14 +74,14 @@ class ClusterClientTest {
   @Test
   void avoidsANodeThatFailed() throws Exception {
     try (Receiver good = new Receiver();
-        Receiver bad = new Receiver().on("/", Behaviour.status(503));
+        Receiver bad = new Receiver().on("/", Behavior.status(503));
         ServerProcess first = node(good, "good");
         ServerProcess second = node(bad, "bad");
         ClusterClient gateway = gateway(true, LONG)) {
       gateway.open(first);
       gateway.open(second);
       for (int seed = 0; seed < 20; seed++) {
-        assertEquals(200, send(gateway, seed).answer().status());
+        assertEquals(200, send(gateway, seed).response().status());
       }
       assertTrue(bad.received().size() <= 1);
     }
@@ -89,15 +89,15 @@ class ClusterClientTest {
 
   @Test
   void doesNotRetryIfRetriesAreDisabled() throws Exception {
-    try (Receiver bad = new Receiver().on("/", Behaviour.status(503));
-        Receiver worse = new Receiver().on("/", Behaviour.status(503));
+    try (Receiver bad = new Receiver().on("/", Behavior.status(503));
+        Receiver worse = new Receiver().on("/", Behavior.status(503));
         ServerProcess first = node(bad, "bad");
         ServerProcess second = node(worse, "worse");
         ClusterClient once = gateway(false, Duration.ZERO)) {
       once.open(first);
       once.open(second);
       for (int sent = 1; sent <= 20; sent++) {
-        assertEquals(503, send(once, sent).answer().status());
+        assertEquals(503, send(once, sent).response().status());
         assertEquals(sent, bad.received().size() + worse.received().size());
       }
     }

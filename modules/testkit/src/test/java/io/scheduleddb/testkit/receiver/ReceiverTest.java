@@ -55,7 +55,7 @@ class ReceiverTest {
 
   @Test
   void failsTheConfiguredNumberOfTimes() throws Exception {
-    receiver.on("/b", Behaviour.first(2, Behaviour.status(503), Behaviour.status(204)));
+    receiver.on("/b", Behavior.first(2, Behavior.status(503), Behavior.status(204)));
     assertEquals(503, post("/b").statusCode());
     assertEquals(503, post("/b").statusCode());
     assertEquals(204, post("/b").statusCode());

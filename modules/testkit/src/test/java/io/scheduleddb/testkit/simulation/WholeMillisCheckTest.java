@@ -11,7 +11,7 @@ class WholeMillisCheckTest {
   private static final Instant WHOLE = Instant.parse("2026-06-01T12:00:00.001Z");
 
   private static Command releasing(Instant until) {
-    return new Command.ReleaseGrants(1, List.of(new Command.UnderWay(7, until)));
+    return new Command.ReleaseGrants(1, List.of(new Command.InFlight(7, until)));
   }
 
   @Test

@@ -38,7 +38,7 @@ public final class RequestAudit {
     this.node = node;
   }
 
-  /// Runs `answer`, attributing its changes to the caller with `rights`.
+  /// Runs `response`, attributing its changes to the caller with `rights`.
   ///
   /// @param action the endpoint's method and path template
   /// @param subject the requested resource, which is recorded if the request is denied
@@ -47,13 +47,13 @@ public final class RequestAudit {
       ServerRequest request,
       String action,
       @Nullable String subject,
-      Supplier<? extends T> answer) {
+      Supplier<? extends T> response) {
     if (!enabled) {
-      return answer.get();
+      return response.get();
     }
     try {
       return ScopedValue.where(AuditedRequest.CURRENT, audited(rights, request, action))
-          .call(answer::get);
+          .call(response::get);
     } catch (ProblemException refusal) {
       if (refusal.problem().kind() == Problem.Kind.FORBIDDEN) {
         forbidden(rights, request, action, subject);

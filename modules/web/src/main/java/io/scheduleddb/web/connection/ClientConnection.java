@@ -57,7 +57,7 @@ public final class ClientConnection implements ServerConnection, InterruptableTa
 
   /// Skips the buffered blank lines that some clients send after a body. Call it after the current
   /// thread has read the request body and sent the response.
-  public static void answered() {
+  public static void responded() {
     ClientConnection connection = CURRENT.get();
     if (connection != null) {
       connection.skipBlankLines();

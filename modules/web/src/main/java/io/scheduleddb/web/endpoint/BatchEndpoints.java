@@ -41,7 +41,7 @@ public final class BatchEndpoints {
   private final DraftReview review;
   private final BatchBody body;
   private final @Nullable IdempotencyKey key;
-  private final BatchResponse answer = new BatchResponse();
+  private final BatchResponse response = new BatchResponse();
   private final Deque<Proposed> window = new ArrayDeque<>();
   private int windowBytes;
 
@@ -85,15 +85,15 @@ public final class BatchEndpoints {
     for (int i = 0; i < body.count(); i++) {
       try {
         JobDraft draft = draft(i);
-        answer.previewed(i, draft.id(), scheduling.preview(draft, 1));
+        response.previewed(i, draft.id(), scheduling.preview(draft, 1));
       } catch (ProblemException refusal) {
         if (atomic) {
           throw new ProblemException(refusal.problem().of(i));
         }
-        answer.refused(i, refusal.problem());
+        response.refused(i, refusal.problem());
       }
     }
-    return answer.answer(Status.OK_200);
+    return response.respond(Status.OK_200);
   }
 
   private ApiResponse storeAll() {
@@ -116,9 +116,9 @@ public final class BatchEndpoints {
     }
     List<Reply.Stored> stored = scheduling.createAll(drafts, key);
     for (int i = 0; i < stored.size(); i++) {
-      answer.stored(i, stored.get(i));
+      response.stored(i, stored.get(i));
     }
-    return answer.answer(answer.anyCreated() ? Status.CREATED_201 : Status.OK_200);
+    return response.respond(response.anyCreated() ? Status.CREATED_201 : Status.OK_200);
   }
 
   private ApiResponse storeEach() {
@@ -137,11 +137,11 @@ public final class BatchEndpoints {
     }
     // Respond with 503, so that clients and load balancers that check only the status try another
     // node.
-    Problem unavailable = answer.unavailable();
+    Problem unavailable = response.unavailable();
     if (unavailable != null) {
       throw new ProblemException(unavailable);
     }
-    return answer.answer(Status.OK_200);
+    return response.respond(Status.OK_200);
   }
 
   private CompletableFuture<Reply.Stored> propose(int index) {
@@ -156,12 +156,12 @@ public final class BatchEndpoints {
     Proposed first = window.removeFirst();
     windowBytes -= body.length(first.index);
     try {
-      answer.stored(first.index, first.stored.join());
+      response.stored(first.index, first.stored.join());
     } catch (CompletionException e) {
       if (!(e.getCause() instanceof ProblemException refusal)) {
         throw e;
       }
-      answer.refused(first.index, refusal.problem());
+      response.refused(first.index, refusal.problem());
     }
   }
 }

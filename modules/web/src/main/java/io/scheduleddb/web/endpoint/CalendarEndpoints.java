@@ -123,7 +123,7 @@ public final class CalendarEndpoints {
     var consistency = exchange.awaitConsistency();
     return new ListResponse<Calendar, String>(
             out -> out.name("calendars"), CalendarEndpoints::write, Cursor::of)
-        .answer(
+        .respond(
             exchange,
             NamespacePages.streamed(
                 exchange.in(),

@@ -179,8 +179,8 @@ public final class ClusterEndpoints {
     Topic topic = topic(exchange.rawId());
     byte[] message = exchange.content().octets();
     try {
-      byte[] answer = exchange.parts().link().answer(topic, message).join();
-      return ApiResponse.octets(answer);
+      byte[] response = exchange.parts().link().respond(topic, message).join();
+      return ApiResponse.octets(response);
     } catch (CompletionException e) {
       throw e.getCause() instanceof ProblemException refusal ? refusal : e;
     }

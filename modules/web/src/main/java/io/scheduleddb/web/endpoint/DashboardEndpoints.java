@@ -80,15 +80,15 @@ public final class DashboardEndpoints {
   /// `GET /ui/`. The page's relative links need the trailing slash, so `/ui` is redirected.
   public static ApiResponse index(ApiRequest exchange) {
     boolean folder = exchange.request().prologue().uriPath().rawPath().endsWith("/");
-    return folder ? answer(INDEX, exchange.request()) : redirect(exchange);
+    return folder ? respond(INDEX, exchange.request()) : redirect(exchange);
   }
 
   /// `GET /ui/{file}`.
   public static ApiResponse file(ApiRequest exchange) {
-    return answer(exchange.rawId(), exchange.request());
+    return respond(exchange.rawId(), exchange.request());
   }
 
-  private static ApiResponse answer(String name, ServerRequest request) {
+  private static ApiResponse respond(String name, ServerRequest request) {
     Asset asset = NAME.matcher(name).matches() ? ASSETS.computeIfAbsent(name, n -> read(n)) : null;
     if (asset == null) {
       throw new ProblemException(Problem.Kind.NOT_FOUND, "no resource exists at this path");
@@ -97,12 +97,12 @@ public final class DashboardEndpoints {
         request.headers().first(HeaderNames.IF_NONE_MATCH).orElse("").contains(asset.tag.get());
     boolean zipped =
         request.headers().first(HeaderNames.ACCEPT_ENCODING).orElse("").contains("gzip");
-    ApiResponse answer =
+    ApiResponse response =
         cached
             ? ApiResponse.notModified()
             : ApiResponse.octets(zipped ? asset.zipped : asset.plain).typed(asset.type);
-    answer = answer.with(asset.tag).with(NO_CACHE).with(VARY).with(POLICY);
-    return zipped && !cached ? answer.with(ZIPPED) : answer;
+    response = response.with(asset.tag).with(NO_CACHE).with(VARY).with(POLICY);
+    return zipped && !cached ? response.with(ZIPPED) : response;
   }
 
   private static @Nullable Asset read(String name) {

@@ -70,7 +70,7 @@ public final class JobListEndpoints {
                       .number(overview.count(filter, MAX_COUNTED, Consistency.LOCAL));
                 }
               })
-          .answer(exchange, upcoming(exchange, filter, limit));
+          .respond(exchange, upcoming(exchange, filter, limit));
     }
     long after = Cursor.number(query);
     boolean counted =
@@ -96,7 +96,7 @@ public final class JobListEndpoints {
                 out.name("matches").number(overview.count(filter, MAX_COUNTED, Consistency.LOCAL));
               }
             })
-        .answer(exchange, scheduling.jobs(filter, after, limit, exchange.awaitConsistency()));
+        .respond(exchange, scheduling.jobs(filter, after, limit, exchange.awaitConsistency()));
   }
 
   /// Returns whether the request sorts jobs by their next scheduled time.

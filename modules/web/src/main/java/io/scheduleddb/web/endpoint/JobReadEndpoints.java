@@ -93,7 +93,7 @@ public final class JobReadEndpoints {
             out -> LocalNames.write("job_id", id.value(), out).name("executions"),
             (it, out) -> ExecutionWriter.write(it, scheduling.webhookId(id, it.due()), out),
             Cursor::of)
-        .answer(exchange, scheduling.executions(id, before, limit, exchange.awaitConsistency()));
+        .respond(exchange, scheduling.executions(id, before, limit, exchange.awaitConsistency()));
   }
 
   public static ApiResponse next(ApiRequest exchange) {

@@ -49,8 +49,8 @@ public final class JobWriteEndpoints {
   static ApiResponse stored(JobService scheduling, Reply.Stored stored) {
     Status status = stored.created() ? Status.CREATED_201 : Status.OK_200;
     PendingRetry retry = stored.created() ? null : scheduling.pendingRetry(stored.job());
-    ApiResponse answer = job(stored.job(), outlook(scheduling, stored.job()), retry, status);
-    return answer.creating(stored.created() ? 1 : 0).with(location(stored.job().id()));
+    ApiResponse response = job(stored.job(), outlook(scheduling, stored.job()), retry, status);
+    return response.creating(stored.created() ? 1 : 0).with(location(stored.job().id()));
   }
 
   /// The job is already stored, so a preview that is too expensive is shortened instead of refused.

@@ -47,17 +47,17 @@ record ListResponse<T, K>(
       Function<T, String> name) {
     String next = page.more() ? name.apply(page.items().getLast()) : null;
     return new ListResponse<T, String>(out -> out.name(member), item, Cursor::of)
-        .answer(exchange, new ResultPage<>(page.items(), next));
+        .respond(exchange, new ResultPage<>(page.items(), next));
   }
 
   /// Builds the response, with a `Link` to the next page if there is one.
-  ApiResponse answer(ApiRequest exchange, ResultPage<T, K> page) {
+  ApiResponse respond(ApiRequest exchange, ResultPage<T, K> page) {
     String next = page.next() == null ? null : cursor.apply(page.next());
     Consumer<JsonBuffer> body = out -> write(page, next, out);
     // Read the first item now, while a failure can still become an error response.
     var _ = page.items().hasNext();
-    ApiResponse answer = page.read() ? ApiResponse.ok(written(body)) : ApiResponse.streamed(body);
-    return next == null ? answer : answer.with(link(exchange, next));
+    ApiResponse response = page.read() ? ApiResponse.ok(written(body)) : ApiResponse.streamed(body);
+    return next == null ? response : response.with(link(exchange, next));
   }
 
   private static JsonBuffer written(Consumer<JsonBuffer> body) {

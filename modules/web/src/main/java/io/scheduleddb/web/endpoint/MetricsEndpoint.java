@@ -57,7 +57,7 @@ public record MetricsEndpoint(MeterRegistry registry, MetricsConfig config, Runn
     return new MetricsEndpoint(registry, config, before);
   }
 
-  public ApiResponse answer(ApiRequest exchange) {
+  public ApiResponse respond(ApiRequest exchange) {
     before.run();
     String accept = exchange.request().headers().values(HeaderNames.ACCEPT).toString();
     boolean open = accept.contains("application/openmetrics-text");

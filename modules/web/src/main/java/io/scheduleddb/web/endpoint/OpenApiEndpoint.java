@@ -21,7 +21,7 @@ public final class OpenApiEndpoint {
   private OpenApiEndpoint() {}
 
   /// `GET /openapi.yaml`.
-  public static ApiResponse answer(ApiRequest exchange) {
+  public static ApiResponse respond(ApiRequest exchange) {
     return ApiResponse.ok(new JsonBuffer().raw(text())).typed(YAML);
   }
 

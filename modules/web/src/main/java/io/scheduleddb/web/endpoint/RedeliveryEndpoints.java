@@ -88,7 +88,7 @@ public final class RedeliveryEndpoints {
             (it, out) ->
                 ExecutionWriter.write(it, scheduling.webhookId(it.id(), it.execution().due()), out),
             Cursor::of)
-        .answer(
+        .respond(
             exchange,
             exchange
                 .parts()

@@ -66,10 +66,10 @@ public record SessionEndpoints(
 
   /// `GET /session`: returns the caller's identity and permissions.
   public ApiResponse show(ApiRequest exchange) {
-    return answer(control.rights(exchange.request(), "GET /session"));
+    return respond(control.rights(exchange.request(), "GET /session"));
   }
 
-  private ApiResponse answer(@Nullable AccessRights rights) {
+  private ApiResponse respond(@Nullable AccessRights rights) {
     JsonBuffer out = new JsonBuffer().open('{').name("node_id").text(node);
     out.name("version").text(version).name("auth").text(Scalars.word(control.mode()));
     SignInClient client = identityProvider == null ? null : identityProvider.signInClient();
@@ -176,7 +176,7 @@ public record SessionEndpoints(
       throw new ProblemException(
           Problem.Kind.UNAUTHORIZED, "invalid API key: it is mistyped, expired or deleted");
     }
-    return answer(rights)
+    return respond(rights)
         .with(cookie(SessionCookie.opening(key, exchange.request(), exchange.publicRoot())));
   }
 

@@ -24,21 +24,21 @@ public final class ZoneEndpoints {
   public static ApiResponse look(ApiRequest exchange) {
     QueryParameters query = exchange.query();
     InsightService insight = exchange.parts().services().insight();
-    return answer(
+    return respond(
         insight.zoneImpact(Cursor.number(query), limit(query), exchange.awaitConsistency()));
   }
 
   public static ApiResponse apply(ApiRequest exchange) {
     QueryParameters query = exchange.query();
     InsightService insight = exchange.parts().services().insight();
-    return answer(insight.applyZones(Cursor.number(query), limit(query)));
+    return respond(insight.applyZones(Cursor.number(query), limit(query)));
   }
 
   private static int limit(QueryParameters query) {
     return query.count("limit", DEFAULT_LIMIT, MAX_LIMIT);
   }
 
-  private static ApiResponse answer(ZoneImpact impact) {
+  private static ApiResponse respond(ZoneImpact impact) {
     JsonBuffer out = new JsonBuffer().open('{').name("zone_data").text(ZoneData.VERSION);
     out.name("jobs").open('[');
     impact.jobs().forEach(affected -> write(affected, out));

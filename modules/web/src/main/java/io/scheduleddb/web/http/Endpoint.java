@@ -37,7 +37,7 @@ public record Endpoint(
   /// [io.scheduleddb.api.ProblemException].
   @FunctionalInterface
   public interface Action {
-    ApiResponse answer(ApiRequest exchange);
+    ApiResponse respond(ApiRequest exchange);
   }
 
   public static Endpoint get(String template, Set<String> query, Action action) {

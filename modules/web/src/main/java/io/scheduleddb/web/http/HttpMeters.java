@@ -40,15 +40,15 @@ public final class HttpMeters {
   }
 
   /// Counts a request's result.
-  public void decided(ApiResponse answer) {
-    if (answer.refusal() != null) {
-      Objects.requireNonNull(refusals.get(answer.refusal())).increment();
+  public void decided(ApiResponse response) {
+    if (response.refusal() != null) {
+      Objects.requireNonNull(refusals.get(response.refusal())).increment();
     }
-    created.increment(answer.created());
+    created.increment(response.created());
   }
 
   /// @param endpoint null if no endpoint matched
-  void answered(@Nullable Endpoint endpoint, Status status, long nanos) {
+  void responded(@Nullable Endpoint endpoint, Status status, long nanos) {
     timer(endpoint, status.code() / 100).record(nanos, TimeUnit.NANOSECONDS);
   }
 

@@ -26,15 +26,15 @@ public final class ProblemWriter {
 
   /// Builds the error response for a request to `path`. Temporary errors get a `Retry-After`
   /// header.
-  static ApiResponse answer(Problem problem, String path) {
-    ApiResponse answer =
-        answer(Status.create(problem.kind().status()), problem.kind().type(), problem, path);
+  static ApiResponse respond(Problem problem, String path) {
+    ApiResponse response =
+        respond(Status.create(problem.kind().status()), problem.kind().type(), problem, path);
     return switch (problem.kind()) {
-      case UNAUTHORIZED -> answer.with(BEARER);
-      case UNAVAILABLE -> answer.with(RETRY_AFTER);
-      case NOT_UPGRADED -> answer.with(RETRY_LATER);
-      case LIMITED -> answer.with(retryAfter(problem));
-      default -> answer;
+      case UNAUTHORIZED -> response.with(BEARER);
+      case UNAVAILABLE -> response.with(RETRY_AFTER);
+      case NOT_UPGRADED -> response.with(RETRY_LATER);
+      case LIMITED -> response.with(retryAfter(problem));
+      default -> response;
     };
   }
 
@@ -57,10 +57,10 @@ public final class ProblemWriter {
           case 501, 505 -> Problem.Kind.INVALID_REQUEST;
           default -> status.code() >= 500 ? Problem.Kind.INTERNAL : Problem.Kind.INVALID_REQUEST;
         };
-    return answer(status, kind.type(), Problem.of(kind, detail), "");
+    return respond(status, kind.type(), Problem.of(kind, detail), "");
   }
 
-  private static ApiResponse answer(Status status, String type, Problem problem, String path) {
+  private static ApiResponse respond(Status status, String type, Problem problem, String path) {
     JsonBuffer out = new JsonBuffer();
     write(type, status.code(), problem, out, path);
     return ApiResponse.json(status, out).typed(TYPE).refusing(problem.kind());

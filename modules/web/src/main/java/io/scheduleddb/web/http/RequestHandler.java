@@ -95,20 +95,20 @@ public record RequestHandler(
       TraceContext context = trace.context();
       ApiResponse made =
           context == null
-              ? answer(request, path, match, endpoint, part, sending)
+              ? respond(request, path, match, endpoint, part, sending)
               : ScopedValue.where(Tracing.REQUEST, context)
-                  .call(() -> answer(request, path, match, endpoint, part, sending));
-      ApiResponse answer = RequestMemory.pass(made, part, sending, path);
-      meters.decided(answer);
+                  .call(() -> respond(request, path, match, endpoint, part, sending));
+      ApiResponse apiResponse = RequestMemory.pass(made, part, sending, path);
+      meters.decided(apiResponse);
       keepAlive = keepsAlive(request, path);
       if (!keepAlive) {
         response.header(HeaderValues.CONNECTION_CLOSE);
       }
-      send(request, response, answer);
+      send(request, response, apiResponse);
       if (!path.equals(LONG_POLL_PATH)) {
-        meters.answered(endpoint, answer.status(), System.nanoTime() - start);
+        meters.responded(endpoint, apiResponse.status(), System.nanoTime() - start);
       }
-      trace.answered(answer.status().code());
+      trace.responded(apiResponse.status().code());
     } catch (RuntimeException e) {
       trace.broken(e);
       throw e;
@@ -118,7 +118,7 @@ public record RequestHandler(
       request.content().consume();
       ClientConnection.closeAfterResponse();
     } else if (request.content().consumed()) {
-      ClientConnection.answered();
+      ClientConnection.responded();
     }
   }
 
@@ -130,7 +130,7 @@ public record RequestHandler(
     return path.startsWith(LINK) || ClientConnection.keepAlive();
   }
 
-  private ApiResponse answer(
+  private ApiResponse respond(
       ServerRequest request,
       String path,
       @Nullable Match match,
@@ -140,7 +140,7 @@ public record RequestHandler(
     try {
       browsers.check(request.prologue().method().text(), request.headers());
       if (match == null) {
-        return ProblemWriter.answer(
+        return ProblemWriter.respond(
             Problem.of(Problem.Kind.NOT_FOUND, "no resource exists at this path"), path);
       }
       if (endpoint == null) {
@@ -162,7 +162,7 @@ public record RequestHandler(
               subject,
               () -> admitted(request, match, endpoint, rights, part));
     } catch (ProblemException refusal) {
-      return ProblemWriter.answer(refusal.problem(), path);
+      return ProblemWriter.respond(refusal.problem(), path);
     } catch (DataReader.InsufficientDataAvailableException e) {
       // This isn't a server error. A peer also disconnects when its request times out.
       throw new CloseConnectionException(
@@ -171,7 +171,7 @@ public record RequestHandler(
       throw e;
     } catch (RuntimeException e) {
       LOG.log(System.Logger.Level.ERROR, "request to " + path + " failed", e);
-      return ProblemWriter.answer(
+      return ProblemWriter.respond(
           Problem.of(Problem.Kind.INTERNAL, "see this node's log for details"), path);
     }
   }
@@ -193,7 +193,7 @@ public record RequestHandler(
       AccessRights rights,
       MemoryPool.Part part) {
     if (endpoint.access() != Endpoint.Access.CLIENT) {
-      return answer(request, match, endpoint, rights, part);
+      return respond(request, match, endpoint, rights, part);
     }
     String tenant = rights.tenant(match.namespace());
     if (tenant != null && !tenants.tryAcquire(tenant, 1, Duration.ZERO)) {
@@ -206,7 +206,7 @@ public record RequestHandler(
       if (!admitted) {
         throw new ProblemException(Problem.Kind.UNAVAILABLE, "too many requests are in flight");
       }
-      return answer(request, match, endpoint, rights, part);
+      return respond(request, match, endpoint, rights, part);
     } finally {
       if (admitted) {
         clients.release();
@@ -217,7 +217,7 @@ public record RequestHandler(
     }
   }
 
-  private ApiResponse answer(
+  private ApiResponse respond(
       ServerRequest request,
       Match match,
       Endpoint endpoint,
@@ -250,53 +250,56 @@ public record RequestHandler(
       exchange.confirmKey();
     }
     exchange.requireNamespace();
-    return work.run(match.namespace(), () -> endpoint.action().answer(exchange));
+    return work.run(match.namespace(), () -> endpoint.action().respond(exchange));
   }
 
   private static ApiResponse wrongMethod(Match match, String path) {
     String allow = match.allow();
-    return ProblemWriter.answer(
+    return ProblemWriter.respond(
             Problem.of(Problem.Kind.METHOD_NOT_ALLOWED, "allowed methods: " + allow), path)
         .with(HeaderValues.create(HeaderNames.ALLOW, allow));
   }
 
-  private void send(ServerRequest request, ServerResponse response, ApiResponse answer) {
+  private void send(ServerRequest request, ServerResponse response, ApiResponse apiResponse) {
     boolean head = request.prologue().method().equals(Method.HEAD);
-    response.status(answer.status());
+    response.status(apiResponse.status());
     common().forEach(response::header);
-    answer.headers().forEach(header -> response.header(links.seenBy(request.headers(), header)));
-    if (answer.file() != null) {
-      stream(response, answer, answer.file());
+    apiResponse
+        .headers()
+        .forEach(header -> response.header(links.seenBy(request.headers(), header)));
+    if (apiResponse.file() != null) {
+      stream(response, apiResponse, apiResponse.file());
       return;
     }
-    if (answer.stream() != null) {
-      response.header(answer.type());
+    if (apiResponse.stream() != null) {
+      response.header(apiResponse.type());
       if (head) {
-        BodyStream.measure(response, answer.stream());
+        BodyStream.measure(response, apiResponse.stream());
       } else {
-        BodyStream.send(response, answer.stream());
+        BodyStream.send(response, apiResponse.stream());
       }
       return;
     }
-    if (answer.body().length() > 0 && answer.isJson()) {
-      answer.body().endLine();
+    if (apiResponse.body().length() > 0 && apiResponse.isJson()) {
+      apiResponse.body().endLine();
     }
-    int length = answer.body().length();
+    int length = apiResponse.body().length();
     if (length > 0) {
-      response.header(answer.type());
+      response.header(apiResponse.type());
     }
     if (length > 0 && head) {
       response.headers().contentLength(length);
       response.send();
     } else {
-      answer.body().sendTo(response);
+      apiResponse.body().sendTo(response);
     }
   }
 
   /// Streams a file as it is read.
-  private static void stream(ServerResponse response, ApiResponse answer, Snapshots.Copy copy) {
+  private static void stream(
+      ServerResponse response, ApiResponse apiResponse, Snapshots.Copy copy) {
     try (copy) {
-      response.header(answer.type());
+      response.header(apiResponse.type());
       response.headers().contentLength(copy.size());
       try (OutputStream out = response.outputStream()) {
         copy.writeTo(out);

@@ -24,19 +24,19 @@ public record RequestMemory(MemoryPool working, MemoryPool sending) {
   /// for memory and may be rejected. Any other response is always sent, because the request may
   /// already have taken effect.
   static ApiResponse pass(
-      ApiResponse answer, MemoryPool.Part working, MemoryPool.Part sending, String path) {
-    if (answer.stream() == null) {
+      ApiResponse response, MemoryPool.Part working, MemoryPool.Part sending, String path) {
+    if (response.stream() == null) {
       // Helidon copies the body.
-      long bytes = 2L * answer.body().length();
+      long bytes = 2L * response.body().length();
       working.keep(sending.tryReserve(bytes) ? 0 : bytes);
-      return answer;
+      return response;
     }
     working.close();
     try {
       sending.reserve(ITEM);
-      return answer;
+      return response;
     } catch (ProblemException refusal) {
-      return ProblemWriter.answer(refusal.problem(), path);
+      return ProblemWriter.respond(refusal.problem(), path);
     }
   }
 }

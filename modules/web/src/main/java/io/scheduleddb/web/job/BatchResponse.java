@@ -88,7 +88,7 @@ public final class BatchResponse {
     return created > 0;
   }
 
-  public ApiResponse answer(Status status) {
+  public ApiResponse respond(Status status) {
     out.close(']').name("created").number(created).name("existing").number(existing);
     out.name("refused").number(refused).close('}');
     return ApiResponse.json(status, out).creating(created);

@@ -115,13 +115,13 @@ public final class JobWriter {
         switch (spec.schedule()) {
           case Schedule.Cron cron -> cron.dst();
           case Schedule.EveryPeriod every -> every.dst();
-          default -> DstRules.UNSAID;
+          default -> DstRules.UNSPECIFIED;
         };
     DstRules dst = outlook.dst();
-    if (dst != null && explicit.gap() == DstRules.UNSAID.gap()) {
+    if (dst != null && explicit.gap() == DstRules.UNSPECIFIED.gap()) {
       out.name("dst_gap").text(Scalars.word(dst.gap()));
     }
-    if (dst != null && explicit.overlap() == DstRules.UNSAID.overlap()) {
+    if (dst != null && explicit.overlap() == DstRules.UNSPECIFIED.overlap()) {
       out.name("dst_overlap").text(Scalars.word(dst.overlap()));
     }
     if (spec.schedule().recurring() && !outlook.next().isEmpty()) {

@@ -2,14 +2,14 @@ package io.scheduleddb.web.observe;
 
 import io.helidon.metrics.api.Counter;
 import io.scheduleddb.api.telemetry.Telemetry;
-import io.scheduleddb.api.telemetry.Telemetry.Answered;
+import io.scheduleddb.api.telemetry.Telemetry.RequestResult;
 import io.scheduleddb.web.json.Scalars;
 import java.util.Map;
 import java.util.Objects;
 
 /// The metrics of requests to other nodes.
 final class LinkMeters implements Telemetry.Link {
-  private final Map<Answered, Counter> requests;
+  private final Map<RequestResult, Counter> requests;
 
   LinkMeters(MeterFactory meterFactory) {
     requests =
@@ -17,12 +17,12 @@ final class LinkMeters implements Telemetry.Link {
             "scheduled_db_link_requests",
             "HTTP requests from this node to other nodes, by result",
             "result",
-            Answered.class,
+            RequestResult.class,
             Scalars::word);
   }
 
   @Override
-  public void asked(Answered answered) {
-    Objects.requireNonNull(requests.get(answered)).increment();
+  public void asked(RequestResult result) {
+    Objects.requireNonNull(requests.get(result)).increment();
   }
 }

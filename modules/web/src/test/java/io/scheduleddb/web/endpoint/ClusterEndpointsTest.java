@@ -73,13 +73,13 @@ final class ClusterEndpointsTest {
             server.request("/backup").method("HEAD", BodyPublishers.noBody()));
     for (HttpRequest.Builder request : all) {
       for (String wrong : List.of("", "Bearer guessed", "Basic " + RunningServer.TOKEN)) {
-        HttpResponse<String> answer =
+        HttpResponse<String> response =
             server.send(wrong.isEmpty() ? request : request.setHeader("Authorization", wrong));
-        assertEquals(401, answer.statusCode(), answer.request().uri().getPath());
-        assertEquals("Bearer", answer.headers().firstValue("WWW-Authenticate").orElse(""));
-        boolean told = answer.body().contains("/problems/unauthorized");
-        assertTrue(told || answer.request().method().equals("HEAD"), answer.body());
-        assertTrue(!answer.body().contains(RunningServer.TOKEN), answer.body());
+        assertEquals(401, response.statusCode(), response.request().uri().getPath());
+        assertEquals("Bearer", response.headers().firstValue("WWW-Authenticate").orElse(""));
+        boolean hasProblemType = response.body().contains("/problems/unauthorized");
+        assertTrue(hasProblemType || response.request().method().equals("HEAD"), response.body());
+        assertTrue(!response.body().contains(RunningServer.TOKEN), response.body());
       }
     }
     assertEquals(List.of(), server.cluster.asked);
@@ -95,9 +95,9 @@ final class ClusterEndpointsTest {
 
   @Test
   void admitsAJoiningNode() {
-    HttpResponse<String> answer = post("/join", JOIN);
-    assertEquals(200, answer.statusCode(), answer.body());
-    assertEquals("{\"status\":\"member\"}", answer.body());
+    HttpResponse<String> response = post("/join", JOIN);
+    assertEquals(200, response.statusCode(), response.body());
+    assertEquals("{\"status\":\"member\"}", response.body());
     assertTrue(server.cluster.asked.getFirst().contains("n3~c"), server.cluster.asked.toString());
   }
 
@@ -136,9 +136,9 @@ final class ClusterEndpointsTest {
   @Test
   void reportsWhyTheClusterRejectsARequest() {
     server.cluster.refusal = new ProblemException(Problem.Kind.UNAVAILABLE, "no leader");
-    HttpResponse<String> answer = post("/join", JOIN);
-    assertEquals(503, answer.statusCode());
-    assertEquals("1", answer.headers().firstValue("Retry-After").orElse(""));
+    HttpResponse<String> response = post("/join", JOIN);
+    assertEquals(503, response.statusCode());
+    assertEquals("1", response.headers().firstValue("Retry-After").orElse(""));
     server.cluster.refusal = new ProblemException(Problem.Kind.CONFLICT, "another cluster");
     assertEquals(409, post("/join", JOIN).statusCode());
   }
@@ -150,10 +150,10 @@ final class ClusterEndpointsTest {
   }
 
   private byte[] exchange(String topic, byte[] bytes) throws IOException, InterruptedException {
-    HttpResponse<byte[]> answer =
+    HttpResponse<byte[]> response =
         server.client.send(message(topic, bytes).build(), BodyHandlers.ofByteArray());
-    assertEquals(200, answer.statusCode());
-    return answer.body();
+    assertEquals(200, response.statusCode());
+    return response.body();
   }
 
   @Test
@@ -199,12 +199,12 @@ final class ClusterEndpointsTest {
     byte[] content = new byte[3_000_000];
     new Random(1).nextBytes(content);
     server.cluster.snapshot = content;
-    HttpResponse<byte[]> answer =
+    HttpResponse<byte[]> response =
         server.client.send(known("/cluster/snapshot").build(), BodyHandlers.ofByteArray());
-    assertEquals(200, answer.statusCode());
-    assertArrayEquals(content, answer.body());
-    assertEquals("3/4711", answer.headers().firstValue("Scheduled-Db-Position").orElse(""));
-    assertEquals("00ff", answer.headers().firstValue("Scheduled-Db-Sha256").orElse(""));
+    assertEquals(200, response.statusCode());
+    assertArrayEquals(content, response.body());
+    assertEquals("3/4711", response.headers().firstValue("Scheduled-Db-Position").orElse(""));
+    assertEquals("00ff", response.headers().firstValue("Scheduled-Db-Sha256").orElse(""));
     assertEquals(0, server.cluster.open.get());
     HttpRequest.Builder head = known("/cluster/snapshot").method("HEAD", BodyPublishers.noBody());
     assertEquals(200, server.send(head).statusCode());
@@ -214,11 +214,11 @@ final class ClusterEndpointsTest {
   @Test
   void aBackupHasMetadataAndIsClosed() throws Exception {
     server.cluster.snapshot = new byte[300_000];
-    HttpResponse<byte[]> answer =
+    HttpResponse<byte[]> response =
         server.client.send(known("/backup").build(), BodyHandlers.ofByteArray());
-    assertEquals(200, answer.statusCode());
-    assertArrayEquals(server.cluster.snapshot, answer.body());
-    Map<String, String> told =
+    assertEquals(200, response.statusCode());
+    assertArrayEquals(server.cluster.snapshot, response.body());
+    Map<String, String> hasProblemType =
         Map.of(
             "Content-Type", "application/vnd.sqlite3",
             "Content-Length", "300000",
@@ -226,8 +226,8 @@ final class ClusterEndpointsTest {
             "Scheduled-Db-Position", "3/4711",
             "Repr-Digest", "sha-256=:AP8=:",
             "Content-Disposition", "attachment; filename=\"test-4711-20260601T120000Z.db\"");
-    told.forEach(
-        (name, value) -> assertEquals(List.of(value), answer.headers().allValues(name), name));
+    hasProblemType.forEach(
+        (name, value) -> assertEquals(List.of(value), response.headers().allValues(name), name));
     assertEquals(
         "backup BackupLabel[cluster="
             + StubCluster.ID

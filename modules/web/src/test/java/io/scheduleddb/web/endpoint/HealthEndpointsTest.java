@@ -29,9 +29,9 @@ final class HealthEndpointsTest {
 
   private void expect(int ready, int health, String status) {
     assertEquals(ready, server.get("/health/ready").statusCode());
-    var answer = server.get("/health");
-    assertEquals(health, answer.statusCode());
-    assertTrue(answer.body().startsWith("{\"status\":\"" + status + '"'), answer.body());
+    var response = server.get("/health");
+    assertEquals(health, response.statusCode());
+    assertTrue(response.body().startsWith("{\"status\":\"" + status + '"'), response.body());
     assertEquals(200, server.get("/health/live").statusCode());
   }
 

@@ -67,10 +67,11 @@ final class JobControlEndpointsTest {
   @Test
   void pausesUntilAnInstantOrForAWhile() {
     String until = "\"paused_until\":\"2026-01-02T05:04:05.006Z\"";
-    for (String said :
+    for (String given :
         new String[] {"\"2h\"", "\"2026-01-02T06:04:05.006+01:00\"", "1767330245.006"}) {
       var paused =
-          server.post("/jobs/a/pause", "{\"until\":" + said + ",\"misfire_policy\":\"fire_last\"}");
+          server.post(
+              "/jobs/a/pause", "{\"until\":" + given + ",\"misfire_policy\":\"fire_last\"}");
       assertEquals(200, paused.statusCode(), paused.body());
       assertTrue(paused.body().contains(until + ",\"resume_policy\":\"fire_last\""), paused.body());
     }

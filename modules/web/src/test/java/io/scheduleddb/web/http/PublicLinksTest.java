@@ -56,12 +56,12 @@ final class PublicLinksTest {
   @Test
   void prefersTheConfiguredUrl() {
     PublicLinks links = new PublicLinks("https://a.example/api");
-    ServerRequestHeaders told = headers("X-Forwarded-Host: other / X-Forwarded-Prefix: /x");
-    assertEquals("https://a.example/api/jobs/a", links.seenBy(told, LOCATION).get());
+    ServerRequestHeaders forwarded = headers("X-Forwarded-Host: other / X-Forwarded-Prefix: /x");
+    assertEquals("https://a.example/api/jobs/a", links.seenBy(forwarded, LOCATION).get());
     Header next = HeaderValues.create(HeaderNames.LINK, "</jobs?cursor=A>; rel=\"next\"");
     assertEquals(
-        "<https://a.example/api/jobs?cursor=A>; rel=\"next\"", links.seenBy(told, next).get());
+        "<https://a.example/api/jobs?cursor=A>; rel=\"next\"", links.seenBy(forwarded, next).get());
     Header other = HeaderValues.create(HeaderNames.ETAG, "\"1\"");
-    assertEquals(other, links.seenBy(told, other));
+    assertEquals(other, links.seenBy(forwarded, other));
   }
 }

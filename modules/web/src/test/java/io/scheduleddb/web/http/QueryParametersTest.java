@@ -73,8 +73,8 @@ final class QueryParametersTest {
           job=%E4                  | ?job: is not correctly encoded
           """)
   void rejectsUnknownAndMalformedParameters(String raw, String why) {
-    String told = refusal(() -> read(raw).bool("dry_run"));
-    assertTrue(told.startsWith(why), told);
+    String message = refusal(() -> read(raw).bool("dry_run"));
+    assertTrue(message.startsWith(why), message);
   }
 
   @Test

@@ -49,7 +49,7 @@ class RequestTracesTest {
     }
 
     @Override
-    public void answered(int status) {
+    public void responded(int status) {
       all.add("answered " + status);
     }
 

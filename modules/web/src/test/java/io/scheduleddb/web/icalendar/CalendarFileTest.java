@@ -40,11 +40,12 @@ class CalendarFileTest {
 
   @Test
   void usesTheDeclaredEncoding() {
-    Charset said = Charset.forName("ISO-8859-2");
-    byte[] file = file("X-WR-CALNAME:Święta", DAY).getBytes(said);
+    Charset declared = Charset.forName("ISO-8859-2");
+    byte[] file = file("X-WR-CALNAME:Święta", DAY).getBytes(declared);
     assertEquals(
         "Święta",
-        CalendarFile.read(file, said, null, Instant.EPOCH, ScheduleCalculator::beginnings).name());
+        CalendarFile.read(file, declared, null, Instant.EPOCH, ScheduleCalculator::beginnings)
+            .name());
   }
 
   @Test

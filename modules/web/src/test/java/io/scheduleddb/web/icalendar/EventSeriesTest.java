@@ -152,8 +152,8 @@ class EventSeriesTest {
             "DURATION:PT1M",
             "RRULE:FREQ=HOURLY;COUNT=9000",
             "EXRULE:FREQ=HOURLY;COUNT=8999");
-    String said = refusal(file(series, series, series, series));
-    assertTrue(said.contains("limit of 100,000 instances and exceptions"), said);
+    String message = refusal(file(series, series, series, series));
+    assertTrue(message.contains("limit of 100,000 instances and exceptions"), message);
   }
 
   @Test
@@ -168,7 +168,7 @@ class EventSeriesTest {
             IntStream.rangeClosed(1, 40)
                 .mapToObj(days -> "RRULE:FREQ=DAILY;INTERVAL=" + days)
                 .collect(Collectors.joining("\r\n")));
-    String said = refusal(file(series));
-    assertTrue(said.contains("limit of 100,000 instances and exceptions"), said);
+    String message = refusal(file(series));
+    assertTrue(message.contains("limit of 100,000 instances and exceptions"), message);
   }
 }

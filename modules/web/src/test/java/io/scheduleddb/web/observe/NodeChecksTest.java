@@ -57,7 +57,7 @@ final class NodeChecksTest {
                 new StubNotices()),
             replicator,
             () -> RunningServer.STORAGE,
-            cluster::answer,
+            cluster::respond,
             cluster,
             InstantSource.fixed(InMemoryScheduling.NOW)));
   }

@@ -9,13 +9,13 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 
 /// Collects the product's log events until it is closed.
-public final class ToldEvents implements AutoCloseable {
+public final class RecordedEvents implements AutoCloseable {
   private static final Logger LOG = Logger.getLogger("scheduled-db");
 
   private final Collector collector = new Collector();
   private final Level before = LOG.getLevel();
 
-  public ToldEvents() {
+  public RecordedEvents() {
     LOG.setLevel(Level.INFO);
     LOG.setUseParentHandlers(false);
     LOG.addHandler(collector);

@@ -1,6 +1,6 @@
 package io.scheduleddb.consensus.quorum;
 
-import io.scheduleddb.consensus.codec.PeerMessages.PulseAnswer;
+import io.scheduleddb.consensus.codec.PeerMessages.PulseResponse;
 import io.scheduleddb.consensus.config.ClusterClock;
 import io.scheduleddb.consensus.leadership.FormatNegotiation;
 import java.time.Duration;
@@ -14,28 +14,28 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 
 /// The members' recent responses to this leader's poll. Thread-safe.
-public final class MemberAnswers {
+public final class MemberResponses {
   /// Older responses are ignored.
   private static final Duration MAX_AGE = Duration.ofSeconds(3);
 
   private final RaftServer.Division division;
   private final FormatNegotiation formats;
-  private final Map<RaftPeerId, Answer> newest = new ConcurrentHashMap<>();
+  private final Map<RaftPeerId, Response> newest = new ConcurrentHashMap<>();
 
   /// @param at the estimated `System.nanoTime` at which the member read its clock
-  record Answer(PulseAnswer told, long at) {
+  record Response(PulseResponse pulse, long at) {
     private boolean isFresh() {
       return System.nanoTime() - at < MAX_AGE.toNanos();
     }
 
     /// Returns how far the member's clock is ahead of `clock`.
     Duration ahead(ClusterClock clock) {
-      Instant theirs = told.time().plusNanos(System.nanoTime() - at);
+      Instant theirs = pulse.time().plusNanos(System.nanoTime() - at);
       return Duration.between(clock.instant(), theirs);
     }
   }
 
-  public MemberAnswers(RaftServer.Division division, FormatNegotiation formats) {
+  public MemberResponses(RaftServer.Division division, FormatNegotiation formats) {
     this.division = division;
     this.formats = formats;
   }
@@ -44,11 +44,11 @@ public final class MemberAnswers {
   /// clock reading is too imprecise.
   ///
   /// @param sent the `System.nanoTime` at which the request was sent
-  void add(RaftPeerId peer, PulseAnswer answer, long sent) {
-    formats.heard(peer.toString(), answer.reads());
+  void add(RaftPeerId peer, PulseResponse response, long sent) {
+    formats.heard(peer.toString(), response.reads());
     long took = System.nanoTime() - sent;
     if (took < ClusterClock.TOLERANCE.toNanos()) {
-      newest.put(peer, new Answer(answer, sent + took / 2));
+      newest.put(peer, new Response(response, sent + took / 2));
     }
   }
 
@@ -64,10 +64,10 @@ public final class MemberAnswers {
   }
 
   /// Returns the recent responses of `voters`, omitting voters that have none.
-  Map<RaftPeerId, Answer> of(Collection<RaftPeer> voters) {
-    Map<RaftPeerId, Answer> fresh = new LinkedHashMap<>();
+  Map<RaftPeerId, Response> of(Collection<RaftPeer> voters) {
+    Map<RaftPeerId, Response> fresh = new LinkedHashMap<>();
     for (RaftPeer voter : voters) {
-      Answer one = newest.get(voter.getId());
+      Response one = newest.get(voter.getId());
       if (one != null && one.isFresh()) {
         fresh.put(voter.getId(), one);
       }

@@ -9,4 +9,5 @@ import org.jspecify.annotations.Nullable;
 /// @param revision the `ETag`, for use in `If-Match`; empty if there is none
 /// @param date the time on the server's clock, or null if unknown
 /// @param body the body; empty if there is none
-public record ServerAnswer(int status, String revision, @Nullable Instant date, JsonObject body) {}
+public record ServerResponse(
+    int status, String revision, @Nullable Instant date, JsonObject body) {}

@@ -12,7 +12,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /// Records the trace events of proposals.
-public final class ToldProposals implements Tracing, Tracing.Proposal {
+public final class RecordedProposals implements Tracing, Tracing.Proposal {
   private final List<String> all = new CopyOnWriteArrayList<>();
 
   public List<String> all() {

@@ -8,16 +8,16 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /// How a [Receiver] responds on a path. It is called concurrently, on each connection's thread.
-public interface Behaviour {
+public interface Behavior {
 
   /// Responds to one call. An exception closes the connection.
   ///
   /// @param closed released when the receiver is closed; blocking implementations should wait on it
   /// @return the status that was sent, or 0 to close the connection without a response
-  int answer(OutputStream out, CountDownLatch closed) throws IOException, InterruptedException;
+  int respond(OutputStream out, CountDownLatch closed) throws IOException, InterruptedException;
 
   /// Responds with `status` and no body.
-  static Behaviour status(int status) {
+  static Behavior status(int status) {
     String head = "HTTP/1.1 " + status + " Status\r\nContent-Length: 0\r\n\r\n";
     byte[] response = head.getBytes(StandardCharsets.US_ASCII);
     return (out, closed) -> {
@@ -27,7 +27,7 @@ public interface Behaviour {
   }
 
   /// Blocks without responding until the receiver is closed.
-  static Behaviour hang() {
+  static Behavior hang() {
     return (out, closed) -> {
       closed.await();
       return 0;
@@ -35,24 +35,24 @@ public interface Behaviour {
   }
 
   /// Delegates to `then` after a delay.
-  static Behaviour late(Duration pause, Behaviour then) {
+  static Behavior late(Duration pause, Behavior then) {
     return (out, closed) -> {
       Thread.sleep(pause);
-      return then.answer(out, closed);
+      return then.respond(out, closed);
     };
   }
 
   /// Counts down `arrivals` and delegates to `then`.
-  static Behaviour counting(CountDownLatch arrivals, Behaviour then) {
+  static Behavior counting(CountDownLatch arrivals, Behavior then) {
     return (out, closed) -> {
       arrivals.countDown();
-      return then.answer(out, closed);
+      return then.respond(out, closed);
     };
   }
 
   /// Delegates the first `count` calls to `first` and the rest to `then`.
-  static Behaviour first(int count, Behaviour first, Behaviour then) {
+  static Behavior first(int count, Behavior first, Behavior then) {
     AtomicInteger calls = new AtomicInteger();
-    return (out, closed) -> (calls.getAndIncrement() < count ? first : then).answer(out, closed);
+    return (out, closed) -> (calls.getAndIncrement() < count ? first : then).respond(out, closed);
   }
 }

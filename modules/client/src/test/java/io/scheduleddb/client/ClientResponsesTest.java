@@ -1,6 +1,6 @@
 package io.scheduleddb.client;
 
-import static io.scheduleddb.client.ScriptedNode.answer;
+import static io.scheduleddb.client.ScriptedNode.response;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -20,14 +20,14 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** Tests the requests that the client sends and how it reads responses. */
-class ClientAnswersTest {
+class ClientResponsesTest {
   private static Jobs jobs(ScriptedNode node) {
     return ScheduledDbClient.of(node.url()).jobs();
   }
 
   @Test
   void sendsTheConfiguredFields() throws IOException {
-    try (ScriptedNode node = new ScriptedNode(answer(201, "{\"id\":\"a\"}"))) {
+    try (ScriptedNode node = new ScriptedNode(response(201, "{\"id\":\"a\"}"))) {
       ScheduledDbClient.builder(node.url() + "/scheduler/")
           .apiKey("sdb_x\n")
           .build()
@@ -57,7 +57,7 @@ class ClientAnswersTest {
   @Test
   void worksInOneNamespace() throws IOException {
     String job = "{\"id\":\"a\",\"namespace\":\"billing\"}";
-    try (ScriptedNode node = new ScriptedNode(answer(200, job))) {
+    try (ScriptedNode node = new ScriptedNode(response(200, job))) {
       ScheduledDbClient client =
           ScheduledDbClient.builder(node.url() + "/scheduler").namespace("billing").build();
       assertEquals("billing", client.jobs().get("a").namespace());
@@ -79,7 +79,7 @@ class ClientAnswersTest {
     String body =
         "{\"id\":\"a\",\"type\":\"recurring\",\"status\":\"dreaming\",\"dream\":{\"depth\":3},"
             + "\"payload\":{\"big\":123456789012345678901234567890}}";
-    try (ScriptedNode node = new ScriptedNode(answer(200, body))) {
+    try (ScriptedNode node = new ScriptedNode(response(200, body))) {
       Job job = jobs(node).get("a");
       assertEquals(JobStatus.UNRECOGNIZED, job.status());
       assertEquals("dreaming", job.json().string("status").orElseThrow());
@@ -91,9 +91,9 @@ class ClientAnswersTest {
 
   @Test
   void fetchesPagesLazily() throws IOException {
-    String empty = answer(200, "{\"jobs\":[],\"next_cursor\":\"c 2\"}");
-    String first = answer(200, "{\"jobs\":[{\"id\":\"a\"}],\"next_cursor\":\"c1\"}");
-    String last = answer(200, "{\"jobs\":[{\"id\":\"b\"}]}");
+    String empty = response(200, "{\"jobs\":[],\"next_cursor\":\"c 2\"}");
+    String first = response(200, "{\"jobs\":[{\"id\":\"a\"}],\"next_cursor\":\"c1\"}");
+    String last = response(200, "{\"jobs\":[{\"id\":\"b\"}]}");
     try (ScriptedNode node = new ScriptedNode(first, empty, last)) {
       JobFilter filter = new JobFilter().status(JobStatus.PENDING).label("team", "a b");
       Iterator<Job> jobs = jobs(node).list(filter).iterator();
@@ -113,7 +113,7 @@ class ClientAnswersTest {
   @Test
   void readsTheRecentOutcomesOfAJob() throws IOException {
     String failing = "{\"jobs\":[{\"last_outcome\":\"timeout\",\"consecutive_failures\":3},{}]}";
-    try (ScriptedNode node = new ScriptedNode(answer(200, failing))) {
+    try (ScriptedNode node = new ScriptedNode(response(200, failing))) {
       JobFilter filter = new JobFilter().lastOutcome(Outcome.FAILED, Outcome.TIMEOUT);
       List<Job> jobs = jobs(node).list(filter).toList();
       assertEquals(
@@ -130,7 +130,7 @@ class ClientAnswersTest {
     String problem =
         "{\"type\":\"/problems/invalid-request\",\"status\":400,\"detail\":\"/a is wrong\",\"errors\":"
             + "[{\"pointer\":\"/a\",\"detail\":\"is wrong\"},{\"pointer\":\"/b\",\"detail\":\"too\"}]}";
-    try (ScriptedNode node = new ScriptedNode(answer(400, problem))) {
+    try (ScriptedNode node = new ScriptedNode(response(400, problem))) {
       ApiException refusal = assertThrows(ApiException.class, () -> jobs(node).get("x"));
       assertEquals(400, refusal.status());
       assertEquals("/problems/invalid-request", refusal.type());
@@ -147,8 +147,8 @@ class ClientAnswersTest {
 
   @Test
   void reportsAResponseFromAnotherKindOfServer() throws IOException {
-    try (ScriptedNode page = new ScriptedNode(answer(200, "<html>"));
-        ScriptedNode moved = new ScriptedNode(answer(301, "", "Location: https://b.example/"))) {
+    try (ScriptedNode page = new ScriptedNode(response(200, "<html>"));
+        ScriptedNode moved = new ScriptedNode(response(301, "", "Location: https://b.example/"))) {
       String strange = assertThrows(ApiException.class, () -> jobs(page).get("x")).getMessage();
       assertTrue(
           strange.endsWith("responded with status 200 and no JSON; is it Scheduled-DB?"), strange);
@@ -162,8 +162,8 @@ class ClientAnswersTest {
   /** The header makes the node wait until it has applied everything that the client has seen. */
   @Test
   void readsItsOwnWritesOnAnyNode() throws IOException {
-    String late = answer(200, "{\"id\":\"a\"}", "Scheduled-Db-Index: 7");
-    String early = answer(200, "{\"id\":\"a\"}", "Scheduled-Db-Index: 3");
+    String late = response(200, "{\"id\":\"a\"}", "Scheduled-Db-Index: 7");
+    String early = response(200, "{\"id\":\"a\"}", "Scheduled-Db-Index: 3");
     try (ScriptedNode node = new ScriptedNode(late, early, early, early, early)) {
       Jobs jobs = jobs(node);
       jobs.get("a", RequestOption.localRead());
@@ -184,7 +184,7 @@ class ClientAnswersTest {
         List.of("localhost:8080", "ftp://a", "http://u:p@a", "http://a?b", "", "http://a_b:1")) {
       assertThrows(IllegalArgumentException.class, () -> ScheduledDbClient.of(url), url);
     }
-    try (ScriptedNode node = new ScriptedNode(answer(404, "{\"detail\":\"no\"}"))) {
+    try (ScriptedNode node = new ScriptedNode(response(404, "{\"detail\":\"no\"}"))) {
       assertThrows(IllegalArgumentException.class, () -> jobs(node).delete(""));
       assertFalse(jobs(node).delete("a/../b?c"));
       assertEquals("DELETE /jobs/a%2F..%2Fb%3Fc HTTP/1.1", node.onlyRequest().line());
