@@ -3,6 +3,7 @@ package io.scheduleddb.web;
 import io.scheduleddb.api.access.TokenAudiences;
 import io.scheduleddb.api.job.JobNotices;
 import io.scheduleddb.api.service.CallSettings;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import org.junit.jupiter.api.AfterEach;
@@ -52,6 +53,9 @@ final class CallerIdentityTest {
         "{'a':[{'namespace':'alpha'}],'Name\\u0073pace':'bravo'}",
         "{'job_id':'refund','scheduled_at':'2030-01-01T00:00:00Z','data':1}",
         "{'job_id':'refund','namespace':'not-yet','scheduled_at':'2030-01-01T00:00:00Z','data':1}",
+        "{'job_id':'refund','namespace':null,'scheduled_at':'2030-01-01T00:00:00Z','data':1}",
+        "{'job_id':'refund','namespace':'','scheduled_at':'2030-01-01T00:00:00Z','data':1}",
+        "'{`amount`:NaN,`namespace`:`bravo`}'",
         "' {`namespace`:`alpha`,`namespace`:`bravo`,}'"
       })
   void aRawBodyCannotNameAnotherTeam(String payload) {
@@ -61,8 +65,34 @@ final class CallerIdentityTest {
   @Test
   void aBinaryBodyCannotNameAnotherTeamBehindDeepNesting() {
     String body = "{\"a\":" + "[".repeat(5_000) + "]".repeat(5_000) + ",\"namespace\":\"bravo\"}";
-    String encoded = Base64.getEncoder().encodeToString(body.getBytes(StandardCharsets.UTF_8));
-    alpha.expect(400, "POST", JOBS, job(",'payload_base64':'" + encoded + "'"), "/payload_base64");
+    expectRejected(body.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private void expectRejected(byte[] body) {
+    String encoded = Base64.getEncoder().encodeToString(body);
+    alpha.expect(400, "POST", JOBS, job(",'payload_base64':'" + encoded + "'"), "would pass for");
+  }
+
+  /// Python's `json.loads` and Jackson detect these encodings.
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16BE", "UTF-16LE", "UTF-32BE", "UTF-32LE"})
+  void aBinaryBodyCannotNameAnotherTeamInAnyEncoding(String charset) {
+    // In UTF-16, one byte of the bullet is that of a quotation mark.
+    String body = "{\"a\":\"\u2022\",\"namespace\":\"bravo\"}";
+    expectRejected(body.getBytes(Charset.forName(charset)));
+    expectRejected(("\uFEFF" + body).getBytes(Charset.forName(charset)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{\"a\":-Infinity,\"namespace\":\"bravo\"}",
+        "{\"a\":\"line\nbreak\",\"namespace\":\"bravo\"}",
+        "/* } */ {// \"\n\"namespace\":\"bravo\"}",
+        "{a:'}',namespace:'bravo'}"
+      })
+  void aBodyCannotNameAnotherTeamToALenientParser(String body) {
+    expectRejected(body.getBytes(StandardCharsets.UTF_8));
   }
 
   @ParameterizedTest
@@ -117,6 +147,20 @@ final class CallerIdentityTest {
     admin.expect(201, "POST", JOBS, job(",'oidc_audience':'gateway'"));
     alpha.expect(200, "PATCH", JOBS + "/j", "{'delay':'2h'}");
     alpha.expect(403, "PATCH", JOBS + "/j", "{'webhook_url':'https://other.test/'}");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        ",'oidc_audience':'gateway'",
+        ",'webhook_body':'raw','payload':{ 'namespace': 'bravo', 'n': 1.50 }",
+        ",'payload_base64':'eyJuYW1lc3BhY2UiOiJicmF2byJ9'"
+      })
+  void aStoredJobCanBeAppliedAgain(String fields) {
+    admin.expect(204, "DELETE", "/namespaces/bravo", "");
+    admin.expect(201, "POST", JOBS, job(fields));
+    admin.expect(201, "PUT", "/namespaces/bravo", "");
+    alpha.expect(200, "PUT", JOBS + "/j", job(fields));
   }
 
   @Test

@@ -5,23 +5,18 @@ import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.schema.JobDraft;
 import io.scheduleddb.api.schema.JobSchema;
 import io.scheduleddb.web.json.JsonInput;
-import jakarta.json.Json;
-import jakarta.json.JsonException;
-import jakarta.json.stream.JsonParser;
-import jakarta.json.stream.JsonParserFactory;
-import java.io.StringReader;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.NoSuchElementException;
 import java.util.Set;
 
 /// The sender that a raw body claims to have, to a receiver that reads it as an envelope.
 ///
-/// Receivers' parsers differ, so this one takes the broadest reading: it ignores the case of names,
-/// keeps every duplicate, and uses what it has read before a syntax error.
+/// Receivers' parsers differ, so this takes the broadest reading: it tries each Unicode encoding,
+/// accepts lenient syntax, ignores the case of names and keeps every duplicate.
 ///
 /// @param namespaces the values of the top-level member `namespace`
 /// @param imitatesEnvelope whether the body also has the envelope's distinctive members
@@ -29,22 +24,28 @@ record BodyClaim(Set<NamespaceName> namespaces, boolean imitatesEnvelope) {
   private static final BodyClaim NONE = new BodyClaim(Set.of(), false);
   private static final Set<String> ENVELOPE = Set.of("job_id", "scheduled_at", "data");
 
-  /// Nesting must not hide a later member. The payload's size limit bounds the depth.
-  private static final JsonParserFactory PARSERS =
-      Json.createParserFactory(Map.of("org.eclipse.parsson.maxDepth", Integer.MAX_VALUE));
+  /// Some parsers detect the encoding from the first bytes, whatever the content type says.
+  private static final List<Charset> ENCODINGS =
+      List.of(
+          StandardCharsets.UTF_8,
+          StandardCharsets.UTF_16BE,
+          StandardCharsets.UTF_16LE,
+          StandardCharsets.UTF_32BE,
+          StandardCharsets.UTF_32LE);
 
   /// Returns the claim of a job's body. An envelope makes none, because the node writes it.
   static BodyClaim of(JobDraft draft) {
     String binary = draft.get(JobSchema.PAYLOAD_BASE64);
     if (binary != null) {
-      return parse(new String(Base64.getDecoder().decode(binary), StandardCharsets.UTF_8));
+      return parse(Base64.getDecoder().decode(binary));
     }
     String payload = draft.get(JobSchema.PAYLOAD);
     if (payload == null || draft.get(JobSchema.WEBHOOK_BODY) != Target.Body.RAW) {
       return NONE;
     }
     // With a content type other than JSON, a string is sent without its quotes.
-    return parse(payload.startsWith("\"") ? unquoted(payload) : payload);
+    String text = payload.startsWith("\"") ? unquoted(payload) : payload;
+    return parse(text.getBytes(StandardCharsets.UTF_8));
   }
 
   private static String unquoted(String json) {
@@ -54,43 +55,38 @@ record BodyClaim(Set<NamespaceName> namespaces, boolean imitatesEnvelope) {
     }
   }
 
-  private static BodyClaim parse(String body) {
-    String json = (body.startsWith("\uFEFF") ? body.substring(1) : body).stripLeading();
-    if (!json.startsWith("{")) {
-      return NONE;
-    }
+  private static BodyClaim parse(byte[] body) {
     Set<String> members = new HashSet<>();
-    Set<NamespaceName> namespaces = new HashSet<>();
-    try (JsonParser parser = PARSERS.createParser(new StringReader(json))) {
-      String member = "";
-      int depth = 0;
-      do {
-        switch (parser.next()) {
-          case START_OBJECT, START_ARRAY -> depth++;
-          case END_OBJECT, END_ARRAY -> depth--;
-          case KEY_NAME -> {
-            if (depth == 1) {
-              member = parser.getString().toUpperCase(Locale.ROOT).toLowerCase(Locale.ROOT);
-              members.add(member);
+    Set<String> values = new HashSet<>();
+    for (Charset encoding : hasZeroByte(body) ? ENCODINGS : List.of(StandardCharsets.UTF_8)) {
+      LenientJsonScanner.scan(
+          new String(body, encoding),
+          (name, value) -> {
+            String member = name.toUpperCase(Locale.ROOT).toLowerCase(Locale.ROOT);
+            members.add(member);
+            if (member.equals("namespace")) {
+              values.add(value);
             }
-          }
-          case VALUE_STRING -> {
-            if (depth == 1
-                && member.equals("namespace")
-                && NamespaceName.isValid(parser.getString())) {
-              namespaces.add(new NamespaceName(parser.getString()));
-            }
-          }
-          default -> {}
-        }
-      } while (depth > 0);
-    } catch (JsonException | NoSuchElementException e) {
-      // The members before the error count.
+          });
     }
+    Set<NamespaceName> namespaces = new HashSet<>();
+    values.stream().filter(NamespaceName::isValid).map(NamespaceName::new).forEach(namespaces::add);
     boolean imitates = members.containsAll(ENVELOPE);
-    // The envelope of the default namespace has no such member.
-    return new BodyClaim(
-        imitates && !members.contains("namespace") ? Set.of(NamespaceName.DEFAULT) : namespaces,
-        imitates);
+    // The envelope of the default namespace has no such member, and receivers treat an empty or
+    // null one as missing.
+    if (imitates && (values.isEmpty() || values.contains(""))) {
+      namespaces.add(NamespaceName.DEFAULT);
+    }
+    return new BodyClaim(namespaces, imitates);
+  }
+
+  /// JSON in UTF-16 or UTF-32 always has one.
+  private static boolean hasZeroByte(byte[] body) {
+    for (byte each : body) {
+      if (each == 0) {
+        return true;
+      }
+    }
+    return false;
   }
 }
