@@ -76,6 +76,33 @@ final class WriteOnlyKeyTest {
         200, "PATCH", "/jobs/j", "{'on_failure':{'url':'http://b.test/','headers':null}}");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"'none'", "null"})
+  void removingTheUrlOfANotificationDoesNotRevealItsHeaders(String url) {
+    KeyedClient writer = writer("");
+    admin.expect(
+        200,
+        "PATCH",
+        "/jobs/j",
+        "{'on_failure':{'url':'http://chat.test/a','headers':{'X-Team':'hidden'}}}");
+    String patch = "{'on_failure':{'url':" + url + "}}";
+    assertFalse(writer.expect(400, "PATCH", "/jobs/j", patch).body().contains("hidden"));
+  }
+
+  @Test
+  void maskingKeepsTheOtherSettingsOfAQueue() {
+    String queue =
+        "{'on_failure':{'url':'http://chat.test/{secret:chat}'},"
+            + "'oauth2':{'token_url':'http://id.test/',"
+            + "'client_id':'mailer','client_secret':'{secret:c}','origin':'http://a.test'}}";
+    admin.expect(201, "PUT", "/queues/mail", queue);
+    admin.issue("'role':'viewer'").expect(200, "GET", "/queues/mail", "", "'client_id':'mailer'");
+    KeyedClient writer = admin.issue("'scopes':['write'],'queues':['mail']");
+    writer.expect(200, "PUT", "/queues/mail", queue);
+    writer.expect(403, "PUT", "/queues/mail", queue.replace("chat.test", "own.test"));
+    writer.expect(200, "POST", "/queues/mail/pause", "", "chat.test/********");
+  }
+
   @Test
   void aKeyThatCanAlsoReadIsNotRestricted() {
     var _ = writer("");

@@ -87,7 +87,8 @@ public final class NoticeMask {
         queue.paused(),
         queue.reason(),
         queue.signingSecret(),
-        of(queue.notices()));
+        of(queue.notices()),
+        queue.oauth());
   }
 
   public static JobNotices of(JobNotices notices) {

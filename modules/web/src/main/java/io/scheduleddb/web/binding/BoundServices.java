@@ -35,9 +35,13 @@ public final class BoundServices {
   public static Services of(Services services, AccessRights rights) {
     KeyBinding binding = rights.binding();
     BoundJobs jobs = new BoundJobs(services.jobs(), binding, !rights.seesHeaders());
-    QueueService queues =
-        jobs.masks() ? new MaskedQueueService(services.queues()) : services.queues();
     SortedSet<String> wholeQueues = binding.labels().isEmpty() ? binding.queues() : NO_QUEUE;
+    // Masking comes last, because the restriction compares a request with the stored settings.
+    QueueService covered =
+        binding.isBound()
+            ? new BoundQueueService(services.queues(), wholeQueues)
+            : services.queues();
+    QueueService queues = jobs.masks() ? new MaskedQueueService(covered) : covered;
     NoticeService notices = new BoundNoticeService(jobs, services.notices(), wholeQueues);
     if (!binding.isBound()) {
       return jobs.masks()
@@ -63,7 +67,7 @@ public final class BoundServices {
         new BoundPauseService(jobs, services.pauses()),
         new BoundRedeliveryService(jobs, services.redeliveries()),
         new BoundCalendarService(services.calendars()),
-        new BoundQueueService(queues, wholeQueues),
+        queues,
         services.keys(),
         new BoundSecretService(),
         services.audit(),
