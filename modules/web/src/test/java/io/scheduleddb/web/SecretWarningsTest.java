@@ -69,6 +69,17 @@ final class SecretWarningsTest {
   }
 
   @Test
+  void theNotificationRulesOfANamespaceAreChecked() {
+    String rules = "{'on_failure':{'url':'http://b.test/{secret:crm}'}}";
+    assertEquals(MISSING, warnings(201, "PUT", "/namespaces/shop", rules));
+    admin.expect(201, "PUT", "/namespaces/shop/secrets/crm", "{'value':'x'}");
+    assertEquals(List.of(), warnings(200, "PUT", "/namespaces/shop", rules));
+    assertEquals(
+        List.of(inUse("crm", "the namespace's notification rules")),
+        warnings(204, "DELETE", "/namespaces/shop/secrets/crm", ""));
+  }
+
+  @Test
   void theNumberOfWarningsIsBounded() {
     String value =
         IntStream.range(0, 100).mapToObj(i -> "{secret:s" + i + "}").collect(Collectors.joining());

@@ -4,6 +4,7 @@ import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.ResultPage;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobFilter;
+import io.scheduleddb.api.job.JobNotices;
 import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.log.Replicator.Consistency;
@@ -16,7 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Finds the jobs, queues and settings that still refer to a secret that was just deleted.
+/// Finds the jobs, queues, rules and settings that still refer to a secret that was just deleted.
 public final class SecretUsage {
   private static final int PAGE_SIZE = 500;
 
@@ -52,6 +53,7 @@ public final class SecretUsage {
     SecretUsage usage = new SecretUsage(services, secret, listsNames);
     usage.searchJobs();
     usage.searchQueues();
+    usage.searchNamespace();
     // The secrets of the settings are in the default namespace, where names have no prefix.
     if (SecretReferences.of(settings.notices(), settings.signingSecret()).all().contains(secret)) {
       usage.warn(
@@ -94,6 +96,14 @@ public final class SecretUsage {
       }
     }
     warn("queue", found);
+  }
+
+  private void searchNamespace() {
+    JobNotices rules =
+        services.namespaces().namespace(namespace, Consistency.LOCAL).namespace().notices();
+    if (SecretReferences.of(rules, null).all().contains(name)) {
+      warn("the namespace's notification rules");
+    }
   }
 
   private void warn(String kind, List<String> names) {

@@ -3,6 +3,7 @@ package io.scheduleddb.web.binding;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
+import io.scheduleddb.api.job.JobNotices;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.schema.JobDraft;
@@ -37,6 +38,11 @@ public final class SecretWarnings {
   /// Checks the secrets that a queue refers to.
   public void check(Queue queue) {
     check(SecretReferences.of(queue));
+  }
+
+  /// Checks the secrets that a namespace's notification rules refer to.
+  public void check(JobNotices rules) {
+    check(SecretReferences.of(rules, null));
   }
 
   private void check(SecretReferences references) {

@@ -13,6 +13,7 @@ import io.scheduleddb.api.service.JobService.Page;
 import io.scheduleddb.api.service.NamespaceService;
 import io.scheduleddb.api.service.NamespaceService.Shown;
 import io.scheduleddb.web.access.AccessRights;
+import io.scheduleddb.web.binding.SecretWarnings;
 import io.scheduleddb.web.http.ApiRequest;
 import io.scheduleddb.web.http.ApiResponse;
 import io.scheduleddb.web.http.Cursor;
@@ -30,11 +31,14 @@ public final class NamespaceEndpoints {
     NamespaceName name = name(exchange);
     NamespaceFields fields = NamespaceFields.read(exchange.content().text(), name.value());
     exchange.parts().services().notices().check(fields.notices());
+    SecretWarnings secrets = new SecretWarnings(exchange.parts().services().secrets(), name);
+    secrets.check(fields.notices());
     Reply.NamespaceStored stored = namespaces(exchange).put(name, fields.quota(), fields.notices());
     JsonBuffer out = new JsonBuffer();
     write(stored.namespace(), exchange.rights(), out.open('{'));
     return ApiResponse.json(stored.created() ? Status.CREATED_201 : Status.OK_200, out.close('}'))
-        .with(exchange.location("/namespaces/" + name));
+        .with(exchange.location("/namespaces/" + name))
+        .warning(secrets.warnings());
   }
 
   /// Responds immediately. The contents of a large namespace are deleted in the background.
