@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.api.delivery.Notice;
+import io.scheduleddb.api.delivery.NoticeMask;
 import io.scheduleddb.api.job.JobId;
 import io.scheduleddb.api.job.JobNotices;
 import io.scheduleddb.api.job.NoticeDestination;
 import io.scheduleddb.api.job.NoticeFormat;
-import io.scheduleddb.api.job.NoticeMask;
 import io.scheduleddb.api.job.NoticeRule;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.job.Target.Header;
@@ -98,9 +98,9 @@ class NoticeDestinationTest {
   void aNotificationJobIsRecognizedByItsId() {
     for (long millis : new long[] {-5, 0, 1_800_000_000_000L}) {
       assertTrue(
-          Notice.isJob(new JobId("team/" + Notice.jobName(7, 1, Instant.ofEpochMilli(millis)))));
+          new JobId("team/" + Notice.jobName(7, 1, Instant.ofEpochMilli(millis))).isNotice());
     }
-    assertTrue(Notice.isJob(Notice.overflowJob(NamespaceName.DEFAULT)));
-    assertFalse(Notice.isJob(new JobId("notice-2030-01-31")));
+    assertTrue(Notice.overflowJob(NamespaceName.DEFAULT).isNotice());
+    assertFalse(new JobId("notice-2030-01-31").isNotice());
   }
 }

@@ -5,11 +5,10 @@ import io.opentelemetry.api.trace.SpanBuilder;
 import io.opentelemetry.api.trace.StatusCode;
 import io.scheduleddb.api.TraceContext;
 import io.scheduleddb.api.delivery.Attempt;
-import io.scheduleddb.api.delivery.Notice;
+import io.scheduleddb.api.delivery.NoticeMask;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.Job;
-import io.scheduleddb.api.job.NoticeMask;
 import io.scheduleddb.api.telemetry.Tracing;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,7 +21,7 @@ record SendingSpan(Span span, Instant at) implements Tracing.Sending {
 
   static void describe(SpanBuilder span, Job job, SlotEntry entry, long fence) {
     String url = job.spec().target().url();
-    RedactedUrl receiver = RedactedUrl.of(Notice.isJob(job.id()) ? NoticeMask.url(url) : url);
+    RedactedUrl receiver = RedactedUrl.of(job.id().isNotice() ? NoticeMask.url(url) : url);
     if (receiver != null) {
       span.setAttribute(SpanAttributes.URL, receiver.url());
       span.setAttribute(SpanAttributes.SERVER, receiver.host());

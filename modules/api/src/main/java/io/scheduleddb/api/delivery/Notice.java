@@ -8,7 +8,6 @@ import io.scheduleddb.api.job.Outcome;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Locale;
-import java.util.regex.Pattern;
 
 /// A pending notification about the outcome of an occurrence.
 ///
@@ -18,19 +17,12 @@ import java.util.regex.Pattern;
 /// @param at when the event happened
 public record Notice(Place place, Kind kind, Outcome outcome, int failures, Instant at) {
   private static final String OVERFLOW_JOB = "notice-overflow";
-  private static final Pattern JOB_NAME =
-      Pattern.compile(OVERFLOW_JOB + "|notice-\\d+-\\d+--?\\d{12,}(-ok)?");
 
   /// The header in which a notification job stores PagerDuty's routing key, so that the key is
   /// masked and can be a secret. It is moved into the body before the call. Users can't set it.
   public static final String ROUTING_KEY_HEADER = "Scheduled-Routing-Key";
 
-  /// Returns whether an ID is that of a job that delivers a notification.
-  public static boolean isJob(JobId id) {
-    return id.value().contains("notice-") && JOB_NAME.matcher(id.name()).matches();
-  }
-
-  /// Returns a name that [#isJob] recognizes. The time is padded, so that the name can't be
+  /// Returns a name that [JobId#isNotice] recognizes. The time is padded, so that the name can't be
   /// confused with one such as `notice-2030-01-31`.
   public static String jobName(long index, long job, Instant due) {
     return String.format(Locale.ROOT, "notice-%d-%d-%013d", index, job, due.toEpochMilli());

@@ -1,7 +1,6 @@
 package io.scheduleddb.api.job;
 
 import io.scheduleddb.api.NamespaceName;
-import io.scheduleddb.api.delivery.Notice;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -98,7 +97,7 @@ public record JobFilter(
 
   private static boolean hasText(JobSpec spec, String text) {
     // Searching the URL of a notification would reveal it, one character at a time.
-    String url = Notice.isJob(spec.id()) ? null : spec.target().url();
+    String url = spec.id().isNotice() ? null : spec.target().url();
     return Stream.of(spec.id().name(), spec.metadata().name(), url)
         .anyMatch(each -> each != null && each.toLowerCase(Locale.ROOT).contains(text));
   }

@@ -63,7 +63,7 @@ public record SchedulerOptions(
 
   /// The operator's notification settings.
   ///
-  /// @param defaults the rules that apply if neither a job nor its queue sets them
+  /// @param defaults the rules that apply unless a job, its queue or its namespace has one
   /// @param publicUrl the URL of the dashboard, or null if it is unknown
   /// @param cluster the ID of the cluster, which identifies the sender
   public record Notices(JobNotices defaults, @Nullable String publicUrl, UUID cluster) {

@@ -2,11 +2,10 @@ package io.scheduleddb.scheduler.dispatch;
 
 import io.scheduleddb.api.Event;
 import io.scheduleddb.api.delivery.Attempt;
-import io.scheduleddb.api.delivery.Notice;
+import io.scheduleddb.api.delivery.NoticeMask;
 import io.scheduleddb.api.delivery.SlotEntry;
 import io.scheduleddb.api.job.ErrorType;
 import io.scheduleddb.api.job.JobId;
-import io.scheduleddb.api.job.NoticeMask;
 import io.scheduleddb.api.job.Outcome;
 import io.scheduleddb.api.job.RetryPolicy;
 import io.scheduleddb.api.log.Command.Verdict;
@@ -49,7 +48,7 @@ final class FailureReporter {
             .warn("an execution failed permanently");
       }
       // It has its own limit, because the failures that it reports would use up the shared one.
-      if (Notice.isJob(flight.job().id()) && notifications.tryAcquire(now)) {
+      if (flight.job().id().isNotice() && notifications.tryAcquire(now)) {
         about("notification-failed", flight, attempt, outcome)
             .with("notice_of", flight.job().spec().labels().get(NoticeJobFactory.LABEL))
             .with("url", NoticeMask.url(flight.job().spec().target().url()))

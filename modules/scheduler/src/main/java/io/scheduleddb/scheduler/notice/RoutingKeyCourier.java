@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public record RoutingKeyCourier(Courier courier) implements Courier {
   @Override
   public Ongoing deliver(Delivery delivery, Caller caller) {
-    return courier.deliver(Notice.isJob(delivery.job()) ? withKey(delivery) : delivery, caller);
+    return courier.deliver(delivery.job().isNotice() ? withKey(delivery) : delivery, caller);
   }
 
   private static Delivery withKey(Delivery delivery) {

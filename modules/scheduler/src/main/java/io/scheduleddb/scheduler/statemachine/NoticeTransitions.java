@@ -42,7 +42,7 @@ final class NoticeTransitions {
     if (job == null || isExpectedMiss(job, outcome, reason, context)) {
       return;
     }
-    if (Notice.isJob(job.id())) {
+    if (job.id().isNotice()) {
       context.telemetry().notified(outcome);
     }
     boolean recurring = job.spec().schedule().recurring();

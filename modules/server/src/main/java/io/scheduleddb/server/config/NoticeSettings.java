@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the default notification rules, which a job or queue can override.
+/// Reads the default notification rules, which a namespace, queue or job can override.
 final class NoticeSettings {
   private NoticeSettings() {}
 

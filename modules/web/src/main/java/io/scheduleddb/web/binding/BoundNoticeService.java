@@ -1,8 +1,8 @@
 package io.scheduleddb.web.binding;
 
 import io.scheduleddb.api.NamespaceName;
+import io.scheduleddb.api.delivery.NoticeMask;
 import io.scheduleddb.api.job.JobNotices;
-import io.scheduleddb.api.job.NoticeMask;
 import io.scheduleddb.api.service.NoticeService;
 import java.util.SortedSet;
 

@@ -1,8 +1,8 @@
 package io.scheduleddb.web.binding;
 
+import io.scheduleddb.api.delivery.NoticeMask;
 import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
-import io.scheduleddb.api.job.NoticeMask;
 import io.scheduleddb.api.job.Target;
 
 /// Masks credentials in job headers and notification rules for callers that lack the scope `read`

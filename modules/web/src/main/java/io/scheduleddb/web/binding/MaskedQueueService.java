@@ -1,7 +1,7 @@
 package io.scheduleddb.web.binding;
 
 import io.scheduleddb.api.NamespaceName;
-import io.scheduleddb.api.job.NoticeMask;
+import io.scheduleddb.api.delivery.NoticeMask;
 import io.scheduleddb.api.job.Queue;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import io.scheduleddb.api.log.Reply;

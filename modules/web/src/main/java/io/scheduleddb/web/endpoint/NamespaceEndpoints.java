@@ -4,7 +4,7 @@ import io.helidon.http.Status;
 import io.scheduleddb.api.NamespaceName;
 import io.scheduleddb.api.Problem;
 import io.scheduleddb.api.ProblemException;
-import io.scheduleddb.api.job.NoticeMask;
+import io.scheduleddb.api.delivery.NoticeMask;
 import io.scheduleddb.api.log.Reply;
 import io.scheduleddb.api.namespace.Namespace;
 import io.scheduleddb.api.namespace.Quota;

@@ -1,8 +1,8 @@
 package io.scheduleddb.web.resource;
 
 import io.scheduleddb.api.HttpUrl;
+import io.scheduleddb.api.delivery.NoticeMask;
 import io.scheduleddb.api.job.HeaderCheck;
-import io.scheduleddb.api.job.NoticeMask;
 import io.scheduleddb.api.secret.SecretText;
 import io.scheduleddb.web.http.HttpTokens;
 import io.scheduleddb.web.json.InvalidFieldException;

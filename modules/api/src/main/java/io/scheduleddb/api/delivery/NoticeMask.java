@@ -1,9 +1,13 @@
-package io.scheduleddb.api.job;
+package io.scheduleddb.api.delivery;
 
 import io.scheduleddb.api.HttpUrl;
-import io.scheduleddb.api.delivery.Attempt;
-import io.scheduleddb.api.delivery.Execution;
-import io.scheduleddb.api.delivery.Notice;
+import io.scheduleddb.api.job.JobId;
+import io.scheduleddb.api.job.JobNotices;
+import io.scheduleddb.api.job.JobSpec;
+import io.scheduleddb.api.job.NoticeDestination;
+import io.scheduleddb.api.job.NoticeRule;
+import io.scheduleddb.api.job.Queue;
+import io.scheduleddb.api.job.Target;
 import io.scheduleddb.api.job.Target.Header;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +36,7 @@ public final class NoticeMask {
 
   /// Masks the rules of a job and, if the job delivers a notification, its request.
   public static JobSpec of(JobSpec spec) {
-    if (spec.notices().equals(JobNotices.NONE) && !Notice.isJob(spec.id())) {
+    if (spec.notices().equals(JobNotices.NONE) && !spec.id().isNotice()) {
       return spec;
     }
     return new JobSpec(
@@ -40,7 +44,7 @@ public final class NoticeMask {
         spec.schedule(),
         spec.bounds(),
         spec.policies(),
-        Notice.isJob(spec.id()) && spec.target().isCalled() ? of(spec.target()) : spec.target(),
+        spec.id().isNotice() && spec.target().isCalled() ? of(spec.target()) : spec.target(),
         spec.retry(),
         spec.metadata(),
         spec.jitter(),
@@ -51,7 +55,7 @@ public final class NoticeMask {
 
   /// Masks the responses in an execution of `job`, if that job delivers a notification.
   public static Execution of(JobId job, Execution execution) {
-    return Notice.isJob(job)
+    return job.isNotice()
         ? execution.with(execution.attempts().stream().map(NoticeMask::of).toList())
         : execution;
   }
