@@ -51,6 +51,9 @@ class AuditIT {
       assertTrue(log.contains("\"action\":\"POST /jobs\",\"subject\":\"nightly\""), log);
       assertTrue(log.contains("\"action\":\"DELETE /jobs/{id}\",\"subject\":\"nightly\""), log);
       assertEquals(0, node.run(WAIT_TIMEOUT, "audit", "verify"));
+      String url = node.url();
+      assertEquals(
+          0, node.run(WAIT_TIMEOUT, "audit", "list", "-s", url, "--key-file", file.toString()));
       String other = "1:" + "0".repeat(64);
       assertTrue(
           node.run(WAIT_TIMEOUT, "audit", "verify", "--known", other) > 0, "a hash is missing");

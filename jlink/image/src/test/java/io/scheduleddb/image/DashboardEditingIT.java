@@ -122,6 +122,21 @@ class DashboardEditingIT {
   }
 
   @Test
+  void aBinaryPayloadSurvivesEditingAndCloning() throws Exception {
+    send(
+        "PUT",
+        "/jobs/binary",
+        "{\"delay\":\"1h\",\"webhook_url\":\"%s\",\"payload_base64\":\"AP8NCg==\"}"
+            .formatted(node.receiver.url("/")));
+    browser.open("jobs/binary?edit=1").type("Name", "Binary");
+    save();
+    browser.sees("AP8NCg==").click("Clone").type("Id", "bytes").click("Create");
+    browser.sees("The job was created.");
+    assertEquals("AP8NCg==", field("/jobs/binary", "payload_base64"));
+    assertEquals("AP8NCg==", field("/jobs/bytes", "payload_base64"));
+  }
+
+  @Test
   void aSkippedTimeIsRejectedAndARepeatedOneOffersBothInstants() throws Exception {
     browser.open("jobs/new").type("Id", "dst").type("Payload", PAYLOAD);
     browser.set("When", "2037-03-29T02:30:00").click("Create").sees("doesn't exist in Europe/");

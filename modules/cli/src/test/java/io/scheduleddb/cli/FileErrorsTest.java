@@ -57,6 +57,21 @@ class FileErrorsTest extends CommandLineTest {
     assertError("a.yaml, line 5: the job: /retry/attempts is unknown");
   }
 
+  private void assertInvalidJson(String json, String reason) throws IOException {
+    assertEquals(65, run("apply", "-f", file("a.json", json)));
+    assertError("a.json, line 2: not valid JSON: " + reason);
+  }
+
+  @Test
+  void commonMistakesInJsonAreNamed() throws IOException {
+    assertInvalidJson("{\"id\": \"a\",\n}", "expected another key or value");
+    assertInvalidJson("{\n// comment\n}", "JSON doesn't allow comments");
+    assertInvalidJson("{\n'id': 1}", "strings need double quotes");
+    assertInvalidJson("{\n\u201cid\u201d: 1}", "unexpected character \u201c");
+    assertInvalidJson("{\n\"id\": \"a", "the text ends before");
+    assertInvalidJson("{\"id\": \"a\"}\n}", "unexpected content after");
+  }
+
   @Test
   void aBadLineOfJsonLinesIsNamed() throws IOException {
     assertEquals(65, run("jobs", "create", "-f", file("jobs", "{}\n\n{}\n{\"id\" 1}\n")));

@@ -59,6 +59,9 @@ public final class ApplyCommand {
     }
     List<String> obsolete =
         set != null && invocation.has("--prune") ? obsolete(set, resources) : List.of();
+    if (resources.isEmpty()) {
+      terminal.say("The files contain no jobs, queues or calendars.");
+    }
     changes.forEach(this::apply);
     obsolete.forEach(this::delete);
     return failed ? CliException.REFUSED : 0;

@@ -5,9 +5,15 @@ import jakarta.json.stream.JsonParser;
 import jakarta.json.stream.JsonParser.Event;
 import java.io.StringReader;
 import java.util.NoSuchElementException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// Parses JSON that a user wrote. It records line numbers and rejects duplicate keys.
 final class JsonSourceParser {
+  /// The number is formatted with the locale's grouping separator.
+  private static final Pattern UNEXPECTED_CHARACTER =
+      Pattern.compile("Unexpected char (\\d\\S*) at");
+
   private final JsonParser parser;
   private final String file;
   private final int firstLine;
@@ -35,13 +41,37 @@ final class JsonSourceParser {
     try {
       document = value(parser.next(), 0);
     } catch (JsonException | NoSuchElementException | IllegalStateException e) {
-      // The parser's own position is wrong for JSON Lines.
-      throw invalid(String.valueOf(e.getMessage()).replaceFirst(" at \\(line no=[^)]*\\)", ""));
+      throw invalid(reason(String.valueOf(e.getMessage())));
     }
     if (hasMoreContent()) {
       throw invalid("unexpected content after the JSON value");
     }
     return document;
+  }
+
+  /// Rewrites the parser's message, which names characters by number and tokens by constant.
+  private static String reason(String message) {
+    Matcher character = UNEXPECTED_CHARACTER.matcher(message);
+    if (character.find()) {
+      int code = Integer.parseInt(character.group(1).replaceAll("\\D", ""));
+      return switch (code) {
+        case '/', '#' -> "JSON doesn't allow comments";
+        case '\'' -> "strings need double quotes";
+        case '\n', '\r' -> "a string isn't closed, or contains a line break instead of \\n";
+        default ->
+            ControlCharacters.contains(code) || Character.isSpaceChar(code)
+                ? "unexpected character U+%04X".formatted(code)
+                : "unexpected character " + Character.toString(code);
+      };
+    }
+    if (message.contains("token=EOF") || message.contains("char -1")) {
+      return "the text ends before the value is complete";
+    }
+    if (message.matches("(?s).*token=(CURLY|SQUARE)CLOSE.*STRING.*")) {
+      return "expected another key or value before the closing bracket. Remove a trailing comma";
+    }
+    // The parser's own position is wrong for JSON Lines.
+    return message.replaceFirst(" at \\(line no=[^)]*\\)", "");
   }
 
   private boolean hasMoreContent() {

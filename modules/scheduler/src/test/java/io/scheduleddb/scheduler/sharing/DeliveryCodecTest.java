@@ -47,4 +47,20 @@ class DeliveryCodecTest {
     assertTrue(in.next());
     assertEquals(sent, DeliveryCodec.read(in, SecretCipher.NONE));
   }
+
+  @Test
+  void aDelegateReceivesEveryKindOfBody() {
+    for (Target.Body body : Target.Body.values()) {
+      Target target =
+          new Target(
+              "http://receiver.test/", "POST", List.of(), "1234", body, Duration.ofSeconds(5));
+      Delivery call =
+          new Delivery(new JobId("job"), false, target, Instant.EPOCH, 1, "job@0", 7, null);
+      ProtoWriter out = new ProtoWriter();
+      DeliveryCodec.write(out, call, SecretCipher.NONE);
+      ProtoReader in = new ProtoReader(out.toBytes());
+      assertTrue(in.next());
+      assertEquals(call, DeliveryCodec.read(in, SecretCipher.NONE));
+    }
+  }
 }
