@@ -7,6 +7,7 @@ import java.util.Map;
  * The OAuth 2.0 client credentials with which the server gets an access token for a receiver.
  *
  * <pre>{@code
+ * NewJob job = NewJob.in(Duration.ofHours(1)).webhookUrl("https://billing.example.com/run");
  * job.oauth2(
  *     OAuth2Credentials.of("https://id.example.com/oauth2/token", "scheduler", "billing-client")
  *         .scope("invoices.write"));
