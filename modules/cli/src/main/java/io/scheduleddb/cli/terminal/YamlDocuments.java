@@ -41,11 +41,6 @@ public final class YamlDocuments {
     }
   }
 
-  /// Returns the value unchanged, because [#write] accepts JSON values.
-  public static JsonValue plain(JsonValue value) {
-    return value;
-  }
-
   /// Returns a YAML document with a trailing line break.
   public static String write(JsonValue value) {
     return YamlWriter.write(value);
