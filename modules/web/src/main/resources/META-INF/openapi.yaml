@@ -1435,7 +1435,7 @@ paths:
       tags: [secrets]
       operationId: deleteSecret
       summary: Delete a secret, which fails later calls that need it
-      description: If jobs, queues or the node's settings still refer to the secret, `Warning` headers name them.
+      description: If jobs, queues, the namespace or the node's settings still refer to the secret, `Warning` headers name them.
       responses:
         '204':
           description: The resource was deleted
@@ -2822,12 +2822,12 @@ components:
       required: [token_url, client_id, client_secret]
       properties:
         token_url: {type: string, description: The URL of the token endpoint}
-        client_id: {type: string, maxLength: 1024}
+        client_id: {type: string, description: 'The client ID, of at most 1,024 characters'}
         client_secret: {type: string, description: 'A reference to the stored secret that holds the client secret, as `{secret:NAME}`'}
         client_auth: {type: string, description: '`basic` sends the client ID and secret in the `Authorization` header, and `post` in the form. Default: `basic`'}
-        scope: {type: string, maxLength: 1024, description: The space-separated scopes to request}
-        audience: {type: string, maxLength: 1024, description: 'The `audience` parameter, which Auth0 requires'}
-        resource: {type: string, maxLength: 1024, description: The `resource` parameter of RFC 8707}
+        scope: {type: string, description: 'The space-separated scopes to request. At most 1,024 characters'}
+        audience: {type: string, description: 'The `audience` parameter, which Auth0 requires. At most 1,024 characters'}
+        resource: {type: string, description: 'The `resource` parameter of RFC 8707. At most 1,024 characters'}
         origin: {type: string, description: 'Required for a queue, and not allowed for a job: the only scheme, host and port that get the token'}
     QueueRequest:
       type: object
