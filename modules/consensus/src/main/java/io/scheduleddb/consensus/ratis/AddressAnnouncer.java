@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
 /// An announced address is used only if the node responds there with its peer ID, because some
 /// addresses are valid only inside a node's own network. The known addresses are stored for the
 /// next startup ([PeerAddressFile]). A node also announces its shutdown ([PlannedShutdowns]). The
-/// work runs on virtual threads; [#response] is thread-safe.
+/// work runs on virtual threads; [#respond] is thread-safe.
 public final class AddressAnnouncer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(AddressAnnouncer.class);
   private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
