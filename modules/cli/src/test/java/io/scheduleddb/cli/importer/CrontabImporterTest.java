@@ -117,6 +117,12 @@ class CrontabImporterTest {
   }
 
   @Test
+  void anOffsetAsCronTzIsAmbiguous() {
+    assertSkipped("CRON_TZ=UTC+8 is ambiguous", read("CRON_TZ=UTC+8", "@daily /bin/a"));
+    assertJob("time_zone: '-05:00'", only(read("CRON_TZ=EST", "@daily /bin/a")));
+  }
+
+  @Test
   void flagsAreNotPartOfTheCommand() {
     ImportedJob job = only(read("0 1 * * * -n -s /bin/quiet"));
     assertCommand("run: /bin/quiet", job);

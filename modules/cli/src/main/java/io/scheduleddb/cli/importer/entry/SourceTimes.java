@@ -27,6 +27,9 @@ public final class SourceTimes {
           "m", 60_000_000_000L,
           "h", 3_600_000_000_000L);
 
+  /// IANA names that Java doesn't list.
+  private static final Map<String, String> FIXED_ZONES = Map.of("EST", "-05:00", "MST", "-07:00", "HST", "-10:00");
+
   private SourceTimes() {}
 
   /// Parses an IANA time zone name, in any case, or an offset.
@@ -34,7 +37,7 @@ public final class SourceTimes {
     String id =
         ZoneId.getAvailableZoneIds().stream().filter(name::equalsIgnoreCase).findAny().orElse(name);
     try {
-      return ZoneId.of(id);
+      return ZoneId.of(id, FIXED_ZONES);
     } catch (DateTimeException e) {
       throw CliException.badData(
           "unknown time zone \"" + name + "\"; expected an IANA name such as Europe/Berlin");

@@ -91,6 +91,9 @@ final class QuartzXml {
     for (JsonValue element : parent.entries("trigger")) {
       SourceFields wrapper = SourceDocuments.view(element);
       for (String type : wrapper.names()) {
+        if (type.startsWith("@")) {
+          throw SourceDocuments.wrongFormat("<trigger> has attributes, unlike in Quartz's own format", QuartzRows.EXPECTED);
+        }
         try {
           wrapper.entries(type).forEach(trigger -> triggers.add(new Trigger(type, trigger)));
         } catch (CliException e) {
