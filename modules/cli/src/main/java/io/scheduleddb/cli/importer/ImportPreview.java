@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /// Checks imported jobs with the dry run that `apply` makes, and prints their next times according
 /// to both the source scheduler and the server. Without a server, it prints only the former.
@@ -38,6 +39,7 @@ final class ImportPreview {
   private final ImportResult result;
   private final Map<ImportedJob, Times> checked = new HashMap<>();
   private boolean available;
+  private @Nullable Instant serverTime;
 
   ImportPreview(ServerConnection server, ImportResult result) {
     this.server = server;
@@ -60,7 +62,10 @@ final class ImportPreview {
   private boolean acceptsJobs() {
     JsonObject valid = JsonDocuments.JSON.createObjectBuilder().add("interval", "1h").build();
     try {
-      server.send("POST", RequestUrl.of("jobs").with("dry_run", true), valid);
+      ServerResponse response =
+          server.send("POST", RequestUrl.of("jobs").with("dry_run", true), valid);
+      // An interval is anchored at the server's time, which is not the real time on a test node.
+      serverTime = JsonFields.instant(JsonFields.object(response.body(), "job"), "anchor");
       return true;
     } catch (RefusedException e) {
       return unavailable(e.detail());
@@ -83,6 +88,7 @@ final class ImportPreview {
             times.stream().limit(SHOWN).map(JsonFields::text).map(Instant::parse).toList();
         // Both columns must start at the time at which the server computed its own.
         Instant date = Objects.requireNonNullElse(response.date(), result.options().now());
+        date = serverTime != null && serverTime.isAfter(date) ? serverTime : date;
         Instant from = after.getFirst().isAfter(date) ? date : after.getFirst().minusMillis(1);
         checked.put(job, new Times(job.schedule().sourceTimes(from), after));
       }

@@ -86,6 +86,7 @@ class CrontabImporterTest {
     ImportedJob job = only(read("RANDOM_DELAY=30", "*/10 * * * * /bin/poll"));
     assertJob("jitter: 5m", job);
     assertMentions("was reduced to 5m", job.notes());
+    assertJob("jitter: 690m", only(read("RANDOM_DELAY=1400", "@daily /bin/poll")));
   }
 
   @ParameterizedTest
@@ -98,6 +99,7 @@ class CrontabImporterTest {
           0 0 9 * * MON-FRI /bin/open | more than five time fields
           0 0 31 2 * /bin/never       | has no future time
           */0 * * * * /bin/zero       | must be a positive number
+          ~/90 * * * * /bin/wide      | must be at most 59
           61 * * *                    | expected five time fields
           @reboot /usr/bin/agent      | @reboot is not a schedule
           @fortnightly /bin/pay       | unknown macro @fortnightly

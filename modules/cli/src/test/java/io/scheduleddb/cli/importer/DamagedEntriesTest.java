@@ -90,7 +90,8 @@ class DamagedEntriesTest {
       for (JsonObject damaged : withEachFieldSetTo(parse(format.entry).asJsonObject(), value)) {
         ImportResult result = assertDoesNotThrow(() -> format.readWith(damaged), damaged::toString);
         long ignored = result.notes().stream().filter(note -> note.contains("is ignored")).count();
-        assertEquals(2, result.jobs().size() + result.skipped().size() + ignored, damaged::toString);
+        assertEquals(
+            2, result.jobs().size() + result.skipped().size() + ignored, damaged::toString);
         assertTrue(result.skipped().size() < 2, damaged::toString);
       }
     }
@@ -114,7 +115,8 @@ class DamagedEntriesTest {
       if (old instanceof JsonObject nested) {
         replacements.addAll(withEachFieldSetTo(nested, value));
       }
-      replacements.forEach(each -> copies.add(JsonDocuments.JSON.createObjectBuilder(object).add(name, each).build()));
+      replacements.forEach(each ->
+          copies.add(JsonDocuments.JSON.createObjectBuilder(object).add(name, each).build()));
     });
     return copies;
   }

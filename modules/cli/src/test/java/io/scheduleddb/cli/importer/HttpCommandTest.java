@@ -79,6 +79,10 @@ class HttpCommandTest {
         "curl -H 'X-Key: {secret:billing}' http://a/",
         "curl -X PURGE http://a/",
         "curl ftp://a/file",
+        "curl -X GET -d a=1 http://a/",
+        "curl http://999.1.1.1/",
+        "curl http://a-/",
+        "curl -g http://[1]/",
         "wget -r http://a/"
       })
   void whatAJobCannotDoStaysACommand(String command) {
@@ -98,6 +102,8 @@ class HttpCommandTest {
     assertMentions("redirects are not followed", read("curl -L http://a/").notes());
     assertMentions("saved the response to a file", read("wget http://a/").notes());
     assertMentions("localhost now means the node", read("curl http://localhost/cron.php").notes());
-    assertEquals(List.of(), read("curl http://a/").notes());
+    assertMentions("[::1] now means the node", read("curl -g http://[::1]:8080/").notes());
+    assertEquals(List.of(), read("curl http://10.0.0.255/").notes());
+    assertNull(read("curl http://10.0.0.255/").command());
   }
 }

@@ -174,7 +174,8 @@ class QuartzImporterTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "<beans/>", "<quartz><job><trigger name='a'/></job></quartz>",
+        "<beans/>",
+        "<quartz><job><trigger name='a'/></job></quartz>",
         "INSERT INTO QRTZ_TRIGGERS VALUES ('a');",
         "TRIGGER_NAME,JOB_NAME\na,b",
         "{\"crons\": [{}]}"

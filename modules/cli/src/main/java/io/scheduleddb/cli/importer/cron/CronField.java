@@ -53,7 +53,11 @@ final class CronField {
     if (ends.length < 2 || from > to) {
       throw unit.invalid(item);
     }
-    add(from, to, stepped.length == 1 ? to - from + 1 : step(stepped[1], item));
+    int step = stepped.length == 1 ? to - from + 1 : step(stepped[1], item);
+    if (stepped.length == 2 && step > unit.max()) {
+      throw CliException.badData("the step in \"" + item + "\" must be at most " + unit.max());
+    }
+    add(from, to, step);
     items.add(item);
     notes.add("the random value of " + item + " is now derived from the job's ID");
   }

@@ -1,6 +1,7 @@
 package io.scheduleddb.cli.importer.entry;
 
 import io.scheduleddb.cli.terminal.CliException;
+import java.net.Inet6Address;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -20,6 +21,9 @@ public record CallUrl(String scheme, String credentials, String host, String por
               + "(:\\d{1,5})?([/?][^#]*)?(?:#.*)?",
           Pattern.CASE_INSENSITIVE);
 
+  private static final Pattern IPV4 =
+      Pattern.compile("((25[0-5]|(2[0-4]|1\\d|[1-9])?\\d)(\\.(?!$)|$)){4}");
+
   private static final Pattern STRAY_PERCENT = Pattern.compile("%(?!\\p{XDigit}{2})");
   private static final Pattern UNSAFE = Pattern.compile("[\\x00-\\x20\"<>\\\\^`{|}\\[\\]\\x7f]");
   private static final int MAX_LENGTH = 2_048;
@@ -29,7 +33,7 @@ public record CallUrl(String scheme, String credentials, String host, String por
   /// @throws CliException if a job can't call it
   public static CallUrl parse(String text) {
     Matcher parts = URL.matcher(text);
-    if (!parts.matches() || parts.group(3).contains("..") || !isPort(group(parts, 4))) {
+    if (!parts.matches() || !isHost(parts.group(3)) || !isPort(group(parts, 4))) {
       throw CliException.badData(
           "\"" + text.replaceFirst("//[^/]*@", "//") + "\" is not a valid http or https URL");
     }
@@ -55,6 +59,19 @@ public record CallUrl(String scheme, String credentials, String host, String por
 
   private static String group(Matcher parts, int group) {
     return parts.group(group) == null ? "" : parts.group(group);
+  }
+
+  private static boolean isHost(String host) {
+    if (host.startsWith("[")) {
+      try {
+        Inet6Address.ofLiteral(host);
+        return true;
+      } catch (IllegalArgumentException e) {
+        return false;
+      }
+    }
+    boolean numeric = host.matches("(.*\\.)?(\\d+|0[xX]\\p{XDigit}*)\\.?");
+    return numeric ? IPV4.matcher(host).matches() : !host.matches(".*(\\.[.-]|-\\.|-$|[^.]{64}).*");
   }
 
   private static boolean isPort(String port) {

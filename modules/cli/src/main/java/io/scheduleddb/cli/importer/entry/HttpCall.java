@@ -54,7 +54,7 @@ public record HttpCall(String method, CallUrl url, Map<String, String> headers, 
     if (body.getBytes(StandardCharsets.UTF_8).length > MAX_BODY_BYTES) {
       throw CliException.badData("a job can't send more than " + MAX_BODY_BYTES + " bytes");
     }
-    if (!body.isEmpty() && method.equals("HEAD")) {
+    if (!body.isEmpty() && (method.equals("GET") || method.equals("HEAD"))) {
       throw CliException.badData("a job can't send a body with " + method);
     }
     headers = Collections.unmodifiableMap(all);

@@ -157,7 +157,15 @@ public final class ImportedSchedule {
   }
 
   Duration shortestGap() {
-    return cron == null ? interval : cron.shortestGap();
+    if (cron == null) {
+      return interval;
+    }
+    // The start of daylight saving time takes an hour out of a longer gap.
+    Duration gap = cron.shortestGap();
+    Duration shortened = gap.minusHours(1);
+    return shortened.isPositive() && !zone.getRules().getTransitionRules().isEmpty()
+        ? shortened
+        : gap;
   }
 
   /// Returns a description of the source's schedule.

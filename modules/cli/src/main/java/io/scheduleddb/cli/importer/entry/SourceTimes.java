@@ -28,7 +28,8 @@ public final class SourceTimes {
           "h", 3_600_000_000_000L);
 
   /// IANA names that Java doesn't list.
-  private static final Map<String, String> FIXED_ZONES = Map.of("EST", "-05:00", "MST", "-07:00", "HST", "-10:00");
+  private static final Map<String, String> FIXED_ZONES =
+      Map.of("EST", "-05:00", "MST", "-07:00", "HST", "-10:00");
 
   private SourceTimes() {}
 

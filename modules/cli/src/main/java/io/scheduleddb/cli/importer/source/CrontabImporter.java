@@ -132,7 +132,10 @@ public final class CrontabImporter {
   private ZoneId zone() {
     // For cron, UTC+8 is west of Greenwich, which is rarely what its author meant.
     if (variables.get("CRON_TZ").matches("[A-Z]*[+-]\\d.*")) {
-      throw CliException.badData("CRON_TZ=" + variables.get("CRON_TZ") + " is ambiguous; expected an IANA name such as Asia/Shanghai");
+      throw CliException.badData(
+          "CRON_TZ="
+              + variables.get("CRON_TZ")
+              + " is ambiguous; expected an IANA name such as Asia/Shanghai");
     }
     return variables.get("CRON_TZ").isEmpty()
         ? result.defaultZone(result.options().localZone(), "the machine that runs cron")

@@ -92,7 +92,8 @@ final class QuartzXml {
       SourceFields wrapper = SourceDocuments.view(element);
       for (String type : wrapper.names()) {
         if (type.startsWith("@")) {
-          throw SourceDocuments.wrongFormat("<trigger> has attributes, unlike in Quartz's own format", QuartzRows.EXPECTED);
+          throw SourceDocuments.wrongFormat(
+              "<trigger> has attributes, unlike in Quartz's own format", QuartzRows.EXPECTED);
         }
         try {
           wrapper.entries(type).forEach(trigger -> triggers.add(new Trigger(type, trigger)));
