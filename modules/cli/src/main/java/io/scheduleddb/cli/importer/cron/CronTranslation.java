@@ -47,7 +47,7 @@ public final class CronTranslation {
   }
 
   /// In the `unix` dialect, a day field that starts with `*` makes both day fields required.
-  private static String unixDay(SourceCron cron, CronField field) {
+  private static String unixDay(SourceCron cron, SourceCronField field) {
     if (cron.syntax == CronSyntax.ROBFIG && field.isWildcard()) {
       return "*";
     }

@@ -36,25 +36,25 @@ public final class SourceCron {
   private static final int SECONDS_PER_DAY = 86_400;
 
   final CronSyntax syntax;
-  final CronField seconds;
-  final CronField minutes;
-  final CronField hours;
-  final CronField monthDays;
-  final CronField months;
-  final CronField weekDays;
-  final CronField years;
+  final SourceCronField seconds;
+  final SourceCronField minutes;
+  final SourceCronField hours;
+  final SourceCronField monthDays;
+  final SourceCronField months;
+  final SourceCronField weekDays;
+  final SourceCronField years;
   final boolean hasYear;
 
   private SourceCron(List<String> fields, CronSyntax syntax) {
     this.syntax = syntax;
-    seconds = new CronField(fields.get(0), CronUnit.SECOND, syntax);
-    minutes = new CronField(fields.get(1), CronUnit.MINUTE, syntax);
-    hours = new CronField(fields.get(2), CronUnit.HOUR, syntax);
-    monthDays = new CronField(fields.get(3), CronUnit.MONTH_DAY, syntax);
-    months = new CronField(fields.get(4), CronUnit.MONTH, syntax);
-    weekDays = new CronField(fields.get(5), CronUnit.weekDay(syntax), syntax);
+    seconds = new SourceCronField(fields.get(0), CronUnit.SECOND, syntax);
+    minutes = new SourceCronField(fields.get(1), CronUnit.MINUTE, syntax);
+    hours = new SourceCronField(fields.get(2), CronUnit.HOUR, syntax);
+    monthDays = new SourceCronField(fields.get(3), CronUnit.MONTH_DAY, syntax);
+    months = new SourceCronField(fields.get(4), CronUnit.MONTH, syntax);
+    weekDays = new SourceCronField(fields.get(5), CronUnit.weekDay(syntax), syntax);
     hasYear = fields.size() > 6;
-    years = new CronField(hasYear ? fields.get(6) : "*", CronUnit.YEAR, syntax);
+    years = new SourceCronField(hasYear ? fields.get(6) : "*", CronUnit.YEAR, syntax);
     if (syntax.isQuartzLike() && isEitherDay()) {
       throw CliException.badData("one of the two day fields must be ?");
     }
@@ -107,13 +107,13 @@ public final class SourceCron {
         || (syntax == CronSyntax.VIXIE && (minutes.isWildcard() || hours.isWildcard()));
   }
 
-  private Stream<CronField> fields() {
+  private Stream<SourceCronField> fields() {
     return Stream.of(seconds, minutes, hours, monthDays, months, weekDays, years);
   }
 
   /// Returns whether the source scheduler picks some of the values at random.
   public boolean isRandom() {
-    return fields().anyMatch(CronField::isRandom);
+    return fields().anyMatch(SourceCronField::isRandom);
   }
 
   public List<String> notes() {

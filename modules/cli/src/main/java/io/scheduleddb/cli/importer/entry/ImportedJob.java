@@ -110,7 +110,7 @@ public final class ImportedJob {
   }
 
   /// Makes the job call a URL that the source scheduler called.
-  public void call(HttpCall call) {
+  public void call(ImportedCall call) {
     fields.putAll(call.fields());
     if (call.url().isLoopback()) {
       note(call.url().host() + " now means the node that makes the call; check webhook_url");

@@ -1,7 +1,7 @@
 package io.scheduleddb.cli.importer.shell;
 
 import io.scheduleddb.cli.importer.entry.CallUrl;
-import io.scheduleddb.cli.importer.entry.HttpCall;
+import io.scheduleddb.cli.importer.entry.ImportedCall;
 import io.scheduleddb.cli.importer.entry.Retries;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -77,7 +77,7 @@ final class CurlParser extends ClientParser {
       case "retry-max-time" -> retryTime = seconds(value.get());
       case "retry-connrefused" -> retriesRefused = true;
       case "retry-all-errors" -> retriesAll = true;
-      case "user" -> defaults.put("Authorization", HttpCall.basicAuthorization(value.get()));
+      case "user" -> defaults.put("Authorization", ImportedCall.basicAuthorization(value.get()));
       case "oauth2-bearer" -> defaults.put("Authorization", "Bearer " + value.get().strip());
       case "user-agent" -> defaults.put("User-Agent", value.get().strip());
       case "referer" -> defaults.put("Referer", value.get().strip());
@@ -132,8 +132,8 @@ final class CurlParser extends ClientParser {
     }
     defaults.forEach(headers::putIfAbsent);
     String implied = head ? "HEAD" : posts ? "POST" : "GET";
-    HttpCall call =
-        new HttpCall(
+    ImportedCall call =
+        new ImportedCall(
             method.isEmpty() ? implied : method,
             url(get ? content : ""),
             headers,

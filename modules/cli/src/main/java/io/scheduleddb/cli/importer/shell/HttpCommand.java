@@ -1,6 +1,6 @@
 package io.scheduleddb.cli.importer.shell;
 
-import io.scheduleddb.cli.importer.entry.HttpCall;
+import io.scheduleddb.cli.importer.entry.ImportedCall;
 import io.scheduleddb.cli.importer.entry.Retries;
 import io.scheduleddb.cli.terminal.CliException;
 import java.time.Duration;
@@ -14,7 +14,11 @@ import java.util.Map;
 /// @param failsOnStatus whether the program fails if the response has an error status
 /// @param notes how a job that makes the call behaves differently
 public record HttpCommand(
-    HttpCall call, Duration timeout, Retries retries, boolean failsOnStatus, List<String> notes) {
+    ImportedCall call,
+    Duration timeout,
+    Retries retries,
+    boolean failsOnStatus,
+    List<String> notes) {
   public static final String REDIRECTS = "redirects are not followed; use the final URL";
 
   public HttpCommand {

@@ -1,6 +1,6 @@
 package io.scheduleddb.cli.importer.shell;
 
-import io.scheduleddb.cli.importer.entry.HttpCall;
+import io.scheduleddb.cli.importer.entry.ImportedCall;
 import io.scheduleddb.cli.importer.entry.Retries;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -87,7 +87,7 @@ final class WgetParser extends ClientParser {
       notes.add("wget saved the response to a file, but the job doesn't");
     }
     if (!user.isEmpty()) {
-      headers.putIfAbsent("Authorization", HttpCall.basicAuthorization(user + ":" + password));
+      headers.putIfAbsent("Authorization", ImportedCall.basicAuthorization(user + ":" + password));
     }
     if (method.equals("POST") || !body.isEmpty()) {
       headers.putIfAbsent("Content-Type", "application/x-www-form-urlencoded");
@@ -95,7 +95,7 @@ final class WgetParser extends ClientParser {
     if (tries == 0) {
       notes.add("wget retried without limit, but the job makes 100 attempts");
     }
-    HttpCall call = new HttpCall(method.isEmpty() ? "GET" : method, url(""), headers, body);
+    ImportedCall call = new ImportedCall(method.isEmpty() ? "GET" : method, url(""), headers, body);
     Retries retries =
         new Retries(
             tries == 0 ? 100 : tries, Duration.ofSeconds(1), Duration.ofSeconds(10), retried, null);

@@ -1,7 +1,7 @@
 package io.scheduleddb.cli.importer.source;
 
 import io.scheduleddb.cli.importer.entry.CallUrl;
-import io.scheduleddb.cli.importer.entry.HttpCall;
+import io.scheduleddb.cli.importer.entry.ImportedCall;
 import io.scheduleddb.cli.importer.entry.ImportedJob;
 import io.scheduleddb.cli.importer.entry.Retries;
 import io.scheduleddb.cli.importer.entry.SourceFields;
@@ -96,7 +96,7 @@ final class CronJobCall {
   }
 
   /// Adds the namespace to the short name of a Service, which resolves only within its namespace.
-  private static HttpCall qualified(HttpCall call, String namespace, ImportedJob job) {
+  private static ImportedCall qualified(ImportedCall call, String namespace, ImportedJob job) {
     CallUrl url = call.url();
     if (url.isLoopback() || !url.host().matches("[\\w-]+")) {
       return call;

@@ -1,7 +1,7 @@
 package io.scheduleddb.cli.importer.source;
 
 import io.scheduleddb.cli.importer.entry.CallUrl;
-import io.scheduleddb.cli.importer.entry.HttpCall;
+import io.scheduleddb.cli.importer.entry.ImportedCall;
 import io.scheduleddb.cli.importer.entry.ImportedJob;
 import io.scheduleddb.cli.importer.entry.ReceiverCommand;
 import io.scheduleddb.cli.importer.entry.Retries;
@@ -47,7 +47,7 @@ final class DkronExecutors {
     if (!body.isEmpty() && headers.putIfAbsent("Content-Type", "text/plain") == null) {
       job.note("Dkron sent the body without a Content-Type; the job sends text/plain");
     }
-    job.call(new HttpCall(method, CallUrl.parse(config.required("url")), headers, body));
+    job.call(new ImportedCall(method, CallUrl.parse(config.required("url")), headers, body));
     job.timeout(Duration.ofSeconds(config.count("timeout", DEFAULT_HTTP_TIMEOUT_SECONDS)));
     job.note(HttpCommand.REDIRECTS);
     if (!config.has("expectCode")) {

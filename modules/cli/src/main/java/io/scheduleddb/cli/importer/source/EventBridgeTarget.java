@@ -1,8 +1,8 @@
 package io.scheduleddb.cli.importer.source;
 
 import io.scheduleddb.cli.importer.entry.CallUrl;
-import io.scheduleddb.cli.importer.entry.HttpCall;
 import io.scheduleddb.cli.importer.entry.ImportResult;
+import io.scheduleddb.cli.importer.entry.ImportedCall;
 import io.scheduleddb.cli.importer.entry.ImportedJob;
 import io.scheduleddb.cli.importer.entry.ReceiverCommand;
 import io.scheduleddb.cli.importer.entry.Retries;
@@ -116,7 +116,7 @@ final class EventBridgeTarget {
     }
     Map<String, String> headers =
         input.isEmpty() ? Map.of() : Map.of("Content-Type", "application/json");
-    job.call(new HttpCall("POST", CallUrl.parse(url), headers, input));
+    job.call(new ImportedCall("POST", CallUrl.parse(url), headers, input));
   }
 
   private String input() {

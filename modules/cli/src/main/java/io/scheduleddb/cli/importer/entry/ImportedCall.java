@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// An HTTP request that a job can make. The constructor throws [CliException] for any other.
 ///
 /// @param body the exact body; may be empty
-public record HttpCall(String method, CallUrl url, Map<String, String> headers, String body) {
+public record ImportedCall(String method, CallUrl url, Map<String, String> headers, String body) {
   private static final List<String> METHODS =
       List.of("GET", "POST", "PUT", "PATCH", "DELETE", "HEAD");
 
@@ -37,7 +37,7 @@ public record HttpCall(String method, CallUrl url, Map<String, String> headers, 
   private static final int MAX_HEADER_LENGTH = 4_096;
   private static final int MAX_BODY_BYTES = 256 << 10;
 
-  public HttpCall {
+  public ImportedCall {
     if (!METHODS.contains(method)) {
       throw CliException.badData("a job can't use the method \"" + method + "\"");
     }
@@ -47,7 +47,7 @@ public record HttpCall(String method, CallUrl url, Map<String, String> headers, 
     if (!url.credentials().isEmpty()) {
       all.putIfAbsent("Authorization", basicAuthorization(url.credentials()));
     }
-    all.forEach(HttpCall::checkHeader);
+    all.forEach(ImportedCall::checkHeader);
     if (all.size() > MAX_HEADERS) {
       throw CliException.badData("a job can't send more than " + MAX_HEADERS + " headers");
     }
@@ -83,8 +83,8 @@ public record HttpCall(String method, CallUrl url, Map<String, String> headers, 
     }
   }
 
-  public HttpCall withUrl(CallUrl other) {
-    return new HttpCall(method, other, headers, body);
+  public ImportedCall withUrl(CallUrl other) {
+    return new ImportedCall(method, other, headers, body);
   }
 
   /// Returns the job fields that make this request.

@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// One field of a cron expression.
-final class CronField {
+final class SourceCronField {
   private final String text;
   private final CronUnit unit;
   private final CronSyntax syntax;
@@ -24,7 +24,7 @@ final class CronField {
   private boolean unrestricted;
 
   /// @throws CliException if the field is invalid
-  CronField(String text, CronUnit unit, CronSyntax syntax) {
+  SourceCronField(String text, CronUnit unit, CronSyntax syntax) {
     this.text = text;
     this.unit = unit;
     this.syntax = syntax;
