@@ -167,7 +167,7 @@ public final class SteppedScheduler implements InstantSource, AutoCloseable {
       // calls.
       boolean busy = calls.isBusy();
       long before = calls.count();
-      boolean responded = calls.response();
+      boolean responded = calls.respond();
       Instant wake = scheduler.step(now);
       boolean worked = log.work(node) || responded || !wake.isAfter(now);
       if (!worked && !busy && calls.count() == before && !advanceInternalClock()) {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Makes calls through another courier, but reports their duration by the test clock. The duration
 /// is zero unless [#take] has configured one for the URL. If the real response arrives before that
-/// duration has passed on the test clock, it is held until [#response] is called at its end time.
+/// duration has passed on the test clock, it is held until [#respond] is called at its end time.
 /// Thread-safe.
 final class TimedCourier implements Courier {
   private final Courier courier;
@@ -75,7 +75,7 @@ final class TimedCourier implements Courier {
   }
 
   /// Reports the held responses that are now due; returns whether there were any.
-  boolean response() {
+  boolean respond() {
     Instant now = clock.instant();
     List<Call> over;
     synchronized (this) {
