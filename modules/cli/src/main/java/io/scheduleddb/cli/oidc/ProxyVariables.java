@@ -1,6 +1,5 @@
 package io.scheduleddb.cli.oidc;
 
-import io.scheduleddb.cli.terminal.CliException;
 import io.scheduleddb.cli.terminal.Terminal;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -15,6 +14,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,7 @@ final class ProxyVariables extends ProxySelector {
   private static final int MAX_PORT = 65_535;
 
   private final Terminal terminal;
+  private final Set<String> reported = ConcurrentHashMap.newKeySet();
 
   /// @param authorization the value of `Proxy-Authorization`, or null
   record HttpProxy(String host, int port, @Nullable String authorization) {
@@ -43,9 +45,8 @@ final class ProxyVariables extends ProxySelector {
     this.terminal = terminal;
   }
 
-  /// Returns the proxy for `url`, or null for a direct connection.
-  ///
-  /// @throws CliException if the variable that applies is not the URL of an HTTP proxy
+  /// Returns the proxy for `url`, or null for a direct connection. A variable that names another
+  /// kind of proxy only causes a warning, because it may have been set for other programs.
   @Nullable HttpProxy proxy(URI url) {
     boolean tls = "https".equals(url.getScheme());
     String name = tls ? "HTTPS_PROXY" : "HTTP_PROXY";
@@ -54,7 +55,7 @@ final class ProxyVariables extends ProxySelector {
     return variable(name).isEmpty() || isDirect(host, port) ? null : parse(name);
   }
 
-  private HttpProxy parse(String name) {
+  private @Nullable HttpProxy parse(String name) {
     Matcher url = PROXY_URL.matcher(variable(name));
     try {
       if (url.matches()) {
@@ -66,8 +67,13 @@ final class ProxyVariables extends ProxySelector {
     } catch (IllegalArgumentException e) {
       // Reported below, without the value, which may contain a password.
     }
-    throw CliException.usage(
-        name + " must be the URL of an HTTP proxy, such as http://user:password@proxy:3128");
+    if (reported.add(name)) {
+      terminal.say(
+          ("Warning: %s is ignored for the identity provider, because it isn't the URL of an HTTP"
+                  + " proxy, such as http://user:password@proxy:3128")
+              .formatted(name));
+    }
+    return null;
   }
 
   private static @Nullable String authorization(@Nullable String user) {

@@ -2,31 +2,43 @@ package io.scheduleddb.cli.oidc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.scheduleddb.cli.oidc.ProxyVariables.HttpProxy;
-import io.scheduleddb.cli.terminal.CliException;
 import io.scheduleddb.cli.terminal.Terminal;
+import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
+import java.io.PrintStream;
+import java.net.Proxy;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ProxyVariablesTest {
-  private static HttpProxy proxy(String url, String proxy, String exceptions) {
+  private final ByteArrayOutputStream errors = new ByteArrayOutputStream();
+
+  private HttpProxy proxy(String url, String proxy, String exceptions) {
+    return variables(proxy, exceptions).proxy(URI.create(url));
+  }
+
+  private ProxyVariables variables(String proxy, String exceptions) {
     Terminal terminal =
         new Terminal(
             Map.of("HTTPS_PROXY", proxy, "no_proxy", exceptions),
             InputStream.nullInputStream(),
             System.out,
-            System.err,
+            new PrintStream(errors, true, StandardCharsets.UTF_8),
             ZoneOffset.UTC,
             InstantSource.system());
-    return new ProxyVariables(terminal).proxy(URI.create(url));
+    return new ProxyVariables(terminal);
   }
 
   @ParameterizedTest
@@ -53,13 +65,22 @@ class ProxyVariablesTest {
   }
 
   @Test
-  void readsCredentialsAndNeverShowsThem() {
+  void readsCredentials() {
     assertEquals(
         new HttpProxy("my_proxy", 80, "Basic dTpwQCtA"),
         proxy("https://id.example.com", "http://u:p@+%40@my_proxy/", ""));
-    CliException refusal =
-        assertThrows(
-            CliException.class, () -> proxy("https://id.example.com", "socks5://u:hidden@p", ""));
-    assertFalse(refusal.text().contains("hidden"), refusal.text());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"socks5://u:hidden@p", "https://u:hidden@p", "u:hidden@p:99999"})
+  void anUnsupportedProxyIsIgnoredWithOneWarningThatOmitsItsPassword(String value) {
+    ProxyVariables variables = variables(value, "");
+    URI url = URI.create("https://id.example.com");
+    assertNull(variables.proxy(url));
+    assertEquals(List.of(Proxy.NO_PROXY), variables.select(url));
+    String warning = errors.toString(StandardCharsets.UTF_8);
+    assertEquals(1, warning.lines().count(), warning);
+    assertTrue(warning.contains("HTTPS_PROXY is ignored"), warning);
+    assertFalse(warning.contains("hidden"), warning);
   }
 }
