@@ -106,6 +106,17 @@ final class NoticeEndpointsTest {
   }
 
   @Test
+  void aRestrictedKeySeesOnlyTheResponseOfADestinationThatItGives() {
+    createRules();
+    KeyedClient bound = admin.issue("'scopes':['read','write'],'queues':['mine']");
+    bound.expect(201, "POST", "/jobs", "{'id':'own','delay':'1h','queue':'mine','webhook_url':'http://a.test/'}");
+    for (String subject : List.of("{'job':'own'}", "{'queue':'mine'}")) {
+      bound.expect(200, "POST", TEST, subject, "'http_status':403,'response_excerpt':'********'");
+    }
+    bound.expect(200, "POST", TEST, "{'url':'http://a.test/'}", "invalid_token");
+  }
+
+  @Test
   void aRestrictedKeyUsesNeitherSecretsNorOtherRules() {
     createRules();
     KeyedClient bound = admin.issue("'scopes':['read','write'],'queues':['mine']");

@@ -23,7 +23,9 @@ record BoundNoticeService(BoundJobs jobs, NoticeService all, SortedSet<String> q
       require(subject);
     }
     TestResult test = all.test(namespace, subject, event);
-    return jobs.masks() && !(subject instanceof Subject.Given)
+    // A job or queue can inherit a rule whose credentials a restricted key must not see.
+    boolean masks = jobs.masks() || jobs.binding().isBound();
+    return masks && !(subject instanceof Subject.Given)
         ? new TestResult(test.format(), test.url(), NoticeMask.of(test.result()))
         : test;
   }
