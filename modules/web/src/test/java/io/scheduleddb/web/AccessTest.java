@@ -258,6 +258,9 @@ final class AccessTest {
 
     String queue = "{\"oauth2\":{\"origin\":\"http://a.test\"," + client + "}}";
     assertEquals(403, ask(mail, "PUT", "/queues/mail", queue).statusCode());
+    assertEquals(403, ask(mail, "PUT", "/queues/mail?dry_run=true", queue).statusCode());
+    assertEquals(403, ask(mail, "PUT", "/queues/other?dry_run=true", "{}").statusCode());
+    assertEquals(200, ask(mail, "PUT", "/queues/mail?dry_run=true", "{}").statusCode());
     assertEquals(201, ask(ADMIN, "PUT", "/queues/mail", queue).statusCode());
     assertEquals(200, ask(mail, "PUT", "/queues/mail", queue).statusCode());
     assertEquals(

@@ -21,6 +21,9 @@ public final class InMemoryQueues implements QueueService {
   private final TreeMap<String, Queue> queues = new TreeMap<>();
 
   @Override
+  public void check(Queue queue) {}
+
+  @Override
   public Reply.QueueSet put(Queue queue, @Nullable Boolean paused) {
     Queue wanted = queue.paused(paused != null && paused, null);
     return new Reply.QueueSet(wanted, queues.put(queue.name(), wanted) == null);

@@ -109,7 +109,11 @@ final class NoticeEndpointsTest {
   void aRestrictedKeySeesOnlyTheResponseOfADestinationThatItGives() {
     createRules();
     KeyedClient bound = admin.issue("'scopes':['read','write'],'queues':['mine']");
-    bound.expect(201, "POST", "/jobs", "{'id':'own','delay':'1h','queue':'mine','webhook_url':'http://a.test/'}");
+    bound.expect(
+        201,
+        "POST",
+        "/jobs",
+        "{'id':'own','delay':'1h','queue':'mine','webhook_url':'http://a.test/'}");
     for (String subject : List.of("{'job':'own'}", "{'queue':'mine'}")) {
       bound.expect(200, "POST", TEST, subject, "'http_status':403,'response_excerpt':'********'");
     }

@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Port for managing queues. Blocks and reports errors like [JobService].
 public interface QueueService {
+  /// Throws if the caller or the egress rules don't allow these settings. Stores nothing.
+  void check(Queue queue);
+
   /// Replaces the settings of a queue.
   ///
   /// @param paused null to keep the current pause state

@@ -41,8 +41,13 @@ public final class ReplicatedQueueService implements QueueService {
   }
 
   @Override
-  public Reply.QueueSet put(Queue queue, @Nullable Boolean paused) {
+  public void check(Queue queue) {
     JobAdmission.checkTokenUrl(queue.oauth(), courier);
+  }
+
+  @Override
+  public Reply.QueueSet put(Queue queue, @Nullable Boolean paused) {
+    check(queue);
     Queue wanted = queue.paused(paused != null && paused, queue.reason());
     return (Reply.QueueSet) commandClient.submit(new Command.PutQueue(wanted, paused == null));
   }

@@ -24,10 +24,20 @@ record BoundQueueService(QueueService all, SortedSet<String> names) implements Q
     }
   }
 
-  @Override
-  public Reply.QueueSet put(Queue queue, @Nullable Boolean paused) {
+  private void requireAllowed(Queue queue) {
     require(queue.name());
     BoundJobs.requireNoSecrets(queue, all.queue(queue.name(), Consistency.LEADER).queue());
+  }
+
+  @Override
+  public void check(Queue queue) {
+    requireAllowed(queue);
+    all.check(queue);
+  }
+
+  @Override
+  public Reply.QueueSet put(Queue queue, @Nullable Boolean paused) {
+    requireAllowed(queue);
     return all.put(queue, paused);
   }
 

@@ -12,6 +12,11 @@ import org.jspecify.annotations.Nullable;
 
 /// A [QueueService] for a key that must not see the credentials in notification rules.
 record MaskedQueueService(QueueService all) implements QueueService {
+  @Override
+  public void check(Queue queue) {
+    all.check(queue);
+  }
+
   /// Needs no masking, because the request has replaced the rules.
   @Override
   public Reply.QueueSet put(Queue queue, @Nullable Boolean paused) {

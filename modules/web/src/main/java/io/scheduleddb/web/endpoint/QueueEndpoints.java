@@ -34,6 +34,7 @@ public final class QueueEndpoints {
         new SecretWarnings(exchange.parts().services().secrets(), exchange.namespace());
     secrets.check(wanted);
     if (exchange.query().bool("dry_run")) {
+      queues.check(wanted);
       return ApiResponse.ok(settings(wanted, new JsonBuffer().open('{')).close('}'))
           .warning(secrets.warnings());
     }
