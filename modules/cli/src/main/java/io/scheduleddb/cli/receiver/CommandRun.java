@@ -2,22 +2,21 @@ package io.scheduleddb.cli.receiver;
 
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /// The result of running a command.
 ///
 /// @param exitCode 0 on success
 /// @param output the end of its combined standard output and standard error
 record CommandRun(int exitCode, String output) {
-  /// The number of bytes of output to keep. The server stores only part of them in the history; the
-  /// rest helps someone who calls the receiver by hand.
-  private static final int TAIL_BYTES = 4_096;
+  /// Passes the output on. The JDK closes a process's output when it exits, which would kill a
+  /// background process at its next write, whereas cat reads until the last writer is done. The
+  /// second cat takes over if the receiver stops first.
+  private static final String RELAY = "cat; exec cat >/dev/null";
 
   /// The exit code that shells use for a command that cannot be executed.
   private static final int NOT_STARTED = 126;
@@ -25,7 +24,7 @@ record CommandRun(int exitCode, String output) {
   /// The exit code that timeout(1) uses.
   private static final int TIMED_OUT = 124;
 
-  /// Runs a command and waits for it to exit.
+  /// Runs a command and waits for its shell to exit. Background processes keep running.
   ///
   /// @param variables environment variables in addition to the command's own
   static CommandRun of(ListedCommand command, Map<String, String> variables)
@@ -42,48 +41,32 @@ record CommandRun(int exitCode, String output) {
       builder.directory(new File(inHome ? home + directory.substring(1) : directory));
     }
     try {
-      // The JDK closes a process's output when it exits, which would kill a command that runs in
-      // the background. Like cron, cat reads until the last writer is done.
-      List<Process> pipeline =
-          ProcessBuilder.startPipeline(List.of(builder, new ProcessBuilder("cat")));
+      ProcessBuilder relay =
+          new ProcessBuilder("/bin/sh", "-c", RELAY).redirectError(ProcessBuilder.Redirect.DISCARD);
+      List<Process> pipeline = ProcessBuilder.startPipeline(List.of(builder, relay));
       Process process = pipeline.getFirst();
+      CommandOutput output = new CommandOutput(pipeline.getLast().getInputStream());
       try {
         // A command may write more than a pipe holds before it reads its input.
         Thread.startVirtualThread(() -> feed(process, command.input(variables)));
-        AtomicBoolean killed = new AtomicBoolean();
         Duration timeout = command.timeout();
-        if (timeout != null) {
-          Thread.startVirtualThread(() -> killAfter(timeout, pipeline, killed));
+        if (timeout != null && !process.waitFor(timeout)) {
+          List<ProcessHandle> descendants = process.descendants().toList();
+          process.toHandle().destroyForcibly();
+          descendants.forEach(ProcessHandle::destroyForcibly);
+          return new CommandRun(
+              TIMED_OUT, output.afterExit() + "\nthe command exceeded its timeout and was killed");
         }
-        String output = tail(pipeline.getLast().getInputStream());
         int exitCode = process.waitFor();
-        return killed.get()
-            ? new CommandRun(
-                TIMED_OUT, output + "\nthe command exceeded its timeout and was killed")
-            : new CommandRun(exitCode, output);
+        return new CommandRun(exitCode, output.afterExit());
       } finally {
-        process.descendants().forEach(ProcessHandle::destroy);
-        pipeline.forEach(Process::destroy);
+        if (process.isAlive()) {
+          process.descendants().forEach(ProcessHandle::destroy);
+          process.toHandle().destroy();
+        }
       }
     } catch (IOException e) {
       return new CommandRun(NOT_STARTED, String.valueOf(e.getMessage()));
-    }
-  }
-
-  private static void killAfter(Duration timeout, List<Process> pipeline, AtomicBoolean killed) {
-    Process process = pipeline.getFirst();
-    long start = System.nanoTime();
-    try {
-      if (!process.waitFor(timeout)
-          || !pipeline.getLast().waitFor(timeout.minusNanos(System.nanoTime() - start))) {
-        killed.set(true);
-        List<ProcessHandle> descendants = process.descendants().toList();
-        // Unlike Process.destroyForcibly, this leaves the output open for reading.
-        pipeline.forEach(each -> each.toHandle().destroyForcibly());
-        descendants.forEach(ProcessHandle::destroyForcibly);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
     }
   }
 
@@ -94,20 +77,5 @@ record CommandRun(int exitCode, String output) {
     } catch (IOException e) {
       // The command has exited or stopped reading.
     }
-  }
-
-  /// Reads a stream of any length and returns its last part.
-  private static String tail(InputStream in) throws IOException {
-    byte[] buffer = new byte[2 * TAIL_BYTES];
-    int length = 0;
-    for (int read; (read = in.read(buffer, length, buffer.length - length)) >= 0; ) {
-      length += read;
-      if (length == buffer.length) {
-        System.arraycopy(buffer, TAIL_BYTES, buffer, 0, TAIL_BYTES);
-        length = TAIL_BYTES;
-      }
-    }
-    int from = Math.max(0, length - TAIL_BYTES);
-    return new String(buffer, from, length - from, StandardCharsets.UTF_8);
   }
 }

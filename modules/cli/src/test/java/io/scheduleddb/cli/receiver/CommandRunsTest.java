@@ -11,6 +11,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A command runs once per execution, however often its call arrives.
@@ -86,8 +87,13 @@ class CommandRunsTest {
   }
 
   @Test
-  void aCommandInTheBackgroundCanWriteAfterItsShellHasExited() throws Exception {
-    String yaml = "run: '(while kill -0 $$ 2>/dev/null; do :; done; seq 100000; echo done) &'";
-    assertTrue(run(yaml, Map.of()).output().endsWith("done\n"));
+  @Timeout(60)
+  void aBackgroundProcessDoesNotDelayTheResultAndCanStillWrite(@TempDir Path directory)
+      throws Exception {
+    String where = "directory: '" + directory + "', ";
+    String start =
+        "run: 'mkfifo go result; (read x <go; seq 100000; echo $? >result) & echo started'";
+    assertEquals(new CommandRun(0, "started\n"), run(where + start, Map.of()));
+    assertEquals("0\n", run(where + "run: 'echo >go; cat result'", Map.of()).output());
   }
 }
