@@ -208,4 +208,16 @@ class CrontabImporterTest {
       assertEquals(2, result.jobs().size() + result.skipped().size(), line::toString);
     }
   }
+
+  @Test
+  void anUnusualUserIsPointedOutByItsCommandOrAComment() {
+    for (String command :
+        new String[] {"set -a; ./run", ". /etc/env; run", "/srv/sync.py", "(a)"}) {
+      assertMentions("--system", read("@daily shop-api " + command + "\n").notes());
+    }
+    assertMentions("--system", read("# /etc/cron.d/shop\n@daily shop backup --all\n").notes());
+    assertTrue(
+        read("@daily find . -delete\n").notes().stream()
+            .noneMatch(note -> note.contains("--system")));
+  }
 }

@@ -123,4 +123,11 @@ class DkronImporterTest {
         assertThrows(CliException.class, () -> read("schedule: 0 * * * *, httpTarget: {uri: x}"));
     assertTrue(e.text().contains("GET /v1/jobs"), e.text());
   }
+
+  @Test
+  void anHttpTimeoutWithAUnitIsIgnoredAsInDkron() {
+    ImportedJob job = only(read("schedule: '@daily', " + HTTP.replace("}", ", timeout: 10s}")));
+    assertJob("timeout: 30s", job);
+    assertMentions("timeout 10s is not a number of seconds", job.notes());
+  }
 }

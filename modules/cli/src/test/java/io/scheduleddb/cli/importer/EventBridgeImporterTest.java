@@ -126,4 +126,44 @@ class EventBridgeImporterTest {
   void inputWithoutExpressionsIsRejected(String text) {
     assertTrue(assertThrows(CliException.class, () -> read(text)).text().contains("get-schedule"));
   }
+
+  @Test
+  void anEcsTargetRunsItsTask() {
+    String cluster = "arn:aws:ecs:eu-west-1:111122223333:cluster/main";
+    String more =
+        """
+        , "EcsParameters": {"TaskDefinitionArn": "close:3", "EnableECSManagedTags": true,
+          "CapacityProviderStrategy": [{"capacityProvider": "FARGATE_SPOT", "weight": 2}],
+          "Tags": [{"Key": "team", "Value": "a"}], "Future": 1, "NetworkConfiguration":
+          {"awsvpcConfiguration": {"Subnets": ["subnet-1"], "AssignPublicIp": "ENABLED"}}}
+        """;
+    ImportedJob job = only(read(schedule("rate(1 hour)", cluster, more)));
+    assertEquals(
+        """
+        aws ecs run-task --region eu-west-1 --cli-input-json '{"cluster":"%s",\
+        "taskDefinition":"close:3","count":1,"enableECSManagedTags":true,\
+        "capacityProviderStrategy":[{"capacityProvider":"FARGATE_SPOT","weight":2}],\
+        "tags":[{"key":"team","value":"a"}],"networkConfiguration":{"awsvpcConfiguration":\
+        {"assignPublicIp":"ENABLED","subnets":["subnet-1"]}}}' --overrides "$(cat)"\
+        """
+            .formatted(cluster),
+        job.command().getString("run"));
+    assertCommand("input: '{}'", job);
+    assertMentions("Target.EcsParameters.Future is not imported", job.notes());
+    assertSkipped("TaskDefinitionArn is missing", read(schedule("rate(1 hour)", cluster, "")));
+  }
+
+  @Test
+  void aScheduleWithoutATargetIsNotMistakenForARule() {
+    String text =
+        "{Name: close, ScheduleExpression: rate(1 hour), FlexibleTimeWindow: {Mode: 'OFF'}}";
+    assertSkipped("schedule close skipped: Target.Arn is missing", read(text));
+  }
+
+  @Test
+  void concatenatedFilesMayEachHaveAByteOrderMark() {
+    String first = schedule("rate(1 hour)", LAMBDA, "");
+    ImportResult result = read(first + "\uFEFF" + first.replace("\"close\"", "\"open\""));
+    assertEquals(List.of("close", "open"), ids(result));
+  }
 }

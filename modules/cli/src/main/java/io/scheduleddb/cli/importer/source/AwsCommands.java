@@ -77,6 +77,14 @@ final class AwsCommands {
       case "sns" -> "aws sns publish" + region + " --topic-arn " + quoted + " --message" + INPUT;
       case "sqs" ->
           "aws sqs send-message" + region + queue(parts, target) + " --message-body" + INPUT;
+      case "ecs" ->
+          "aws ecs run-task"
+              + region
+              + " --cli-input-json "
+              + ShellWords.quote(
+                  JsonDocuments.compact(EcsTask.request(arn, target.object("EcsParameters"))))
+              + " --overrides"
+              + INPUT;
       case "scheduler" -> universal(parts.group(5), arn);
       default -> throw unsupported(arn);
     };
@@ -133,11 +141,16 @@ final class AwsCommands {
     JsonObjectBuilder members = JsonDocuments.JSON.createObjectBuilder();
     object.forEach((name, member) ->
         members.add(
-            name.isEmpty() ? name : Character.toLowerCase(name.charAt(0)) + name.substring(1),
+            lowercase(name),
             MAPS.contains(name) && member instanceof JsonObject
                 ? member
                 : withLowercaseNames(member)));
     return members.build();
+  }
+
+  /// Returns a parameter's name with its first letter in lowercase.
+  static String lowercase(String name) {
+    return name.isEmpty() ? name : Character.toLowerCase(name.charAt(0)) + name.substring(1);
   }
 
   private static CliException unsupported(String arn) {

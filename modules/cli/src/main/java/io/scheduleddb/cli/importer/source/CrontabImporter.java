@@ -40,6 +40,14 @@ public final class CrontabImporter {
           "root|www-data|www|nobody|daemon|apache|nginx|http|postgres|ubuntu|debian|ec2-user"
               + "|centos|admin|deploy|deployer|app|web|pi|git|jenkins|munin|nagios|vagrant|user");
 
+  /// The first word of a command, where it is unlikely to be an argument of another command.
+  private static final Pattern PROGRAM =
+      Pattern.compile(
+          "cd|test|set|source|export|umask|sleep|echo|logger|find|rm|curl|wget|systemctl|if|[\\[.({]"
+              + "|\\(\\S+|.*/s?bin/.+|[/.~$].*\\.(sh|py|pl|rb|php)|[A-Z_]+=.*");
+
+  private static final Pattern SYSTEM_PATH = Pattern.compile("/etc/(crontab|cron\\.d)\\b");
+
   /// Cron refuses commands of more than 1,000 characters, but other implementations allow more.
   private static final int MAX_LINE_LENGTH = 8_192;
 
@@ -73,6 +81,13 @@ public final class CrontabImporter {
     if (!hasEntry && !result.skipped().isEmpty()) {
       throw CliException.badData(
           "the input is not a crontab; expected lines such as \"0 7 * * 1-5 command\"");
+    }
+    if (!system
+        && lines.stream()
+            .anyMatch(line -> line.startsWith("#") && SYSTEM_PATH.matcher(line).find())) {
+      result.note(
+          "A comment mentions /etc/crontab or /etc/cron.d. If the entries have a user column, import"
+              + " with --system.");
     }
     if (text.contains("\r\n")) {
       result.note(
@@ -123,10 +138,10 @@ public final class CrontabImporter {
       return false;
     }
     String next = words[1].split("\\s+", 2)[0];
-    boolean program = next.matches("cd|test|curl|wget|\\[|.*/s?bin/.+|/.*\\.sh|[A-Z_]+=.*");
+    boolean program = PROGRAM.matcher(next).matches();
     return COMMON_USER.matcher(words[0]).matches()
         || ((program || CommandNames.isLauncher(next))
-            && !words[0].matches("cd|echo|source|export"));
+            && !words[0].matches("cd|echo|source|export|find|if|test"));
   }
 
   private ZoneId zone() {

@@ -48,7 +48,7 @@ final class DkronExecutors {
       job.note("Dkron sent the body without a Content-Type; the job sends text/plain");
     }
     job.call(new ImportedCall(method, CallUrl.parse(config.required("url")), headers, body));
-    job.timeout(Duration.ofSeconds(config.count("timeout", DEFAULT_HTTP_TIMEOUT_SECONDS)));
+    job.timeout(httpTimeout(config, job));
     job.note(HttpCommand.REDIRECTS);
     if (!config.has("expectCode")) {
       // Any response is a success for Dkron.
@@ -59,6 +59,15 @@ final class DkronExecutors {
             + config.text("expectCode")
             + " is not imported: any 2xx status is a success");
     return Retries.ERRORS;
+  }
+
+  private static Duration httpTimeout(SourceFields config, ImportedJob job) {
+    String text = config.text("timeout");
+    if (text.isEmpty() || text.matches("[+-]?\\d+")) {
+      return Duration.ofSeconds(config.count("timeout", DEFAULT_HTTP_TIMEOUT_SECONDS));
+    }
+    job.note("timeout " + text + " is not a number of seconds, so Dkron used 30s, as the job does");
+    return Duration.ofSeconds(DEFAULT_HTTP_TIMEOUT_SECONDS);
   }
 
   /// Parses a list of the form `["Name: value"]`, which Dkron stores as a JSON string.

@@ -110,7 +110,8 @@ public final class EventBridgeImporter {
   private void add(JsonValue entry, int index) {
     SourceFields view = SourceDocuments.view(entry);
     String origin =
-        SourceDocuments.origin(view.has("Target") ? "schedule" : "rule", view.peek("Name"), index);
+        SourceDocuments.origin(
+            EventBridgeTarget.isRule(view) ? "rule" : "schedule", view.peek("Name"), index);
     if (view.has("EventPattern") && !view.has("ScheduleExpression")) {
       result.note(origin + " is ignored: it reacts to events and has no schedule");
     } else if (entry instanceof JsonObject rule

@@ -43,10 +43,17 @@ final class EventBridgeTarget {
   EventBridgeTarget(SourceFields schedule, ImportedJob job, ImportResult result) {
     this.job = job;
     this.result = result;
-    rule = !schedule.has("Target");
+    rule = isRule(schedule);
     scheduleArn = schedule.text("Arn");
     List<SourceFields> targets = schedule.objects(rule ? "Targets" : "Target");
     target = targets.isEmpty() ? schedule.object("Target") : targets.getFirst();
+  }
+
+  /// Returns whether an entry is a rule, as opposed to a schedule of EventBridge Scheduler.
+  static boolean isRule(SourceFields entry) {
+    return !entry.has("Target")
+        && !entry.has("FlexibleTimeWindow")
+        && !entry.peek("Arn").contains(":scheduler:");
   }
 
   /// @param url the URL to call instead of the target; may be empty
@@ -69,6 +76,10 @@ final class EventBridgeTarget {
   }
 
   private void invoke() {
+    if (!target.has("Arn") && !rule) {
+      throw CliException.badData(
+          "Target.Arn is missing; use the whole output of aws scheduler get-schedule, or pass --url");
+    }
     if (!target.has("Arn")) {
       throw CliException.badData(
           "the input has no target for it; add the output of aws events list-targets-by-rule after"
@@ -79,10 +90,14 @@ final class EventBridgeTarget {
     }
     String command = AwsCommands.of(target);
     boolean universal = target.peek("Arn").contains(":aws-sdk:");
+    boolean task = target.peek("Arn").matches("arn:[^:]+:ecs:.*");
+    if (task) {
+      job.note("it succeeds when ECS accepts the request, even if the task fails or doesn't start");
+    }
     String input =
         target.has("Input")
             ? AwsCommands.input(target.peek("Arn"), input())
-            : universal ? "{}" : event();
+            : universal || task ? "{}" : event();
     Map<String, String> placeholders = new TreeMap<>(ATTRIBUTES);
     placeholders
         .keySet()

@@ -69,8 +69,13 @@ final class SourceDocuments {
 
   private static List<JsonValue> parse(String part, boolean json) {
     return json
-        ? List.of(JsonDocuments.read(part, "the input"))
+        ? List.of(JsonDocuments.read(withoutByteOrderMark(part), "the input"))
         : YamlDocuments.read(part, "the input");
+  }
+
+  /// Removes the mark that each file of a concatenation has if PowerShell wrote it.
+  private static String withoutByteOrderMark(String part) {
+    return part.replaceFirst("^(\\s*+)\uFEFF", "$1");
   }
 
   /// Returns the error for a part, with line numbers that refer to the whole input.
