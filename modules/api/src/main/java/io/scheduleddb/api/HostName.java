@@ -14,7 +14,8 @@ final class HostName {
 
   private HostName() {}
 
-  /// Returns the normalized form of `host`. Throws [IllegalArgumentException] like [HttpUrl#of].
+  /// Returns the normalized form of `host`. Throws [IllegalArgumentException] if the host is
+  /// invalid, with a message in the form that [HttpUrl#of] describes.
   static String of(String host) {
     if (host.startsWith("[") && host.endsWith("]")) {
       return address(host.substring(1, host.length() - 1));

@@ -15,9 +15,9 @@ public record HttpUrl(boolean tls, String host, int port, String authority, Stri
 
   /// Parses `url`.
   ///
-  /// @throws IllegalArgumentException if it can't be called. The message has no subject ("must name
-  ///   a valid host"), so that the caller can prefix the field's name. It never quotes any part of
-  ///   the URL.
+  /// @throws IllegalArgumentException if the URL can't be called. The message has no subject ("must
+  ///   name a valid host"), so that the caller can put the field's name in front. The message never
+  ///   quotes any part of the URL.
   public static HttpUrl of(String url) {
     boolean tls = requireScheme(url);
     int start = tls ? 8 : 7;

@@ -78,7 +78,8 @@ public record Problem(
     return new Problem(kind, detail, List.of());
   }
 
-  /// Returns this problem for element `index` of a list, with pointers relative to the list.
+  /// Returns a copy for a request whose body is a list. Each pointer is prefixed with `/index`, the
+  /// position of the element that has the problem.
   public Problem of(int index) {
     String at = "/" + index;
     List<FieldError> inside =

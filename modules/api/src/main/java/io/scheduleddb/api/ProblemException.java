@@ -1,8 +1,8 @@
 package io.scheduleddb.api;
 
-/// Carries a [Problem] to the code that responds to the client. The request changed nothing, with
-/// one exception: after [Problem.Kind#UNAVAILABLE] for a submitted command, the outcome is unknown.
-/// Retrying with the same ID or idempotency key is then safe.
+/// Carries a [Problem] to the code that responds to the client. It normally means that the request
+/// changed nothing. However, if a submitted command fails with [Problem.Kind#UNAVAILABLE], the
+/// outcome is unknown. Retrying with the same ID or idempotency key is then safe.
 public final class ProblemException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -24,8 +24,8 @@ public final class ResourceName {
     return true;
   }
 
-  /// Returns whether a character is allowed in a name. A regex or a stream would noticeably slow
-  /// down reading a job.
+  /// Returns whether a character is allowed in a name. Uses plain comparisons, because a regex or a
+  /// stream would noticeably slow down reading a job.
   private static boolean isAllowed(char c) {
     return (c >= 'a' && c <= 'z')
         || (c >= '0' && c <= '9')

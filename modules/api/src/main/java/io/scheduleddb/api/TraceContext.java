@@ -24,7 +24,8 @@ public record TraceContext(String trace, String span, byte flags) {
   }
 
   /// Parses a `traceparent`, or returns null if it is invalid. As the specification requires,
-  /// invalid headers are ignored, and only the first four fields of versions after 00 are read.
+  /// invalid headers are ignored. If the version is later than 00, only the first four fields are
+  /// read.
   public static @Nullable TraceContext parse(String traceparent) {
     boolean wellFormed = PARENT.matcher(traceparent).matches();
     if (!wellFormed || (traceparent.startsWith("00") && traceparent.length() != LENGTH)) {

@@ -45,8 +45,9 @@ public record ApiKey(
         && secrets.stream().anyMatch(secret -> secret.isValid(now) && secret.isOf(token));
   }
 
-  /// Returns this key with a new secret. Earlier secrets stay valid until `end` at the latest, so a
-  /// repeated rotation request does not lock out the clients that still use the original one.
+  /// Returns a copy of this key with a new secret. Earlier secrets stay valid until `end` at the
+  /// latest, so a repeated rotation request does not lock out clients that still use the original
+  /// secret.
   public ApiKey rotated(KeySecret secret, Instant end, Instant now) {
     List<KeySecret> all = new ArrayList<>(rotatedKeepingOne(secret, end).secrets());
     secrets.stream()
@@ -58,8 +59,8 @@ public record ApiKey(
     return new ApiKey(id, name, scopes, binding, all, createdAt, expiresAt, lastUsedAt);
   }
 
-  /// Rotates the key as log formats before 18 do: only the most recent of the earlier secrets is
-  /// kept, and it expires at `end`.
+  /// Rotates the key with the behavior of log formats before 18: of the earlier secrets, only the
+  /// most recent is kept, and it expires at `end`.
   public ApiKey rotatedKeepingOne(KeySecret secret, Instant end) {
     List<KeySecret> both = List.of(secret, secrets.getFirst().until(end));
     return new ApiKey(id, name, scopes, binding, both, createdAt, expiresAt, lastUsedAt);

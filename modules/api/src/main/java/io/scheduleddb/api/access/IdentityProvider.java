@@ -4,11 +4,11 @@ import io.scheduleddb.api.ProblemException;
 import java.net.URI;
 import org.jspecify.annotations.Nullable;
 
-/// Authenticates users and services by tokens from external identity providers. An operation that
-/// needs to contact the provider fails as unavailable if it can't. Thread-safe.
+/// Authenticates users and services using tokens from external identity providers. If an operation
+/// needs the provider and can't reach it, the operation fails as unavailable. Thread-safe.
 public interface IdentityProvider {
-  /// Returns how users sign in, or null if only programs can use tokens. Never contacts the
-  /// provider.
+  /// Returns the settings for signing users in, or null if sign-in is disabled and only programs
+  /// can use tokens. Never contacts the provider.
   @Nullable SignInClient signInClient();
 
   /// Returns whether `text` looks like a JWT, from any provider.

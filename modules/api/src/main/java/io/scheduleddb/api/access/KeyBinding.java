@@ -12,8 +12,8 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// The jobs that an API key can access: those that are in one of its queues and have all of its
-/// labels.
+/// The jobs that an API key can access. A job must be in one of the binding's queues and have all
+/// of the binding's labels.
 ///
 /// @param queues empty for any queue
 /// @param namespaces the namespaces in which it applies; [#ALL] for every namespace; empty if
@@ -51,8 +51,8 @@ public record KeyBinding(
     return new KeyBinding(all, labels, namespaces);
   }
 
-  /// Returns the namespace that a key with this binding belongs to: the only one that it names,
-  /// otherwise the default namespace.
+  /// Returns the namespace that a key with this binding belongs to. If the binding names exactly
+  /// one namespace, that is the owner. Otherwise the owner is the default namespace.
   public NamespaceName owner() {
     return namespaces.size() == 1 && !namespaces.contains(ALL)
         ? new NamespaceName(namespaces.first())

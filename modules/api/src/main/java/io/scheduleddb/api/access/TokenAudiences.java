@@ -8,16 +8,17 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The operator's assignment of token audiences to namespaces. An audience that is listed is
-/// reserved: jobs in other namespaces get no token for it.
+/// The operator's assignment of token audiences to namespaces. Listing an audience reserves it for
+/// the namespaces that it is assigned to: jobs in other namespaces get no token for that audience.
 public final class TokenAudiences {
   /// No audience is assigned.
   public static final TokenAudiences NONE = new TokenAudiences(Map.of());
 
-  /// As a namespace, matches all namespaces. As an audience, matches all that aren't reserved.
+  /// The wildcard. In place of a namespace, it matches all namespaces. In place of an audience, it
+  /// matches all audiences that aren't reserved.
   private static final String ANY = "*";
 
-  /// The namespaces of each normalized audience.
+  /// Maps each normalized audience to the namespaces that may use it.
   private final Map<String, Set<String>> owners;
 
   private TokenAudiences(Map<String, Set<String>> owners) {
@@ -53,8 +54,8 @@ public final class TokenAudiences {
     return namespaces.contains(ANY) || namespaces.contains(namespace.value());
   }
 
-  /// Returns why jobs in `namespace` get no token for `audience`, or null if it isn't reserved for
-  /// others.
+  /// Returns why jobs in `namespace` get no token for `audience`, or null if the audience isn't
+  /// reserved for other namespaces.
   public @Nullable String rejectionReason(String audience, NamespaceName namespace) {
     return owners.containsKey(normalized(audience)) && !isAssigned(audience, namespace)
         ? "TOKEN_AUDIENCES doesn't assign the oidc_audience \"%s\" to namespace \"%s\""
@@ -62,7 +63,8 @@ public final class TokenAudiences {
         : null;
   }
 
-  /// Some verifiers ignore the case and a trailing slash, so neither makes a different audience.
+  /// Converts an audience to lowercase and removes trailing slashes. Some token verifiers ignore
+  /// these differences, so such variants must count as the same audience.
   private static String normalized(String audience) {
     String text = audience.strip().toLowerCase(Locale.ROOT);
     int end = text.length();

@@ -10,7 +10,7 @@ public interface CallExchange {
   /// The term reported when there is no leader to follow.
   long NOBODY = -1;
 
-  /// The exchange of a single node.
+  /// The exchange for a node that has no peers.
   CallExchange NONE = new Alone();
 
   /// Returns the term of the leader that this node follows, or [#NOBODY] if it knows no leader or
@@ -24,8 +24,8 @@ public interface CallExchange {
   /// Returns the names of the other members.
   List<String> others();
 
-  /// Returns for how many more nanoseconds this leader may start calls without another confirmation
-  /// from a majority. Zero means that it may not start any.
+  /// Returns the remaining time, in nanoseconds, during which this leader may start calls without
+  /// another confirmation from a majority. Zero means that it may not start any.
   long confirmedFor();
 
   /// Returns a monotonic time in nanoseconds, which keeps advancing while the machine is suspended.

@@ -10,8 +10,8 @@ public interface ClusterService {
   /// Returns this node's status. Doesn't block.
   PeerStatus self();
 
-  /// Returns a sentence that describes what this node is waiting for to become a member, or null if
-  /// it is a member.
+  /// Returns a sentence that describes what must happen before this node becomes a member, or null
+  /// if it is already a member.
   @Nullable String waitingFor();
 
   /// Adds a node. Does nothing if it is already a member.

@@ -6,7 +6,7 @@ public final class NoRoomForCopyException extends RuntimeException {
 
   private final long missingBytes;
 
-  /// @param neededBytes the size of the copy, plus what must stay free
+  /// @param neededBytes the size of the copy, plus the disk space that must stay free
   public NoRoomForCopyException(long neededBytes, long freeBytes) {
     super(
         "the copy of the leader's store needs %d MB, but only %d MB are free"

@@ -32,8 +32,8 @@ public interface PeerLink extends AutoCloseable {
   /// response.
   CompletableFuture<byte[]> send(String address, Topic topic, byte[] message, Duration timeout);
 
-  /// Downloads and verifies a consistent copy of the store of the node at `address`, and returns
-  /// its log position. Blocks for as long as data keeps arriving.
+  /// Downloads a consistent copy of the store from the node at `address`, verifies the copy, and
+  /// returns the copy's log position. Blocks for as long as data keeps arriving.
   LogPosition download(String address, Path into);
 
   @Override
@@ -53,10 +53,11 @@ public interface PeerLink extends AutoCloseable {
     REACH,
     /// A member asks the leader for calls to make, and reports the results of earlier calls.
     CALLS,
-    /// A damaged node asks the leader to verify its whole store and then to confirm that it leads.
-    /// The message is the cluster id as text.
+    /// A damaged node asks the leader to verify the leader's whole store, and then to confirm that
+    /// it is still the leader. The message is the cluster ID as text.
     VERIFY,
-    /// A node asks a member which keys for secrets it has. The message is the cluster id as text.
+    /// A node asks a member which encryption keys for secrets that member has. The message is the
+    /// cluster ID as text.
     KEYS
   }
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// @param members the peer IDs of the members that it knows
 /// @param time the current time on its clock
 /// @param logFormat the newest log format that it can read; see `LogFormat`
-/// @param memberAddresses the HTTP addresses of those members; empty for nodes of release 1.0
+/// @param memberAddresses the HTTP addresses of `members`; empty if the node runs release 1.0
 public record PeerStatus(
     Peer peer,
     String clusterName,

@@ -9,11 +9,11 @@ import org.jspecify.annotations.Nullable;
 @FunctionalInterface
 public interface PeerVerifier {
 
-  /// Returns why the certificate isn't a node's, or null if it is.
+  /// Returns why the certificate doesn't belong to a node of this cluster, or null if it does.
   ///
   /// @param chain the caller's certificate, followed by its issuers; not empty
   /// @param joining the HTTP address (`host:port`) of the node that the caller asks to add, or null
   ///   for any other request. The caller must already be authorized to change the cluster, because
-  ///   an accepted address counts as a node's from then on
+  ///   once the address is accepted, it is trusted as the address of a node
   @Nullable String rejectionReason(List<X509Certificate> chain, @Nullable String joining);
 }

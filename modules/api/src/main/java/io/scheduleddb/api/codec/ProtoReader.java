@@ -113,7 +113,8 @@ public final class ProtoReader {
     });
   }
 
-  /// Returns `before` followed by the values of a repeated field, which may be packed.
+  /// Reads the values of a repeated field, which may be packed, and returns them appended to a copy
+  /// of `before`.
   public List<Instant> times(List<Instant> before) {
     List<Instant> all = new ArrayList<>(before);
     if (type == VARINT) {

@@ -1,3 +1,3 @@
-/// Protobuf encoding, without generated code, of records in the log, in the store and between
-/// nodes.
+/// Protobuf encoding of the records that are logged, stored or sent between nodes. No generated
+/// code is used.
 package io.scheduleddb.api.codec;

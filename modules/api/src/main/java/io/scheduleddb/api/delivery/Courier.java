@@ -18,8 +18,8 @@ public interface Courier extends AutoCloseable {
   Ongoing deliver(Delivery delivery, Caller caller);
 
   /// Returns the reason why `url` can't be called, phrased without a subject so that it can follow
-  /// a field name. Returns null if it can be called, or if that can't be determined yet. May block
-  /// briefly.
+  /// a field name. Returns null if the URL can be called, or if the answer isn't known yet. May
+  /// block briefly.
   default @Nullable String rejectionReason(String url) {
     return null;
   }
@@ -137,8 +137,8 @@ public interface Courier extends AutoCloseable {
           confidential);
     }
 
-    /// Returns a confidential copy, with a target whose secrets are resolved and with signing
-    /// secrets.
+    /// Returns a copy that is marked as confidential. `other` is the target with its secrets
+    /// resolved, and `secrets` are the signing secrets.
     public Delivery with(Target other, List<String> secrets) {
       return new Delivery(
           job, recurring, other, due, attempt, webhookId, fence, trace, queue, secrets, others,

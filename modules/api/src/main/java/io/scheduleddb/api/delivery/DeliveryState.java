@@ -3,7 +3,7 @@ package io.scheduleddb.api.delivery;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// Whether the cluster delivers, or an operator has paused all deliveries.
+/// Whether the cluster is delivering calls or an operator has paused all deliveries.
 public sealed interface DeliveryState {
   /// Returns the state of a cluster that has never been paused.
   static DeliveryState initial() {

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param epoch the Raft term of the granting leader; a slot has one grant per epoch
 /// @param owners the nodes that deliver the entries; empty if the slot was released
-/// @param fence the log index of the grant: every call under it carries at least this number, and
-///   every call under an earlier grant of the slot carries a lower one
+/// @param fence the log index of the grant. Every call under this grant has a fence of at least
+///   this value, and every call under an earlier grant of the slot has a lower fence
 /// @param uncertainUntil entries planned up to this instant are *uncertain*: the holder of an
 ///   earlier grant may have started their calls without recording a result. Null if there was no
 ///   such holder

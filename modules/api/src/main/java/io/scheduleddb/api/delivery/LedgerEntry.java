@@ -74,8 +74,8 @@ public record LedgerEntry(long job, JobId id, Execution execution) {
   /// One page of the list.
   ///
   /// @param page the fully loaded entries, followed by entries whose attempts aren't loaded
-  /// @param next the cursor for the next page, or null at the end. An empty page can have a
-  ///   successor, because each request scans a limited number of occurrences.
+  /// @param next the cursor for the next page, or null at the end. It can be set even if this page
+  ///   is empty, because each request scans only a limited number of occurrences.
   public record Page(PartialPage<LedgerEntry, LedgerEntry> page, @Nullable Place next) {
     /// Creates a fully loaded page.
     public Page(List<LedgerEntry> items, @Nullable Place next) {

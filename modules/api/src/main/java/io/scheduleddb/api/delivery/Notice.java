@@ -18,12 +18,13 @@ import java.util.Locale;
 public record Notice(Place place, Kind kind, Outcome outcome, int failures, Instant at) {
   private static final String OVERFLOW_JOB = "notice-overflow";
 
-  /// The header in which a notification job stores PagerDuty's routing key, so that the key is
-  /// masked and can be a secret. It is moved into the body before the call. Users can't set it.
+  /// The header in which a notification job stores PagerDuty's routing key. Using a header lets the
+  /// key be masked and refer to a stored secret. The key is moved into the body before the call.
+  /// Users can't set this header.
   public static final String ROUTING_KEY_HEADER = "Scheduled-Routing-Key";
 
-  /// Returns a name that [JobId#isNotice] recognizes. The time is padded, so that the name can't be
-  /// confused with one such as `notice-2030-01-31`.
+  /// Returns a job name that [JobId#isNotice] recognizes. The time is padded to 13 digits, so that
+  /// the name can't be confused with a user's job name such as `notice-2030-01-31`.
   public static String jobName(long index, long job, Instant due) {
     return String.format(Locale.ROOT, "notice-%d-%d-%013d", index, job, due.toEpochMilli());
   }
@@ -34,7 +35,8 @@ public record Notice(Place place, Kind kind, Outcome outcome, int failures, Inst
     return place.isAboutFailures() ? name : name + "-ok";
   }
 
-  /// Returns the id of the one job that carries a namespace's notifications while it is at a limit.
+  /// Returns the ID of the overflow job: the single job that delivers a namespace's notifications
+  /// while the namespace is at a limit.
   public static JobId overflowJob(NamespaceName namespace) {
     return new JobId(namespace.qualify(OVERFLOW_JOB));
   }
@@ -56,7 +58,7 @@ public record Notice(Place place, Kind kind, Outcome outcome, int failures, Inst
     PAUSED,
     /// An occurrence completed.
     COMPLETED,
-    /// Represents `failures` notifications that were merged while they were held at a limit.
+    /// Several notifications were merged while a limit delayed them. `failures` holds their number.
     MERGED;
 
     /// Returns the name used in the API.
@@ -67,8 +69,9 @@ public record Notice(Place place, Kind kind, Outcome outcome, int failures, Inst
 
   /// The key of a notice. Notices for the same URL are sorted in log order.
   ///
-  /// @param url the text of the destination. If a namespace configured it rather than the cluster,
-  ///   it is prefixed with that namespace and a slash, because secrets are resolved per namespace.
+  /// @param url the text of the destination. If the destination comes from a namespace and not from
+  ///   the cluster's settings, the text is prefixed with that namespace and a slash, because
+  ///   secrets are resolved per namespace.
   /// @param alarm whether notices of its kind may be summarized when there are many
   /// @param index the index of the log entry that caused it
   /// @param job the job's number
@@ -84,10 +87,11 @@ public record Notice(Place place, Kind kind, Outcome outcome, int failures, Inst
       return hasNamespace() ? NamespaceName.of(url) : NamespaceName.DEFAULT;
     }
 
-    /// Returns the namespace of the job that delivers the notification. Readers of that namespace
-    /// see the address, so an address from the settings stays in the default one, even when a
-    /// team's rule has inherited it. Only plain destinations are compared: any other has a prefix
-    /// only if the team set it.
+    /// Returns the namespace of the job that delivers the notification. Anyone who can read that
+    /// namespace can see the destination's address. A destination from the cluster's `settings` is
+    /// therefore delivered from the default namespace, even if a team's rule inherited it. Only
+    /// plain destinations are compared with `settings`, because other destinations have a namespace
+    /// prefix only if the team configured them.
     public NamespaceName owner(JobNotices settings) {
       NoticeDestination destination = destination();
       boolean isOfSettings = destination.isPlain() && settings.destinations().contains(destination);
@@ -99,7 +103,7 @@ public record Notice(Place place, Kind kind, Outcome outcome, int failures, Inst
       return NoticeDestination.parse(hasNamespace() ? NamespaceName.local(url) : url);
     }
 
-    /// Returns whether it belongs to an `on_failure` rule.
+    /// Returns whether the notice comes from an `on_failure` rule.
     public boolean isAboutFailures() {
       return alarm || destination().format().opensAlerts();
     }

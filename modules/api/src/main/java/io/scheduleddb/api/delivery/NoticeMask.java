@@ -29,7 +29,7 @@ public final class NoticeMask {
     }
   }
 
-  /// Returns whether a URL is a result of [#url].
+  /// Returns whether `url` has already been masked by [#url].
   public static boolean isMasked(String url) {
     return url.endsWith(MASKED_PATH) && url.equals(url(url));
   }
@@ -70,7 +70,7 @@ public final class NoticeMask {
         attempt.waited());
   }
 
-  /// Masks the body of the response, which can repeat the URL or a header in any encoding.
+  /// Masks the response body, because the receiver may echo the URL or a header in any encoding.
   public static Attempt.Result of(Attempt.Result result) {
     return new Attempt.Result(
         result.startedAt(),
@@ -127,7 +127,8 @@ public final class NoticeMask {
         .toList();
   }
 
-  /// Returns whether a header of a notification comes from its rule and not from its format.
+  /// Returns whether a notification's header may contain a credential. That applies to the headers
+  /// that the rule sets, but not to those that the format adds.
   private static boolean isCredential(Header header) {
     return !header.name().equals("Content-Type") && !header.name().startsWith("ce-");
   }

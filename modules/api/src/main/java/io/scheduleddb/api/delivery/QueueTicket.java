@@ -51,12 +51,12 @@ public record QueueTicket(
     return since.toEpochMilli() - placement.priority() * STEP.toMillis();
   }
 
-  /// Returns whether `other` has the same queue and key, regardless of priority.
+  /// Returns whether `other` has the same queue and key as this ticket, regardless of priority.
   public boolean isIn(QueuePlacement other) {
     return placement.name().equals(other.name()) && Objects.equals(placement.key(), other.key());
   }
 
-  /// Returns a copy with a placement that has a different priority.
+  /// Returns a copy with the given placement, which differs only in priority.
   public QueueTicket in(QueuePlacement placement) {
     return new QueueTicket(job, due, placement, since, asked, stage, tried);
   }

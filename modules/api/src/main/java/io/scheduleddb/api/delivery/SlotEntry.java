@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 /// A pending attempt. An occurrence has at most one.
 ///
 /// @param slot the slot that contains `at`
-/// @param at the planned start: the scheduled time plus jitter, the time of a retry, or the time of
-///   writing if it was already due. [FarFuture#PARKED] or [FarFuture#IN_LINE] while the start is
-///   unknown.
+/// @param at the planned start. This is the scheduled time plus jitter, or the time of a retry, or
+///   the time when the entry was written if the attempt was already due. While the start is
+///   unknown, it is [FarFuture#PARKED] or [FarFuture#IN_LINE].
 /// @param job the job's number
 /// @param due the scheduled time; together with `job`, it identifies the occurrence
 /// @param attempt 1 for the first attempt
@@ -26,7 +26,7 @@ public record SlotEntry(long slot, Instant at, long job, Instant due, int attemp
     SCHEDULED,
     /// A user triggered it.
     TRIGGERED,
-    /// A user requested a scheduled time in the past.
+    /// A user requested a backfill of a past scheduled time.
     BACKFILLED,
     /// A user requested that a finished occurrence run again.
     REDELIVERED;
@@ -37,7 +37,7 @@ public record SlotEntry(long slot, Instant at, long job, Instant due, int attemp
     }
 
     /// Returns whether this origin repeats or fills in past work. Such occurrences wait for regular
-    /// ones, and never cause one to be skipped, queued or replaced.
+    /// occurrences, and never cause a regular occurrence to be skipped, queued or replaced.
     public boolean isRepair() {
       return this == BACKFILLED || this == REDELIVERED;
     }
@@ -46,8 +46,8 @@ public record SlotEntry(long slot, Instant at, long job, Instant due, int attemp
   /// The origin of an occurrence, and the options that the user requested for it.
   ///
   /// @param overlap overrides the job's overlap policy; null to use the job's
-  /// @param before the number of attempts made before the request, which don't count toward the
-  ///   retry limit
+  /// @param before the number of attempts that were made before the user's request. These attempts
+  ///   don't count toward the retry limit
   /// @param reason the user's reason, or null
   public record Cause(
       Origin origin, @Nullable Overlap overlap, int before, @Nullable String reason) {

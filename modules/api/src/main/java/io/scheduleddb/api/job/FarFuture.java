@@ -6,8 +6,8 @@ import java.time.Instant;
 /// that are waiting for something other than the clock. Their slots are never granted, so no node
 /// starts them.
 public final class FarFuture {
-  /// Marks an occurrence that is waiting for an earlier occurrence of its job. It gets a real start
-  /// time when the end of the earlier one is logged.
+  /// Marks an occurrence that is waiting for an earlier occurrence of its job. The waiting
+  /// occurrence gets a real start time when the log records that the earlier one has ended.
   public static final Instant PARKED = Instant.parse("9999-12-31T23:59:59.999Z");
 
   /// Marks an occurrence that is waiting for its queue or concurrency key. It gets a real start

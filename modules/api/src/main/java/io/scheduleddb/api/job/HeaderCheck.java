@@ -6,14 +6,14 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// Validates the request headers that users configure. Each method throws an
-/// `IllegalArgumentException` whose message completes a sentence about the header, and never quotes
-/// its value.
+/// Validates the request headers that users configure. If a check fails, it throws an
+/// `IllegalArgumentException`. The message has no subject ("is a reserved header"), so that the
+/// caller can put the header's name in front. The message never quotes the header's value.
 public final class HeaderCheck {
   public static final int MAX_NAME_CHARACTERS = 128;
   public static final int MAX_VALUE_BYTES = 4096;
 
-  /// The message for a value that was copied from a response in which it was masked.
+  /// The error message for a masked value that the client copied from an API response.
   public static final String MASKED =
       "is masked: send the real value, or leave it out of a PATCH to keep it";
 

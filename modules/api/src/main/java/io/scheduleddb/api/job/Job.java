@@ -76,8 +76,8 @@ public record Job(
 
   /// Returns the next revision, with its next occurrence scheduled at `nextDue`.
   ///
-  /// @param passed the number of earlier occurrences that got no slot entry, or -1 if the new
-  ///   occurrence replaces one that doesn't count
+  /// @param passed the number of earlier occurrences that got no slot entry. Pass -1 to leave the
+  ///   occurrence count unchanged, when the new occurrence replaces one that doesn't count
   public Job scheduled(Instant nextDue, int passed, Instant now) {
     Job after = changed(spec, status, nextDue, occurrences + passed + 1, now);
     boolean leavesPause =
@@ -120,7 +120,8 @@ public record Job(
   }
 
   /// Returns the outcome of the last occurrence that was neither skipped nor cancelled, or null if
-  /// there is none or it is unknown. For a one-time job, it follows from the status.
+  /// there is no such occurrence or its outcome isn't known. For a one-time job, the outcome is
+  /// derived from the job's status.
   public @Nullable Outcome lastOutcome() {
     return spec.schedule().recurring() ? streak.last() : status.outcome();
   }
@@ -131,7 +132,8 @@ public record Job(
     return amended(status, nextDue, reason, pause);
   }
 
-  /// Returns the misfire policy for `due` if it fell within a pause that has ended, otherwise null.
+  /// Returns the pause's misfire policy if `due` fell within a pause that has ended. Otherwise
+  /// returns null.
   public @Nullable Misfire missedAt(Instant due) {
     return pause == null || status == JobStatus.PAUSED || due.isAfter(pause.until())
         ? null
@@ -159,8 +161,8 @@ public record Job(
         streak);
   }
 
-  /// Returns a copy without the payload, headers and metadata, which only calls and API responses
-  /// need.
+  /// Returns a copy without the payload, headers and metadata. Those fields are needed only for
+  /// calls and API responses.
   public Job bare() {
     return withSpec(spec.bare());
   }

@@ -76,7 +76,8 @@ public record JobFilter(
 
   /// Returns whether a job meets every condition.
   ///
-  /// @param hasRetry looks up whether the job has a pending retry; called only if that matters
+  /// @param hasRetry looks up whether the job has a pending retry; called only if the filter sets
+  ///     `retrying`
   public boolean shows(Job job, BooleanSupplier hasRetry) {
     return shows(job) && (retrying == null || retrying == hasRetry.getAsBoolean());
   }
@@ -96,7 +97,7 @@ public record JobFilter(
   }
 
   private static boolean hasText(JobSpec spec, String text) {
-    // Searching the URL of a notification would reveal it, one character at a time.
+    // Don't search a notification's URL: repeated searches would reveal it one character at a time.
     String url = spec.id().isNotice() ? null : spec.target().url();
     return Stream.of(spec.id().name(), spec.metadata().name(), url)
         .anyMatch(each -> each != null && each.toLowerCase(Locale.ROOT).contains(text));

@@ -33,7 +33,7 @@ public record JobNotices(@Nullable NoticeRule onFailure, @Nullable NoticeRule on
     return outer == null ? null : new NoticeRule(own.after(), outer.destination());
   }
 
-  /// Returns the destinations that these rules set themselves.
+  /// Returns the destinations that are set explicitly in these rules, not inherited ones.
   public List<NoticeDestination> destinations() {
     return Stream.of(onFailure, onSuccess)
         .flatMap(rule -> Stream.ofNullable(rule == null ? null : rule.destination()))

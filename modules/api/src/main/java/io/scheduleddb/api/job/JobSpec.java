@@ -121,8 +121,8 @@ public record JobSpec(
   }
 
   /// Returns the planned start of the occurrence scheduled for `due`. The result is capped just
-  /// before [FarFuture#IN_LINE], so that it can't be mistaken for a sentinel at the end of the year
-  /// 9999.
+  /// before [FarFuture#IN_LINE], so that a start at the end of the year 9999 can't be mistaken for
+  /// a sentinel.
   public Instant startOf(Instant due) {
     Instant start = due.plus(offset());
     return start.isBefore(FarFuture.IN_LINE) ? start : FarFuture.IN_LINE.minusMillis(1);
@@ -151,8 +151,8 @@ public record JobSpec(
     return length + (own == null ? 0 : own.length());
   }
 
-  /// Returns a copy without the payload, headers and metadata, which only calls and API responses
-  /// need. The copy is still sufficient for computing scheduled times.
+  /// Returns a copy without the payload, headers and metadata. Those fields are needed only for
+  /// calls and API responses, so the copy is still sufficient for computing scheduled times.
   public JobSpec bare() {
     Target call =
         new Target(

@@ -9,7 +9,7 @@ public enum JobStatus {
   PENDING,
   /// An occurrence has started and has no outcome yet.
   IN_PROGRESS,
-  /// All occurrences have ended. For a one-time job, it was delivered.
+  /// All occurrences have ended. For a one-time job, this means that the job was delivered.
   COMPLETED,
   /// The final attempt of a one-time job failed.
   FAILED,

@@ -13,10 +13,11 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// The recipient of notifications, and the request that it expects.
+/// The recipient of notifications, and the request format that the recipient expects.
 ///
-/// The log and the store hold a destination as [#text]. A plain destination is only its URL, as in
-/// release 1.0. Any other needs log format 18 and has form-encoded options before the URL:
+/// The log and the store hold a destination as [#text]. A *plain* destination receives CloudEvents
+/// without additional headers, and its text is just the URL, as in release 1.0. Other destinations
+/// need log format 18, and their text has form-encoded options before the URL:
 /// `format=slack&header:X-Team=billing https://…`.
 ///
 /// @param url an `http` or `https` URL, or [NoticeRule#NOBODY]

@@ -17,7 +17,8 @@ public enum NoticeFormat {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /// Returns whether a failure opens an alert that the recovery resolves.
+  /// Returns whether this format opens an alert when a job fails and resolves it when the job
+  /// recovers.
   public boolean opensAlerts() {
     return this == PAGERDUTY || this == ALERTMANAGER;
   }

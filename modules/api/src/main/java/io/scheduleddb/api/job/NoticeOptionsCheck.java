@@ -9,12 +9,14 @@ import org.jspecify.annotations.Nullable;
 
 /// Validates the options of a [NoticeDestination], for both the API and the server's settings.
 ///
-/// Each method throws an `IllegalArgumentException` whose message completes a sentence about the
-/// option. No message quotes a value that may be a credential.
+/// If a check fails, it throws an `IllegalArgumentException`. The message has no subject, so that
+/// the caller can put the option's name in front. No message quotes a value that may be a
+/// credential.
 public final class NoticeOptionsCheck {
   public static final int MAX_HEADERS = 16;
 
-  /// The limit for all names and values together. Every pending notice stores them.
+  /// The maximum total length of all header names and values. They are limited because every
+  /// pending notice stores a copy.
   public static final int MAX_HEADER_CHARACTERS = 4096;
 
   public static final int MAX_ROUTING_KEY_CHARACTERS = 255;
@@ -54,7 +56,8 @@ public final class NoticeOptionsCheck {
     }
   }
 
-  /// Checks that PagerDuty, and no other format, has a well-formed routing key.
+  /// Checks that a well-formed routing key is set if the format is PagerDuty, and that no key is
+  /// set for other formats.
   public static void routingKey(@Nullable String key, NoticeFormat format) {
     boolean required = format == NoticeFormat.PAGERDUTY;
     if (key == null) {

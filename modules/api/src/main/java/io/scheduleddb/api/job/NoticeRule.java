@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 /// Defines where and when notifications are sent.
 ///
 /// @param after the number of consecutive failures of a recurring job before a notification is sent
-/// @param destination the recipient, whose URL is [#NOBODY] to disable notifications; null to
-///   inherit the recipient
+/// @param destination the recipient, or null to inherit the recipient. A URL of [#NOBODY] disables
+///   notifications
 public record NoticeRule(int after, @Nullable NoticeDestination destination) {
   /// The URL value that disables notifications.
   public static final String NOBODY = "none";

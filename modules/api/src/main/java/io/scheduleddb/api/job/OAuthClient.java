@@ -11,9 +11,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The OAuth 2.0 client credentials (RFC 6749, section 4.4) with which calls get an access token.
+/// The OAuth 2.0 client credentials (RFC 6749, section 4.4) that are used to get an access token
+/// for a call.
 ///
-/// @param clientSecret a `{secret:NAME}` placeholder; the secret's value only in a call being made
+/// @param clientSecret a `{secret:NAME}` placeholder, which is replaced with the secret's value
+///     only while a call is being made
 /// @param scope space-separated scopes; empty for none
 /// @param audience the `audience` parameter, which Auth0 requires; empty for none
 /// @param resource the `resource` parameter (RFC 8707); empty for none
@@ -33,14 +35,14 @@ public record OAuthClient(
   public enum Authentication {
     /// In the `Authorization` header.
     BASIC,
-    /// In the form.
+    /// In the form-encoded request body.
     POST
   }
 
-  /// Returns the client for a call, or null if it sends no access token.
+  /// Returns the OAuth client to use for a call, or null if the call sends no access token.
   ///
-  /// A queue's client applies only to its origin, because anyone who can add a job to the queue
-  /// could otherwise have the token sent to their own receiver.
+  /// A queue's client is used only for calls to the client's `origin`. Otherwise, anyone who can
+  /// add a job to the queue could have the token sent to their own receiver.
   ///
   /// @param queue the settings of the job's queue, or null
   public static @Nullable OAuthClient of(Target target, @Nullable Queue queue) {
@@ -56,7 +58,7 @@ public record OAuthClient(
     return applies ? inherited : null;
   }
 
-  /// Returns whether `headers` contain the one that would carry the token.
+  /// Returns whether `headers` include `Authorization`, the header that would carry the token.
   public static boolean hasAuthorization(List<Target.Header> headers) {
     return headers.stream().anyMatch(header -> header.name().equalsIgnoreCase("Authorization"));
   }

@@ -16,8 +16,8 @@ public enum Outcome {
   SKIPPED,
   /// Not delivered because of the misfire policy.
   MISSED,
-  /// An at-most-once call may or may not have been made, because of a crash between the grant and
-  /// the recording of its result.
+  /// An at-most-once call may or may not have been made, because a node crashed after the slot was
+  /// granted and before the call's result was recorded.
   UNKNOWN;
 
   /// Returns the name used in the API.

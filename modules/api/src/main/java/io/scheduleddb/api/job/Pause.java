@@ -15,7 +15,8 @@ public record Pause(Instant until, @Nullable Misfire misfire) {
   /// The `until` of a pause that lasts until a user resumes the job.
   public static final Instant OPEN = FarFuture.PARKED;
 
-  /// The reason recorded for occurrences that were due during a pause and are not delivered.
+  /// The reason that is recorded when an occurrence isn't delivered because it was due during a
+  /// pause.
   public static final String REASON = "the job was paused";
 
   /// Returns whether the pause ends automatically.

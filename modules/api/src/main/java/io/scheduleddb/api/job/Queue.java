@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param rate the rate limit, or null for none
 /// @param concurrency the maximum number of calls in flight; 0 for no limit
-/// @param keyConcurrency the maximum number of jobs with the same key that run concurrently. It
-///   belongs to the queue so that jobs can't specify conflicting values.
+/// @param keyConcurrency the maximum number of jobs with the same key that run concurrently. This
+///   is a setting of the queue, so that jobs can't specify conflicting values.
 /// @param paused whether new calls are blocked until the queue is resumed
 /// @param reason the user's reason for the latest pause, or null
 /// @param signingSecret the name of the secret that signs its jobs' calls, or null

@@ -35,7 +35,8 @@ public record QueuePlacement(@Nullable String queue, int priority, @Nullable Str
     return queue != null && !NamespaceName.local(queue).isEmpty();
   }
 
-  /// Returns the name of the queue, or an empty string for no queue, which has its own set of keys.
+  /// Returns the name of the queue, or an empty string if the job has no queue. Concurrency keys
+  /// are scoped by this name, so jobs without a queue have their own set of keys.
   public String name() {
     return queue == null ? "" : queue;
   }

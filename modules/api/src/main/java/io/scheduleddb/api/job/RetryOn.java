@@ -61,8 +61,8 @@ public record RetryOn(List<String> causes) {
     return causes.stream().anyMatch(cause -> matches(cause, error, status));
   }
 
-  /// Returns whether the given failure is retried if the call carried an OAuth access token. The
-  /// default then includes 401, because the next attempt has a new token.
+  /// Returns whether the given failure is retried when the call carried an OAuth access token. For
+  /// such calls, the default causes also include 401, because the next attempt uses a new token.
   public boolean includesWithToken(ErrorType error, int status) {
     return includes(error, status)
         || (error == ErrorType.HTTP_ERROR && status == 401 && causes.contains(USUAL));

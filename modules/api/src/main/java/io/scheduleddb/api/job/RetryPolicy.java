@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 /// @param maxAttempts the total number of attempts, 1 to 100
 /// @param jitter whether the delay is chosen at random between zero and the backoff ("full
 ///   jitter"), so that calls that failed together aren't retried together
-/// @param maxAge no retry starts later than this after the scheduled time; null for no limit
+/// @param maxAge the maximum time from the scheduled time to the start of a retry; null for no
+///     limit
 /// @param on the failures to retry
 public record RetryPolicy(
     int maxAttempts,

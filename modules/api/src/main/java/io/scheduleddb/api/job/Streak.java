@@ -2,8 +2,8 @@ package io.scheduleddb.api.job;
 
 import org.jspecify.annotations.Nullable;
 
-/// The recent outcomes of a recurring job. It ignores occurrences that were skipped, cancelled, or
-/// missed in favor of a newer one.
+/// The recent outcomes of a recurring job. The streak ignores occurrences that were skipped or
+/// cancelled, and misfires that were dropped in favor of a newer occurrence.
 ///
 /// @param last the latest outcome that wasn't ignored; null if there has been none since the
 ///   cluster reached log format 12

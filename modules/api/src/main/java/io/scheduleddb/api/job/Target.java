@@ -56,10 +56,11 @@ public record Target(
 
   /// A request header.
   public record Header(String name, String value) {
-    /// Shown instead of a confidential value. It is never accepted as a value.
+    /// The placeholder that is shown instead of a confidential value. It is never accepted as
+    /// input.
     public static final String MASK = "********";
 
-    /// Substrings of the names of headers that carry credentials.
+    /// A header is assumed to carry a credential if its name contains one of these strings.
     private static final List<String> SENSITIVE =
         List.of(
             "auth",
@@ -74,11 +75,12 @@ public record Target(
             "jwt",
             "session");
 
-    /// The start of a value that is a credential under any header name.
+    /// Matches the start of a value that is a credential regardless of the header's name.
     private static final Pattern SCHEME = Pattern.compile("(?i)(bearer|basic) +\\S");
 
-    /// A part of a value that contains no credential, once its secret is replaced with `{}`: the
-    /// secret alone, or after a scheme or a name.
+    /// Matches a part of a header value that only refers to a secret, and so contains no
+    /// credential. The reference must first be replaced with `{}`. It may stand alone, or follow a
+    /// scheme or a name, as in `Bearer {}` or `token={}`.
     private static final Pattern REFERENCE =
         Pattern.compile(" *([A-Za-z-]+ +)?([\\w.-]+=)?\"?\\{}\"? *");
 
@@ -86,7 +88,8 @@ public record Target(
       Invariant.check(isClean(name) && isClean(value), "control character in header", name);
     }
 
-    /// Returns whether the value is likely to contain a credential. References to secrets don't.
+    /// Returns whether the value is likely to contain a credential. A reference to a stored secret
+    /// doesn't count as a credential.
     public boolean isConfidential() {
       String lower = name.toLowerCase(Locale.ROOT);
       return (SENSITIVE.stream().anyMatch(lower::contains) || SCHEME.matcher(value).lookingAt())

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// @param peer the peer ID of this node
 /// @param leader the peer ID of the leader, or null if there is none
 /// @param term the current Raft term
-/// @param content the latest digest of this node's content; null before the first
+/// @param content the latest digest of this node's content; null until the first digest is computed
 /// @param trouble why this node is unhealthy, or null if it is healthy
 /// @param hasLeaderContact whether this node leads or has reached a leader recently; stays true
 ///   during an ordinary election
@@ -70,7 +70,7 @@ public record ClusterView(
     members = List.copyOf(members);
   }
 
-  /// Creates the view of a node that has contact with the leader whenever it knows one.
+  /// Creates a view in which `hasLeaderContact` is true if `leader` is not null.
   public ClusterView(
       String node,
       String peer,

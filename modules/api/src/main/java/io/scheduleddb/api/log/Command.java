@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /// A command in the replicated log. The proposer computes everything that depends on a clock, a
 /// random source or time zone rules, so applying a command is deterministic.
 public sealed interface Command {
-  /// The maximum encoded size of a command. It shares a log entry with up to 1 MB of other
+  /// The maximum encoded size of a command. A command shares a log entry with up to 1 MB of other
   /// commands, and an entry must stay below 4 MB.
   int MAX_BYTES = (3 << 20) - (64 << 10);
 
@@ -44,8 +44,8 @@ public sealed interface Command {
   /// Stores a job and its first slot entry.
   ///
   /// @param firstDue the scheduled time of the first occurrence
-  /// @param fingerprint a digest of the request, if the client can repeat it safely because it has
-  ///   an ID or an idempotency key
+  /// @param fingerprint a digest of the request. Set only if the request has a job ID or an
+  ///   idempotency key, which makes it safe to repeat
   /// @param idempotencyKey the client's key, or null
   /// @param trace the span of the client's request, or null; ignored by nodes that predate tracing
   record CreateJob(
@@ -84,15 +84,17 @@ public sealed interface Command {
   /// [CreateJob]. Attempts in flight finish under the old spec; all later ones use the new spec.
   ///
   /// If the scheduled times are unchanged, the job continues as before. Otherwise the old schedule
-  /// applies up to `from` and the new one after it: occurrences due by then keep their entries, and
-  /// the pending occurrence is replaced by one at `job.firstDue()`.
+  /// applies up to `from`, and the new schedule applies afterward. Occurrences that are due by
+  /// `from` keep their slot entries, and the pending occurrence is replaced by one at
+  /// `job.firstDue()`.
   ///
   /// @param from the time up to which the proposer evaluated the old schedule; a recurring job's
   ///   `firstDue` is later
   /// @param inFlight as in [CancelJob]
   /// @param due times of the old schedule up to `from` that must be delivered, but were never
   ///   scheduled because no node was delivering
-  /// @param missed like `due`, but dropped by the misfire policy
+  /// @param missed times of the old schedule that were never scheduled either, but that the misfire
+  ///     policy drops
   record ReplaceJob(
       CreateJob job, Instant from, List<Instant> inFlight, List<Instant> due, List<Instant> missed)
       implements Client {
@@ -136,8 +138,8 @@ public sealed interface Command {
   /// Deletes a job and its history.
   record DeleteJob(JobId id) implements Client {}
 
-  /// Pauses a job. The pending occurrence loses its entry, but one that has started continues.
-  /// `inFlight` is as in [CancelJob].
+  /// Pauses a job. The slot entry of the pending occurrence is removed, but an occurrence that has
+  /// already started continues. `inFlight` is as in [CancelJob].
   ///
   /// @param pause when and how the job resumes automatically; null to wait for a user
   record PauseJob(JobId id, @Nullable String reason, List<Instant> inFlight, @Nullable Pause pause)
@@ -152,21 +154,21 @@ public sealed interface Command {
     }
   }
 
-  /// Resumes a job at `nextDue` without recording the scheduled times during the pause. Used by
-  /// versions that predate [EndPause].
+  /// Resumes a job at `nextDue`, without recording the scheduled times that fell within the pause.
+  /// Used by versions that predate [EndPause].
   record ResumeJob(JobId id, Instant nextDue) implements Client {}
 
   /// Resumes a paused job from where it stopped.
   ///
   /// @param until if set, the command applies only if the pause was due to end at this time
-  /// @param misfire the policy for scheduled times during the pause; null for the pause's policy,
-  ///   or the default
+  /// @param misfire the policy for scheduled times during the pause. If null, the pause's own
+  ///   policy applies, or the default if the pause has none
   record EndPause(
       JobId id, @Nullable Instant until, @Nullable Misfire misfire, @Nullable String reason)
       implements Client {}
 
-  /// Records scheduled times of a paused job as missed, and advances the job to `nextDue`. The job
-  /// must currently be at the first of those times.
+  /// Records the `missed` scheduled times of a paused job as missed, and advances the job to
+  /// `nextDue`. The job's current `nextDue` must be the first of the missed times.
   record PassPause(JobId id, List<Instant> missed, Instant nextDue) implements Client {
     public PassPause {
       missed = List.copyOf(missed);
@@ -176,8 +178,8 @@ public sealed interface Command {
   /// Runs a job now, regardless of its schedule. For a one-time job that is still pending, this
   /// replaces its scheduled occurrence.
   ///
-  /// @param at the scheduled time for the occurrence; if it is taken, the next free millisecond is
-  ///   used
+  /// @param at the scheduled time for the occurrence. If the job already has an occurrence at that
+  ///   time, the next free millisecond is used
   /// @param overlap overrides the job's overlap policy; null to use the job's
   /// @param inFlight as in [CancelJob]
   record TriggerJob(
@@ -218,7 +220,8 @@ public sealed interface Command {
       JobId id, Instant due, @Nullable String reason, @Nullable IdempotencyKey key)
       implements Client {}
 
-  /// Redelivers the given occurrences, except where the occurrence or its job has changed since.
+  /// Redelivers the given occurrences. An occurrence is left out if it or its job has changed since
+  /// the list was read.
   record RedeliverOccurrences(List<Recorded> occurrences, @Nullable String reason)
       implements Client {
     public RedeliverOccurrences {
@@ -258,8 +261,9 @@ public sealed interface Command {
   /// Removes the grant of a slot that has ended and is empty.
   record CloseSlot(long slot, long epoch) implements Command {}
 
-  /// Releases the grants of `epoch`. Their holder starts no further calls. It has recorded all of
-  /// its attempts except those described by `inFlight`, so only those become uncertain.
+  /// Releases the grants of `epoch`. The node that held them starts no further calls. That node has
+  /// recorded all of its attempts except those described by `inFlight`, so only those attempts
+  /// become uncertain.
   record ReleaseGrants(long epoch, List<InFlight> inFlight) implements Command {
     public ReleaseGrants {
       inFlight = List.copyOf(inFlight);
@@ -269,8 +273,8 @@ public sealed interface Command {
   /// The attempts in `slot` that were planned up to `until` may not have been recorded yet.
   record InFlight(long slot, Instant until) {}
 
-  /// Schedules the next occurrence of a recurring job when the one at `due` starts. `nextDue` is
-  /// null if there is none.
+  /// Schedules the next occurrence of a recurring job when the occurrence at `due` starts.
+  /// `nextDue` is null if the job has no next occurrence.
   record AdvanceJob(long job, Instant due, @Nullable Instant nextDue) implements Command {}
 
   /// Sets the limits of a queue.
@@ -291,8 +295,8 @@ public sealed interface Command {
   /// @param nextDue the job's next scheduled time, used if the attempt has to wait
   record LineUp(SlotEntry entry, long fence, @Nullable Instant nextDue) implements Command {}
 
-  /// Admits the waiting occurrences that a queue now allows, after its limits changed or its rate
-  /// permits another start.
+  /// Admits the waiting occurrences that a queue now has room for, because its limits have changed
+  /// or its rate limit permits another start.
   record Proceed(String queue) implements Command {}
 
   /// Moves a job's next occurrence from `expected` to `nextDue`, because one of its calendars has
@@ -300,7 +304,7 @@ public sealed interface Command {
   /// `expected` and that occurrence can't have started. `inFlight` is as in [CancelJob].
   ///
   /// @param expected null if the job has no next occurrence
-  /// @param nextDue null if it no longer has one
+  /// @param nextDue null if the job no longer has a next occurrence
   record RescheduleJob(
       JobId id, @Nullable Instant expected, @Nullable Instant nextDue, List<Instant> inFlight)
       implements Client {
@@ -311,7 +315,7 @@ public sealed interface Command {
 
   /// Creates or replaces a calendar.
   ///
-  /// @param exclusions with rules in canonical form
+  /// @param exclusions the excluded times, with recurrence rules in canonical form
   record PutCalendar(String name, Exclusions exclusions, @Nullable String description)
       implements Client {}
 
@@ -320,7 +324,7 @@ public sealed interface Command {
 
   /// Applies `command`, whose scheduled times were computed from the calendars as of log index
   /// `index`. If any calendar has changed since, the job is marked for rescheduling. In `log.proto`
-  /// and in traces, this command is named `CalendarChecked`.
+  /// and in traces, this command is named `Reckoned`.
   record CalendarChecked(long index, Command command) implements Command {
     public CalendarChecked {
       Invariant.check(!(command instanceof CalendarChecked), "nested calendar check", index);
@@ -332,9 +336,9 @@ public sealed interface Command {
     }
   }
 
-  /// Marks the jobs that use a calendar as rescheduled: those up to job number `through`, or all if
-  /// it is null. Applies only if the calendar still has this revision and no later progress was
-  /// recorded.
+  /// Records progress in rescheduling the jobs that use a calendar. Jobs with a number up to
+  /// `through` are marked as rescheduled, or all jobs if `through` is null. Applies only if the
+  /// calendar still has this revision and no later progress was recorded.
   record FollowCalendar(String calendar, long revision, @Nullable Long through)
       implements Command {}
 
@@ -347,7 +351,7 @@ public sealed interface Command {
 
   /// Deletes a namespace: immediately if it is empty, otherwise incrementally.
   ///
-  /// @param whole whether to delete it, with all of its content, even if it has jobs
+  /// @param whole whether to delete the namespace and all of its content even if it still has jobs
   record DeleteNamespace(NamespaceName name, boolean whole) implements Client {}
 
   /// Stores a new API key.
@@ -420,7 +424,7 @@ public sealed interface Command {
       jobs = List.copyOf(jobs);
     }
 
-    /// Stores the jobs within the quota of their namespace.
+    /// Creates a command whose jobs are subject to the quota of their namespace.
     public SendNotices(Notice.Place last, List<CreateJob> jobs) {
       this(last, jobs, false);
     }
@@ -439,8 +443,8 @@ public sealed interface Command {
   /// Ends occurrences without an attempt, as skipped, missed, cancelled or unknown.
   ///
   /// @param fence the fence of the grant under which this was decided; the command applies only
-  ///   while the slot has that grant. It is 0 in entries from earlier versions, which didn't record
-  ///   it.
+  ///   while the slot has that grant. The value is 0 in log entries from earlier versions, which
+  ///   didn't record the fence.
   /// @param entry the entry of the first occurrence
   /// @param others further scheduled times of the job that never got an entry, in order
   /// @param nextDue the next scheduled time; null if there is none, or if the job has already
@@ -458,8 +462,9 @@ public sealed interface Command {
     }
   }
 
-  /// Applies the overlap policy `queue`: the occurrence waits for the earlier open one to end. If
-  /// another occurrence is already waiting, this one is recorded as skipped.
+  /// Applies the overlap policy `queue`: the occurrence waits until the job's earlier open
+  /// occurrence has ended. If another occurrence is already waiting, the new one is recorded as
+  /// skipped.
   ///
   /// @param fence as in [SkipOccurrences], but never 0
   /// @param reason the reason to record if it is skipped

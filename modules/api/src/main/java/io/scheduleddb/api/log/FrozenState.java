@@ -8,9 +8,10 @@ public interface FrozenState extends AutoCloseable {
   /// a mixed-version cluster, equivalent replicas can have different schemas and digests.
   int schema();
 
-  /// Returns a hexadecimal digest of the replicated content. It is identical on every replica with
-  /// this position and [#schema]. If it contains a hyphen, the part before it is also identical
-  /// across schemas. Takes time proportional to the size of the store. Not thread-safe.
+  /// Returns a hexadecimal digest of the replicated content. The digest is identical on every
+  /// replica with this position and [#schema]. If the digest contains a hyphen, the part before the
+  /// hyphen is identical even on replicas with different schemas. Takes time proportional to the
+  /// size of the store. Not thread-safe.
   String hash();
 
   /// Reads all content and throws a `StorageException` if any of it is damaged. Takes time

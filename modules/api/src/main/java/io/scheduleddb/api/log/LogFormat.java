@@ -13,8 +13,9 @@ import io.scheduleddb.api.secret.SecretText;
 ///
 /// Each version reads all formats up to its own [#NEWEST]. A cluster writes the newest format that
 /// all of its members can read. That format rises automatically when the last member is upgraded,
-/// and never falls. Until then, commands that need a higher format are rejected, because a node
-/// stops on an unknown command, and diverges from the other replicas if it ignores a field.
+/// and never falls. Commands that need a higher format than the cluster's are rejected, because an
+/// older node would stop on an unknown command, or would ignore an unknown field and diverge from
+/// the other replicas.
 ///
 /// | Format | Changes |
 /// |---|---|
@@ -36,9 +37,10 @@ import io.scheduleddb.api.secret.SecretText;
 /// | 17 | a reopened occurrence gets no outcome when the schedule skips over it |
 /// | 18 | release 1.1: retrying now; the cluster-wide delivery pause; a rotation keeps all earlier secrets and tokens that are still valid; byte quotas, per-namespace counts and notices at a quota; early purging; commands tied to the job that was read; a fence per call; overlap policies for one-time jobs; formats and headers of notifications, and notification rules of namespaces; `payload_base64`; OAuth client credentials |
 ///
-/// Every addition to `log.proto`, and every change to the effect of a command, needs a format. A
-/// release closes the newest format; until then, all changes share it. The number appears here and
-/// as `since` in `log.proto`, and tests compare the two.
+/// Every addition to `log.proto`, and every change to the effect of a command, must be assigned to
+/// a format. All changes between two releases share the newest format, which is frozen by the next
+/// release. The format number appears here and as `since` in `log.proto`, and tests compare the
+/// two.
 public final class LogFormat {
   /// The format assumed for nodes that don't report one.
   public static final int FIRST = 2;
@@ -57,8 +59,8 @@ public final class LogFormat {
               ? Math.max(of(record.entry()), of(record.verdict()))
               : 6;
       case Command.SkipOccurrences skip -> of(skip.entry());
-      // An unchanged due time marks a job with an unknown time zone; see `UnknownZones` in the
-      // scheduler.
+      // If `nextDue` equals `due`, the command marks a job whose time zone is unknown; see
+      // `UnknownZones` in the scheduler.
       case Command.AdvanceJob advance -> advance.due().equals(advance.nextDue()) ? 3 : FIRST;
       case Command.CancelJob _,
           Command.DeleteJob _,

@@ -4,9 +4,9 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /// Port for changing the cluster's membership, implemented by the replicator. Every method blocks
-/// and works only on the leader. On other nodes, or during another change, it throws a
-/// `ProblemException` of kind `UNAVAILABLE`. Use [Replicator#view] to find out whether such a
-/// failed change took effect.
+/// and works only on the leader. On other nodes, or while another change is in progress, a method
+/// throws a `ProblemException` of kind `UNAVAILABLE`. After such a failure, use [Replicator#view]
+/// to find out whether the change took effect.
 public interface Membership {
 
   /// The maximum number of voters. Additional members are listeners.

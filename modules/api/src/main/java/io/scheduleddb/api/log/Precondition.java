@@ -39,7 +39,7 @@ public sealed interface Precondition {
     return this instanceof SameJob ? this : new SameJob(job.number(), this);
   }
 
-  /// Returns the error for a `job` that doesn't meet this precondition, or null if it does.
+  /// Returns the error to report if `job` doesn't meet this precondition, or null if it does.
   ///
   /// @param job null if the id isn't in use
   default @Nullable Problem violation(JobId id, @Nullable Job job) {

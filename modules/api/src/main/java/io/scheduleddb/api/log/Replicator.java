@@ -25,9 +25,10 @@ public interface Replicator extends AutoCloseable {
   /// a `ProblemException` of kind `UNAVAILABLE` after `timeout`.
   CompletableFuture<Long> reached(long index, Duration timeout);
 
-  /// Returns whether this node may start a delivery now: it is the leader, and a majority confirmed
-  /// that within the fence window. A new leader waits for that window before it takes over. Cheap
-  /// and thread-safe; called immediately before each start.
+  /// Returns whether this node may start a delivery now. That requires that it is the leader, and
+  /// that a majority has confirmed its leadership within the fence window. A new leader waits for
+  /// that window to pass before it takes over. Cheap and thread-safe; called immediately before
+  /// each delivery starts.
   boolean mayDeliver();
 
   /// Returns whether any voter's disk is under pressure. Only the leader knows about other nodes.

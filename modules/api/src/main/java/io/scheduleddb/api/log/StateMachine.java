@@ -30,7 +30,8 @@ public interface StateMachine {
   /// fatal to the node.
   List<List<Reply>> apply(List<LogEntry> entries);
 
-  /// Called when this node has become the leader in `term` and has applied all earlier terms.
+  /// Called when this node has become the leader in `term` and has applied all entries of earlier
+  /// terms.
   void leading(long term);
 
   /// Called when this node is no longer the leader. May be called repeatedly, on any thread.

@@ -7,7 +7,8 @@ import java.time.Instant;
 /// A namespace and its settings.
 ///
 /// @param deleting whether the namespace and its content are being deleted
-/// @param notices the notification rules for jobs that have none, neither their own nor a queue's
+/// @param notices the notification rules for jobs that neither have their own rules nor inherit any
+///     from a queue
 public record Namespace(
     NamespaceName name,
     Quota quota,

@@ -8,8 +8,8 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /// Limits how many permits of a shared resource each tenant holds at once. A tenant that is over
-/// its share waits in its own queue, and so doesn't delay others. Thread-safe; keeps state only for
-/// tenants that hold permits or wait.
+/// its share waits in its own queue, and so doesn't delay others. Thread-safe. State is kept only
+/// for tenants that are holding or waiting for permits.
 public final class TenantShares {
   private final int share;
   private final Map<String, Account> accounts = new ConcurrentHashMap<>();

@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 
 /// How much a namespace stores, in the logical bytes of [StoredSize].
 ///
-/// @param bytes by kind; a kind without content is left out
+/// @param bytes the size of each kind of data; kinds with a size of zero are omitted
 public record Usage(Map<Kind, Long> bytes) {
   /// The usage of an empty namespace.
   public static final Usage NONE = new Usage(Map.of());
@@ -40,7 +40,7 @@ public record Usage(Map<Kind, Long> bytes) {
     return bytes.getOrDefault(kind, 0L);
   }
 
-  /// Returns the bytes of all kinds, which `max_bytes` limits.
+  /// Returns the total size of all kinds of data. This is the value that `max_bytes` limits.
   public long total() {
     long total = 0;
     for (long each : bytes.values()) {

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 /// A named set of exclusions that jobs can share.
 ///
 /// @param name a [ResourceName], qualified with its namespace
-/// @param revision the index of the log entry that last changed it, so it increases even if the
-///   calendar is deleted and recreated
+/// @param revision the index of the log entry that last changed the calendar. It keeps increasing
+///   even if the calendar is deleted and recreated
 public record Calendar(
     String name,
     Exclusions exclusions,

@@ -7,7 +7,8 @@ public record DstRules(Gap gap, Overlap overlap) {
 
   /// How to handle local times that don't exist because the clock moves forward.
   public enum Gap {
-    /// Run once at the moment of the transition, however many times were skipped.
+    /// Run once at the moment of the transition, even if the transition skips several scheduled
+    /// times.
     RUN_AFTER,
     /// Don't run.
     SKIP
@@ -15,8 +16,9 @@ public record DstRules(Gap gap, Overlap overlap) {
 
   /// How to handle local times that occur twice because the clock moves back.
   public enum Overlap {
-    /// Unspecified. Means [#TWICE] for a `unix` cron expression whose hour field begins with `*`,
-    /// since it is meant to run continuously, and [#ONCE] otherwise.
+    /// The job doesn't specify a rule. This means [#TWICE] for a `unix` cron expression whose hour
+    /// field begins with `*`, because such a job is meant to run around the clock. For other
+    /// schedules it means [#ONCE].
     UNSPECIFIED,
     /// Run only the first time.
     ONCE,

@@ -31,7 +31,8 @@ public record Exclusions(
     List<Hours> hours,
     List<Period> periods,
     List<Rule> rules) {
-  /// The `zone` value that means the time zone of each job. Valid only in a [Calendar].
+  /// A special `zone` value: the exclusions are evaluated in the time zone of each job that uses
+  /// them. Valid only in a [Calendar].
   public static final String JOB_ZONE = "job";
 
   /// The approximate length of a date, time range or period as text.
@@ -55,9 +56,9 @@ public record Exclusions(
   /// @param start its `DTSTART`, in whole seconds
   /// @param length the duration of each range
   /// @param zone the rule's time zone; null to use that of the exclusions
-  /// @param end the last start, if the rule has a local `UNTIL` or a `COUNT`; null if it has no end
-  ///   or an `UNTIL` in UTC
-  /// @param except the starts to omit
+  /// @param end the start of the last range, if the rule has a local `UNTIL` or a `COUNT`; null if
+  ///   the rule is endless or its `UNTIL` is in UTC
+  /// @param except the start times of the ranges to omit
   public record Rule(
       String rrule,
       LocalDateTime start,

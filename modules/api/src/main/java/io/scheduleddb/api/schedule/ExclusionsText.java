@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The text format of [Exclusions] in the log and the store. Each kind of exclusion, and each rule,
 /// has a line that starts with a keyword. Equal exclusions have equal text. An unknown keyword is
-/// an error, because ignoring it would deliver at excluded times.
+/// an error, because ignoring the line would cause calls at excluded times.
 ///
 /// ```
 /// zone Europe/Berlin

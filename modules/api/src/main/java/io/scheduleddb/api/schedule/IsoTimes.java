@@ -6,8 +6,8 @@ import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 
 /// Parses the usual forms of stored dates and times without `DateTimeFormatter`, which is many
-/// times slower. A calendar can have tens of thousands of them. All other forms go to the JDK's
-/// parser.
+/// times slower. Speed matters because a calendar can have tens of thousands of dates. All other
+/// forms go to the JDK's parser.
 final class IsoTimes {
   private static final String DATE = "0000-00-00";
   private static final String MINUTES = "0000-00-00T00:00";

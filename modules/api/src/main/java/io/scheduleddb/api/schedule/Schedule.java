@@ -63,8 +63,8 @@ public sealed interface Schedule {
   /// canonical form.
   ///
   /// @param anchor the rule's start (`DTSTART`), in whole seconds
-  /// @param end the last local time, if the rule has a local `UNTIL` or a `COUNT` (which only the
-  ///   proposer evaluates); null if it has no end or an `UNTIL` in UTC
+  /// @param end the last local time, if the rule has a local `UNTIL` or a `COUNT`; null if the rule
+  ///   is endless or its `UNTIL` is in UTC. Only the proposer evaluates `COUNT`
   record Recurrence(String rule, Instant anchor, String zone, @Nullable LocalDateTime end)
       implements Schedule {
     public Recurrence {

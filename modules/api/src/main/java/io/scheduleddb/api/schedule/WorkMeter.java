@@ -5,9 +5,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Counts the work of schedule calculations, whose cost depends on user input.
 ///
-/// Every such loop reports to the meter of its thread. The unit is a *step*, roughly the cost of
-/// testing one date against one rule (some 25 ns). A meter may block to slow a calculation down, or
-/// throw to abort it. It never changes a result.
+/// Every loop in such a calculation reports its work to the current thread's meter. The unit is a
+/// *step*, roughly the cost of testing one date against one rule (about 25 ns). A meter may block
+/// to slow a calculation down, or throw to abort it. A meter never changes a result.
 @FunctionalInterface
 public interface WorkMeter {
   /// Counts nothing.
@@ -22,7 +22,8 @@ public interface WorkMeter {
   /// Announces that a calendar is about to be read from the store, at a cost that isn't known yet.
   default void loading() {}
 
-  /// Records that the calculation now holds a calendar of this size that it read from the store.
+  /// Records that the calculation has read a calendar of `bytes` bytes from the store and now holds
+  /// it in memory.
   default void loaded(long bytes) {}
 
   /// Returns the meter of the current thread, or [#NONE].

@@ -8,10 +8,10 @@ import java.util.concurrent.locks.LockSupport;
 /// Shares CPU time between long schedule calculations. Thread-safe.
 ///
 /// Virtual threads aren't preempted, so a long calculation would delay the calls and requests that
-/// share its carrier thread. To prevent that, a calculation pauses after every [#SLICE_STEPS]
-/// steps, called a *slice*. The pauses of all threads happen one after another, with namespaces
-/// taking turns. All calculations together therefore get at most one slice per pause, about half of
-/// a CPU, however many there are.
+/// share its carrier thread. To prevent that, a calculation pauses after each *slice* of
+/// [#SLICE_STEPS] steps. The pauses of all threads happen one after another, with namespaces taking
+/// turns. However many calculations are running, together they therefore get at most one slice per
+/// pause, which is about half of a CPU.
 public final class WorkPacer {
   /// The length of a slice, which is about half a millisecond of work. Ordinary calculations end
   /// within their first slice.

@@ -35,7 +35,8 @@ public sealed interface FieldType<T> {
     }
   }
 
-  /// A boolean with a keyword for each value.
+  /// A boolean that is written as a keyword. The components `yes` and `no` are the keywords for
+  /// true and false.
   record Flag(String yes, String no) implements FieldType<Boolean> {}
 
   record Whole(long min, long max) implements FieldType<Long> {}

@@ -24,8 +24,8 @@ public final class JobField<T> {
 
   /// The field's location in the protobuf encoding.
   ///
-  /// @param required whether every job has a value, in which case a zero value is omitted when
-  ///   writing and assumed when reading
+  /// @param required whether every job has a value. If so, a zero value isn't written, and a
+  ///   missing field is read as zero
   /// @param since the first log format that has the field
   record Place(JobPart part, int number, boolean required, int since) {}
 
@@ -56,7 +56,8 @@ public final class JobField<T> {
     return group;
   }
 
-  /// Returns the default value, or an empty string if there is none or the description explains it.
+  /// Returns the default value, or an empty string if there is no default or if the field's
+  /// description explains it.
   public String standard() {
     return standard;
   }
@@ -66,7 +67,8 @@ public final class JobField<T> {
     return text;
   }
 
-  /// Returns additional documentation for the field in responses, which is usually empty.
+  /// Returns extra documentation that applies to the field only in responses. Most fields have
+  /// none, so the result is usually empty.
   public String reply() {
     return reply;
   }
@@ -129,13 +131,13 @@ public final class JobField<T> {
       return this;
     }
 
-    /// Stores the field as one that every job has.
+    /// Declares where the field is encoded, and that every job has a value for it.
     Row<T> required(JobPart part, int number, int since) {
       place = new Place(part, number, true, since);
       return this;
     }
 
-    /// Stores the field as one that a job may omit.
+    /// Declares where the field is encoded, and that a job may omit it.
     Row<T> optional(JobPart part, int number, int since) {
       place = new Place(part, number, false, since);
       return this;

@@ -29,9 +29,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The single definition of every job field: its type, its description, and its location in a
-/// [JobSpec] and in the protobuf encoding. All readers and writers of jobs use these rows.
-/// `scripts/test -Dgolden.update` also generates the matching parts of `log.proto`, the OpenAPI
-/// file and `docs/job-fields.md` from them.
+/// [JobSpec] and in the protobuf encoding. All readers and writers of jobs use these definitions.
+/// `scripts/test -Dgolden.update` also uses them to generate the matching parts of `log.proto`, the
+/// OpenAPI file and `docs/job-fields.md`.
 ///
 /// Responses list the fields in this order. A field's protobuf number must never change. Fields
 /// that define a [Schedule] have no number here, because [ScheduleCodec] encodes them.
@@ -42,8 +42,8 @@ public final class JobSchema {
   public static final String RETRIES = "retry";
 
   /// The read-only fields of a response. `PUT` ignores them, so that it accepts the output of
-  /// `GET`. Creating a job with them is rejected, because the job would run regardless of their
-  /// values.
+  /// `GET`. A request to create a job is rejected if it contains them, because the job would run
+  /// regardless of their values.
   public static final Set<String> SHOWN =
       Set.of(
           "namespace",

@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 /// Encodes a job for the log and the store, as the `JobSpec` message of `log.proto`. Fields are
 /// written in numerical order, so equal jobs have equal bytes.
 public final class JobSpecCodec {
-  /// The field number of `Target.uncalled`. This flag is written whenever the URL is empty, so that
-  /// the log entry shows explicitly that it requires support for jobs without a URL.
+  /// The field number of `Target.uncalled`. This flag is written whenever the URL is empty. It
+  /// states explicitly that applying the log entry requires support for jobs without a URL.
   private static final int UNCALLED = 7;
 
   private static final Map<JobPart, Message> MESSAGES = new EnumMap<>(JobPart.class);
@@ -102,8 +102,8 @@ public final class JobSpecCodec {
     }
   }
 
-  /// The casts are safe because `value` has the field's type, which the compiler can't infer from a
-  /// pattern.
+  /// Writes one value. The casts are safe because `value` has the field's type, although the
+  /// compiler can't infer that from the `switch` patterns.
   @SuppressWarnings("unchecked")
   private static void write(ProtoWriter out, Place place, FieldType<?> type, Object value) {
     int number = place.number();
@@ -285,7 +285,7 @@ public final class JobSpecCodec {
     }
   }
 
-  /// The value of a required field that the encoding omitted.
+  /// The zero value that a required field gets when the encoding omits the field.
   private record ZeroValue<T>(JobField<T> field, T zero) {
     @SuppressWarnings("unchecked")
     static <T> ZeroValue<T> of(JobField<T> field) {

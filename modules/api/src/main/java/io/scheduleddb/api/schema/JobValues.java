@@ -22,8 +22,8 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The values of a job's fields, with null for unset fields. Not thread-safe: one thread fills it,
-/// after which it is only read.
+/// The values of a job's fields, with null for unset fields. Not thread-safe: one thread sets the
+/// values, and afterward they are only read.
 public final class JobValues {
   private final @Nullable Object[] values;
 

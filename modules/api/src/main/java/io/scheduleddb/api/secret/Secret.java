@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /// A stored secret. Its values can be decrypted only with the nodes' key.
 ///
-/// @param values newest first; the others keep signing calls for a while after a rotation
+/// @param values the encrypted values, newest first. After a rotation, the older values keep
+///     signing calls for a while
 public record Secret(String name, List<Sealed> values, Instant createdAt, Instant updatedAt) {
   /// The maximum length of a value, in characters.
   public static final int MAX_LENGTH = 4_096;
@@ -47,7 +48,8 @@ public record Secret(String name, List<Sealed> values, Instant createdAt, Instan
     return with(sealed, List.of(values.getFirst().expiringBy(end)), now);
   }
 
-  /// Returns this secret with the value `sealed`, followed by the `previous` values still valid.
+  /// Returns a copy whose values are `sealed`, followed by those of `previous` that are still valid
+  /// at `now`.
   public Secret with(String sealed, List<Sealed> previous, Instant now) {
     Stream<Sealed> valid = previous.stream().filter(value -> value.isValid(now));
     List<Sealed> all =

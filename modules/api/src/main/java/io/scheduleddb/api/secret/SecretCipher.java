@@ -39,15 +39,16 @@ public interface SecretCipher {
   /// @throws ProblemException if this node doesn't have the key that encrypted it
   String open(String name, String sealed);
 
-  /// Returns the cipher with which to store the secret `name`, so that the other nodes can decrypt
-  /// it. May block.
+  /// Returns the cipher to use for storing the secret `name`, chosen so that the other nodes can
+  /// decrypt the value. May block.
   ///
   /// @throws ProblemException if another node would be unable to decrypt it
   default SecretCipher forStorage(String name) {
     return this;
   }
 
-  /// Returns whether this node has the key that a value was encrypted with. Doesn't decrypt it.
+  /// Returns whether this node has the key that a value was encrypted with. Doesn't decrypt the
+  /// value.
   default boolean canOpen(String sealed) {
     return true;
   }

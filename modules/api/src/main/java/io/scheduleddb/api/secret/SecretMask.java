@@ -5,13 +5,13 @@ import java.util.BitSet;
 import java.util.HexFormat;
 import java.util.List;
 
-/// Masks secrets in a response or an error message. It finds them verbatim, URL-encoded or
-/// JSON-escaped, and when the text was truncated in the middle of one.
+/// Masks secrets in a response or an error message. A secret is found whether it appears verbatim,
+/// URL-encoded or JSON-escaped, and even if the text was truncated in the middle of the secret.
 public final class SecretMask {
   private static final String HIDDEN = "***";
 
-  /// The shortest match that is masked. Masking shorter ones would garble responses, and they
-  /// reveal too little to help guess a secret.
+  /// The minimum length of a match that is masked. Masking shorter matches would garble responses,
+  /// and such matches reveal too little to help guess a secret.
   private static final int MIN_MATCH_LENGTH = 4;
 
   private static final HexFormat PERCENT_ENCODED = HexFormat.of().withPrefix("%");
@@ -37,7 +37,8 @@ public final class SecretMask {
     return shown.append(text, from, text.length()).toString();
   }
 
-  /// Returns the end of the secret that begins at `start`, or `start` if it doesn't begin there.
+  /// If `secret` appears in `text` at `start`, returns the index after the match. Otherwise returns
+  /// `start`.
   private static int end(String text, int start, int[] secret, boolean escaped) {
     int at = start;
     int found = 0;
@@ -51,8 +52,8 @@ public final class SecretMask {
     return found < MIN_MATCH_LENGTH ? start : at;
   }
 
-  /// Returns the length of the possibly truncated escape of `character` at `at`, or 0 if there is
-  /// none.
+  /// Returns the length of the escape sequence for `character` that starts at index `at`, or 0 if
+  /// there is none. The sequence may be cut off by the end of `text`.
   private static int escapeLength(String text, int at, int character) {
     String escape =
         switch (text.charAt(at)) {

@@ -21,7 +21,8 @@ public final class SigningSecretText {
         .decode(secret.startsWith(PREFIX) ? secret.substring(PREFIX.length()) : secret);
   }
 
-  /// Returns what is wrong with `secret`, as the predicate of a sentence, or null if nothing is.
+  /// Returns what is wrong with `secret`, or null if it is valid. The text has no subject ("isn't
+  /// base64"), so that the caller can put the secret's name in front.
   public static @Nullable String defect(String secret) {
     try {
       return key(secret).length < MIN_BYTES

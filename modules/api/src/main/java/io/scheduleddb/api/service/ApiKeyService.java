@@ -23,8 +23,8 @@ public interface ApiKeyService {
   /// @param overlap how long the previous token stays valid
   Issued rotate(String id, Duration overlap);
 
-  /// Deletes a key. Another node rejects it as soon as it has applied the deletion, so a request
-  /// must authenticate again after its node has caught up.
+  /// Deletes a key. Other nodes reject the key only once they have applied the deletion, so a
+  /// request must be authenticated again after its node has caught up with the log.
   void delete(String id);
 
   ApiKey key(String id, Consistency consistency);
@@ -32,7 +32,7 @@ public interface ApiKeyService {
   /// Returns the keys after `after`, ordered by ID.
   Page<ApiKey> keys(String after, int limit, Consistency consistency);
 
-  /// Returns the keys that belong to one namespace, in the same order.
+  /// Returns the keys after `after` that belong to the namespace `owner`, ordered by ID.
   Page<ApiKey> keys(NamespaceName owner, String after, int limit, Consistency consistency);
 
   /// Returns the key for which `token` is valid, or null.

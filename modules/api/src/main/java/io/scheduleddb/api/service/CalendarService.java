@@ -22,7 +22,8 @@ public interface CalendarService {
   Calendar preview(String name, Exclusions exclusions, @Nullable String description, Instant now);
 
   /// Returns up to `limit` start times of a rule, in order, from `from` (inclusive) to `to`
-  /// (exclusive). Computed locally. For importers that must expand a rule before they can store it.
+  /// (exclusive). The times are computed locally. Used by importers that must expand a rule before
+  /// they can store it.
   ///
   /// @throws IllegalArgumentException if the rule is invalid, with a message for the user
   List<LocalDateTime> beginnings(

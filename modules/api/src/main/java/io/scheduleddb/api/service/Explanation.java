@@ -33,8 +33,8 @@ public record Explanation(
     reasons = List.copyOf(reasons);
   }
 
-  /// Returns a one-sentence summary. It mentions that the schedule matches only if there is no
-  /// other reason.
+  /// Returns a one-sentence summary. The reason [Code#SCHEDULE] is included only if it is the only
+  /// reason.
   public String summary() {
     List<String> why =
         reasons.stream()
@@ -60,7 +60,7 @@ public record Explanation(
     DID_NOT_RUN("didn't run at"),
     /// The job isn't due at that time.
     NOT_DUE("isn't due at"),
-    /// The answer can't be determined, or can no longer be.
+    /// The answer can't be determined, or can't be determined anymore.
     UNKNOWN("may or may not have run at");
 
     private final String phrase;
@@ -97,7 +97,7 @@ public record Explanation(
     END,
     /// A calendar or the job's own exclusions exclude the time.
     EXCLUDED,
-    /// The job has reached `max_occurrences`, or will have by then.
+    /// The job has reached `max_occurrences`, or will reach it before that time.
     MAX_OCCURRENCES,
     /// The job's time zone is missing from this node's time zone data.
     ZONE_UNKNOWN,
@@ -140,7 +140,7 @@ public record Explanation(
     SCHEDULED,
     /// The job hasn't reached that time yet.
     AHEAD,
-    /// The job's next occurrence was computed with different rules than this node has.
+    /// The job's next occurrence was computed with rules that differ from this node's rules.
     RECKONED_OTHERWISE,
     /// The job was created later.
     CREATION,

@@ -15,8 +15,8 @@ public interface InsightService {
   /// Simulates a job, using the same code that runs real jobs.
   JobSimulation simulate(JobDraft draft, JobSimulation.Script script);
 
-  /// Finds the jobs whose stored next scheduled time differs from the one that this node's time
-  /// zone data gives.
+  /// Finds the jobs whose stored next scheduled time would change if it were recomputed with this
+  /// node's time zone data.
   ///
   /// @param after the job number after which to continue; 0 to start with the first job
   /// @param limit the maximum number of jobs; a page can have fewer even if more follow

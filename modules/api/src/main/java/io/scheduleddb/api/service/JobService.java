@@ -40,8 +40,8 @@ public interface JobService {
   /// Creates all of the jobs or none. An error includes the index of the first rejected job.
   List<Reply.Stored> createAll(List<JobDraft> drafts, @Nullable IdempotencyKey key);
 
-  /// Reserves an idempotency key for a multi-part request, and fails if it belongs to a different
-  /// request. Each part needs its own key.
+  /// Reserves an idempotency key for a request that consists of several parts. Fails if the key
+  /// belongs to a different request. Each part also needs its own key.
   void use(IdempotencyKey key);
 
   /// Returns the job that [#create] would store, with its first scheduled times.
@@ -129,8 +129,7 @@ public interface JobService {
   /// @param current the entries in the current slot
   /// @param next the entries in the next slot
   /// @param overdue the entries in all earlier slots, except those counted in `held`
-  /// @param held the entries in earlier slots that a delivery pause is holding back or has held
-  ///   back
+  /// @param held the entries in earlier slots that are, or were, delayed by a delivery pause
   record Backlog(long current, long next, long overdue, long held) {
     /// Creates a backlog without a delivery pause.
     public Backlog(long current, long next, long overdue) {

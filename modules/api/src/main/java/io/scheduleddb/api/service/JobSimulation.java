@@ -43,7 +43,7 @@ public record JobSimulation(Job job, List<Occurrence> occurrences, Instant until
   ///
   /// @param responseTime how long a response takes; the attempt times out if this exceeds the job's
   ///   timeout
-  /// @param failures the number of calls that get a 503 before calls get `status`
+  /// @param failures the number of initial calls that get a 503. All later calls get `status`
   public record Receiver(Duration responseTime, int status, int failures) {}
 
   /// One simulated occurrence.

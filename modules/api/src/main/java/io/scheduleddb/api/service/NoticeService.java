@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// Checks and tests notification rules. Methods block, and throw `ProblemException` for a request
 /// that they refuse.
 public interface NoticeService {
-  /// Throws if the egress rules don't allow a URL of these rules.
+  /// Throws if these notification rules contain a URL that the egress rules don't allow.
   void check(JobNotices rules);
 
   /// Sends one test notification from this node and waits for the response. Nothing is stored.
@@ -25,7 +25,7 @@ public interface NoticeService {
     /// The rule that applies to the jobs of a queue, given by its qualified name.
     record OfQueue(String name) implements Subject {}
 
-    /// The rule that applies to jobs that have no other.
+    /// The rule that a job inherits if neither the job nor its queue has one.
     record Inherited() implements Subject {}
 
     /// A destination that isn't stored.
@@ -44,7 +44,7 @@ public interface NoticeService {
 
   /// The result of a test.
   ///
-  /// @param url the masked URL. It is null if a namespace has inherited the cluster's destination,
-  ///   and `result` then contains no text.
+  /// @param url the masked URL, or null if a namespace inherited the destination from the cluster.
+  ///   In that case, `result` contains no text either.
   record TestResult(NoticeFormat format, @Nullable String url, Attempt.Result result) {}
 }

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 /// Port for views that aggregate many jobs. Blocks and reports errors like [JobService].
 public interface OverviewService {
 
-  /// Returns the jobs that are next due from `from` (inclusive) to `to` (exclusive), ordered by
-  /// that time. A page can have fewer than `limit` jobs even if more follow.
+  /// Returns the jobs whose next scheduled time is between `from` (inclusive) and `to` (exclusive),
+  /// ordered by that time. A page can have fewer than `limit` jobs even if more follow.
   ///
   /// @param after the cursor from the previous page; null for the first page
   ResultPage<Job, DuePlace> upcoming(
@@ -37,7 +37,8 @@ public interface OverviewService {
   /// Returns the number of occurrences from `from` to `to`, in buckets of length `step`.
   Timeline timeline(Instant from, Instant to, Duration step, Consistency consistency);
 
-  /// Returns the days of a year on which a calendar excludes noon.
+  /// Returns the days of a year that a calendar excludes. A day counts as excluded if its noon is
+  /// excluded.
   List<LocalDate> excludedDays(String calendar, int year, Consistency consistency);
 
   /// Statistics for the calls that this node has observed.

@@ -26,7 +26,7 @@ public interface PauseService {
   /// Resumes a paused job.
   ///
   /// @param misfire the policy for scheduled times during the pause; null for the pause's policy.
-  ///   If that is also unset, a recurring job records them as missed and a one-time job is
-  ///   delivered.
+  ///   If the pause has no policy either, a recurring job records those times as missed, and a
+  ///   one-time job is delivered.
   Job resume(JobId id, @Nullable Misfire misfire, @Nullable String reason, Precondition expected);
 }

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Port for managing queues. Blocks and reports errors like [JobService].
 public interface QueueService {
-  /// Throws if the caller or the egress rules don't allow these settings. Stores nothing.
+  /// Throws if the caller isn't allowed to use these settings, or if they violate the egress rules.
+  /// Stores nothing.
   void check(Queue queue);
 
   /// Replaces the settings of a queue.

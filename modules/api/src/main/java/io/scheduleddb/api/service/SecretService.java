@@ -13,9 +13,9 @@ public interface SecretService {
 
   /// Stores a value. Storing the current value again is not a rotation: earlier values are kept.
   ///
-  /// @param overlap how long earlier values may still sign calls. If null, storing a new value
-  ///   expires the earlier ones immediately, and an unchanged value leaves their deadlines as they
-  ///   are
+  /// @param overlap how long earlier values may still sign calls. If it is null and the value is
+  ///   new, the earlier values expire immediately. If it is null and the value is unchanged, they
+  ///   keep their expiry times
   Reply.SecretStored put(String name, String value, @Nullable Duration overlap);
 
   /// Deletes a secret. Calls that need it fail from then on.
@@ -23,8 +23,9 @@ public interface SecretService {
 
   Secret secret(String name, Consistency consistency);
 
-  /// Returns why a secret in this node's store is unfit to sign calls, as the predicate of a
-  /// sentence. Returns null if it is fit, doesn't exist or can't be decrypted.
+  /// Returns why a secret in this node's store can't be used to sign calls. The text has no
+  /// subject, so that the caller can put the secret's name in front. Returns null if the secret is
+  /// suitable, doesn't exist or can't be decrypted.
   @Nullable String signingDefect(String name);
 
   /// Returns the secrets after `after`, ordered by name.

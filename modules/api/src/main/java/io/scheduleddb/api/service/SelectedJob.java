@@ -10,8 +10,8 @@ import io.scheduleddb.api.log.Precondition;
 import io.scheduleddb.api.log.Replicator.Consistency;
 import java.util.function.Consumer;
 
-/// A job that a bulk action selected by a filter. Seconds can pass before the action reaches it; by
-/// then the job may no longer match, or another job may have its id.
+/// A job that matched the filter of a bulk action. Seconds can pass before the action reaches the
+/// job. By then the job may no longer match, or another job may have the same ID.
 ///
 /// @param number the job's [Job#number]
 /// @param revision the revision at which the job matched `filter`
@@ -25,7 +25,8 @@ public record SelectedJob(JobId id, long number, long revision, JobFilter filter
     return new SelectedJob(job.id(), job.number(), job.revision(), filter);
   }
 
-  /// Runs `action` with a precondition that holds only for this job, while it matches the filter.
+  /// Runs `action` with a precondition that holds only for this job, and only as long as the job
+  /// matches the filter.
   ///
   /// @throws ProblemException if the job was deleted or no longer matches, or if `action` throws it
   public void change(JobService jobs, Consumer<Precondition> action) {
@@ -50,7 +51,8 @@ public record SelectedJob(JobId id, long number, long revision, JobFilter filter
     if (deleted != null) {
       throw new ProblemException(deleted);
     }
-    // The leader reports a pending job as in progress during a call, but lists it as pending.
+    // During a call, reading the job returns `IN_PROGRESS`, but job lists still show `PENDING`, so
+    // accept either.
     boolean calling = job.status() == JobStatus.IN_PROGRESS;
     if (!filter.shows(job) && !(calling && filter.shows(job.seenAs(JobStatus.PENDING)))) {
       throw new ProblemException(

@@ -14,8 +14,8 @@ public interface TestClock {
   /// recorded.
   Moved move(Move move);
 
-  /// Sets how long calls to URLs that begin with `url` take on this clock. The real receiver still
-  /// responds immediately.
+  /// Sets the simulated duration of calls to URLs that begin with `url`. The duration is measured
+  /// on this clock; the real receiver still responds immediately.
   void callsTake(String url, Duration duration);
 
   /// Deletes all data and sets the clock to `now`, or to its initial time if `now` is null.

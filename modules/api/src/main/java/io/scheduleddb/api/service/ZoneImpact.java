@@ -5,8 +5,8 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The jobs whose next scheduled time would change under this node's time zone data, or whose zone
-/// is missing from it.
+/// The jobs whose next scheduled time would change under this node's time zone data, or whose time
+/// zone is missing from that data.
 ///
 /// @param jobs in creation order
 /// @param reached the number of the last job examined

@@ -15,7 +15,8 @@ public interface ApiKeyStore {
     /// Returns the keys after `after`, ordered by ID.
     List<ApiKey> keys(String after, int limit);
 
-    /// Returns the keys that belong to a namespace, in the same order. Reads no others.
+    /// Returns the keys after `after` that belong to the namespace `owner`, ordered by ID. Doesn't
+    /// read the keys of other namespaces.
     List<ApiKey> keys(NamespaceName owner, String after, int limit);
   }
 

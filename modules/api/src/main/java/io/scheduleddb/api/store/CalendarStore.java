@@ -6,10 +6,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The part of a [JobStore] that stores calendars, and tracks the jobs that may need rescheduling
-/// after a calendar change. Which jobs use a calendar is derived from their specs.
+/// after a calendar change. The store determines from each job's spec which calendars the job uses.
 public interface CalendarStore {
 
-  /// A calendar change that hasn't been applied to all of its jobs yet.
+  /// A calendar change that hasn't yet been applied to all jobs that use the calendar.
   ///
   /// @param revision the calendar's revision
   /// @param through the number of the last job that was rescheduled; 0 if none

@@ -8,11 +8,13 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The part of a [JobStore] that purges successful history before its retention has ended.
+/// The part of a [JobStore] that purges successful executions before their retention period has
+/// ended.
 ///
-/// The history normally prevents a job from being called twice for one scheduled time. When it is
-/// purged early, a *purge mark* takes over that role: the time up to which the job's executions
-/// were purged. The mark is stored under the job's ID and remains after the job itself is purged.
+/// The history normally prevents a job from being called twice for one scheduled time. When history
+/// is purged early, a *purge mark* takes over that role. The mark is the time up to which the job's
+/// executions were purged. It is stored under the job's ID and remains after the job itself is
+/// purged.
 public interface EarlyPurgeStore {
 
   /// Read operations. Thread-safe.
@@ -24,8 +26,8 @@ public interface EarlyPurgeStore {
     /// Returns the time up to which executions of a job were purged early; null if none were.
     @Nullable Instant purgedThrough(JobId id);
 
-    /// Examines up to `limit` executions of all namespaces, oldest first, and returns the completed
-    /// ones of `namespace`. Leaves out jobs with a notification that hasn't been sent.
+    /// Examines up to `limit` executions across all namespaces, oldest first, and returns those
+    /// that are completed and belong to `namespace`. Skips jobs that have an unsent notification.
     ///
     /// @param after where the previous scan ended; null to start with the oldest
     /// @param before only executions that ended before this time are examined

@@ -26,16 +26,16 @@ import org.jspecify.annotations.Nullable;
 /// Port for storing jobs, slot entries, grants and the ledger.
 ///
 /// There is one writer at a time. Readers run concurrently on any thread, and each call sees a
-/// consistent state. A storage failure is an unchecked exception, on which the caller terminates
-/// the process.
+/// consistent state. A storage failure causes an unchecked exception, and the caller must then
+/// terminate the process.
 public interface JobStore extends AutoCloseable {
 
   /// Returns the log position set by the last committed transaction.
   LogPosition applied();
 
-  /// Runs `work` in one transaction, which commits when it returns and rolls back if it throws.
-  /// Until the next [#checkpoint], a power loss may undo the latest transactions, but never part of
-  /// one. The log then replays them.
+  /// Runs `work` in one transaction, which commits if `work` returns and rolls back if `work`
+  /// throws. Until the next [#checkpoint], a power loss may undo the latest transactions, but never
+  /// only part of a transaction. Undone transactions are replayed from the log.
   <R> R write(Function<Writer, R> work);
 
   /// Returns the read operations.
@@ -50,8 +50,8 @@ public interface JobStore extends AutoCloseable {
   LogPosition copyTo(Path file);
 
   /// Replaces the store's content with a copy that [#copyTo] made on any node. `file` is moved. If
-  /// it isn't a valid store of this or an earlier version, throws an unchecked exception and
-  /// changes nothing.
+  /// `file` isn't a valid store of this or an earlier version, this method throws an unchecked
+  /// exception and changes nothing.
   ///
   /// Waits for running reads and blocks new ones. A crash at any point leaves either the old or the
   /// new content. The caller must prevent concurrent writes.
@@ -90,8 +90,8 @@ public interface JobStore extends AutoCloseable {
 
     NamespaceStore.Writer namespaces();
 
-    /// Returns a never-used job number for an existing namespace. Numbers increase within a
-    /// namespace, and the ranges of different namespaces don't interleave.
+    /// Returns a job number that has never been used, for a job in an existing namespace. Numbers
+    /// increase within a namespace, and the number ranges of different namespaces don't interleave.
     long nextNumber(NamespaceName namespace);
 
     @Nullable Job job(JobId id);
@@ -134,7 +134,8 @@ public interface JobStore extends AutoCloseable {
 
     void removeGrant(long slot);
 
-    /// Removes the grants of an epoch. Those with an `uncertainUntil` are kept without owners.
+    /// Removes the grants of an epoch. Grants that have an `uncertainUntil` are kept, but lose
+    /// their owners.
     void releaseGrants(long epoch);
 
     void record(long job, Instant due, Attempt attempt);
@@ -209,11 +210,12 @@ public interface JobStore extends AutoCloseable {
     int count(JobFilter filter, int limit);
 
     /// Returns up to `limit` entries after `after`, across all slots, in order and with their jobs.
-    /// Returns fewer, but at least one, if their request data would exceed `maxBytes`.
+    /// If the jobs' request data would exceed `maxBytes`, returns fewer entries, but at least one.
     List<DueJob> coming(SlotEntry after, int limit, long maxBytes);
 
     /// Returns up to `limit` unfinished jobs with a time zone other than UTC, with numbers from
-    /// `after` (exclusive) to `last`, in order. They are [Job#bare] to save memory.
+    /// `after` (exclusive) to `last`, in order. To save memory, the jobs are returned as
+    /// [Job#bare].
     List<ZonedJob> zoned(long after, long last, int limit);
 
     /// Returns a job's executions scheduled before `before` (null for no bound), newest first. It
@@ -246,8 +248,8 @@ public interface JobStore extends AutoCloseable {
         LedgerEntry.Filter filter, LedgerEntry.@Nullable Place after, int limit, long maxBytes);
 
     /// Returns up to `limit` entries of a slot after `after` (null for the first page), in order
-    /// and with their jobs. Returns fewer, but at least one, if their request data would exceed
-    /// `maxBytes`.
+    /// and with their jobs. If the jobs' request data would exceed `maxBytes`, returns fewer
+    /// entries, but at least one.
     List<DueJob> due(long slot, @Nullable SlotEntry after, int limit, long maxBytes);
 
     /// Returns all pending attempts of a job, ordered by scheduled time.
@@ -288,8 +290,8 @@ public interface JobStore extends AutoCloseable {
     Size size();
   }
 
-  /// A job with the version of the time zone data used for its next scheduled time, which is null
-  /// if it wasn't recorded.
+  /// A job, and the version of the time zone data that was used to compute its next scheduled time.
+  /// `zoneData` is null if the version wasn't recorded.
   record ZonedJob(Job job, @Nullable String zoneData) {}
 
   /// A slot entry with its job.

@@ -27,10 +27,10 @@ public interface NamespaceStore {
     /// Returns how much a namespace stores. Reads counters, not the data.
     Usage usage(NamespaceName name);
 
-    /// Returns the namespaces that store the most bytes of a kind, the largest first and ties by
-    /// name. Namespaces without such bytes are left out.
+    /// Returns the namespaces that store the most data of the given kind, largest first. Ties are
+    /// ordered by name. Namespaces without data of that kind are omitted.
     ///
-    /// @param kind null: all kinds together
+    /// @param kind the kind of data, or null for the total of all kinds
     List<NamespaceName> largest(Usage.@Nullable Kind kind, int limit);
   }
 
@@ -72,18 +72,19 @@ public interface NamespaceStore {
     /// null if there is none. Executions are ordered by job number and then by scheduled time.
     Command.@Nullable Recorded firstOutcome(NamespaceName name, long fromJob);
 
-    /// Returns the highest number of the namespace's jobs that have a finished execution; 0 if
-    /// none.
+    /// Returns the highest job number among the namespace's jobs that have a finished execution, or
+    /// 0 if there is no such job.
     long lastJobWithOutcome(NamespaceName name);
 
-    /// Removes at most `limit` rows of an execution, its attempts first; returns how many.
+    /// Removes at most `limit` rows of an execution, starting with its attempts. Returns the number
+    /// of rows removed.
     int purgeExecution(long job, Instant due, int limit);
 
     /// Returns up to `limit` of a namespace's resources other than jobs.
     List<Content> contents(NamespaceName name, int limit);
 
     /// Returns when the namespace's rate limit next allows a job to be created, in microseconds
-    /// since the epoch; 0 if it is unrestricted.
+    /// since the epoch. Returns 0 if creation is unrestricted.
     long nextCreate(NamespaceName name);
 
     void nextCreate(NamespaceName name, long micros);

@@ -14,7 +14,7 @@ public interface NoticeStore {
       return recipients(Recipient.BEFORE_ALL, limit);
     }
 
-    /// Returns the recipients after this one, in the order of their addresses.
+    /// Returns the recipients after `after`, ordered by address.
     List<Recipient> recipients(Recipient after, int limit);
 
     /// Returns up to `limit` pending notices of a recipient, oldest first.
@@ -45,7 +45,8 @@ public interface NoticeStore {
     void defaults(JobNotices notices);
   }
 
-  /// A URL, and whether its notices are alarms.
+  /// A destination's URL, and whether the notices for it are alarms, which may be summarized when
+  /// there are many.
   record Recipient(String url, boolean alarm) {
     /// Sorts before every recipient.
     public static final Recipient BEFORE_ALL = new Recipient("", false);

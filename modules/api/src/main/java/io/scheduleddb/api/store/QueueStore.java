@@ -32,8 +32,8 @@ public interface QueueStore {
     /// Sets the next allowed start of a queue that has settings.
     void nextStart(String name, long micros);
 
-    /// Returns the end of the hold that blocks all of a queue's calls, or null if there is none. A
-    /// queue without settings can also be held.
+    /// Returns the end of the queue's hold, or null if the queue isn't held. A hold blocks all of
+    /// the queue's calls. Even a queue without settings can be held.
     @Nullable Instant heldUntil(String name);
 
     /// Replaces the hold on a queue, or removes it if `until` is null.
@@ -107,8 +107,9 @@ public interface QueueStore {
   ///
   /// @param waiting the due occurrences that are waiting for the queue or their key
   /// @param inFlight the admitted attempts, which are in flight or about to start
-  /// @param oldest the earliest waiting time among the [#NEXT] occurrences that start next; null if
-  ///   none is waiting. With priorities, another one may have waited slightly longer.
+  /// @param oldest the earliest time at which one of the next [#NEXT] occurrences began to wait;
+  ///   null if none is waiting. If priorities differ, an occurrence further back in the queue may
+  ///   have waited slightly longer.
   /// @param heldUntil as in [Standing]
   record Load(int waiting, int inFlight, @Nullable Instant oldest, @Nullable Instant heldUntil) {
     /// Creates the load of a queue that isn't held.
@@ -119,8 +120,8 @@ public interface QueueStore {
     /// The cap for each count.
     public static final int MOST = 100_000;
 
-    /// The number of occurrences examined for `oldest`. One is not enough, because the next to
-    /// start may be a retry that has only just rejoined the queue.
+    /// The number of occurrences that are examined to determine `oldest`. One is not enough,
+    /// because the next occurrence to start may be a retry that has only just rejoined the queue.
     public static final int NEXT = 50;
   }
 }

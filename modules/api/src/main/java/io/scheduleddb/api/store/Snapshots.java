@@ -7,18 +7,18 @@ import java.io.OutputStream;
 /// Port for downloadable copies of the store, for other nodes and for backups.
 public interface Snapshots {
 
-  /// Returns a current copy of the store, or one that was made a few moments ago for another
-  /// caller. Blocks while it is made. It needs no room for a second database file. Throws a
-  /// `ProblemException` of kind `UNAVAILABLE` when too many are being downloaded, and `CAPACITY`
-  /// when concurrent writes are about to fill the disk.
+  /// Returns a current copy of the store, or a copy that was made a few moments ago for another
+  /// caller. Blocks while the copy is made. The disk doesn't need room for a second database file.
+  /// Throws a `ProblemException` of kind `UNAVAILABLE` if too many copies are being downloaded, and
+  /// of kind `CAPACITY` if concurrent writes are about to fill the disk.
   Copy open();
 
-  /// Returns a new, labeled copy of the store that isn't shared with other callers and whose every
-  /// page has been verified. Blocks and fails like [#open], and also throws `UNAVAILABLE` while
-  /// another backup is in progress.
+  /// Returns a new, labeled copy of the store. The copy isn't shared with other callers, and every
+  /// page of it has been verified. Blocks and fails like [#open], and also throws `UNAVAILABLE`
+  /// while another backup is in progress.
   Copy backup(BackupLabel label);
 
-  /// A copy. Close it promptly: it holds disk space until then.
+  /// A copy of the store. It occupies disk space until it is closed, so close it promptly.
   interface Copy extends AutoCloseable {
     /// Returns the number of bytes of the database file.
     long size();

@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
 /// The logical size of stored data, in bytes: its encoded content plus a fixed amount for its row
 /// and index entries.
 ///
-/// Sizes depend on the content alone, never on pages or files, so every replica computes the same
-/// [Usage] and makes the same quota decisions. Stores persist the sums: changing a size requires a
-/// new log format and a schema migration that recounts.
+/// Sizes depend only on the content, never on pages or files, so every replica computes the same
+/// [Usage] and makes the same quota decisions. Stores persist the totals, so changing how a size is
+/// computed requires a new log format and a schema migration that recomputes the totals.
 public final class StoredSize {
   /// The fixed size of a job.
   public static final int JOB = 200;

@@ -23,8 +23,8 @@ public record Telemetry(Deliveries deliveries, Log log, Store store, Link link) 
     /// An attempt ended. Its `lateness` is the time from its planned start to its actual start.
     default void attempted(Attempt attempt) {}
 
-    /// An attempt ended that a delivery pause had held back. It is reported separately because it
-    /// was late on purpose.
+    /// An attempt that was delayed by a delivery pause has ended. Such attempts are reported
+    /// separately because they are late on purpose.
     default void attemptedAfterPause(Attempt attempt) {}
 
     /// Occurrences of a job got an outcome.
@@ -36,7 +36,7 @@ public record Telemetry(Deliveries deliveries, Log log, Store store, Link link) 
     /// A slot was granted to this node.
     default void granted() {}
 
-    /// Retention removed jobs.
+    /// Jobs were purged because their retention period had ended.
     default void purged(int jobs) {}
 
     /// Successful executions were purged before their retention ended.
@@ -59,7 +59,8 @@ public record Telemetry(Deliveries deliveries, Log log, Store store, Link link) 
     /// This replica passed a content check: its checksums were verified and its digest computed.
     default void verified(Duration took) {}
 
-    /// Reports whether the leader sees different digests among the voters; false on other nodes.
+    /// Reports whether the leader has found that the voters' digests differ. Always false on other
+    /// nodes.
     default void replicasDiffer(boolean differ) {}
   }
 
@@ -73,10 +74,11 @@ public record Telemetry(Deliveries deliveries, Log log, Store store, Link link) 
     /// The store's write-ahead log was synced or checkpointed into the database.
     default void checkpointed(Duration took) {}
 
-    /// Sets the source of the size of the quarantined data, which is read at each scrape.
+    /// Registers a gauge for the size of the quarantined data. `bytes` is called at each scrape.
     default void watchQuarantine(LongSupplier bytes) {}
 
-    /// Sets the source of the number of stored jobs that a time zone data update affects.
+    /// Registers a gauge for the number of stored jobs that are affected by an update of the time
+    /// zone data.
     default void watchZoneImpact(LongSupplier jobs) {}
   }
 
@@ -118,7 +120,7 @@ public record Telemetry(Deliveries deliveries, Log log, Store store, Link link) 
       int forLeader,
       int searches,
       @Nullable Instant stepStartedAt) {
-    /// Returns the same values for a dispatcher that has been in one step since `start`.
+    /// Returns a copy with `stepStartedAt` set to `start`.
     public Vitals inStepSince(@Nullable Instant start) {
       return new Vitals(
           inFlight, inFlightLimit, buffered, slots, oldestDue, forLeader, searches, start);

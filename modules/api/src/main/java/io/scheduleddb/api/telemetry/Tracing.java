@@ -35,8 +35,8 @@ public interface Tracing extends AutoCloseable {
   /// @param caller the caller's span; null if it sent none
   Request request(String method, String route, String path, @Nullable TraceContext caller);
 
-  /// Starts the span of logging and applying a command. It is recorded only as part of a traced
-  /// [#REQUEST].
+  /// Starts the span that covers logging and applying a command. The span is recorded only if it is
+  /// part of a traced [#REQUEST].
   Proposal proposal(Command command);
 
   /// Starts the span of the leader's request for a slot grant.
