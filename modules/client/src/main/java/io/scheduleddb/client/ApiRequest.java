@@ -145,8 +145,9 @@ public final class ApiRequest {
   }
 
   /**
-   * Sets the idempotency key. For 24 hours, the server applies the request only once and returns
-   * the same response, so the client can retry it when a response is lost.
+   * Sets the idempotency key. If the request is repeated within 24 hours, the server applies it
+   * only once and returns the same response. The client can therefore retry the request when a
+   * response is lost.
    */
   public ApiRequest idempotencyKey(String key) {
     isRepeatable = true;

@@ -38,7 +38,7 @@ public final class AsyncExecutions {
       ExecutionFilter filter, RequestOption... options) {
     ApiRequest request = ApiRequest.post("/executions/redeliver");
     filter.apply(request);
-    // Safe to repeat, because executions that are already open again are skipped.
+    // Safe to repeat, because the server skips executions that were already reopened.
     return requests.sendLong(
         request.with(options).repeatable(),
         response -> new BulkResult(response.json(), "taken", "left"));

@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The asynchronous form of {@link Jobs}.
  *
- * <p>No method blocks a thread. Where the blocking method throws an {@link ApiException} or a
- * {@link NoAnswerException}, the future completes exceptionally with it. Cancelling a future aborts
- * its request, but the server may already have applied it.
+ * <p>No method blocks a thread. If the blocking method would throw an {@link ApiException} or a
+ * {@link NoAnswerException}, the future completes exceptionally with that exception. Cancelling a
+ * future aborts its request, but the server may already have applied the request.
  */
 public final class AsyncJobs {
   private static final String JOBS = "/jobs";

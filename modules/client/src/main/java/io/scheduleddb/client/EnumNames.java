@@ -20,7 +20,8 @@ final class EnumNames {
   }
 
   /**
-   * Returns the constant with this API name, or {@code unrecognized} for a newer server's value.
+   * Returns the constant with this API name, or {@code unrecognized} if the name is unknown, for
+   * example because a newer server added it.
    */
   static <E extends Enum<E>> E constant(Class<E> type, String word, E unrecognized) {
     for (E each : type.getEnumConstants()) {

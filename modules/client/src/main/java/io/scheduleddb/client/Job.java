@@ -78,7 +78,7 @@ public final class Job extends ApiObject {
     return json().instant("next_attempt_at");
   }
 
-  /** Returns the number of failed attempts before the next retry, or empty if there is none. */
+  /** Returns the number of failed attempts so far, or empty if the job isn't retrying. */
   public Optional<Integer> attemptsMade() {
     return json().integer("attempts_made").map(Math::toIntExact);
   }

@@ -6,7 +6,9 @@ public enum JobStatus {
   PENDING,
   /** A call is in flight or waiting for a retry. */
   IN_PROGRESS,
-  /** The job has finished, and its last call was delivered. */
+  /**
+   * The job has finished: a one-time job was delivered, or a recurring job has no executions left.
+   */
   COMPLETED,
   /** The job has finished, and its last call failed permanently. */
   FAILED,

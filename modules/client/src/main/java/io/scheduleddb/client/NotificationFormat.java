@@ -4,13 +4,13 @@ package io.scheduleddb.client;
 public enum NotificationFormat {
   /** A CloudEvent in HTTP binary mode, for your own program. This is the default. */
   CLOUDEVENTS,
-  /** A message for an incoming webhook of Slack. */
+  /** A message for a Slack incoming webhook. */
   SLACK,
-  /** An Adaptive Card for a workflow of Microsoft Teams. */
+  /** An Adaptive Card for a Microsoft Teams workflow. */
   TEAMS,
-  /** A message for a webhook of Discord. */
+  /** A message for a Discord webhook. */
   DISCORD,
-  /** A message for a webhook of Google Chat. */
+  /** A message for a Google Chat webhook. */
   GOOGLE_CHAT,
   /** An event for PagerDuty's Events API v2. It is only for failures, and needs a routing key. */
   PAGERDUTY,

@@ -6,11 +6,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where and how notifications are sent. The URL after its host, header values and the routing key
- * can refer to secrets as {@code {secret:NAME}}.
+ * Where and how notifications are sent. You can refer to a secret as {@code {secret:NAME}} in
+ * header values, in the routing key, and in the part of the URL that follows the host.
  *
- * <p>In a {@link JobChange}, a rule replaces the job's previous one. The exception is a rule with
- * headers: they are merged into the previous headers.
+ * <p>In a {@link JobChange}, a rule replaces the job's previous rule. However, if the new rule has
+ * headers, they are merged into the previous rule's headers.
  */
 public final class NotificationRule {
   private final String url;
@@ -46,13 +46,16 @@ public final class NotificationRule {
     return this;
   }
 
-  /** Reports a recurring job only after this many consecutive failed executions. */
+  /** Sends a notification only after a recurring job has failed this many times in a row. */
   public NotificationRule after(int failures) {
     after = failures;
     return this;
   }
 
-  /** Returns the fields of the destination. Unset ones are null, so that a patch removes them. */
+  /**
+   * Returns the fields of the destination. Fields that aren't set are null, so that a patch removes
+   * them.
+   */
   Map<String, @Nullable Object> destination() {
     Map<String, @Nullable Object> fields = new LinkedHashMap<>();
     fields.put("url", url);
@@ -62,7 +65,10 @@ public final class NotificationRule {
     return fields;
   }
 
-  /** Returns the value of {@code on_failure}, or of {@code on_success} if not {@code failures}. */
+  /**
+   * Returns the rule as the value of {@code on_failure} if {@code failures} is true, and otherwise
+   * as the value of {@code on_success}.
+   */
   Map<String, @Nullable Object> fields(boolean failures) {
     Map<String, @Nullable Object> fields = destination();
     if (failures || after != null) {

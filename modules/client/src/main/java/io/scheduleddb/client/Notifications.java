@@ -1,8 +1,8 @@
 package io.scheduleddb.client;
 
 /**
- * Sends test notifications. A service that refuses one causes no exception; see {@link
- * NotificationTestResult#isDelivered}.
+ * Sends test notifications. If the receiving service rejects a notification, no exception is
+ * thrown; check {@link NotificationTestResult#isDelivered} instead.
  */
 public final class Notifications {
   private final AsyncNotifications async;
@@ -21,12 +21,12 @@ public final class Notifications {
     return Requests.await(async.test(rule, options));
   }
 
-  /** Sends a test notification to the destination of a job's failures, which may be inherited. */
+  /** Sends a test notification using the job's {@code on_failure} rule, which may be inherited. */
   public NotificationTestResult testJob(String id, RequestOption... options) {
     return Requests.await(async.testJob(id, options));
   }
 
-  /** Sends a test notification to the destination of the failures of a queue's jobs. */
+  /** Sends a test notification using the {@code on_failure} rule that applies to a queue's jobs. */
   public NotificationTestResult testQueue(String name, RequestOption... options) {
     return Requests.await(async.testQueue(name, options));
   }

@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The OAuth 2.0 client credentials with which the server gets an access token for a receiver.
+ * The OAuth 2.0 client credentials that the server uses to get an access token for a receiver.
  *
  * <pre>{@code
  * NewJob job = NewJob.in(Duration.ofHours(1)).webhookUrl("https://billing.example.com/run");

@@ -25,8 +25,8 @@ public final class Queue extends ApiObject {
   }
 
   /**
-   * Returns the number of due executions that are waiting. It is 0 in the response to an update,
-   * which does not count them.
+   * Returns the number of due executions that are waiting. The value is 0 in the response to an
+   * update, because an update doesn't count the waiting executions.
    */
   public long waiting() {
     return json().integer("waiting").orElse(0L);

@@ -42,12 +42,12 @@ public final class QueueLimits {
     return set("signing_secret", name);
   }
 
-  /** Sets the rule for the failures and recoveries of jobs that have none of their own. */
+  /** Sets the {@code on_failure} rule for the queue's jobs. A job's own rule takes precedence. */
   public QueueLimits onFailure(NotificationRule rule) {
     return set("on_failure", rule.fields(true));
   }
 
-  /** Sets the rule for the completed executions of jobs that have none of their own. */
+  /** Sets the {@code on_success} rule for the queue's jobs. A job's own rule takes precedence. */
   public QueueLimits onSuccess(NotificationRule rule) {
     return set("on_success", rule.fields(false));
   }

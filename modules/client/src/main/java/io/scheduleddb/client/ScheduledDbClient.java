@@ -155,9 +155,9 @@ public final class ScheduledDbClient {
     }
 
     /**
-     * Sets the namespace of all requests. The default is {@code default}. It also applies to {@link
-     * ScheduledDbClient#send}, so cluster-wide paths such as {@code /namespaces} and {@code
-     * /cluster} need a client without a namespace.
+     * Sets the namespace of all requests. The default is {@code default}. The namespace also
+     * applies to {@link ScheduledDbClient#send}, so cluster-wide paths such as {@code /namespaces}
+     * and {@code /cluster} need a client without a namespace.
      *
      * @throws IllegalArgumentException if the name is not a valid namespace name
      */

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param jobId the ID of the job
  * @param scheduledAt the scheduled time
  * @param attempt the attempt number, starting at 1
- * @param payload a map, a list, a string, a number, a boolean, or null; for a body that is not
- *     JSON, its text
+ * @param payload a map, a list, a string, a number, a boolean, or null. If the body is not JSON,
+ *     the payload is the body as text
  */
 public record WebhookCall(
     String id, String jobId, Instant scheduledAt, int attempt, @Nullable Object payload) {
@@ -28,8 +28,8 @@ public record WebhookCall(
   private static final String SLASH = "%2F";
 
   /**
-   * Reads a call without verifying its sender. Use this only if nothing but your nodes can reach
-   * the receiver.
+   * Reads a call without verifying its sender. Use this only if your nodes are the only clients
+   * that can reach the receiver.
    *
    * @param body the raw request body
    * @param header a case-insensitive header lookup, such as a servlet's {@code request::getHeader}
@@ -51,13 +51,14 @@ public record WebhookCall(
   }
 
   /**
-   * Reads a call. Every field except the attempt number comes from data that a signature covers.
+   * Reads a call. Every field except the attempt number is taken from the signed parts of the
+   * request.
    */
   static WebhookCall read(byte[] body, WebhookHeaders headers) {
     String id = headers.get("webhook-id");
     int at = id.lastIndexOf('@');
     try {
-      // Dots are escaped, because a dot separates the parts of the signed content.
+      // Dots in the ID arrive escaped, because a dot separates the parts of the signed content.
       String job = id.substring(0, Math.max(at, 0)).replace("%2E", ".");
       String jobId =
           job.substring(job.indexOf(SLASH) < 0 ? 0 : job.indexOf(SLASH) + SLASH.length());

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Adapts the ways in which frameworks expose request headers. */
+/** Provides uniform access to request headers, which each web framework exposes differently. */
 final class WebhookHeaders {
   private final Function<String, @Nullable String> find;
 

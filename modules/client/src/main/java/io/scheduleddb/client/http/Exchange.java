@@ -49,7 +49,10 @@ final class Exchange {
   private long retryAfterMs;
   private @Nullable Throwable cause;
 
-  /** The last response that was valid but incomplete. It is returned if no better one arrives. */
+  /**
+   * The last response that was valid but incomplete. It is returned if no complete response
+   * arrives.
+   */
   private HttpResult.@Nullable Response open;
 
   /** The last response in which a node reported an exceeded quota. */
@@ -148,8 +151,9 @@ final class Exchange {
   }
 
   /**
-   * Returns the timeout of the next attempt. If the request can fail over, that is at most a third
-   * of its time limit, so that a hung node cannot use all of it.
+   * Returns the timeout of the next attempt. If the request can fail over to another node, the
+   * timeout is at most a third of the request's time limit, so that a hung node cannot use up the
+   * whole limit.
    */
   private Duration attemptTimeout() {
     long left = Math.max(1, deadline - System.nanoTime());
@@ -176,7 +180,7 @@ final class Exchange {
     }
     long wanted = retryAfterMs(response);
     if (status == TOO_MANY && isProblem(response)) {
-      // A quota applies on all nodes, so back off before the next attempt.
+      // A quota applies on all nodes, so back off instead of trying the next node immediately.
       limit = received;
       retryAfterMs = wanted;
       next(backoffMs(tries));
@@ -236,8 +240,8 @@ final class Exchange {
   }
 
   /**
-   * Returns whether too little time would remain after this delay. An attempt that cannot finish
-   * would only make the result uncertain.
+   * Returns whether too little time would remain for another attempt after waiting
+   * {@code backoffMs}. Starting an attempt that cannot finish would only make the result uncertain.
    */
   private boolean isLate(long backoffMs) {
     long leastNanos = call.timeLimit().toNanos() / 20;

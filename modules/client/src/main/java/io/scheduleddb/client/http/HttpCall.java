@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param isStreamed whether a successful response is returned before its body has arrived; the time
  *     limit then doesn't cover the body
  * @param timeLimit the limit for all attempts together
- * @param isOpen detects a valid but incomplete response, after which the request must be resent
+ * @param isOpen returns true for a response that is valid but incomplete, in which case the request
+ *     must be resent
  */
 public record HttpCall(
     String method,

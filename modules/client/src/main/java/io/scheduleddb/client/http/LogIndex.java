@@ -7,8 +7,9 @@ import java.util.concurrent.atomic.AtomicLong;
 /**
  * The highest log index that this client has seen.
  *
- * <p>A local read can be older than a write that the client made through another node. Sending the
- * index makes the node wait until it has caught up. Other reads are linearizable and need no index.
+ * <p>A local read can miss a write that the client made through another node. To prevent that, the
+ * client sends this index, and the node waits until it has caught up. Other reads are linearizable
+ * and need no index.
  */
 final class LogIndex {
   private static final String HEADER = "Scheduled-Db-Index";
@@ -29,7 +30,7 @@ final class LogIndex {
   /**
    * Records the index from a response.
    *
-   * @param before the index seen when the request was sent
+   * @param before the highest index that the client had seen when it sent the request
    */
   void received(HttpCall call, HttpHeaders response, long before) {
     long now = response.firstValueAsLong(HEADER).orElse(-1);

@@ -6,8 +6,8 @@ import java.util.function.BooleanSupplier;
 
 /**
  * A non-blocking semaphore that limits the requests in flight. Each request needs its own
- * connection, and a server is faster with a few busy connections than with thousands. A waiting
- * request is started by the thread that finishes another.
+ * connection, and a server is faster with a few busy connections than with thousands. When a
+ * request finishes, the thread that handles its end starts the next waiting request.
  */
 final class PermitQueue {
   private final Deque<BooleanSupplier> waiting = new ArrayDeque<>();
@@ -20,7 +20,7 @@ final class PermitQueue {
   /**
    * Starts a task as soon as a permit is free.
    *
-   * @param task returns false if it did not start, because its result is no longer needed
+   * @param task returns whether it started. It returns false if its result is no longer needed
    */
   void start(BooleanSupplier task) {
     synchronized (this) {

@@ -12,7 +12,10 @@ import java.net.http.HttpResponse.BodySubscribers;
  * @param stream the body, whether or not it is streamed; the reader must close it
  */
 public record ResponseBody(byte[] bytes, InputStream stream) {
-  /** Error responses are never streamed, because the decision to retry depends on them. */
+  /**
+   * Returns a handler for the response body. Error responses are never streamed, because their
+   * bodies are needed to decide whether to retry.
+   */
   static BodyHandler<ResponseBody> handler(boolean isStreamed) {
     return response ->
         isStreamed && response.statusCode() / 100 == 2

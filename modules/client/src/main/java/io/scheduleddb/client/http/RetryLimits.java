@@ -5,7 +5,7 @@ import java.time.Duration;
 /**
  * Limits the retries of a request, in addition to its time limit.
  *
- * @param maxPause a request ends instead of waiting longer than this for its next attempt
+ * @param maxPause the longest wait before a retry. If a longer wait is needed, the request ends
  * @param retriesWithoutResponse whether to retry after a connection error or a timeout
  */
 public record RetryLimits(int maxAttempts, Duration maxPause, boolean retriesWithoutResponse) {

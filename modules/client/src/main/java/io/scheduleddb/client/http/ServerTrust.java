@@ -72,7 +72,10 @@ public final class ServerTrust {
     }
   }
 
-  /** Returns the trust managers for a store, or for the platform's if it is null. */
+  /**
+   * Returns the trust managers for {@code store}, or for the platform's trust store if
+   * {@code store} is null.
+   */
   private static TrustManager[] managers(@Nullable KeyStore store) throws GeneralSecurityException {
     TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
     factory.init(store);

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * BigInteger} and other numbers {@link BigDecimal}, so no precision is lost.
  */
 public final class JsonReader {
-  /** Deeper than any response: the server limits payloads to 32 levels. */
+  /** The nesting limit. No response reaches it, because the server limits payloads to 32 levels. */
   static final int MAX_DEPTH = 100;
 
   /** The maximum length of a number, because parsing takes superlinear time. */
