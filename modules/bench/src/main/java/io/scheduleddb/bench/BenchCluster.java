@@ -20,8 +20,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The node or cluster under test, started from the linked image with empty data. Its data remains
-/// in a temporary directory afterward.
+/// The node or cluster under test, started from the linked image with no data. The data is left in
+/// a temporary directory after the benchmark.
 final class BenchCluster implements AutoCloseable {
   private static final int BATCH = 2_000;
 
@@ -29,7 +29,7 @@ final class BenchCluster implements AutoCloseable {
 
   private static final Duration START = Duration.ofSeconds(120);
 
-  /// Requests with expensive schedules take seconds.
+  /// The timeout is long because requests with expensive schedules take seconds.
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(120);
 
   private final ServerCluster cluster;
@@ -130,7 +130,7 @@ final class BenchCluster implements AutoCloseable {
     }
   }
 
-  /// Creates `count` jobs, whose bodies `json` generates from their index.
+  /// Creates `count` jobs. `json` returns the request body for the job with a given index.
   void create(int count, IntFunction<String> json) throws IOException, InterruptedException {
     create("", count, json);
   }
@@ -166,7 +166,8 @@ final class BenchCluster implements AutoCloseable {
     }
   }
 
-  /// Returns a job that calls `url` at `due`. Its id is `name`, unless that is empty.
+  /// Returns the JSON of a job that calls `url` at `due`. The job's ID is `name`; if `name` is
+  /// empty, the server generates the ID.
   static String job(String name, Instant due, String url) {
     String id = name.isEmpty() ? "" : "\"id\":\"" + name + "\",";
     return "{" + id + "\"timestamp\":\"" + due + "\",\"webhook_url\":\"" + url + "\"}";

@@ -16,8 +16,8 @@ import java.util.function.IntFunction;
 /// The basic benchmarks of a node or cluster.
 final class BenchScenarios {
   /// The step by which [#recurring] shuffles its jobs: the i-th job created is `i * STRIDE % jobs`.
-  /// It is prime, so each job occurs once. It is close to a billion divided by the golden ratio, so
-  /// consecutive jobs are far apart.
+  /// The step is prime, so each job is created exactly once. It is also close to a billion divided
+  /// by the golden ratio, which places consecutively created jobs far apart.
   private static final long STRIDE = 618_034_003;
 
   private final BenchOptions options;
@@ -32,7 +32,7 @@ final class BenchScenarios {
     int connections = options.number("connections", 64);
     String json = jobDueTomorrow();
     try (BenchCluster nodes = BenchCluster.start(options)) {
-      // Warm up with at least 64 connections; with few, the JIT compiler would need minutes.
+      // Warm up with at least 64 connections. With only a few, JIT compilation would take minutes.
       RequestLoop.postFor(nodes, json, Math.max(64, connections), options.number("warmup", 5));
       nodes.limited();
       CpuTime server = nodes.cpu();
@@ -133,10 +133,10 @@ final class BenchScenarios {
     return Math.round(Median.of(readings));
   }
 
-  /// Measures recurring jobs that become due one after another. Options: `--rate --seconds --jobs
-  /// --warmup`. No job is due twice during the measurement, but each execution computes and stores
-  /// the next one. The jobs are created out of due order, so consecutive executions are scattered
-  /// across the store.
+  /// Measures recurring jobs that become due one after another. Options:
+  /// `--rate --seconds --jobs --warmup`. No job is due twice during the measurement, but each
+  /// execution computes and stores the job's next scheduled time. The jobs aren't created in the
+  /// order in which they are due, so consecutive executions are scattered across the store.
   String recurring() throws IOException, InterruptedException, TimeoutException {
     int rate = options.number("rate", 2_000);
     int jobs = options.number("jobs", 1_000_000);

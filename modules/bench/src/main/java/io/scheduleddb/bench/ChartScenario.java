@@ -10,8 +10,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeoutException;
 
-/// Measures and draws the charts of `docs/scaling.md`. Each point is a separate run. The curves are
-/// interleaved, so that a temporary slowdown of the machine doesn't distort just one.
+/// Measures and draws the charts of `docs/scaling.md`. Each point is a separate run. The runs of
+/// different curves are interleaved, so that a temporary slowdown of the machine doesn't distort
+/// just one curve.
 final class ChartScenario {
   private final BenchOptions options;
   private final Path folder;
@@ -21,7 +22,7 @@ final class ChartScenario {
   private final Map<ChartCurve, Map<Picture, Map<Double, List<Double>>>> runs = new HashMap<>();
 
   /// Accepts `--curves` and `--places` (both comma-separated), `--rounds`, `--folder` and
-  /// `--ten-million`. Options of the scenarios apply to all points.
+  /// `--ten-million`. Any other options are passed to the benchmark that measures each point.
   ChartScenario(BenchOptions options) {
     this.options =
         options

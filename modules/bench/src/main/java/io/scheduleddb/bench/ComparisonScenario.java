@@ -23,7 +23,8 @@ final class ComparisonScenario {
   private static final Duration SETTLING = Duration.ofSeconds(60);
   private static final Duration IDLE = Duration.ofSeconds(60);
 
-  /// The number of starts per round. Single starts vary by 20%.
+  /// The number of times that a node is started in each round. Several starts are needed because
+  /// the startup time varies by 20%.
   private static final int STARTS = 5;
 
   /// The available measurements, each of which returns named figures.

@@ -12,9 +12,9 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// A namespace whose schedules are as expensive as the limits allow: rules that rarely match, rules
-/// that must be tested on each of 899 excluded days, and a large calendar in hundreds of time
-/// zones.
+/// A namespace whose schedules are as expensive as the limits allow. It has rules that rarely
+/// match, rules that must be tested on each of 899 excluded days, and a large calendar that is used
+/// in hundreds of time zones.
 final class ExpensiveTenant {
   private static final String PATH = "/namespaces/expensive";
   private static final String RARE = "FREQ=DAILY;BYMONTH=2;BYMONTHDAY=29;BYDAY=WE";
@@ -60,7 +60,7 @@ final class ExpensiveTenant {
         "{\"to\":\"" + start.plus(Duration.ofDays(3_000)) + "\"," + job.substring(1);
     for (int round = 1; Instant.now().isBefore(end); round++) {
       put("large", largeCalendar(round));
-      // Either may be refused as too expensive.
+      // The server may reject either request as too expensive, so the responses are ignored.
       nodes.send("POST", PATH + "/jobs?dry_run=true", job);
       nodes.send("POST", PATH + "/simulate", simulation);
     }

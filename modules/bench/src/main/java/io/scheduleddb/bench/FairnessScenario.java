@@ -12,8 +12,8 @@ import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 /// Measures the lateness of one team's calls while another team has 100,000 calls due at one
-/// instant, to receivers that take a second per call. With `--expensive`, the other team is an
-/// [ExpensiveTenant] instead.
+/// instant. The other team's receivers take a second to respond to each call. With `--expensive`,
+/// the other team is an [ExpensiveTenant] instead.
 final class FairnessScenario {
   private static final Duration SLOW = Duration.ofSeconds(1);
 

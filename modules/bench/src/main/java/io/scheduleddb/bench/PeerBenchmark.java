@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 /// Runs the burst of [BenchScenarios#deliveries] with db-scheduler on PostgreSQL, using the same
 /// sink, HTTP client and options.
 ///
-/// It simulates one machine per node of our cluster. Each runs an instance of db-scheduler within
-/// its CPU quota, and the first also runs the database.
+/// For each node of the Scheduled-DB cluster, the benchmark simulates one machine with a CPU quota.
+/// Each machine runs an instance of db-scheduler, and the first machine also runs the database.
 final class PeerBenchmark implements AutoCloseable {
   private static final String INSTANCE = "io.scheduleddb.bench.peer.PeerInstance";
 

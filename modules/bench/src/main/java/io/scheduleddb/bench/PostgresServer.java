@@ -91,7 +91,8 @@ final class PostgresServer implements AutoCloseable {
     return "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=bench";
   }
 
-  /// Returns the server's current processes. Those that it starts later inherit their cgroup.
+  /// Returns the IDs of the server's current processes. Processes that the server starts later
+  /// inherit the cgroup of these processes.
   List<Long> processes() throws IOException {
     long first = Long.parseLong(Files.readAllLines(data.resolve("postmaster.pid")).getFirst());
     List<Long> all = new ArrayList<>(List.of(first));

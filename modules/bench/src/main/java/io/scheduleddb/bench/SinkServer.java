@@ -92,7 +92,8 @@ final class SinkServer implements AutoCloseable {
     return times[job];
   }
 
-  /// Waits for `jobs` calls, but at most a minute past `lastDue`, and then briefly for duplicates.
+  /// Waits until `jobs` calls have arrived or a minute has passed since `lastDue`. Then waits a
+  /// little longer, to catch duplicate calls.
   void await(int jobs, Instant lastDue) throws InterruptedException {
     Instant deadline = lastDue.plus(LATE_CALL_TIMEOUT);
     CountDownLatch tick = new CountDownLatch(1);

@@ -45,7 +45,8 @@ record Axis(String title, double from, double to, Scale scale) {
     return ticks;
   }
 
-  /// Returns a tick spacing of 1, 2 or 5 times a power of ten that limits the number of ticks.
+  /// Returns the spacing between ticks: 1, 2 or 5 times a power of ten, chosen so that `span` has
+  /// at most [#MAX_TICKS] intervals.
   private static double step(double span) {
     double power = Math.pow(10, Math.floor(Math.log10(span / MAX_TICKS)));
     for (int factor : new int[] {1, 2, 5}) {
