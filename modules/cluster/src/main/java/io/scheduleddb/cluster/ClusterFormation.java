@@ -15,10 +15,11 @@ import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/// Finds a cluster for an *empty* node, which belongs to no cluster yet, or founds one together
-/// with other empty nodes.
+/// Finds a cluster for an *empty* node, which is a node that belongs to no cluster yet. If no
+/// cluster exists, the node founds one together with other empty nodes.
 ///
-/// [#run] blocks until that is decided. [#waitingFor] may be called from any thread.
+/// [#run] blocks until the node has decided to join or found a cluster. [#waitingFor] may be called
+/// from any thread.
 public final class ClusterFormation {
   private final MembershipStateStore store;
   private final Discovery discovery;
@@ -64,11 +65,11 @@ public final class ClusterFormation {
     this.options = options;
   }
 
-  /// Scans the peers until this node joins or founds a cluster. Must not be called if the store
-  /// already has a cluster.
+  /// Scans the peers until this node joins or founds a cluster. Must not be called if the stored
+  /// state already names a cluster.
   ///
-  /// @throws SettingConflictException if a setting of this node conflicts with the cluster that it
-  ///   found
+  /// @throws SettingConflictException if a setting of this node conflicts with the cluster that the
+  ///   scan discovered
   /// @throws InterruptedException if the thread is interrupted; the method can be called again
   public Decision run() throws InterruptedException {
     Invariant.check(

@@ -36,9 +36,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Implements [ClusterService]. It reports this node's status from startup on. Once the log is
-/// running, it executes membership requests from users and other nodes, or forwards them to the
-/// leader. Thread-safe.
+/// Implements [ClusterService]. This service reports the node's status from startup onward. Once
+/// the log is running, the service also executes membership requests from users and other nodes, or
+/// forwards them to the leader. Thread-safe.
 public final class MemberClusterService implements ClusterService, AutoCloseable {
   private static final Duration RETRY_DELAY = Duration.ofMillis(200);
   private static final String SHUTTING_DOWN = "this node is shutting down";
@@ -80,7 +80,8 @@ public final class MemberClusterService implements ClusterService, AutoCloseable
   }
 
   /// Starts the `membership` thread, which makes this node a member and, on the leader, manages the
-  /// other members. Call it once, when the log is running and the store has a cluster.
+  /// other members. Call this method once, when the log is running and the stored state names a
+  /// cluster.
   ///
   /// @param hint the address of the node through which the cluster was found, or null
   /// @param onRemoved called once on that thread when this node learns that it was removed; must
@@ -168,9 +169,9 @@ public final class MemberClusterService implements ClusterService, AutoCloseable
 
   /// Returns why the cluster doesn't accept client commands yet, or null if it does.
   ///
-  /// A cluster that was founded for several nodes accepts none while its founder is the only voter.
-  /// If the founder lost its disk, acknowledged writes would be lost, and no node would know that
-  /// the cluster had existed.
+  /// A cluster that was founded for several nodes accepts no client commands while its founder is
+  /// the only voter. Otherwise, if the founder lost its disk, acknowledged writes would be lost,
+  /// and no node would know that the cluster had existed.
   public @Nullable String holdsBack() {
     int awaited = store.standing().awaited();
     return awaited > 1
@@ -226,8 +227,8 @@ public final class MemberClusterService implements ClusterService, AutoCloseable
         Kind.UNAVAILABLE, "this node is not a member of a cluster: " + waitingFor());
   }
 
-  /// Executes a request, and retries for a while if that is temporarily impossible. The usual cause
-  /// is an election, or a leader that stepped down in order to be removed.
+  /// Executes a request. If the request fails as `UNAVAILABLE`, it is retried for a while. The
+  /// usual cause is an election, or a leader that stepped down in order to be removed.
   private void execute(MembershipRequest request) {
     RunningMembership now = membership;
     if (now == null || store.standing().removed()) {
@@ -253,9 +254,10 @@ public final class MemberClusterService implements ClusterService, AutoCloseable
     }
   }
 
-  /// Waits up to `timeout` for this node to be removed, if the platform reports that it won't
-  /// return. Call it at the start of a shutdown, while everything is still running. Returns true if
-  /// the node was removed, in which case its data is obsolete.
+  /// If the platform reports that this node is being removed permanently, waits up to `timeout` for
+  /// the node's removal from the cluster. Call this method at the start of a shutdown, while
+  /// everything is still running. Returns true if the node was removed, in which case its data is
+  /// obsolete.
   public boolean takeLeave(Duration timeout) {
     RunningMembership now = membership;
     MembershipState state = store.standing();

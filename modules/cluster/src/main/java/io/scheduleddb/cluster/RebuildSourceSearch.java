@@ -24,10 +24,10 @@ import java.util.concurrent.TimeUnit;
 
 /// Decides whether a damaged node may discard its data, and from which node it is rebuilt.
 ///
-/// The source must be a leader that verifies its whole store on request, and whose leadership a
-/// majority then confirms. A damaged node doesn't vote, so that majority exists without it, and its
-/// leader has every acknowledged write. If too many nodes are damaged, there is no such leader, and
-/// all of them keep their data. Not thread-safe.
+/// The source must be a leader. On request, that leader verifies its whole store, and a majority
+/// must then confirm its leadership. A damaged node doesn't vote, so that majority consists of
+/// other nodes, and their leader has every acknowledged write. If too many nodes are damaged, there
+/// is no such leader, and all of the nodes keep their data. Not thread-safe.
 public final class RebuildSourceSearch {
   /// The timeout for the leader's verification. It is long because the leader reads its whole store
   /// before it responds.
@@ -51,7 +51,7 @@ public final class RebuildSourceSearch {
   }
 
   /// @param state the membership of the damaged node
-  /// @param known the HTTP addresses of the members that it knew
+  /// @param known the HTTP addresses of the members that the damaged node knew about
   public RebuildSourceSearch(
       NodeIdentity self,
       MembershipState state,

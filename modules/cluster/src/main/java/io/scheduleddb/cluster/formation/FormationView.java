@@ -46,7 +46,7 @@ final class FormationView {
     return status.slotGap().equals(self.slotGap());
   }
 
-  /// Returns the responses that match `which` from other nodes with this cluster name.
+  /// Returns the responses from other nodes with this cluster name whose status matches `which`.
   private Stream<PeerObservation.Response> responses(Predicate<PeerStatus> which) {
     return PeerObservation.responses(observations).stream()
         .filter(response -> response.status().clusterName().equals(self.clusterName()))
@@ -84,7 +84,7 @@ final class FormationView {
   }
 
   /// Returns the number of known nodes, including unresponsive ones. It counts peer IDs instead of
-  /// node names, which can only make the number higher and is therefore safe.
+  /// node names. That can only overestimate the number, which is safe because it raises the quorum.
   private int total() {
     Set<String> ids =
         responses(any -> true).map(response -> response.status().peer().id()).collect(names());
@@ -92,13 +92,14 @@ final class FormationView {
     return ids.size() + silent().size();
   }
 
-  /// Returns how many nodes must agree on a founder, so that any two such groups overlap.
+  /// Returns how many nodes must agree on a founder. The number is high enough that any two groups
+  /// of that size have a node in common.
   int needed(int expect) {
     return Math.max(expect, total() / 2 + 1);
   }
 
-  /// Returns the names of the empty nodes found, including this one. It uses names rather than
-  /// peers, so that a node that lost its disk is not counted twice.
+  /// Returns the names of the empty nodes that the scan found, including this node. Names are used
+  /// rather than peer IDs, so that a node that lost its disk is not counted twice.
   Set<String> seen() {
     return candidates.values().stream().map(FounderCandidate::node).collect(names());
   }

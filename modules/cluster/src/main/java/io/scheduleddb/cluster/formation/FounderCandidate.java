@@ -4,7 +4,8 @@ import io.scheduleddb.api.log.Peer;
 import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
-/// An empty node that takes part in the founding. Preferred founders sort first.
+/// An empty node that takes part in founding a cluster. The node that is preferred as the founder
+/// sorts first.
 ///
 /// @param endorses the founder that it endorses, or null
 record FounderCandidate(String id, @Nullable String endorses)

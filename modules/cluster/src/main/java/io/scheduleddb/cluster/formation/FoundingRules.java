@@ -12,15 +12,16 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 
-/// The rules by which empty nodes, which belong to no cluster yet, agree on the founder of their
-/// cluster. The rules use no clock, network or disk.
+/// The rules by which *empty* nodes agree on the founder of their cluster. An empty node is one
+/// that belongs to no cluster yet. The rules use no clock, network or disk.
 ///
 /// Each node *endorses* one founder, and stores that choice so that it survives crashes. A node
 /// founds the cluster once a quorum of nodes, including itself, report that they endorse it. Any
 /// two quorums have a node in common. Nodes are ranked by name.
 ///
-/// - Rule 1: A node *stands* as a candidate (endorses itself) only if it has no endorsement yet, it
-///   sees enough empty nodes, none of them stands, and it ranks first among the undecided nodes.
+/// - Rule 1: A node *stands* as a candidate (endorses itself) only if all of these conditions hold:
+///   it hasn't endorsed a founder yet, it sees enough empty nodes, none of those nodes stands, and
+///   it ranks first among the undecided nodes.
 /// - Rule 2: A node endorses another node only if that node stands. It changes an existing
 ///   endorsement only under rule 3 or 4.
 /// - Rule 3: A candidate that sees a higher-ranked candidate withdraws permanently and endorses
@@ -28,17 +29,18 @@ import java.util.UUID;
 /// - Rule 4: A node stops endorsing a candidate only after the candidate itself has reported its
 ///   withdrawal.
 ///
-/// There can't be two founders: the node that their quorums have in common would have had to stop
-/// endorsing one of them, but a founder never withdraws. Stale reports are harmless, because an
-/// endorsement remains valid until its candidate withdraws, and a withdrawal is permanent. The
-/// highest-ranked node that ever stands never withdraws, so all nodes converge on it once they can
-/// reach each other. `DESIGN.md` has the full argument.
+/// There can't be two founders. Their quorums would have a node in common, and that node would have
+/// had to stop endorsing one of the two. Rule 4 allows that only after a withdrawal, and a founder
+/// never withdraws. Stale reports are harmless, because an endorsement remains valid until its
+/// candidate withdraws, and a withdrawal is permanent. The highest-ranked node that ever stands
+/// never withdraws, so all nodes end up endorsing that node once they can reach each other.
+/// `DESIGN.md` has the full argument.
 public class FoundingRules {
   private final NodeIdentity self;
   private final int expect;
 
   /// @param expect `BOOTSTRAP_EXPECT`, the minimum number of participants. If discovery may miss
-  ///   nodes, it must exceed half of all nodes that will ever start with an empty disk
+  ///   nodes, this number must exceed half of all nodes that will ever start with an empty disk
   public FoundingRules(NodeIdentity self, int expect) {
     Invariant.check(expect > 0, "BOOTSTRAP_EXPECT", expect);
     this.self = self;

@@ -18,12 +18,12 @@ import io.scheduleddb.cluster.peer.PeerScan;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// Makes this node a member of its cluster, announces its addresses to the leader once per process
-/// start, and detects its removal.
+/// Makes this node a member of its cluster, announces the node's addresses to the leader once per
+/// process start, and detects when the node has been removed.
 ///
-/// A node counts as a member once the leader has confirmed it. Appearing in its own log is not
-/// enough, because an uncommitted configuration can be rolled back. [#waitingFor] is thread-safe;
-/// all other methods must be called from one thread.
+/// A node counts as a member once the leader has confirmed its membership. It isn't enough for the
+/// node to be listed in its own log, because an uncommitted configuration can be rolled back.
+/// [#waitingFor] is thread-safe; all other methods must be called from one thread.
 public final class ClusterJoiner {
   public static final String REMOVED =
       "this node was removed from the cluster and will not rejoin; to join as a new node, start it"
@@ -94,7 +94,8 @@ public final class ClusterJoiner {
     return view.role() != Role.NONE && view.member(request.peer().id()) != null;
   }
 
-  /// Handles the normal case, in which the leader is known and at most needs this node's addresses.
+  /// Handles the normal case, in which the leader is known. At most, this node still has to
+  /// announce its addresses to the leader.
   private void announceOnce(ClusterView view, MembershipState state) {
     if (state.awaited() > 0 && view.voters() > 1) {
       store.update(MembershipState::accompanied);
@@ -112,7 +113,8 @@ public final class ClusterJoiner {
     }
   }
 
-  /// Asks the peers for the leader and the members, when the log has no contact with the cluster.
+  /// Asks the peers who the leader and the members are. Used when this node's log has no contact
+  /// with the cluster.
   private void search(ClusterView view, MembershipState state, Instant now)
       throws InterruptedException {
     PeerScan peers = search.scan(view);
@@ -133,9 +135,10 @@ public final class ClusterJoiner {
     attempt(address, () -> link.join(address, request, options.request()));
   }
 
-  /// Checks whether a member without a leader was removed or has only lost contact. It counts as
-  /// removed only if the same leader omits it from the member list for longer than a leader can
-  /// stay in office without a majority. That rules out a removal that was never committed.
+  /// Checks whether this node, a member that knows no leader, was removed or has only lost contact.
+  /// The node counts as removed only if the same leader omits it from the member list for longer
+  /// than a leader can stay in office without a majority. That rules out a removal that was never
+  /// committed.
   private void detectRemoval(ClusterView view, PeerScan peers, Instant now) {
     if (!takesPart(view)) {
       waitingFor = "no contact with the cluster's leader yet%s".formatted(peers);
@@ -163,8 +166,8 @@ public final class ClusterJoiner {
             .info("this node is a member of the cluster");
       }
     } catch (ProblemException e) {
-      // A rejected token is reported even if this node is already a member, because the leader
-      // can't send it requests.
+      // Report a rejected token even if this node is already a member, because with the wrong token
+      // the node can't receive the leader's requests.
       tokenRejected = e.problem().kind() == Problem.Kind.UNAUTHORIZED;
       reportFailure(address + " rejected the join request: " + e.problem().detail());
     } catch (PeerLinkException e) {

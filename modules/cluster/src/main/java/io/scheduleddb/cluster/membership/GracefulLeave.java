@@ -19,12 +19,12 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/// Keeps a stopping node running until the leader has removed it, if the platform reports that it
-/// won't return.
+/// Keeps a stopping node running until the leader has removed it from the cluster. This applies
+/// only if the platform reports that the node won't be started again.
 ///
 /// A scale-down stops all surplus nodes at once, but the leader removes them one at a time, seconds
-/// later. If they exited immediately, a majority of the voters could disappear before any was
-/// removed, and the cluster would lose its quorum. Not thread-safe.
+/// later. If those nodes exited immediately, a majority of the voters could disappear before any of
+/// them was removed, and the cluster would lose its quorum. Not thread-safe.
 public final class GracefulLeave {
   private final JoinRequest self;
   private final Supplier<ClusterView> view;
@@ -52,7 +52,7 @@ public final class GracefulLeave {
   }
 
   /// Waits up to `timeout` for this node's removal, and returns whether it happened. Returns false
-  /// immediately if the node will return or is the only member.
+  /// immediately if the node will be started again or is the only member.
   public boolean await(Duration timeout) throws InterruptedException {
     Set<String> others =
         view.get().members().stream()
@@ -76,8 +76,8 @@ public final class GracefulLeave {
     return true;
   }
 
-  /// Detects a removal as [ClusterJoiner] does. A leader without a majority may start a removal
-  /// that never commits, but it steps down before the debounce period ends.
+  /// Detects a removal in the same way as [ClusterJoiner]. A leader without a majority may start a
+  /// removal that never commits, but such a leader steps down before the debounce period ends.
   private boolean isRemoved(Set<String> others) throws InterruptedException {
     String leader =
         view.get().leads() ? null : new PeerScan(self, scanner.scan(others)).leaderThatExcludes();

@@ -13,9 +13,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Decides on the leader whether a node may join, and which member it replaces.
 ///
-/// A node that lost its disk returns as a new peer with the same node name. It replaces the old
-/// peer, which would otherwise count as a voter forever, but only if the old peer is unreachable.
-/// If it is reachable, two nodes have the same `NODE_ID`.
+/// A node that lost its disk returns as a new peer with the same node name. The new peer replaces
+/// the old one, which would otherwise count as a voter forever. The replacement is allowed only if
+/// the old peer is unreachable. If the old peer is reachable, two running nodes have the same
+/// `NODE_ID`.
 final class MemberAdmission {
   private final PeerLink link;
   private final ClusterOptions options;

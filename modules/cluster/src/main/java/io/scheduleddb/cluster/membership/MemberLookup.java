@@ -11,8 +11,9 @@ import java.util.function.Function;
 final class MemberLookup {
   private MemberLookup() {}
 
-  /// Returns the member with this peer ID or node name. Throws a [ProblemException] if there is
-  /// none, or if two members have the name, which happens only while a lost disk is being replaced.
+  /// Returns the member with this peer ID or node name. Throws a [ProblemException] if there is no
+  /// such member, or if two members have that name. Two members share a name only while a node that
+  /// lost its disk is being replaced.
   static Member find(ClusterView view, String idOrNode) {
     Member exact = view.member(idOrNode);
     if (exact != null) {

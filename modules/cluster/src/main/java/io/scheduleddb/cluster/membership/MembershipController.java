@@ -22,9 +22,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Manages the members while this node is the leader. It executes requests one at a time, promotes
-/// listeners when there are too few voters, and removes nodes that the platform reports as gone. A
-/// node is never removed for being unreachable or undiscovered.
+/// Manages the members while this node is the leader. The controller executes requests one at a
+/// time, promotes listeners when there are too few voters, and removes nodes that the platform
+/// reports as gone. A node is never removed merely because it is unreachable or missing from
+/// discovery.
 ///
 /// [#submit] is thread-safe; all other methods must be called from one thread.
 public final class MembershipController {
@@ -57,8 +58,8 @@ public final class MembershipController {
     this.requests = new MembershipQueue(options.maxRequests());
   }
 
-  /// Queues a request. The future completes on the controller's thread, with a [ProblemException]
-  /// if the change cannot be made.
+  /// Queues a request. The future completes on the controller's thread. It fails with a
+  /// [ProblemException] if the change cannot be made.
   CompletableFuture<Void> submit(MembershipRequest request) {
     return requests.add(request);
   }
@@ -184,8 +185,8 @@ public final class MembershipController {
     return all;
   }
 
-  /// Promotes a listener if there are too few voters. Only a removal causes that, because
-  /// unreachable voters remain voters.
+  /// Promotes a listener if there are too few voters. The number of voters drops only when one is
+  /// removed, because unreachable voters remain voters.
   private void promote(ClusterView view, Set<String> nowGone) {
     if (view.voters() >= Membership.MAX_VOTERS) {
       return;

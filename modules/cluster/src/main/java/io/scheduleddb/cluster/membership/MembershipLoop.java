@@ -5,10 +5,12 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.locks.LockSupport;
 
-/// The thread that manages this node's membership and, on the leader, that of all nodes. One thread
-/// does both, because a node never needs both at once and only one thread may use the discovery.
+/// The thread that manages this node's own membership and, on the leader, the membership of all
+/// nodes. One thread handles both tasks, because a node never needs both at once and only one
+/// thread may use [io.scheduleddb.api.cluster.Discovery].
 public final class MembershipLoop implements AutoCloseable {
-  /// How long `close` waits for a running step. A longer step ends when the log and the link close.
+  /// How long `close` waits for a running step. A step that takes longer ends once the log and the
+  /// peer link are closed.
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
   private final ClusterJoiner joiner;

@@ -20,7 +20,8 @@ final class MembershipQueue {
     this.limit = limit;
   }
 
-  /// Adds a request. If one with the same key is queued, replaces it and shares its future.
+  /// Adds a request. If a request with the same key is already queued, the new request replaces it,
+  /// and both callers get the same future.
   synchronized CompletableFuture<Void> add(MembershipRequest request) {
     Pending earlier = waiting.get(request.key());
     if (earlier == null && waiting.size() >= limit) {

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 final class MembershipRequestWait {
   private MembershipRequestWait() {}
 
-  /// Waits for `done` and rethrows its [ProblemException]. On timeout, throws one of kind
-  /// `UNAVAILABLE`; the request may still be executed later.
+  /// Waits for `done` and rethrows its [ProblemException]. On timeout, throws a [ProblemException]
+  /// of kind `UNAVAILABLE`; the request may still be executed later.
   static void until(CompletableFuture<Void> done, Duration timeout, MembershipRequest request) {
     try {
       done.get(timeout.toNanos(), TimeUnit.NANOSECONDS);

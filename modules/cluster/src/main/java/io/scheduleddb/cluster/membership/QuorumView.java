@@ -26,8 +26,8 @@ final class QuorumView {
         || sinceContact != null && sinceContact.compareTo(contact) <= 0;
   }
 
-  /// Returns whether a majority of the voters other than `id` is reachable. Otherwise, the removal
-  /// of `id` could not itself be committed.
+  /// Returns whether a majority of the voters other than `id` is reachable. Without that majority,
+  /// the removal of `id` could not be committed.
   boolean hasMajorityWithout(String id) {
     List<Member> others = voters().stream().filter(each -> !each.id().equals(id)).toList();
     long reached = others.stream().filter(this::reaches).count();

@@ -6,8 +6,9 @@ import io.scheduleddb.api.log.Replicator;
 import io.scheduleddb.cluster.node.ClusterOptions;
 import org.jspecify.annotations.Nullable;
 
-/// A node's membership components while its log is running. They keep the node a member, and
-/// execute changes on the leader or forward them to it. Thread-safe.
+/// A node's membership components while its log is running. They maintain the node's membership.
+/// They also execute membership changes if the node is the leader, and otherwise forward the
+/// changes to the leader. Thread-safe.
 public final class RunningMembership {
   private final Replicator replicator;
   private final ClusterJoiner joiner;

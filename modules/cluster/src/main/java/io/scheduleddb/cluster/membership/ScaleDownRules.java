@@ -12,9 +12,10 @@ import org.jspecify.annotations.Nullable;
 /// Decides which member to remove next when the platform runs fewer nodes than there are members.
 ///
 /// Members are removed one at a time, highest ordinal first and the leader last. A voter is removed
-/// only if the other voters have a reachable majority. A voter that is still running is also kept
-/// until every remaining voter is reachable, in case its vote is needed. If the platform runs no
-/// nodes at all, the cluster is only paused, and no member is removed.
+/// only if a majority of the other voters is reachable. In addition, a departing voter that is
+/// still running isn't removed until every remaining voter is reachable, in case its vote is
+/// needed. If the platform runs no nodes at all, the cluster is only paused, and no member is
+/// removed.
 final class ScaleDownRules {
   private static final Pattern ORDINAL = Pattern.compile("-(\\d{1,9})$");
   private static final Comparator<Member> HIGHEST_FIRST =

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 /// @param cluster the cluster that it founded or is joining, or null
 /// @param founder whether it founded that cluster, and therefore starts its log with itself as the
 ///   only member
-/// @param awaited the number of nodes that the cluster was founded for, while this founder is its
-///   only voter; 0 afterward and on all other nodes
+/// @param awaited the number of nodes that the cluster was founded for. It is set only on the
+///   founder, and only while the founder is the sole voter; otherwise it is 0
 /// @param member whether it is or was a member
 /// @param removed whether it was a member and has been removed
 public record MembershipState(

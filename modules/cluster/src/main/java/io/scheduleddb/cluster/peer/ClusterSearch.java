@@ -11,9 +11,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Finds the leader and the members for a node whose log has no contact with its cluster. It
-/// queries the discovered peers, the members in the log, and the leaders that other nodes have
-/// reported. Not thread-safe.
+/// Finds the leader and the members on behalf of a node whose log has no contact with its cluster.
+/// The search queries the discovered peers, the members listed in the log, and the leaders that
+/// other nodes have reported. Not thread-safe.
 public final class ClusterSearch {
   private final JoinRequest self;
   private final Discovery discovery;

@@ -35,7 +35,8 @@ public final class PeerScan {
     return members.stream().map(each -> each.status().leader()).filter(Objects::nonNull).toList();
   }
 
-  /// Returns the address of a leader, or otherwise of a member that can forward a request to one.
+  /// Returns the address of a leader or, if no leader responded, of a member that can forward a
+  /// request to the leader.
   public @Nullable String joinAddress() {
     return Stream.concat(leaders(), members.stream().filter(m -> m.status().leader() != null))
         .map(PeerObservation.Response::address)
@@ -56,8 +57,8 @@ public final class PeerScan {
             this);
   }
 
-  /// Returns the peer ID of the leader if it doesn't list this node as a member. Returns null if it
-  /// does, or if the scan didn't find exactly one leader.
+  /// Returns the peer ID of the leader if the leader doesn't list this node as a member. Returns
+  /// null if this node is listed, or if the scan didn't find exactly one leader.
   public @Nullable String leaderThatExcludes() {
     List<PeerStatus> all = leaders().map(PeerObservation.Response::status).toList();
     List<String> ids = all.stream().map(each -> each.peer().id()).distinct().toList();
@@ -71,7 +72,8 @@ public final class PeerScan {
         .filter(each -> each.status().peer().httpAddress().equals(each.status().leader()));
   }
 
-  /// Lists the unresponsive addresses for the end of a message; empty if there are none.
+  /// Returns the unresponsive addresses as text to append to a message, or an empty string if there
+  /// are none.
   @Override
   public String toString() {
     String reasons =
