@@ -9,8 +9,8 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// A [PeerLink] that contacts each node at the IP address it announced ([AddressAnnouncer]), even
-/// while DNS still returns its old address. Thread-safe.
+/// A [PeerLink] that contacts each node at the IP address that the node announced
+/// ([AddressAnnouncer]), even while DNS still returns the node's old address. Thread-safe.
 public final class LocatedLink implements PeerLink {
   private final PeerLink link;
   private final PeerNames names = PeerNames.registered();

@@ -29,15 +29,17 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 /// ## Consequences
 ///
 /// An acknowledged entry is on this node only if the node was part of the majority that committed
-/// it, so choose the survivor with the most recent log ([Found]). The whole log is kept, including
-/// entries that the old cluster never committed, so unacknowledged commands may take effect. The
-/// term and vote are kept. The new cluster has a new ID, so remaining nodes of the old cluster can
-/// neither outvote it nor join it; they must be wiped and then rejoin.
+/// the entry, so choose the survivor with the most recent log ([Found]). The whole log is kept,
+/// including entries that the old cluster never committed, so unacknowledged commands may take
+/// effect. The term and vote are kept. The new cluster has a new ID, so the remaining nodes of the
+/// old cluster can neither outvote it nor join it. Those nodes must be wiped before they can
+/// rejoin.
 ///
 /// ## Crash safety
 ///
-/// The new directory is prepared in a temporary location, the old one is moved out, and the new one
-/// is moved in. Running the recovery again with the same IDs resumes it.
+/// The new directory is prepared in a temporary location. Then the old directory is moved out, and
+/// the new one is moved in. After a crash, running the recovery again with the same IDs resumes
+/// where it stopped.
 public final class QuorumLossRecovery {
   private final GroupDirectory old;
   private final GroupDirectory recovered;

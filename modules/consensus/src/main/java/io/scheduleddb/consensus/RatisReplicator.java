@@ -371,8 +371,8 @@ public final class RatisReplicator implements Replicator {
     return raft.division();
   }
 
-  /// Sets the check for whether all calls that this node started are recorded. Before transferring
-  /// leadership, the node waits a limited time for that check to pass.
+  /// Registers a check that returns true once every call that this node started has been recorded.
+  /// Before transferring leadership, the node waits a limited time for that check to pass.
   public void handOverWhen(BooleanSupplier allRecorded) {
     handover.onlyWhen(allRecorded);
   }
@@ -397,7 +397,7 @@ public final class RatisReplicator implements Replicator {
     requestHandler.verifyWith(scan);
   }
 
-  /// Sets the source of the response to [PeerLink.Topic#KEYS].
+  /// Registers the function that supplies the response to a [PeerLink.Topic#KEYS] message.
   public void serveKeys(Supplier<byte[]> response) {
     requestHandler.serveKeys(response);
   }

@@ -52,14 +52,14 @@ public final class RatisReplicatorBuilder {
     return this;
   }
 
-  /// Sets the source of this node's disk status.
+  /// Sets the [Capacity] that reports this node's disk status.
   public RatisReplicatorBuilder capacity(Capacity own) {
     capacity = own;
     return this;
   }
 
-  /// Sets a check that returns why client commands must wait even though this node is the leader,
-  /// or null if they can proceed.
+  /// Sets a check that can block client commands even though this node is the leader. The check
+  /// returns the reason why commands must wait, or null if they can proceed.
   public RatisReplicatorBuilder holdsBack(Supplier<@Nullable String> reason) {
     holdsBack = reason;
     return this;
@@ -72,8 +72,8 @@ public final class RatisReplicatorBuilder {
     return this;
   }
 
-  /// Sets what happens when this node needs the leader's store and has no room for it. If `handler`
-  /// returns, the download is retried later.
+  /// Sets the handler that is called when this node needs a copy of the leader's store but has no
+  /// disk space for it. If `handler` returns, the download is retried later.
   public RatisReplicatorBuilder onNoRoom(Consumer<NoRoomForCopyException> handler) {
     noRoom = handler;
     return this;

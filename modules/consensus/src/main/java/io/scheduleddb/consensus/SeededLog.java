@@ -13,9 +13,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
 
-/// Creates the log of a cluster that is restored from a backup. The log is empty and continues
-/// right after the store's position, just like that of a node that has installed a snapshot
-/// ([InstallMark]).
+/// Creates the log of a cluster that is restored from a backup. The log is empty, and its next
+/// entry comes right after the store's position. A node that has installed a snapshot has the same
+/// kind of log ([InstallMark]).
 public final class SeededLog {
   private SeededLog() {}
 
@@ -25,7 +25,7 @@ public final class SeededLog {
   /// @param cluster the ID of the new cluster
   /// @param self its only voter
   /// @param position the position of the store. Its term becomes the node's current term, so the
-  ///   first leader has a later one
+  ///   first leader has a later term
   public static void make(Path raftDirectory, UUID cluster, Peer self, LogPosition position) {
     Path current = new GroupDirectory(raftDirectory, cluster).current();
     try {

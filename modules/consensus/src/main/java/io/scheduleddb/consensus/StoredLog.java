@@ -16,7 +16,7 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 /// @param raftDirectory `<DATA_DIR>/raft`
 public record StoredLog(Path raftDirectory, UUID cluster) {
 
-  /// Verifies every entry, and that the log continues the store.
+  /// Verifies every entry, and checks that the log continues from the store's position.
   ///
   /// @param applied the position of the store
   /// @throws DamagedReplicaException if entries are damaged or missing

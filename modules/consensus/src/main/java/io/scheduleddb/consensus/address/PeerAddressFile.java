@@ -9,9 +9,9 @@ import java.nio.file.StandardCopyOption;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Stores the IP addresses of the other nodes for the next startup, when DNS may still be stale for
-/// all of them. Losing the file only delays finding them, so it isn't synced and errors are only
-/// logged. Writes must not be concurrent.
+/// Stores the IP addresses of the other nodes for the next startup, when DNS may still return stale
+/// addresses for all of them. If the file is lost, finding those nodes just takes longer, so the
+/// file isn't synced and errors are only logged. Writes must not be concurrent.
 public final class PeerAddressFile {
   private static final Logger LOG = LoggerFactory.getLogger(PeerAddressFile.class);
 

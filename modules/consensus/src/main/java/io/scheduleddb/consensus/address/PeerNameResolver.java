@@ -13,10 +13,11 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.StatusOr;
 import org.jspecify.annotations.Nullable;
 
-/// Supplies one gRPC channel with its node's address and with every change of it. On a change, the
-/// channel drops the connection to the old address, even if it is still being established, and
-/// sends waiting messages to the new one. Resolves once a second on a virtual thread; the JVM
-/// caches names for longer, so few lookups reach a DNS server.
+/// Supplies one gRPC channel with the address of its target node, and notifies the channel whenever
+/// that address changes. The channel then drops its connection to the old address, even if the
+/// connection is still being established, and sends waiting messages to the new address. The name
+/// is resolved once a second on a virtual thread. The JVM caches names for longer than that, so few
+/// lookups reach a DNS server.
 final class PeerNameResolver extends NameResolver {
   private static final Duration LOOKUP_INTERVAL = Duration.ofSeconds(1);
 

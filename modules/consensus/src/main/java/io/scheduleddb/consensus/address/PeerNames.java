@@ -21,13 +21,13 @@ import org.apache.ratis.thirdparty.io.grpc.NameResolverRegistry;
 /// A node that restarts at another IP address keeps its name, and DNS may return the old address
 /// for half a minute. The address that the node announces therefore takes precedence, for
 /// [#ANNOUNCEMENT_TTL] or until it proves stale ([StaleAddressCheck]). Ratis connects through gRPC,
-/// which resolves names here ([PeerNameResolver]); gRPC's own resolver would repeat a lookup only
-/// after 30 s or after a connection failure.
+/// which uses this class to resolve names (see [PeerNameResolver]). The resolver that is built into
+/// gRPC would repeat a lookup only after 30 s or after a connection failure.
 ///
 /// This class is a singleton because gRPC has one registry per process. Thread-safe.
 public final class PeerNames extends NameResolverProvider {
-  /// How long an announced address takes precedence. It is longer than DNS servers and the JVM
-  /// cache an address.
+  /// How long an announced address takes precedence. This is longer than the time for which DNS
+  /// servers and the JVM cache an address.
   private static final Duration ANNOUNCEMENT_TTL = Duration.ofMinutes(2);
 
   /// Higher than the priority of gRPC's own provider, so that this one is the default.
@@ -40,7 +40,7 @@ public final class PeerNames extends NameResolverProvider {
   private final Map<String, Announcement> announcements = new ConcurrentHashMap<>();
   private final Set<PeerNameResolver> resolvers = ConcurrentHashMap.newKeySet();
 
-  /// An announced address, with its `System.nanoTime` of arrival.
+  /// An announced address. `at` is the value of `System.nanoTime` when the announcement arrived.
   private record Announcement(InetAddress ip, long at) {
     boolean isFresh() {
       return System.nanoTime() - at < ANNOUNCEMENT_TTL.toNanos();
@@ -80,7 +80,8 @@ public final class PeerNames extends NameResolverProvider {
     return announced != null && announced.isFresh() ? address.at(announced.ip) : address;
   }
 
-  /// Like [#located(NodeAddress)], for text. Returns text that isn't `host:port` unchanged.
+  /// Like [#located(NodeAddress)], but takes the address as a string. A string that isn't of the
+  /// form `host:port` is returned unchanged.
   public String located(String address) {
     return ADDRESS.matcher(address).matches()
         ? located(NodeAddress.of(address)).toString()

@@ -5,15 +5,15 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
-/// Tracks the members that have announced a graceful shutdown, so that failing to reach them isn't
-/// logged as a warning for a while. This affects only logging. Thread-safe.
+/// Tracks the members that have announced a graceful shutdown. For a while afterward, a failure to
+/// reach such a member isn't logged as a warning. This class affects only logging. Thread-safe.
 public final class PlannedShutdowns {
-  /// How long a member is expected to be unreachable after its shutdown. It is enough to reschedule
-  /// a pod and pull its image.
+  /// How long a member is expected to be unreachable after its shutdown. This is long enough to
+  /// reschedule a pod and pull its image.
   static final Duration MAX_ABSENCE = Duration.ofMinutes(3);
 
-  /// How long warnings stay suppressed after a member has restarted. It needs time to reconnect,
-  /// and Ratis logs some failures seconds late.
+  /// How long warnings stay suppressed after a member has restarted. The member needs time to
+  /// reconnect, and Ratis logs some failures seconds late.
   static final Duration RECONNECTION = Duration.ofSeconds(15);
 
   private final LongSupplier nanoTime;

@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
 /// used instead.
 ///
 /// A node that restarts with an empty volume isn't a member, so it can't announce its new address;
-/// only DNS has it. When DNS and the announcement disagree, connecting doesn't show which is right.
-/// The announced address may fail while DNS is still the stale one, and it may succeed because
-/// another pod now has it. The check therefore asks for the peer ID at both addresses. It sends
-/// nothing while DNS agrees with the announcement.
+/// only DNS knows that address. When DNS and the announcement disagree, trying to connect doesn't
+/// show which is right. A connection to the announced address may fail even though DNS is the stale
+/// one, and it may succeed only because another pod now has that address. The check therefore asks
+/// for the peer ID at both addresses. It sends no requests while DNS agrees with the announcement.
 public record StaleAddressCheck(PeerLink link) {
-  /// Returns whether `peer` no longer responds at `announced`, and a node with its host name
-  /// responds at the address in DNS. May block.
+  /// Returns true if `peer` no longer responds at `announced`, and a node with the same host name
+  /// responds at the IP address that DNS returns. May block.
   ///
   /// @param address the member's HTTP address, with a host name
   public boolean isStale(String peer, NodeAddress address, InetAddress announced) {

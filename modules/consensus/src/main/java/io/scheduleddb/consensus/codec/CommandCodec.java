@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 /// Encodes `Command` of `log.proto`. The number of the field that is present identifies the
 /// command.
 public final class CommandCodec {
-  /// The field for the audited request of a command. Versions without an audit log skip it.
+  /// The field that holds the `AuditedRequest` of a command. Versions without an audit log skip
+  /// this field.
   private static final int REQUEST = 90;
 
   private CommandCodec() {}

@@ -11,8 +11,9 @@ import java.util.List;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.jspecify.annotations.Nullable;
 
-/// Encodes a log entry: `Entry` of `log.proto`, which also states the compatibility rules. Records
-/// are written and read directly, without generated classes. Stateless and thread-safe.
+/// Encodes a log entry as the `Entry` message of `log.proto`. That file also states the
+/// compatibility rules. Records are written and read directly, without generated classes. Stateless
+/// and thread-safe.
 public final class EntryCodec {
   private EntryCodec() {}
 
@@ -28,8 +29,8 @@ public final class EntryCodec {
       origins = List.copyOf(origins);
     }
 
-    /// Returns this content if it was logged in the term in which it was proposed. Otherwise the
-    /// entry is void, and the result has no commands.
+    /// Returns this content if `logged`, the term in which the entry was logged, equals the term in
+    /// which it was proposed. Otherwise the entry is void, and the result has no commands.
     public Content in(long logged) {
       return term == 0 || term == logged
           ? this

@@ -61,8 +61,9 @@ public final class PeerMessages {
   /// can be compared.
   ///
   /// @param schema the version of the store's schema
-  /// @param provisional in a member's message, whether its store is a copy that no check has
-  ///   confirmed yet; in the leader's message, whether some voter doesn't have this digest
+  /// @param provisional in a member's message, true if the member's store is a copy that no check
+  ///   has confirmed yet. In the leader's message, true if at least one voter doesn't have this
+  ///   digest
   public record Content(long index, int schema, String hash, boolean provisional) {
     public static final Content NONE = new Content(0, 0, "");
 
@@ -70,18 +71,19 @@ public final class PeerMessages {
       this(index, schema, hash, false);
     }
 
-    /// Returns whether equal replicas would have the same hash in both.
+    /// Returns whether the two digests have the same index and schema, so that identical replicas
+    /// would have the same hash.
     public boolean isComparableTo(Content other) {
       return index > 0 && index == other.index && schema == other.schema;
     }
 
-    /// Returns whether both describe the same content.
+    /// Returns whether this digest and `other` describe the same content.
     public boolean matches(Content other) {
       return isComparableTo(other) && hash.equals(other.hash);
     }
   }
 
-  /// A message from a member's scheduler to the leader's.
+  /// A message from a member's scheduler to the leader's scheduler.
   public record Calls(String cluster, byte[] message) {}
 
   public static byte[] write(Calls calls) {
@@ -198,7 +200,8 @@ public final class PeerMessages {
     return new Turned(number, kind.isEmpty() ? null : Problem.of(kind(kind), detail), detail);
   }
 
-  /// Maps an unknown kind, which comes from a newer leader, to `UNAVAILABLE`.
+  /// Parses the name of a problem kind. An unknown name comes from a newer leader, and is mapped to
+  /// `UNAVAILABLE`.
   private static Problem.Kind kind(String name) {
     for (Problem.Kind kind : Problem.Kind.values()) {
       if (kind.name().equals(name)) {
