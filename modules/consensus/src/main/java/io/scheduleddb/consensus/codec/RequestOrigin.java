@@ -1,8 +1,8 @@
 package io.scheduleddb.consensus.codec;
 
-/// Identifies `count` consecutive commands of an entry as the requests of one process, numbered
-/// from `first`. Every node sees the origins when it applies the entry, and completes its own
-/// requests.
+/// Identifies `count` consecutive commands of an entry as requests of one process, with request
+/// numbers that start at `first`. When a node applies the entry, it uses the origins to find and
+/// complete the requests that it made itself.
 ///
 /// @param process a random number chosen at startup, so that a restarted process doesn't mistake
 ///   its predecessor's requests for its own

@@ -15,15 +15,15 @@ import org.jspecify.annotations.Nullable;
 /// or until this node turns out to be the only voter. Gradual corrections, such as NTP slewing, are
 /// followed immediately.
 ///
-/// Members report their system time, not this clock's time. Otherwise a jump that affects all of
-/// them, for example when their shared host is suspended, would never be accepted, because each
-/// would wait for the others to follow it. The leader determines the majority's time ([#compare]),
-/// and the followers adopt the leader's ([#adoptLeaderTime]).
+/// Members report their system time, not this clock's time. Otherwise a jump that affects all
+/// members, for example when their shared host is suspended, would never be accepted, because each
+/// member would wait for the others to accept it first. The leader determines the majority's time
+/// ([#compare]), and the followers adopt the leader's time ([#adoptLeaderTime]).
 ///
 /// A leader's clock is [Standing#SKEWED] if more than half of the voters are ahead of it by more
 /// than the tolerance, or more than half are behind it. Such a leader appends no commands and
-/// starts no calls (`ClockGate`). The node with the median time is never in that state, so some
-/// node can always lead.
+/// starts no calls (`ClockGate`). The node with the median time is never skewed, so there is always
+/// a node that can lead.
 ///
 /// Thread-safe.
 public final class ClusterClock implements InstantSource {
@@ -32,9 +32,9 @@ public final class ClusterClock implements InstantSource {
 
   private static final Duration NEGATIVE_TOLERANCE = TOLERANCE.negated();
 
-  /// The number of consecutive mismatches with the leader's time after which this node follows a
-  /// jump, and the number after which it reports skew. One mismatch isn't enough, because a delayed
-  /// message looks the same as skew.
+  /// How many consecutive mismatches with the leader's time it takes for this node to accept a jump
+  /// of its system clock (`MISMATCHES_TO_FOLLOW`) or to report skew (`MISMATCHES_TO_REPORT`). One
+  /// mismatch isn't enough, because a delayed message looks the same as skew.
   private static final int MISMATCHES_TO_FOLLOW = 2;
 
   private static final int MISMATCHES_TO_REPORT = 3;
@@ -57,7 +57,8 @@ public final class ClusterClock implements InstantSource {
 
   /// A reference point: this clock's time and the monotonic time at the same moment.
   ///
-  /// @param ignored how far the system clock is ahead of this clock; zero while it is followed
+  /// @param ignored how far the system clock is ahead of this clock; zero unless a jump is being
+  ///   ignored
   private record Base(Instant time, long nanos, Duration ignored) {}
 
   /// @param wall the system clock
@@ -107,7 +108,8 @@ public final class ClusterClock implements InstantSource {
             : new Base(kept, now, ahead));
   }
 
-  /// Replaces `from` with `next` unless another thread was first. Returns the current base.
+  /// Replaces `from` with `next` unless another thread has already replaced it. Returns the current
+  /// base.
   @SuppressWarnings("ReferenceEquality") // compare-and-set by identity
   private synchronized Base replace(Base from, Base next) {
     if (base == from) {

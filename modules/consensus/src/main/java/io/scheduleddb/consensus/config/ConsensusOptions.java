@@ -13,14 +13,13 @@ import org.jspecify.annotations.Nullable;
 
 /// The settings with which a node participates in the replicated log.
 ///
-/// @param self this node. Its peer ID lasts as long as `raftDirectory`, and its addresses are
-///   stable across restarts
+/// @param self this node. Its peer ID stays the same for as long as `raftDirectory` exists, and its
+///   addresses are stable across restarts
 /// @param cluster the cluster ID; nodes of different clusters reject each other
 /// @param founder whether a node without a log starts a single-node cluster. Otherwise it stays
 ///   passive until it is added
 /// @param listens whether a node without a log joins as a listener, because the cluster has enough
-///   voters. A listener can be promoted to a voter, but a node can be a listener only if it starts
-///   as one
+///   voters. A listener can be promoted to a voter, but a voter can't become a listener
 /// @param bindHost the address to which the Raft port is bound
 /// @param raftDirectory `<DATA_DIR>/raft`, which holds this node's log, term and vote
 /// @param clock the source of entry timestamps
@@ -111,12 +110,12 @@ public record ConsensusOptions(
   ///   amounts to about a second of work, so that clients get a response before they time out
   /// @param waitingBytes the maximum memory that those commands may use
   /// @param batchCommands the maximum number of commands in an entry
-  /// @param batchBytes the size at which an entry accepts no further command. With one more command
-  ///   it still stays below the 4 MB that Ratis can append
+  /// @param batchBytes the size at which an entry stops accepting commands. The last command may
+  ///   exceed this size, but the entry still stays below the 4 MB that Ratis can append
   /// @param commandBytes the maximum size of a command
-  /// @param batchesInFlight the maximum number of entries that are appended but not yet applied. It
-  ///   is small, so that commands arriving meanwhile share an entry. Only the last of them can be
-  ///   uncommitted
+  /// @param batchesInFlight the maximum number of entries that are appended but not yet applied.
+  ///   Only the newest of these entries can be uncommitted. The limit is small, so that waiting
+  ///   commands accumulate and share an entry
   /// @param checkpointEntries the number of applied entries after which the log is compacted
   /// @param checkpointBytes the number of applied bytes after which the log is compacted, so that
   ///   it stays small even with large entries
@@ -168,14 +167,16 @@ public record ConsensusOptions(
 
   /// Election timeouts. Each is chosen at random between its minimum and maximum.
   ///
-  /// @param firstMin applies after startup, until a leader is seen. A node that knows that it is
-  ///   the only voter doesn't wait
-  /// @param min also determines the heartbeat interval, which is half of it
+  /// @param firstMin the minimum timeout from startup until a leader is seen. A node that knows
+  ///   that it is the only voter doesn't wait
+  /// @param min the minimum timeout once a leader has been seen. The heartbeat interval is half of
+  ///   this value
   public record Timing(Duration firstMin, Duration firstMax, Duration min, Duration max) {
     /// Elects a new leader within a second or two, and tolerates nodes that are short of CPU.
     public static final Timing DEFAULT = of(Duration.ofMillis(500));
 
-    /// Returns timeouts that start an election after one to two times `election` without a leader.
+    /// Returns timeouts with which a node starts an election when it hasn't heard from a leader for
+    /// between `election` and twice `election`.
     public static Timing of(Duration election) {
       return new Timing(election.dividedBy(2), election, election, election.multipliedBy(2));
     }

@@ -7,11 +7,12 @@ import java.util.function.BooleanSupplier;
 
 /// Decides whether a leader may use its clock to timestamp entries and to start due calls.
 ///
-/// Timestamps in the log never decrease, so one that is too far in the future would force every
-/// later leader to use it, too. A new leader therefore timestamps no entry until it has compared
-/// its clock with those of the members, which takes one round trip. If too few members report their
-/// time, it proceeds after a second. A clock that was found skewed, however, is trusted again only
-/// after a successful comparison. Results don't carry over to the next term.
+/// Timestamps in the log never decrease, so a timestamp that is too far in the future would force
+/// every later leader to use it, too. A new leader therefore timestamps no entry until it has
+/// compared its clock with those of the members, which takes one round trip. If too few members
+/// report their time, the leader proceeds anyway after a second. However, once its clock has been
+/// found skewed, the leader must wait for a successful comparison. Results don't carry over to the
+/// next term.
 ///
 /// Thread-safe.
 public final class ClockGate {

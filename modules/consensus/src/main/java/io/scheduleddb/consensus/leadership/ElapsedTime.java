@@ -5,9 +5,10 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.function.LongSupplier;
 
-/// Measures the time since its creation, using for each interval whichever of the two clocks
-/// advanced more. `System.nanoTime` is unaffected by clock adjustments but stops while the machine
-/// is suspended; the system clock covers suspensions. Thread-safe.
+/// Measures the time since this object was created. Between two readings, it counts the time of
+/// whichever clock advanced more: `System.nanoTime` or the system clock. `System.nanoTime` is
+/// unaffected by clock adjustments but stops while the machine is suspended, whereas the system
+/// clock keeps running. Thread-safe.
 final class ElapsedTime {
   private final InstantSource wall;
   private final LongSupplier nanos;

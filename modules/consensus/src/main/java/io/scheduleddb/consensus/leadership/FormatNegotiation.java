@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Determines the [LogFormat] to write: the newest that all members can read.
 ///
-/// Members report their newest format in their poll responses; one that reports none runs a version
-/// without format negotiation. The format rises when the last member has been upgraded. The format
-/// never falls, because every entry records it. A member that goes down later therefore doesn't
-/// block new features.
+/// Members report the newest format that they can read in their poll responses. A member that
+/// reports no format runs a version that predates format negotiation. The log's format rises when
+/// the last member has been upgraded. It never falls, because every entry records it, so a member
+/// that goes down after the upgrade doesn't block new features.
 ///
 /// Thread-safe.
 public final class FormatNegotiation {
@@ -84,8 +84,9 @@ public final class FormatNegotiation {
     return used;
   }
 
-  /// Runs `change` to add a member, unless that node can't read the log. During the change, the
-  /// format doesn't rise above `reads`.
+  /// Runs `change`, which adds `peer` as a member. Throws instead if `reads`, the newest format
+  /// that `peer` can read, is older than the log's format. During the change, the log's format
+  /// doesn't rise above `reads`.
   public void admit(String peer, int reads, Runnable change) {
     begin(peer, reads);
     try {
@@ -131,8 +132,9 @@ public final class FormatNegotiation {
                 .formatted(names(silent), needed));
   }
 
-  /// Returns why `command` can't be forwarded to the leader of `term`, which would misread it, or
-  /// null if it can. The problem is `UNAVAILABLE` until that leader has reported its format.
+  /// Returns why `command` can't be forwarded to the leader of `term`, or null if it can. A leader
+  /// that runs an older version would misread a command in a newer format. Until the leader has
+  /// reported its format, the problem is of the kind `UNAVAILABLE`.
   public @Nullable Problem rejectionReason(Command command, long term, String node) {
     Leader known = leader;
     int reads = known.term == term ? known.reads : LogFormat.FIRST;

@@ -9,13 +9,13 @@ import java.util.concurrent.CompletionException;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Tracks whether this node can forward requests to a leader, for readiness.
+/// Tracks whether this node can forward requests to a leader. The readiness check uses the result.
 ///
-/// Knowing who leads isn't enough: the leader's messages can arrive while requests to it fail. A
-/// follower therefore probes the leader once a second, over the same link that it uses to forward
-/// requests. Contact counts as lost only when no probe has succeeded for the grace period. That
-/// period is longer than an ordinary election, during which requests simply wait for the new
-/// leader. A node that has just started has no contact.
+/// Knowing who leads isn't enough: this node may receive the leader's messages even though its own
+/// requests to the leader fail. A follower therefore probes the leader once a second, over the same
+/// link that it uses to forward requests. Contact counts as lost only when no probe has succeeded
+/// for the grace period. That period is longer than an ordinary election, during which requests
+/// simply wait for the new leader. A node that has just started has no contact.
 ///
 /// [#look] is called by one thread; the rest is thread-safe.
 public final class LeaderContact {
@@ -52,7 +52,7 @@ public final class LeaderContact {
     this.gracePeriod = elections.compareTo(MIN_GRACE_PERIOD) > 0 ? elections : MIN_GRACE_PERIOD;
   }
 
-  /// Probes the leader if that is due. Called twice a second.
+  /// Probes the leader unless there was contact within the last second. Called twice a second.
   public void look() {
     Leader leader = cluster.leader();
     if (cluster.leads()) {
@@ -89,7 +89,7 @@ public final class LeaderContact {
     return last != null && nanoTime.getAsLong() - last < period.toNanos();
   }
 
-  /// Returns why this node has no contact with a leader, or null if it has.
+  /// Returns why this node has no contact with a leader, or null if it has contact.
   public @Nullable String trouble() {
     if (cluster.leads() || hadContactWithin(gracePeriod)) {
       return null;

@@ -6,12 +6,13 @@ import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 
-/// The period in which this node may start calls as the leader. It lasts for a fixed window from
-/// the moment the node sent a poll that a majority then confirmed.
+/// The period in which this node may start calls as the leader. When a majority confirms a poll,
+/// the lease is valid for a fixed duration, counted from the moment that the poll was sent.
 ///
-/// The lease expires as soon as either of two clocks has passed its end. `System.nanoTime` keeps
-/// running while the process is stopped and is unaffected by clock adjustments. The system clock
-/// covers a suspension of the machine, during which `System.nanoTime` stops. Thread-safe.
+/// The lease expires as soon as either of two clocks has passed the lease's end time.
+/// `System.nanoTime` keeps running while the process is stopped and is unaffected by clock
+/// adjustments. The system clock covers a suspension of the machine, during which `System.nanoTime`
+/// stops. Thread-safe.
 public final class LeaderLease {
   private final Duration window;
   private final Leadership leadership;

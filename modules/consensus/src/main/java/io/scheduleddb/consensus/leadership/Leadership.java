@@ -6,9 +6,10 @@ import java.util.concurrent.atomic.AtomicLong;
 /// Notifies the state machine of leadership changes, so that it never considers itself the leader
 /// for longer than Ratis does.
 ///
-/// A win is reported on the applier thread, after all entries of earlier terms. A loss is reported
-/// immediately on any thread, even while the win is still being reported. The lock orders the
-/// notifications, which the state machine handles quickly.
+/// An election win is reported on the applier thread, after all entries of earlier terms have been
+/// applied. A loss of leadership is reported immediately on any thread, even while the win is still
+/// being reported. A lock keeps the notifications in order; the state machine handles them quickly,
+/// so the lock is held only briefly.
 public final class Leadership {
   /// The term value that means that this node isn't the leader.
   public static final long NONE = -1;

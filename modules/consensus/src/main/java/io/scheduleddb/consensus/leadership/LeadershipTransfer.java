@@ -22,7 +22,7 @@ public final class LeadershipTransfer {
     this.lease = lease;
   }
 
-  /// Sets the check that every started call has been recorded.
+  /// Sets the function that returns whether every started call has been recorded.
   public void onlyWhen(BooleanSupplier allRecorded) {
     this.allRecorded = allRecorded;
   }

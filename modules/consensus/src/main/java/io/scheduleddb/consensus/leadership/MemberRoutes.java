@@ -65,7 +65,8 @@ public final class MemberRoutes {
     return stored == null || stored.isEmpty() ? learned.get(id) : stored;
   }
 
-  /// Records a member's own report of its HTTP address, for use if the configuration has none.
+  /// Records the HTTP address that a member reported for itself. It is used only if the Raft
+  /// configuration has no HTTP address for that member.
   public void learn(String id, String address) {
     if (!id.isEmpty() && !address.isEmpty()) {
       learned.put(RaftPeerId.valueOf(id), address);

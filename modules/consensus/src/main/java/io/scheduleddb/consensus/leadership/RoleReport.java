@@ -8,8 +8,9 @@ import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 
 /// Logs one line for each change of this node's role or leader. It reads the current state on every
-/// call, so the last line is correct in whatever order threads arrive. The watchdog also calls it
-/// periodically, because Ratis doesn't report that a leader has stopped responding. Thread-safe.
+/// call, so the last logged line is correct regardless of the order in which threads call it. The
+/// watchdog also calls it periodically, because Ratis doesn't report that a leader has stopped
+/// responding. Thread-safe.
 public final class RoleReport {
   private final Leadership leadership;
   private @Nullable State reported;

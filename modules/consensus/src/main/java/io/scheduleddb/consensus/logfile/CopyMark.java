@@ -5,9 +5,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// A durable marker that this node's store was copied from another node. It remains until a content
-/// check finds all voters equal. A copy agrees with its source even if the source is wrong, so
-/// until then it must not count toward a majority against a third replica.
+/// A durable marker that shows that this node's store was copied from another node. The marker
+/// remains until a content check finds that all voters have equal stores. A copy agrees with its
+/// source even if the source is wrong, so a marked store must not help its source outvote a third
+/// replica.
 public final class CopyMark {
   private final Path directory;
   private final Path file;
@@ -33,7 +34,7 @@ public final class CopyMark {
   }
 
   /// Removes the mark, unless the store was copied after the check at `index`. If the removal fails
-  /// or a crash undoes it, the next check repeats it.
+  /// or a crash undoes it, the next check removes the mark again.
   public void confirm(long index) {
     if (isSet() && new InstallMark(directory).read().index() <= index) {
       var _ = file.toFile().delete();

@@ -23,8 +23,9 @@ public final class DirectorySync {
 
   private DirectorySync() {}
 
-  /// Creates `directory` and sets the attribute on it recursively; new subdirectories inherit it.
-  /// Logs a warning if that fails, because a power failure is then less safe.
+  /// Creates `directory` and sets the `D` attribute on it recursively; new subdirectories inherit
+  /// the attribute. Logs a warning if the attribute can't be set, because a power failure could
+  /// then undo a vote.
   public static void prepare(Path directory) {
     try {
       Files.createDirectories(directory);

@@ -12,8 +12,8 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.jspecify.annotations.Nullable;
 
-/// The directory in which Ratis stores one cluster, `<raftDirectory>/<cluster id>`, for access
-/// while Ratis isn't running.
+/// The directory in which Ratis stores the data of one cluster: `<raftDirectory>/<cluster id>`. Use
+/// this class to access the directory while Ratis isn't running.
 public record GroupDirectory(Path raftDirectory, UUID cluster) {
   private static final String CONFIGURATION = "raft-meta.conf";
 

@@ -12,15 +12,16 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
 /// Durably records the position of the last installed snapshot, which is either a copy of another
-/// node's store or a checkpoint of this node's own.
+/// node's store or a checkpoint of this node's own store.
 ///
 /// An installation has three steps: the mark is written, the store is replaced, and Ratis drops the
 /// superseded log. At startup, the log may end before the store's position. The mark shows whether
 /// that is the harmless result of an installation, or whether the log has lost acknowledged
 /// entries.
 ///
-/// The mark remains until the next installation, because the log stays empty until something is
-/// written. An old mark does no harm, because every later change reaches the store through the log.
+/// The mark remains until the next installation, because it is still needed while the log is empty,
+/// which lasts until the next entry is written. An old mark does no harm, because every later
+/// change reaches the store through the log.
 public final class InstallMark {
   private final Path file;
 

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Measures the end of the log by the sizes of its closed segments.
+/// Uses the sizes of the closed segments to determine how much of the log fits a size limit.
 public final class LogTail {
   private static final Pattern CLOSED_SEGMENT = Pattern.compile("log_\\d+-(\\d+)");
 

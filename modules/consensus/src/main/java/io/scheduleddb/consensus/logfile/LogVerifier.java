@@ -16,13 +16,14 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Verifies the log before Ratis opens it. Ratis silently drops the unreadable rest of the open
-/// segment, whether that is a torn write that was never acknowledged or damage among acknowledged
-/// entries. [#check] is called once before startup and scans only the open segment.
+/// Verifies the log before Ratis opens it. If Ratis finds an unreadable record in the open segment,
+/// it silently drops the rest of the segment. It doesn't distinguish a torn write, which was never
+/// acknowledged, from damage to acknowledged entries. [#check] is called once before startup and
+/// scans only the open segment.
 ///
 /// A snapshot supersedes the log up to its position ([InstallMark]). Ratis drops that part, but the
-/// process may have stopped before it finished. The remains are deleted here, so that the log
-/// neither ends before the store nor has a gap.
+/// process may have stopped before it finished. This class deletes the leftover segments, so that
+/// the log neither ends before the store nor has a gap.
 public final class LogVerifier {
   private static final Pattern SEGMENT = Pattern.compile("log_(?:inprogress_)?(\\d+)(?:-(\\d+))?");
 
@@ -37,8 +38,8 @@ public final class LogVerifier {
   ///
   /// @param applied the position of the store
   /// @param installed the newest [InstallMark]
-  /// @throws DamagedReplicaException if the log is damaged, ends before `applied`, or begins too
-  ///   late to continue from it
+  /// @throws DamagedReplicaException if the log is damaged, ends before `applied`, or begins later
+  ///   than the entry that follows `applied`
   public static LogExtent check(Path directory, LogPosition applied, LogPosition installed) {
     try {
       if (!Files.isDirectory(directory)) {

@@ -24,12 +24,12 @@ import org.jspecify.annotations.Nullable;
 /// After a power failure, any subset of the unsynced pages may be on disk, so readable records
 /// after an unreadable one prove nothing by themselves. However, each entry records the commit
 /// index at the time it was proposed (in logs of older versions, a Ratis metadata entry follows
-/// each commit instead). If a record after the gap has a commit index at or beyond the gap, the
-/// lost record had been synced and acknowledged, and the disk has lost it since.
+/// each commit instead). If a later record's commit index covers the unreadable record, then that
+/// record was once synced and acknowledged, and has since been damaged on disk.
 ///
-/// @param last the index of the last readable entry before the gap
-/// @param term its term, or 0 if there is no such entry
-/// @param end the byte offset at which it ends
+/// @param last the index of the last readable entry before the first unreadable record
+/// @param term the term of that entry, or 0 if there is no such entry
+/// @param end the byte offset at which that entry ends
 /// @param committedBeyond the commit index that proves the damage, or -1 if there is none
 record SegmentScan(long last, long term, int end, long committedBeyond) {
   /// The byte offset of the first record.
@@ -86,8 +86,8 @@ record SegmentScan(long last, long term, int end, long committedBeyond) {
       return new Framed(entry, body + length + CHECKSUM);
     }
 
-    /// Returns whether a length and a term field follow. This is a cheap filter, because every
-    /// offset after a gap is a candidate.
+    /// Returns whether the input starts with a length and a term field, as a record does. This is a
+    /// cheap first test, needed because every byte offset after an unreadable record must be tried.
     private static boolean startsEntry(CodedInputStream in) {
       try {
         return in.readRawVarint32() > 0 && in.readTag() == 8 && in.readInt64() > 0;

@@ -18,7 +18,8 @@ public final class SingleVoterConfiguration {
   /// the end of the log.
   ///
   /// Ratis uses the configuration with the highest index, so this one overrides those in the log.
-  /// The new leader's first entry gets the same index and content.
+  /// When this node becomes the leader, its first log entry has the same index and content as this
+  /// file.
   public static void write(Path file, Peer self, long index) throws IOException {
     LogEntryProto alone =
         LogEntryProto.newBuilder()

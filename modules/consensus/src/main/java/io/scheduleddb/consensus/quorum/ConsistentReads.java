@@ -14,7 +14,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /// Determines when this node's store is recent enough for a read: gets the read index from the
-/// leader and waits until it is applied. Retries while there is no leader. Thread-safe.
+/// leader and waits until the log is applied up to that index. Retries while there is no leader.
+/// Thread-safe.
 public final class ConsistentReads {
   private static final Duration RETRY_DELAY = Duration.ofMillis(20);
   private static final Duration TIMEOUT = Duration.ofSeconds(5);

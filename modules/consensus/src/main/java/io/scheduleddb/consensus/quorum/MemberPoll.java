@@ -39,7 +39,7 @@ public final class MemberPoll {
     this.replicaCheck = replicaCheck;
   }
 
-  /// Starts one round if this node is the leader. Called twice a second by one thread.
+  /// Polls the members once if this node is the leader. Called twice a second by one thread.
   public void ask() {
     long term = leadership.term();
     if (term != polledTerm) {

@@ -8,8 +8,9 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/// Runs the [MemberPoll] and other periodic tasks twice a second on the thread `pulse`. An election
-/// triggers a round immediately, because a new leader can't log or deliver before its first poll.
+/// Runs the [MemberPoll] and other periodic tasks twice a second on the thread `pulse`. When this
+/// node wins an election, the tasks run immediately, because a new leader can't log commands or
+/// start calls before its first poll.
 public final class MemberPollLoop implements AutoCloseable {
   private static final Duration PERIOD = Duration.ofMillis(500);
 

@@ -15,7 +15,7 @@ import org.apache.ratis.server.RaftServer;
 
 /// The members' recent responses to this leader's poll. Thread-safe.
 public final class MemberResponses {
-  /// Older responses are ignored.
+  /// Responses that are older than this are ignored.
   private static final Duration MAX_AGE = Duration.ofSeconds(3);
 
   private final RaftServer.Division division;
@@ -40,8 +40,8 @@ public final class MemberResponses {
     this.formats = formats;
   }
 
-  /// Records a response. A slow response contributes only the member's log format, because its
-  /// clock reading is too imprecise.
+  /// Records a response. If the response was slow, only the member's log format is recorded,
+  /// because the delay makes the reported time too imprecise.
   ///
   /// @param sent the `System.nanoTime` at which the request was sent
   void add(RaftPeerId peer, PulseResponse response, long sent) {

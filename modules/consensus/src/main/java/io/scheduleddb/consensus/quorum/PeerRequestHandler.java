@@ -54,7 +54,7 @@ public final class PeerRequestHandler implements PeerLink.Handler {
     calls = handler;
   }
 
-  /// Sets the source of the response to [PeerLink.Topic#KEYS].
+  /// Sets the function that supplies the response to a [PeerLink.Topic#KEYS] request.
   public void serveKeys(Supplier<byte[]> response) {
     keys = () -> CompletableFuture.completedFuture(response.get());
   }
@@ -136,8 +136,8 @@ public final class PeerRequestHandler implements PeerLink.Handler {
     return keys.get();
   }
 
-  /// Verifies this node's store and then confirms its leadership. The confirmation comes last, so
-  /// that it is recent however long the scan takes.
+  /// Verifies this node's store and then confirms that this node is the leader. The confirmation
+  /// comes last, so that it is recent no matter how long the scan takes.
   private CompletableFuture<byte[]> verify(String theirs) {
     requireCluster(theirs);
     return scan.get().thenCompose(_ -> readIndex.confirmed()).thenApply(PeerMessages::write);

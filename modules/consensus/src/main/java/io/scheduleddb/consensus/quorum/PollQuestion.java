@@ -39,7 +39,8 @@ public final class PollQuestion {
     this.formats = formats;
   }
 
-  /// Encodes the request for `term`, and records its commit index on this node too.
+  /// Encodes the poll request for `term`. Also records the commit index that it sends in this
+  /// node's own [KnownCommitIndex].
   byte[] write(long term) {
     long index = division.getRaftLog().getLastCommittedIndex();
     committed.saw(index);

@@ -13,7 +13,8 @@ import io.scheduleddb.consensus.replication.ReplicaCheck;
 import java.time.Instant;
 import org.apache.ratis.server.RaftServer;
 
-/// Responds to a leader's [PollQuestion] and records the state that it carries. Thread-safe.
+/// Responds to a leader's [PollQuestion] and records the leader's state that the request contains.
+/// Thread-safe.
 public final class PollResponder {
   private final ConsensusOptions options;
   private final RaftServer.Division division;

@@ -17,11 +17,11 @@ import org.apache.ratis.server.RaftServer;
 
 /// Checks whether a term is still the highest that a majority of the members has seen.
 ///
-/// If a majority confirms the term in responses to requests sent after some moment, no leader of a
-/// later term was elected before that moment: such a leader needs the votes of a majority, the two
-/// majorities share a member, and that member would report the later term. Ratis has a similar
-/// check, but it reuses earlier confirmations, which is unsafe for a leader that has been
-/// partitioned since.
+/// Suppose that requests are sent after time T and a majority responds with the same term. Then no
+/// leader of a later term was elected before T: such a leader needs the votes of a majority, the
+/// two majorities share a member, and that member would have reported the later term. Ratis has a
+/// similar check, but it reuses earlier confirmations, which is unsafe if the leader has since been
+/// cut off by a network partition.
 ///
 /// Thread-safe.
 public final class QuorumCheck {

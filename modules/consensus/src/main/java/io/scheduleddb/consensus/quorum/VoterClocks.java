@@ -41,8 +41,9 @@ public final class VoterClocks {
     clock.forget();
   }
 
-  /// Returns the other voter whose clock is closest to the median of the known clocks, or null if
-  /// no voter has reported its time. That voter takes over if this node's clock is skewed.
+  /// Returns the voter, other than this node, whose clock is closest to the median of the known
+  /// clocks, or null if no voter has reported its time. That voter takes over if this node's clock
+  /// is skewed.
   public @Nullable String closestToMedian() {
     Map<RaftPeerId, Duration> ahead = new LinkedHashMap<>();
     polled.of(polled.voters()).forEach((peer, one) -> ahead.put(peer, one.ahead(clock)));

@@ -34,8 +34,8 @@ import org.slf4j.LoggerFactory;
 
 /// Announces this node's IP address to each member once after startup, and learns the other
 /// addresses from the responses. Without this, a node that restarts under the same name at a new
-/// address would be unreachable until DNS caches expire. Other followers wouldn't notice until one
-/// of them was elected and failed to reach a majority.
+/// address would be unreachable until DNS caches expire. The other followers wouldn't notice the
+/// stale address until one of them became the leader and failed to reach a majority.
 ///
 /// An announced address is used only if the node responds there with its peer ID, because some
 /// addresses are valid only inside a node's own network. The known addresses are stored for the
@@ -54,7 +54,7 @@ public final class AddressAnnouncer implements AutoCloseable {
   /// announce itself when it restarts.
   private static final int ATTEMPTS = 60;
 
-  /// The maximum number of announcements that wait for their senders to become members.
+  /// The maximum number of announcements that are kept from nodes that aren't members yet.
   private static final int MAX_EARLY_ANNOUNCEMENTS = 64;
 
   private final ConsensusOptions options;
@@ -190,8 +190,8 @@ public final class AddressAnnouncer implements AutoCloseable {
     }
   }
 
-  /// Waits for the sender to become a member. A new member can learn of its admission, and send its
-  /// only announcement, before this node does.
+  /// Waits for the sender of an announcement to become a member, and then learns its address. A new
+  /// member may send its only announcement before this node knows that the member was added.
   private void learnOnceMember(Place place) {
     for (int attempt = 0; attempt < ATTEMPTS && !isClosedAfter(RETRY_INTERVAL); attempt++) {
       if (raft.others().contains(place.peer())) {
@@ -242,7 +242,8 @@ public final class AddressAnnouncer implements AutoCloseable {
     }
   }
 
-  /// Checks an announced address for as long as it overrides DNS.
+  /// Monitors an announced address for as long as it overrides DNS, and discards the address if it
+  /// becomes stale.
   private void dropIfStale(Place place, NodeAddress address, InetAddress ip) {
     StaleAddressCheck check = new StaleAddressCheck(link);
     while (!isClosedAfter(TIMEOUT) && names.overrides(address.host(), ip)) {

@@ -19,8 +19,9 @@ import org.slf4j.event.Level;
 /// The channel to a follower whose IP address has changed can stay stuck permanently, so it is
 /// recreated after every ten seconds of silence. If a follower is still silent after half a minute
 /// but has been responding over HTTP for ten seconds, another leader could probably reach it, so
-/// this node transfers leadership. Those ten seconds give a follower that is just starting, for
-/// example after an upgrade, time to connect. Runs on the watchdog thread.
+/// this node transfers leadership. The ten seconds of HTTP responses are required because a
+/// follower that is just starting, for example after an upgrade, needs time to connect over Raft.
+/// Runs on the watchdog thread.
 public final class FollowerWatch {
   // The logger name appears in logs, so it is independent of the class name.
   private static final Logger LOG =
@@ -37,7 +38,7 @@ public final class FollowerWatch {
   private final Set<String> responding = new HashSet<>();
   private boolean handedOver;
 
-  /// The available remedies.
+  /// The actions that the leader can take when a follower doesn't respond.
   public interface Channels {
     /// Recreates the channel to a peer.
     void reset(String peer);

@@ -13,17 +13,18 @@ import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 
 /// Makes the leader resend entries whose acknowledgment was lost.
 ///
-/// When a connection closes, Ratis forgets which entries were in flight and continues after them,
-/// and a heartbeat response acknowledges no entries. An entry whose reply was lost therefore counts
-/// as replicated only when a later entry is acknowledged. But a leader that isn't ready yet accepts
-/// no later entry. If one of three nodes is down and a second restarts just as the third is
-/// elected, the cluster would stall permanently despite having a live leader.
+/// When a connection closes, Ratis forgets which entries were in flight and continues with the
+/// entries that follow them. Heartbeat responses don't acknowledge entries, so an entry whose reply
+/// was lost counts as replicated only when a later entry is acknowledged. But a new leader accepts
+/// no later entry until its first entry is committed. Without this filter, if one of three nodes is
+/// down and a second restarts just as the third is elected, the cluster would stall permanently
+/// despite having a live leader.
 ///
 /// This filter runs on the follower. When three consecutive heartbeats refer to the same
-/// uncommitted entry, it changes the response to claim that the entry is missing. The leader then
-/// resends all uncommitted entries, and the follower acknowledges them. If the commit is actually
-/// stalled by other nodes, the only cost is an occasional extra message. Thread-safe; the messages
-/// of one call arrive sequentially.
+/// uncommitted entry, the filter changes the follower's response to claim that the entry is
+/// missing. The leader then resends all uncommitted entries, and the follower acknowledges them. If
+/// the commit is actually stalled by other nodes, the only cost is an occasional extra message.
+/// Thread-safe; the messages of one call arrive sequentially.
 final class LostReplyFilter implements ServerInterceptor {
   private static final int HEARTBEATS = 3;
 

@@ -18,9 +18,10 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A node that lost its disk returns at its old address as a new peer, and the others keep sending
 /// requests for the old peer there until it is removed. Ratis accepts requests regardless of their
-/// addressee, so the new peer would act for the old one: it could cast a second vote in a term and
-/// be counted for entries that it doesn't have. Treated as a member, it would also start an
-/// election and then shut itself down. Thread-safe.
+/// addressee, so the new peer would respond in place of the old one: it could cast a second vote in
+/// a term, and the leader could count it as holding entries that it doesn't have. Because the
+/// others treat it as a member, it would also start an election and then shut itself down.
+/// Thread-safe.
 final class MisdirectedRequestFilter implements ServerInterceptor {
   private final String self;
   private final ByteString selfBytes;

@@ -30,14 +30,15 @@ public final class NodeTrouble {
     this.clock = clock;
   }
 
-  /// Sets a further source of trouble, which is used when the log has none.
+  /// Sets a function that reports other problems. It is called only if the replicated log has no
+  /// problem to report.
   public void also(Supplier<@Nullable String> trouble) {
     other = trouble;
   }
 
   /// Returns the reason, or null if there is none.
   ///
-  /// @param noContact why this node has no contact with a leader; null if it has
+  /// @param noContact why this node has no contact with a leader; null if it has contact
   @Nullable String find(DivisionInfo info, @Nullable String noContact) {
     String trouble = ofLog(info, noContact);
     return trouble != null ? trouble : other.get();

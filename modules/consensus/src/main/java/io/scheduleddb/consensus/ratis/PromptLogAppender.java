@@ -9,8 +9,9 @@ import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.jspecify.annotations.Nullable;
 
 /// Replicates the log to a follower and sends each new commit index immediately. Ratis' own
-/// appender waits for the next entry or heartbeat, so a follower would apply a single entry, and
-/// respond to its client, hundreds of milliseconds later.
+/// appender sends the index only with the next entry or heartbeat. On an idle cluster, a follower
+/// would then wait hundreds of milliseconds before it could apply an entry and respond to its
+/// client.
 final class PromptLogAppender extends GrpcLogAppender {
   /// The commit index last sent to the follower. If that message is lost, a heartbeat repeats it.
   private long sentCommitIndex;
@@ -23,8 +24,9 @@ final class PromptLogAppender extends GrpcLogAppender {
   public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long call, boolean heartbeat)
       throws RaftLogIOException {
     AppendEntriesRequestProto request = super.newAppendEntriesRequest(call, heartbeat);
-    // Send a heartbeat with the new commit index, but only if no entries are in flight. While they
-    // are, a heartbeat carries no log position, so the follower couldn't use the index.
+    // Send a heartbeat with the new commit index, but only if no entries are in flight. While
+    // entries are in flight, a heartbeat carries no log position, so the follower couldn't use the
+    // index.
     if (request == null
         && getRaftLog().getLastCommittedIndex() > sentCommitIndex
         && !hasPendingDataRequests()) {

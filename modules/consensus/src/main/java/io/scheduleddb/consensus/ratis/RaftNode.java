@@ -60,10 +60,12 @@ public final class RaftNode implements AutoCloseable {
 
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
-  /// How soon after its startup a member should have responded to the leader.
+  /// How long a leader waits for a member that has just started to respond, before it recreates the
+  /// channel to that member.
   private static final Duration RECONNECT_WAIT = Duration.ofSeconds(2);
 
-  /// How far back to search for the newest entry with commands, past Ratis' own entries.
+  /// The maximum number of Ratis' own entries to skip when searching backward for the newest entry
+  /// with commands.
   private static final int LOOK_BACK = 1_000;
 
   /// The maximum size of the log that a leader retains for lagging members. Free disk space limits
@@ -179,10 +181,11 @@ public final class RaftNode implements AutoCloseable {
     return reply;
   }
 
-  /// Translates a Ratis failure, to [NotAppendedException] only if nothing can have been appended.
-  /// `NotLeaderException` doesn't qualify, because a deposed leader also uses it for requests that
-  /// it has appended. A leader that is shutting down likewise uses `ResourceUnavailableException`
-  /// for appended requests, and only the message distinguishes that case.
+  /// Translates a Ratis failure. Returns [NotAppendedException] only if it is certain that nothing
+  /// was appended. `NotLeaderException` doesn't prove that, because a deposed leader also throws it
+  /// for requests that it has appended. Likewise, a leader that is shutting down throws
+  /// `ResourceUnavailableException` for appended requests, so the exception's message must be
+  /// checked.
   static RuntimeException refusal(Throwable failure) {
     Throwable cause =
         failure instanceof CompletionException && failure.getCause() != null
@@ -304,9 +307,9 @@ public final class RaftNode implements AutoCloseable {
     }
   }
 
-  /// Recreates the channel to a peer that has just started. A leader first waits briefly and keeps
-  /// the channel if the peer responds, which it does unless the channel is stuck on the peer's old
-  /// address. May block.
+  /// Recreates the channel to a peer that has just started. A leader first waits briefly, and keeps
+  /// the channel if the peer responds. The peer normally does respond, unless the channel is stuck
+  /// on its old address. May block.
   void renewChannel(String peer) {
     if (division.getInfo().isLeader()) {
       LockSupport.parkNanos(this, RECONNECT_WAIT.toNanos());

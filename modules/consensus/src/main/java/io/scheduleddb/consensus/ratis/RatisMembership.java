@@ -34,8 +34,9 @@ import org.jspecify.annotations.Nullable;
 /// compare-and-set on the configuration that it was derived from, so concurrent changes never undo
 /// each other. Every change also updates this node's own addresses.
 ///
-/// Ratis ignores a change that affects only addresses, so such a change also toggles the
-/// priorities, which are equal for all members and have no other meaning here.
+/// Ratis ignores a change that affects only addresses. To make Ratis accept such a change, this
+/// class also toggles the members' priorities. All members have the same priority, and it serves no
+/// other purpose here.
 public final class RatisMembership implements Membership {
   private final ClientId client = ClientId.randomId();
   private final Peer self;
@@ -236,8 +237,8 @@ public final class RatisMembership implements Membership {
   }
 
   /// Transfers leadership. Ratis waits until the successor is known to have the whole log, but
-  /// learns a follower's position only by sending entries. In an idle cluster it would never learn
-  /// that of a restarted follower, so an empty entry is appended if necessary.
+  /// learns a follower's position only by sending entries. In an idle cluster, Ratis would never
+  /// learn the position of a restarted follower, so an empty entry is appended if necessary.
   private void handOver(RaftPeerId to, Duration timeout) {
     FollowerProgress.Known known = FollowerProgress.of(division.getInfo()).get(to.toString());
     if (known != null && known.matchIndex() + 1 < division.getRaftLog().getNextIndex()) {

@@ -17,13 +17,14 @@ import org.apache.ratis.server.metrics.SegmentedRaftLogMetrics;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.TimeDuration;
 
-/// Replaces Ratis' metrics implementation, which keeps samples of every timer, has no sums, and
-/// publishes through JMX, for which the image has no agent. Only the log sync timer is recorded.
+/// Replaces Ratis' metrics implementation, which keeps samples of every timer, provides no sums,
+/// and publishes through JMX, although the container image has no JMX agent. This replacement
+/// records only the log sync timer.
 public final class RatisMeters extends MetricRegistries {
   private static final Timekeeper IGNORED = () -> () -> 0;
 
-  /// Reports the duration of each later sync of `log`'s open segment to `listener`, on the syncing
-  /// thread.
+  /// From now on, reports the duration of each sync of `log`'s open segment to `listener`. The
+  /// listener is called on the syncing thread.
   public static void onSync(RaftLog log, Consumer<Duration> listener) {
     if (log.getRaftLogMetrics() instanceof SegmentedRaftLogMetrics metrics
         && metrics.getSyncTimer() instanceof Syncs syncs) {

@@ -23,7 +23,7 @@ import org.apache.ratis.util.TimeDuration;
 
 /// Overrides the Ratis defaults that don't suit a database that must not lose data.
 public final class RatisSettings {
-  /// The free space without which Ratis refuses to start. It is enough to preallocate a segment.
+  /// The free disk space that Ratis requires at startup. It is enough to preallocate a segment.
   public static final long FREE_BYTES = 2 << 20;
 
   /// The write buffer holds the largest entry, plus four bytes each for its length and checksum.
@@ -99,10 +99,11 @@ public final class RatisSettings {
     // Both options would acknowledge entries that aren't on disk yet.
     RaftServerConfigKeys.Log.setUnsafeFlushEnabled(properties, false);
     RaftServerConfigKeys.Log.setAsyncFlushEnabled(properties, false);
-    // This option chains a follower's appends, so that all appends after a failed one fail too.
+    // If enabled, this option would chain a follower's appends, so that one failed append would
+    // fail all later ones.
     RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
-    // This option adds an entry, with its own syncs and messages, after each commit. Our entries
-    // record the commit index instead (see SegmentScan).
+    // If enabled, this option would add an entry, with its own syncs and messages, after each
+    // commit. Our entries record the commit index instead (see SegmentScan).
     RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
     // By default, a leader backs off to one attempt every five seconds while a follower is down.
     RaftServerConfigKeys.Log.Appender.setRetryPolicy(properties, "1ms,10, 200ms,1000000000");
@@ -114,7 +115,8 @@ public final class RatisSettings {
     RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, false);
     RaftServerConfigKeys.Log.setPurgeGap(properties, 1);
     RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(properties, true);
-    // RaftNode#cut decides what is kept, because Ratis can't bound that in bytes.
+    // RaftNode#cut decides what is kept, because Ratis can limit the kept entries only by count,
+    // not by size.
     RaftServerConfigKeys.Log.setPurgePreservationLogNum(properties, 0);
   }
 
@@ -142,8 +144,8 @@ public final class RatisSettings {
 
   /// Returns the TLS and gRPC parameters. The Raft server accepts only requests addressed to this
   /// node ([MisdirectedRequestFilter]). Ratis' admin and client services would let any caller
-  /// change the membership or write entries, and they can't be disabled, so their servers are
-  /// replaced with empty ones on ephemeral loopback ports.
+  /// change the membership or write entries, and they can't be disabled, so they are replaced with
+  /// gRPC servers that have no services and listen on ephemeral loopback ports.
   ///
   /// @param applied supplies this node's applied index
   static Parameters parameters(ConsensusOptions options, LongSupplier applied) {

@@ -40,9 +40,10 @@ import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 
 /// Adapts the store to Ratis: passes entries to the [LogApplier], and events to [Leadership] and
-/// [FatalErrors]. It never touches the store itself. The futures of applied entries never fail,
-/// because Ratis would skip the entry and continue. Entries, configurations and `notifyLeaderReady`
-/// arrive on one Ratis thread in log order; other callbacks arrive on any thread.
+/// [FatalErrors]. It never touches the store itself. The future that it returns for an entry never
+/// fails, because Ratis would respond to a failure by skipping the entry and continuing. Entries,
+/// configurations and `notifyLeaderReady` arrive on one Ratis thread in log order; other callbacks
+/// arrive on any thread.
 public final class RatisStateMachine extends BaseStateMachine {
   private final LogApplier applier;
   private final Leadership leadership;
@@ -139,9 +140,9 @@ public final class RatisStateMachine extends BaseStateMachine {
     configuration = TermIndex.valueOf(term, index);
   }
 
-  /// Handles one of Ratis' own entries. The position of an election or a configuration change is
-  /// stored in a transaction of its own. The position of a metadata entry, which leaders of older
-  /// releases log after each commit, is stored with the next transaction.
+  /// Handles an entry that Ratis logged itself. For an election or a configuration change, the
+  /// entry's position is written to the store immediately. For a metadata entry, which leaders of
+  /// older releases log after each commit, the position is written with the next transaction.
   @Override
   public void notifyTermIndexUpdated(long term, long index) {
     LogEntry entry = new LogEntry(new LogPosition(term, index), stamper.newest(), List.of());
@@ -150,8 +151,9 @@ public final class RatisStateMachine extends BaseStateMachine {
   }
 
   /// Called while the term's first entry is being applied, after all earlier entries were queued.
-  /// Leadership may already be lost and the loss reported, so the role is checked again; Ratis
-  /// changes the role before it reports a loss.
+  /// By then, this node may have lost leadership, and Ratis may have already reported the loss.
+  /// This method therefore checks the role again, which works because Ratis changes the role before
+  /// it reports a loss.
   @Override
   public void notifyLeaderReady() {
     long term = configuration.getTerm();

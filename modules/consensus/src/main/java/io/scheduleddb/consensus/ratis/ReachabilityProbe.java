@@ -17,9 +17,10 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Determines which members this node could reach over Raft if it were elected. It requests a
-/// pre-vote, which has no effect, over the channels that it would use as the leader; this also
-/// opens them for an imminent election. Channels that don't respond are recreated. Thread-safe.
+/// Determines which members this node could reach over Raft if it were elected. The probe sends
+/// each member a pre-vote request, which changes no state, over the channels that this node would
+/// use as the leader. That also opens the channels in time for an upcoming election. If a member
+/// doesn't respond, its channel is recreated. Thread-safe.
 public final class ReachabilityProbe {
   private static final Logger LOG = LoggerFactory.getLogger(ReachabilityProbe.class);
   private static final Duration TIMEOUT = Duration.ofMillis(500);

@@ -2,8 +2,8 @@ package io.scheduleddb.consensus.ratis;
 
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/// Tracks whether this node was removed from the cluster. Ratis then closes its group, which isn't
-/// a failure: the process stays up to report the removal. Thread-safe.
+/// Tracks whether this node was removed from the cluster. After a removal, Ratis closes this node's
+/// Raft group. That isn't a failure: the process stays up to report the removal. Thread-safe.
 public final class RemovalNotice {
   private final Runnable onRemoved;
   private final AtomicBoolean happened = new AtomicBoolean();
@@ -15,7 +15,7 @@ public final class RemovalNotice {
   }
 
   /// Records that Ratis is closing the group because this node isn't a member, according to either
-  /// a leader or its own configuration.
+  /// a leader or this node's own configuration.
   void reportedByRatis() {
     reportedByRatis = true;
   }

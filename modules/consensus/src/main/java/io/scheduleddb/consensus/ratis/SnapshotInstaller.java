@@ -40,10 +40,11 @@ import org.slf4j.LoggerFactory;
 ///
 /// ## When no download is needed
 ///
-/// Ratis also requests a snapshot when this node isn't actually behind: it has the first entry of
-/// the leader's log, but the leader has dropped the preceding entry, which its consistency check
-/// needs. This node then reports its own store as the snapshot. A store that ends right before that
-/// first entry does need a copy ([SnapshotNoticeFilter]).
+/// Ratis also requests a snapshot in one case where this node isn't actually behind: this node has
+/// the first entry of the leader's log, but the leader has dropped the preceding entry, which the
+/// leader needs for Raft's consistency check. This node then reports its own store as the snapshot.
+/// However, a store that ends right before the leader's first entry does need a copy
+/// ([SnapshotNoticeFilter]).
 ///
 /// ## When the leader changes
 ///
@@ -59,8 +60,8 @@ public final class SnapshotInstaller implements AutoCloseable {
   /// The delay before a failure is reported, because Ratis retries immediately afterward.
   private static final int RETRY_DELAY_SECONDS = 2;
 
-  /// The delay if the disk is full. It is longer because each attempt makes the leader read its
-  /// store.
+  /// The delay before a failure is reported if the disk is full. It is longer because each attempt
+  /// makes the leader read its store.
   private static final int NO_ROOM_RETRY_DELAY_SECONDS = 15;
 
   /// How long to wait for the leader to repeat its request, which normally takes milliseconds.
@@ -98,7 +99,7 @@ public final class SnapshotInstaller implements AutoCloseable {
     noRoom = handler;
   }
 
-  /// Sets how snapshot requests are sent to Ratis.
+  /// Sets the function that sends snapshot requests to Ratis.
   public void askBy(Requester sender) {
     requester = sender;
   }
@@ -108,7 +109,8 @@ public final class SnapshotInstaller implements AutoCloseable {
     return inProgress;
   }
 
-  /// Records that Ratis has accepted the snapshot and continues after it.
+  /// Records that Ratis has accepted the snapshot and will continue with the entries that follow
+  /// it.
   void taken() {
     inProgress = false;
   }

@@ -9,13 +9,15 @@ import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 
-/// Lets a node whose store ends right before the start of the leader's log get a snapshot.
+/// Makes Ratis install a snapshot on a node whose store ends right before the start of the leader's
+/// log.
 ///
-/// The leader can't send its first entry, because it no longer has the preceding one, so it
-/// requests a snapshot installation. Ratis on this node responds that it already has everything
+/// The leader can't send its first entry, because it no longer has the preceding one, so it tells
+/// this node to install a snapshot. Ratis on this node responds that it already has everything
 /// before that entry. This repeats forever, and nothing is replicated to the node (RATIS-2500). The
-/// case is common: each term begins a segment, so a compacted log often begins with a term, and the
-/// log of a killed leader ends right before its successor's term.
+/// case is common: each term begins a segment, so a compacted log often begins with the first entry
+/// of a term, and the log of a killed leader ends right before the first entry of its successor's
+/// term.
 ///
 /// This filter rewrites the notification so that the leader's log appears to begin one entry later,
 /// which is effectively true. Ratis then installs a snapshot ([SnapshotInstaller]). Later

@@ -16,10 +16,10 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 
-/// Chooses the next leader among the voters. In order of importance, it prefers recent contact,
-/// reachability of the other voters, and the longest log. Only the candidate itself can determine
-/// which voters it reaches ([ReachabilityProbe]); one that reaches too few couldn't commit anything
-/// once this node is gone. Thread-safe.
+/// Chooses the next leader among the voters. It prefers a candidate that has responded recently,
+/// then the one that reaches the most other voters, and then the one with the longest log. Only the
+/// candidate itself can determine which voters it reaches ([ReachabilityProbe]); a candidate that
+/// reaches too few couldn't commit anything once this node is gone. Thread-safe.
 public final class SuccessorSelector {
   /// The timeout for a candidate's response. It is longer than the timeout of the candidate's own
   /// probe.

@@ -10,20 +10,22 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.ExitUtils;
 import org.apache.ratis.util.LifeCycle;
 
-/// Checks every second, on the thread `consensus-watchdog`, that Ratis still works. Without any
-/// notification, Ratis closes itself after some exceptions, tries to exit the process after others,
-/// and can deadlock. It also closes itself when this node is removed, which is detected here too.
+/// Checks every second, on the thread `consensus-watchdog`, that Ratis still works. Ratis can fail
+/// in three ways without notifying this node: it closes itself after some exceptions, it tries to
+/// exit the process after others, and it can deadlock. Ratis also closes itself when this node is
+/// removed, which is detected here too.
 public final class Watchdog implements AutoCloseable {
   private static final int PERIOD_MILLIS = 1_000;
 
   /// The interval between attempts to acquire Ratis' lock.
   private static final int PROBE_MILLIS = 5_000;
 
-  /// The number of checks to wait for a reason after Ratis has closed.
+  /// After Ratis has closed, the number of checks to wait for it to report the reason.
   private static final int MAX_CHECKS_CLOSED = 3;
 
-  /// The number of checks, a minute's worth, for which Ratis' lock may be unavailable. Checks are
-  /// counted instead of timed because the whole process may have been paused.
+  /// The number of consecutive checks (about a minute) for which Ratis' lock may be unavailable.
+  /// The watchdog counts checks instead of measuring time, because the whole process may have been
+  /// paused.
   private static final int MAX_CHECKS_LOCKED = 60;
 
   private final RaftServer.Division division;

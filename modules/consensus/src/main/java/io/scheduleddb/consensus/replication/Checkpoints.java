@@ -6,9 +6,9 @@ import io.scheduleddb.consensus.config.ConsensusOptions;
 import io.scheduleddb.consensus.logfile.LogExtent;
 
 /// Keeps the log short. After a configured number of entries or bytes, the state machine makes its
-/// state durable and the log up to that position is dropped. The counts start at the size of the
-/// existing log, so a node that restarts often compacts its log too. Confined to the applier
-/// thread.
+/// state durable and the log up to that position is dropped. At startup, the counts are set to the
+/// size of the existing log, so that frequent restarts can't prevent compaction. Confined to the
+/// applier thread.
 public final class Checkpoints {
   /// The maximum size of the log that compaction keeps for nodes that were briefly down.
   private static final long KEPT_BYTES = 32 << 20;
@@ -26,7 +26,8 @@ public final class Checkpoints {
 
   /// Drops the start of the log.
   public interface Cut {
-    /// Drops the log up to `index` at most, keeping up to `keptBytes` of its newest entries.
+    /// Drops entries up to and including `index`, but may keep up to `keptBytes` of the newest
+    /// entries.
     void upTo(long index, long keptBytes);
   }
 

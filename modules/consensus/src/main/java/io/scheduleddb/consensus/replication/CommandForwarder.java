@@ -27,8 +27,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /// Routes this node's commands to the leader: to the local [Proposer] or, for client commands, over
-/// the peer link. All commands that are waiting when the thread `forwarder` becomes free share one
-/// message. A client command that was definitely not logged is retried until it times out.
+/// the peer link. Whenever the thread `forwarder` becomes free, it sends all waiting commands in
+/// one message. A client command that was definitely not logged is retried until it times out.
 public final class CommandForwarder implements AutoCloseable {
   /// The delay before a retry, or before checking again for a leader.
   private static final Duration RETRY_DELAY = Duration.ofMillis(20);
@@ -97,7 +97,8 @@ public final class CommandForwarder implements AutoCloseable {
     return request.response();
   }
 
-  /// Resends the requests that were lost with earlier terms, after an entry of `term` was applied.
+  /// Resends the requests that were sent in a term before `term` and never logged. Called after an
+  /// entry of `term` was applied.
   public void reached(long term) {
     for (PendingRequest lost : requests.lostBefore(term)) {
       retry(lost, "the leader changed before the request was committed");
@@ -210,8 +211,8 @@ public final class CommandForwarder implements AutoCloseable {
     return rejectionReason == null;
   }
 
-  /// Adds a command unless it was withdrawn. One that can't be encoded fails as it would on the
-  /// leader.
+  /// Adds the request's command to `out`, unless the request was withdrawn. If the command can't be
+  /// encoded, the request fails with the same error as it would on the leader.
   private void append(ProtoWriter out, PendingRequest request, long term) {
     int before = out.size();
     try {

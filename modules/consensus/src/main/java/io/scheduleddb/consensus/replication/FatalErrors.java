@@ -5,7 +5,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /// Ends the process on the first unrecoverable error, unless the node is already shutting down.
-/// Ratis doesn't: after one failed sync it keeps running but does nothing. Thread-safe.
+/// Ratis itself doesn't exit: after one failed sync it keeps running but does nothing. Thread-safe.
 public final class FatalErrors {
   private final FailStop failStop;
   private final AtomicReference<@Nullable String> first = new AtomicReference<>();

@@ -22,16 +22,16 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// Applies the log in order on the thread `applier`, the only thread that applies entries to the
-/// state machine. Waiting entries share one transaction, and their requests complete after it.
-/// Steps come from Ratis' updater thread, which blocks when the queue is full, and from the
-/// snapshot installer.
+/// state machine. Entries that are waiting in the queue are applied in one transaction, and their
+/// requests complete when it has committed. Steps come from Ratis' updater thread, which blocks
+/// when the queue is full, and from the snapshot installer.
 public final class LogApplier implements AutoCloseable {
   /// The capacity of the queue. A transaction takes at most half of it.
   private static final int QUEUED_STEPS = 64;
 
-  /// The maximum total size of the entries that are queued or being applied, which equals the
-  /// maximum size of one entry. The limit is needed because decoded entries take several times as
-  /// much memory, and a node that is catching up can have a thousand entries pending.
+  /// The maximum total size of the entries that are queued or being applied. It equals the maximum
+  /// size of one entry. The limit is needed because decoded entries take several times as much
+  /// memory, and a node that is catching up can have a thousand entries pending.
   private static final int QUEUED_BYTES = ConsensusOptions.ENTRY_BYTES;
 
   private static final int TRANSACTION_ENTRIES = 32;
@@ -141,8 +141,8 @@ public final class LogApplier implements AutoCloseable {
     termReached.accept(position.term());
   }
 
-  /// Completes with the applied index once the log is applied up to `index`. To stop waiting,
-  /// complete the future; it is then discarded.
+  /// Completes with the applied index once the log is applied up to `index`. A caller that wants to
+  /// stop waiting can complete the future itself, and the applier then discards it.
   public CompletableFuture<Long> reached(long index) {
     Reader reader = new Reader(index, new CompletableFuture<>());
     if (applied.index() >= index) {

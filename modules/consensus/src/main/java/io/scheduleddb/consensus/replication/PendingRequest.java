@@ -57,8 +57,8 @@ public final class PendingRequest {
     return now - deadline > 0;
   }
 
-  /// Records that the leader of `term` may log the command from now on. Returns false if the
-  /// command was withdrawn or is already sent.
+  /// Records that the command is being sent, so the leader of `term` may log it from now on.
+  /// Returns false if the command was withdrawn or has already been sent.
   public boolean sent(long term) {
     return sentIn.compareAndSet(UNSENT, term);
   }

@@ -20,11 +20,12 @@ import java.util.concurrent.atomic.AtomicLong;
 /// ## When a command is known to be lost
 ///
 /// A request completes when this node applies the entry that contains it, whichever node proposed
-/// the entry, so the result doesn't depend on the leader surviving. An entry records the term in
+/// the entry, so the request gets its result even if the leader fails. An entry records the term in
 /// which it was proposed, and is void if it is logged in another term. Terms never decrease in the
-/// log. Once an entry of a later term is applied here, a request that was sent in an earlier term
-/// and hasn't appeared never will. It can be resent without being applied twice, so a failover
-/// delays a client but doesn't leave the outcome unknown.
+/// log. Therefore, if a request was sent in one term and this node applies an entry of a later term
+/// without having seen the request, the request will never be applied. It can be resent without the
+/// risk of being applied twice, so a failover delays a client but doesn't leave the outcome
+/// unknown.
 ///
 /// Thread-safe.
 public final class PendingRequests {
@@ -97,8 +98,9 @@ public final class PendingRequests {
     return lost;
   }
 
-  /// Fails all sent requests after a snapshot skipped entries. They may be among those entries, so
-  /// their outcome is unknown, and resending them could apply them twice.
+  /// Fails all sent requests. Called after a snapshot has made this node skip entries. The requests
+  /// may be in the skipped entries, so their outcome is unknown, and resending them could apply
+  /// them twice.
   public void failSentRequests() {
     Problem unknown =
         Problem.of(

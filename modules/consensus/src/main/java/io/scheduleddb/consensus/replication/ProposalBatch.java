@@ -16,9 +16,9 @@ import org.apache.ratis.protocol.Message;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 
-/// The commands of one log entry, with their callbacks. On the proposing node, Ratis returns this
-/// object itself for applying, so nothing is decoded there. Immutable except for its completion
-/// state, and thread-safe.
+/// The commands of one log entry, with their callbacks. On the proposing node, Ratis passes this
+/// same object back when the entry is applied, so that node doesn't have to decode the entry.
+/// Immutable except for its completion state, and thread-safe.
 public final class ProposalBatch implements Message {
   private final EntryCodec.Content content;
   private final List<Proposal> proposals;
@@ -43,7 +43,7 @@ public final class ProposalBatch implements Message {
   }
 
   /// Signals that the entry is committed and about to be applied here, or that the append has
-  /// ended.
+  /// finished, whether or not it succeeded.
   public void commit() {
     committed.complete(null);
   }

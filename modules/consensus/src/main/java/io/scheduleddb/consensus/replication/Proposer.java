@@ -19,9 +19,10 @@ import org.jspecify.annotations.Nullable;
 /// Batches commands into log entries while this node is the leader.
 ///
 /// All commands that arrive while one entry is being committed go into the next. A single command
-/// is therefore appended immediately, while under load an entry carries hundreds, which share the
-/// network messages and disk syncs. The next entry is replicated while the previous one is being
-/// applied. Only the thread `proposer` reads the queue, so commands are logged in submission order.
+/// is therefore appended immediately, whereas under load an entry carries hundreds of commands,
+/// which share the network messages and disk syncs. The next entry is replicated while the previous
+/// one is being applied. Only the thread `proposer` reads the queue, so commands are logged in
+/// submission order.
 public final class Proposer implements AutoCloseable {
   private final ConsensusOptions.Limits limits;
   private final StateMachine stateMachine;
@@ -38,9 +39,9 @@ public final class Proposer implements AutoCloseable {
   private final Thread thread;
   private volatile boolean closed;
 
-  /// @param log appends a batch before it returns. Its future completes when the batch is applied.
-  ///   It fails with [NotAppendedException] if the batch will never be applied, and with another
-  ///   exception if the outcome is unknown
+  /// @param log a function that appends a batch to the log before it returns. The returned future
+  ///   completes when the batch is applied. The future fails with [NotAppendedException] if the
+  ///   batch will never be applied, and with another exception if the outcome is unknown
   public Proposer(
       ConsensusOptions.Limits limits,
       StateMachine stateMachine,

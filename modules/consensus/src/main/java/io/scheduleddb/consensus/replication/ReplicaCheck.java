@@ -19,10 +19,11 @@ import java.util.concurrent.atomic.AtomicLong;
 /// each verifies its checksums and then computes a digest, and the leader compares the digests. A
 /// replica that is damaged, or that differs from a majority, ends its process and is rebuilt.
 ///
-/// Only independent evidence counts against a replica. A damaged replica reports no digest, and a
-/// store that was copied from another node doesn't count toward a majority until a check has found
-/// all voters equal ([CopyMark]). Without such a majority no node stops, and the leader reports the
-/// difference. Digests of different schemas, as during an upgrade, aren't compared.
+/// A replica is considered wrong only if a majority of independent replicas disagrees with it. A
+/// damaged replica reports no digest, and a store that was copied from another node doesn't count
+/// toward a majority until a check has found all voters equal ([CopyMark]). Without such a majority
+/// no node stops, and the leader reports the difference. Digests of different schemas, as during an
+/// upgrade, aren't compared.
 public final class ReplicaCheck {
   private final FatalErrors failure;
   private final CopyMark copy;
@@ -38,8 +39,7 @@ public final class ReplicaCheck {
     this.telemetry = telemetry;
   }
 
-  /// Checks the content on a thread of its own. A check that is requested during another one is
-  /// skipped.
+  /// Checks the content on a separate thread. Does nothing if another check is still running.
   void look(FrozenState frozen) {
     if (!busy.compareAndSet(false, true)) {
       frozen.close();
