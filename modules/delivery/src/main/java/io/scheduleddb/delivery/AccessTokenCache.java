@@ -17,32 +17,38 @@ import org.jspecify.annotations.Nullable;
 
 /// Caches OAuth access tokens in memory, by namespace and client settings. Thread-safe.
 ///
-/// The first call that needs a token requests it on its own thread, and the others wait for the
-/// result. If that call is aborted, one of the waiting calls takes over. Requests therefore need no
-/// threads, timeouts or limits beyond those of calls.
+/// The first call that needs a token requests it on the call's own thread, and other calls wait for
+/// the result. If that call is aborted, one of the waiting calls takes over. Token requests
+/// therefore need no threads, timeouts or limits of their own.
 final class AccessTokenCache {
-  /// When the cache is full, the namespace with the most entries loses its least recently used one.
+  /// When the cache is full, it evicts the least recently used entry of the namespace that has the
+  /// most entries.
   static final int MAX_ENTRIES = 1_000;
 
-  /// A token is replaced this long before it expires, or after three quarters of a short lifetime.
+  /// A token is replaced this long before it expires. A short-lived token is instead replaced after
+  /// three quarters of its lifetime.
   private static final Duration REFRESH_MARGIN = Duration.ofMinutes(1);
 
   private static final Duration MAX_LIFETIME = Duration.ofDays(1);
 
-  /// How long a failure is reused, so that a burst of calls doesn't become a burst of requests.
+  /// How long a failed token request is cached, so that a burst of calls doesn't cause a burst of
+  /// token requests.
   private static final Duration FAILURE_LIFETIME = Duration.ofSeconds(1);
 
-  /// How long new calls join a request in flight. The call that sends it may wait for an hour.
+  /// How long after the start of a token request new calls wait for its result instead of sending
+  /// their own request. The limit is needed because the call that sent the request may have a
+  /// timeout of up to an hour.
   private static final Duration REQUEST_LIFETIME = Duration.ofSeconds(30);
 
-  /// If a receiver rejects the replacement of a rejected token too, the settings are probably
-  /// wrong. The replacement is then kept this long, because some providers charge for each token.
+  /// If a receiver rejects a token and then also rejects its replacement, the settings are probably
+  /// wrong. The replacement is then kept this long instead of being replaced at once, because some
+  /// providers charge for each token.
   private static final Duration REJECTED_LIFETIME = Duration.ofSeconds(10);
 
   private final Map<Key, Entry> entries = new LinkedHashMap<>(16, 0.75f, true);
   private final LongSupplier nanos;
 
-  /// A token as its endpoint returned it.
+  /// An access token as returned by the token endpoint.
   record Issued(String value, Duration lifetime) {
     @Override
     public String toString() {

@@ -17,15 +17,15 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A receiver may close an idle connection at any time. If a request is written at that moment, the
 /// node can't tell whether the receiver processed it, so resending it within the attempt could
-/// violate at-most-once delivery. Requests are therefore never resent. Instead, the pool hands out
-/// the most recently used connection, expires connections sooner than receivers usually do, and
-/// checks each one before use. If a close still races with a request, the attempt fails and the
-/// job's retry policy applies.
+/// violate at-most-once delivery. Requests are therefore never resent. To make this race unlikely,
+/// the pool hands out the most recently used connection, expires connections sooner than receivers
+/// usually do, and checks each one before use. If a close still races with a request, the attempt
+/// fails and the job's retry policy applies.
 ///
 /// ## DNS changes
 ///
-/// Only a new connection resolves the host name again. A busy connection is never idle for long, so
-/// connections also have a maximum age.
+/// Only a new connection resolves the host name again. A busy connection never reaches the idle
+/// limit, so connections also have a maximum age, after which they are replaced.
 ///
 /// Thread-safe. The lock covers only map operations, never socket I/O.
 final class ConnectionPool implements AutoCloseable {

@@ -27,7 +27,7 @@ public record CourierOptions(
     InstantSource clock,
     SigningOptions signing) {
 
-  /// The default for a node whose open file limit is high enough.
+  /// The default limit on idle connections, if the node's open file limit is high enough.
   public static final int MAX_IDLE_CONNECTIONS = 512;
 
   /// The limits of the connection pool.
@@ -51,7 +51,7 @@ public record CourierOptions(
   ///
   /// @param names resolves host names
   /// @param resolverThreads the maximum number of concurrent lookups; each holds a platform thread
-  /// @param tls the trust for `https` calls
+  /// @param tls the TLS context that verifies receivers' certificates in `https` calls
   /// @param rules which receivers may be called
   /// @param proxies which proxies to use
   public record Network(
@@ -94,8 +94,8 @@ public record CourierOptions(
   }
 
   /// Returns the defaults: drain 64 KB, record 1 KB, and keep 512 idle connections for 3 s with a
-  /// maximum age of one minute. There is no lower limit per receiver, because a receiver never has
-  /// more idle connections than it had concurrent calls.
+  /// maximum age of one minute. The limit per receiver equals the total limit, because a receiver
+  /// never has more idle connections than it had concurrent calls.
   public static CourierOptions defaults(String version, InstantSource clock) {
     Reuse reuse =
         new Reuse(

@@ -113,7 +113,8 @@ final class Dialer {
     return socket;
   }
 
-  /// Checks every locally resolvable address, because the proxy may connect to any of them.
+  /// Checks the egress rules against every address that the host resolves to on this node, because
+  /// the proxy may connect to any of them.
   private void requirePermitted(Origin origin) throws InterruptedException {
     try {
       for (InetAddress address : resolver.addresses(origin.host(), LOOKUP_TIMEOUT)) {

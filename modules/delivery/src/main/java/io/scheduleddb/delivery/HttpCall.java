@@ -102,9 +102,9 @@ final class HttpCall implements Runnable {
     };
   }
 
-  /// Returns whether the status decides the result even though the response is incomplete. A
-  /// response that does not finish in time counts as a timeout, unless it declared no length, in
-  /// which case its end can't be detected.
+  /// Returns whether the HTTP status determines the result even though the response is incomplete.
+  /// If the response doesn't finish in time, the call counts as a timeout instead. The exception is
+  /// a response that declares no length, because its end can't be detected.
   private boolean isDecided(State was) {
     return response.status() > 0 && (was != State.TIMED_OUT || response.isEndless());
   }
@@ -179,7 +179,8 @@ final class HttpCall implements Runnable {
         response.retryAfter(endedAt));
   }
 
-  /// Only the node that makes the call knows the token, so it is masked here.
+  /// Masks the access token in `text`. This must happen here, because only the node that makes the
+  /// call knows the token.
   private @Nullable String withoutToken(@Nullable String text) {
     return text == null || token == null ? text : SecretMask.hide(text, List.of(token.value()));
   }

@@ -18,7 +18,7 @@ public final class HttpCourier implements Courier {
     this.context = new CallContext(options);
   }
 
-  /// After [#close], reports `CANCELLED` without making the call.
+  /// Starts a call. After [#close], reports `CANCELLED` without making the call.
   @Override
   public Ongoing deliver(Delivery delivery, Caller caller) {
     HttpCall call = new HttpCall(delivery, caller, context);

@@ -7,7 +7,8 @@ final class JsonStringParser {
 
   private JsonStringParser() {}
 
-  /// Decodes one quoted string, which was validated when the job was stored.
+  /// Decodes one quoted string, which must already have been validated, as a payload is when its
+  /// job is stored.
   static String text(String json) {
     int end = json.lastIndexOf('"');
     StringBuilder text = new StringBuilder(end);

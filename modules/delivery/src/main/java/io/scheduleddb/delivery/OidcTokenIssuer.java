@@ -13,13 +13,13 @@ import java.util.UUID;
 /// Issues the tokens that identify the calling job to receivers that trust this cluster as an
 /// identity provider.
 final class OidcTokenIssuer {
-  /// Long enough for clock skew, and for a receiver that forwards the call.
+  /// Long enough to allow for clock skew, and for the delay if a receiver forwards the call.
   private static final Duration TOKEN_LIFETIME = Duration.ofMinutes(10);
 
   private OidcTokenIssuer() {}
 
   /// Returns the `Authorization` header with the job's OpenID Connect token, or no header if the
-  /// job has no audience. It replaces the job's own `Authorization` header.
+  /// job has no audience. This header replaces the job's own `Authorization` header.
   static List<Header> authorization(Delivery delivery, Instant now, SigningOptions options) {
     String audience = delivery.target().proof().audience();
     if (audience == null) {
@@ -31,7 +31,7 @@ final class OidcTokenIssuer {
       throw new MalformedTargetException(
           "oidc_audience needs SIGNING_KEY_FILE and PUBLIC_URL, which this node doesn't have");
     }
-    // The audience may have been reserved after the job was stored.
+    // The audience may have been reserved for other namespaces after the job was stored.
     String reserved = options.audiences().rejectionReason(audience, delivery.job().namespace());
     if (reserved != null) {
       throw new MalformedTargetException(reserved);
@@ -52,7 +52,7 @@ final class OidcTokenIssuer {
   }
 
   private static String claims(Delivery delivery, String issuer, String audience, long second) {
-    // A job with a concurrency key but no queue has a queue without a name.
+    // The queue name is empty if the job has a concurrency key but no queue.
     String queue = delivery.queue() == null ? "" : NamespaceName.local(delivery.queue());
     return "{\"iss\":%s,\"sub\":%s,\"aud\":%s,\"iat\":%d,\"exp\":%d,\"jti\":%s,\"namespace\":%s%s}"
         .formatted(

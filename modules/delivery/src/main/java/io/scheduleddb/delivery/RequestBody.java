@@ -34,8 +34,9 @@ final class RequestBody {
     };
   }
 
-  /// Returns the payload unchanged, except that a string with a non-JSON content type is sent
-  /// decoded. That is how a job sends a form, XML or plain text.
+  /// Returns the payload unchanged, unless it is a JSON string and the content type isn't JSON. In
+  /// that case, returns the string without its quotes and escapes. That is how a job sends a form,
+  /// XML or plain text.
   private static byte[] raw(Target target, String payload) {
     boolean text = payload.startsWith("\"") && !isJson(RequestHeaders.contentType(target));
     return (text ? JsonStringParser.text(payload) : payload).getBytes(StandardCharsets.UTF_8);

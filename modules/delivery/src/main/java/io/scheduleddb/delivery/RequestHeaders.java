@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 
 /// Builds the request headers: the job's own, and those that identify the occurrence and the trace.
 /// If a job sets one of those identifying headers, or a framing header such as `Content-Length`,
-/// its value is ignored.
+/// the job's value is ignored.
 final class RequestHeaders {
   /// The headers that control framing and routing, which only the HTTP client sets.
   private static final Set<String> FRAMING =

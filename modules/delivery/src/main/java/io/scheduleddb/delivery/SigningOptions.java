@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 /// The keys with which the cluster authenticates its calls.
 ///
 /// @param issuer the issuer of tokens; null if tokens are disabled
-/// @param keys the cluster's keys; of each algorithm, the first signs tokens
+/// @param keys the cluster's keys; if several use the same algorithm, only the first of them is
+///   used to sign tokens
 /// @param audiences the audiences that are reserved for some namespaces
 public record SigningOptions(
     @Nullable String issuer, Supplier<List<SigningKey>> keys, TokenAudiences audiences) {

@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Checks a URL against the [EgressRules] before its job is stored, to reject jobs that could never
-/// work. This is only a convenience: the rules are enforced on the actual address of each call.
+/// work. This check is only a convenience. The rules are enforced separately, on the actual address
+/// of each call.
 final class TargetCheck {
   /// How long the result of a check is cached. The check resolves host names only if the operator
   /// has restricted egress, because a slow name server would delay every new job.

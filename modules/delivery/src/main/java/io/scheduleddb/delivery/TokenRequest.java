@@ -20,16 +20,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
-/// Requests an access token with the client credentials grant (RFC 6749, section 4.4). It connects
-/// as calls do, so the same egress rules, proxy and certificates apply, and no redirect is
-/// followed.
+/// Requests an access token with the client credentials grant (RFC 6749, section 4.4). The request
+/// uses the same connection logic as a job's call, so the same egress rules, proxy and certificates
+/// apply, and no redirect is followed.
 record TokenRequest(OAuthClient client, CallContext context) {
   private static final int MAX_RESPONSE_BYTES = 32 << 10;
 
-  /// Few servers accept a longer header.
+  /// A valid access token. Its length is limited because few servers accept a longer header.
   private static final Pattern ACCESS_TOKEN = Pattern.compile("[!-~]{1,8192}");
 
-  /// The lifetime of a token whose response states none.
+  /// The lifetime of a token if the response has no `expires_in`.
   private static final Duration DEFAULT_LIFETIME = Duration.ofMinutes(5);
 
   /// Names the token endpoint in a message.
@@ -84,7 +84,8 @@ record TokenRequest(OAuthClient client, CallContext context) {
     return value.isEmpty() ? "" : "&" + name + "=" + encoded(value);
   }
 
-  /// RFC 6749 requires each part to be form-encoded.
+  /// Encodes the client ID and secret for HTTP Basic authentication. RFC 6749 requires each of them
+  /// to be form-encoded first.
   private String basicCredentials() {
     String pair = encoded(client.clientId()) + ":" + encoded(client.clientSecret());
     return Base64.getEncoder().encodeToString(pair.getBytes(StandardCharsets.UTF_8));
@@ -129,8 +130,9 @@ record TokenRequest(OAuthClient client, CallContext context) {
     return SecretMask.hide(text.toString(), List.of(client.clientSecret(), basicCredentials()));
   }
 
-  /// The endpoint's status isn't reported as that of the call, where 410 or 429 would be taken for
-  /// the receiver's request to pause.
+  /// Creates the exception for a failed token request. The token endpoint's status isn't reported
+  /// as the call's status, because a 410 or 429 would be mistaken for the receiver's request to
+  /// pause.
   private TokenRequestException failure(String what) {
     return new TokenRequestException(new CallFailure(ErrorType.UNKNOWN, endpoint() + " " + what));
   }

@@ -18,9 +18,9 @@ final class WebhookSigner {
 
   private WebhookSigner() {}
 
-  /// Returns the Standard Webhooks 1.0.0 signature header: `v1` for each secret, and `v1a` for each
-  /// Ed25519 key, so that receivers can switch to a new key one at a time. Returns no header if
-  /// there is neither.
+  /// Returns the Standard Webhooks 1.0.0 signature header. It has a `v1` signature for each secret
+  /// and a `v1a` signature for each Ed25519 key, so that receivers can switch to a new key
+  /// independently of each other. Returns no header if there are no secrets and no such keys.
   static List<Header> signature(
       Delivery delivery, byte[] body, Instant now, List<SigningKey> keys) {
     byte[] head =

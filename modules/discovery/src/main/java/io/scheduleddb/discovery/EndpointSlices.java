@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 ///
 /// Unready endpoints are included: a node cannot become ready until its peers have found it.
 ///
-/// An endpoint with a host name is identified by its DNS name, which outlives the pod. Others are
-/// identified by address.
+/// An endpoint with a host name is identified by its DNS name, which outlives the pod. Other
+/// endpoints are identified by their IP address.
 final class EndpointSlices {
   private static final String PORT_NAME = "http";
 

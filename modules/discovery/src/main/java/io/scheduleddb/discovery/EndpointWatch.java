@@ -8,8 +8,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Tracks the peers of a service: it lists the EndpointSlices, then watches from the list's
-/// version.
+/// Tracks the peers of a service. It lists the EndpointSlices, and then watches for changes from
+/// the resource version of that list onward.
 ///
 /// ## Failure handling
 ///
@@ -28,7 +28,7 @@ final class EndpointWatch implements Runnable {
   /// Caps the backoff at 8 s.
   private static final int MAX_FAILURES = 6;
 
-  /// A watch that lasted this long resets the backoff, however it ended.
+  /// A watch that lasted at least this long resets the backoff, no matter how it ended.
   private static final Duration STEADY = Duration.ofSeconds(5);
 
   private final ApiServer api;

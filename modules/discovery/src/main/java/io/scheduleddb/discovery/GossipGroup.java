@@ -27,9 +27,9 @@ import org.jspecify.annotations.Nullable;
 
 /// A JGroups group over TCP that is used only for its membership view.
 ///
-/// Each member's group address embeds its API address, so no application messages are needed.
+/// Each member's JGroups address contains its API address, so no application messages are needed.
 /// Failures are detected by heartbeats instead of extra sockets, so one port is enough. After a
-/// network partition, the two halves merge as soon as one can reach a seed in the other.
+/// network partition, the two halves merge as soon as one half can reach a seed node in the other.
 final class GossipGroup implements AutoCloseable {
   private static final String API = "http";
   private static final int CONNECT_MILLIS = 1_000;
@@ -49,7 +49,7 @@ final class GossipGroup implements AutoCloseable {
   /// Joins the group, or creates it if no member is found. Blocks for a few seconds.
   ///
   /// @param cluster the group name; groups with other names are ignored
-  /// @param http this node's API address; peers reach `port` on the same host
+  /// @param http this node's API address. Peers connect to the gossip `port` on the same host
   GossipGroup(
       String cluster,
       String http,
@@ -116,7 +116,8 @@ final class GossipGroup implements AutoCloseable {
     return layers;
   }
 
-  /// Binds to `host`, or to all addresses if `host` is not local, as behind NAT.
+  /// Binds to `host`, or to all addresses if `host` isn't an address of this machine, for example
+  /// behind NAT.
   private static TCP transport(InetAddress host, int port) throws Exception {
     boolean isLocal = NetworkInterface.getByInetAddress(host) != null;
     TCP tcp = new TCP();

@@ -38,7 +38,7 @@ final class GossipPeers implements Discovery {
     this.refresher = Thread.ofPlatform().daemon().name("discovery-gossip").start(this::refreshLoop);
   }
 
-  /// Returns immediately, except that the first call waits for the join.
+  /// Returns the known peers immediately, except that the first call waits for the join.
   @Override
   public Set<String> peers() {
     try {

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// The `kubernetes` strategy, which reads the endpoints of a headless service from the API server.
-/// The service is `KUBERNETES_SERVICE_NAME`, and defaults to the one in this pod's DNS name.
+/// `KUBERNETES_SERVICE_NAME` names the service. The default is the service in this pod's DNS name.
 public final class KubernetesDiscovery implements DiscoveryStrategy {
   private static final Pattern LABEL = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
   private static final String A_LABEL =

@@ -29,7 +29,7 @@ final class KubernetesPeers implements Discovery {
     this.watcher = Thread.ofVirtual().name("discovery-kubernetes").start(watch);
   }
 
-  /// Returns immediately, except that the first call waits for the API server.
+  /// Returns the known peers immediately, except that the first call waits for the API server.
   @Override
   public Set<String> peers() {
     return watch.peers(TIMEOUT);

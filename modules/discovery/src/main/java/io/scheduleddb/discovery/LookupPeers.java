@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 /// Finds peers with a new DNS lookup each time that [#peers] is called.
 ///
 /// The system resolver has no configurable timeout, so a lookup runs on its own thread and the
-/// caller stops waiting when it takes too long. At most one lookup runs: while it hangs, later
-/// callers wait for the same one.
+/// caller stops waiting when it takes too long. At most one lookup runs at a time. If a lookup
+/// hangs, later callers wait for it instead of starting another.
 final class LookupPeers implements Discovery {
   /// Shorter than the 5 s after which a resolver tries its next name server, so that a dead name
   /// server doesn't delay cluster formation.

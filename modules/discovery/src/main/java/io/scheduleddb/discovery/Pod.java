@@ -60,7 +60,7 @@ record Pod(Path account, @Nullable String host, @Nullable String port, Path reso
   }
 
   /// Returns the cluster domain with a leading dot, such as `.cluster.local`. If it is unknown,
-  /// returns an empty string, and names rely on the search domains.
+  /// returns an empty string, and peer names are then resolved through the DNS search domains.
   String domain() {
     return read(resolver)
         .map(DOMAIN::matcher)

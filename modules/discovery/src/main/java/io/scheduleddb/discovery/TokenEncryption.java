@@ -23,9 +23,10 @@ import org.jspecify.annotations.Nullable;
 ///
 /// ## Why not JGroups' encryption
 ///
-/// `SYM_ENCRYPT` covers only the payload and authenticates nothing, although JGroups sends
-/// membership changes (joins, suspected failures and leaves) in headers. It also sends a digest of
-/// the key with each message. This layer wraps each message, including its headers, in another one.
+/// `SYM_ENCRYPT` encrypts only the payload and authenticates nothing. That leaves membership
+/// changes (joins, suspected failures and leaves) unprotected, because JGroups sends them in
+/// headers. `SYM_ENCRYPT` also sends a digest of the key with each message. This layer instead
+/// encrypts the whole message, including its headers, and sends it as the payload of a new message.
 /// It uses AES-GCM (NIST SP 800-38D) with a random 96-bit nonce and a key derived from the token
 /// and the cluster name (HKDF, RFC 5869).
 ///

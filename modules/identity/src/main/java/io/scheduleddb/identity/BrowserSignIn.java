@@ -19,8 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// Signs in browser users with the OpenID Connect authorization code flow and PKCE (RFC 7636).
 record BrowserSignIn(OidcOptions options, IssuerCache provider) {
   /// Starts a sign-in. The browser stores the PKCE verifier. The verifier's hash is also used as
-  /// the `state` parameter, which proves that the browser that completes the sign-in is the one
-  /// that started it.
+  /// the `state` parameter, which proves that the same browser starts and completes the sign-in.
   SignIn begin(URI redirectUri) {
     ProofKey key = ProofKey.random();
     Map<String, String> query = new LinkedHashMap<>();
@@ -54,7 +53,8 @@ record BrowserSignIn(OidcOptions options, IssuerCache provider) {
     }
   }
 
-  /// Identifies the client in exactly one way, because Okta rejects a request that uses two.
+  /// Posts `form` to the token endpoint. The client's credentials go in either the `Authorization`
+  /// header or the form, because Okta rejects a request that has both.
   private ProviderClient.Response post(Map<String, String> form) throws IOException {
     ProviderMetadata metadata = metadata();
     URI endpoint = required(metadata.token(), "token_endpoint");

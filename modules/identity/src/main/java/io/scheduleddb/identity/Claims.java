@@ -33,8 +33,9 @@ final class Claims {
         .orElse("unnamed user");
   }
 
-  /// Returns the strings in the claim at `path`, where dots select nested claims. A single string
-  /// is one value, such as the group "Wiki admin", unless the claim is a list of scopes.
+  /// Returns the strings in the claim at `path`, where dots select nested claims. A string claim
+  /// counts as one value even if it contains spaces, such as the group "Wiki admin". Only `scope`
+  /// and `scp` are split at spaces.
   static List<String> texts(JWTClaimsSet claims, String path) {
     Object value = inside(claims.getClaims(), path);
     return switch (value) {

@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Caches the public keys and the discovery document of one issuer. Thread-safe.
 ///
-/// Both are fetched again every few minutes, and when a token names an unknown key. Anyone can send
-/// such a token, so fetches are rate-limited, and only one is in flight. While the issuer is down,
-/// the cached keys stay valid.
+/// Both are fetched again every few minutes, and whenever a token names an unknown key. Anyone can
+/// send such a token, so fetches are rate-limited, and only one runs at a time. While the issuer is
+/// down, the cached keys stay valid.
 final class IssuerCache {
   private static final long REFRESH_NANOS = Duration.ofMinutes(5).toNanos();
 
@@ -26,8 +26,8 @@ final class IssuerCache {
   /// waits this long.
   private static final long FETCH_INTERVAL_NANOS = Duration.ofSeconds(3).toNanos();
 
-  /// How many fetches may exceed that rate, so that fetches caused by tokens with a retired key
-  /// don't delay the fetch for a newly added key.
+  /// How many fetches may be made in a burst above that rate. Without this allowance, fetches
+  /// caused by tokens with a retired key could delay the fetch for a newly added key.
   private static final int FETCH_BURST = 10;
 
   private final KeyLocation location;

@@ -4,7 +4,8 @@ import java.net.URI;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/// Where an issuer's public keys are. With neither `url` nor `file`, they are found by discovery.
+/// The location of an issuer's public keys. If `url` and `file` are both null, the keys are found
+/// through OpenID Connect Discovery.
 ///
 /// @param url the URL of the JSON Web Key Set
 /// @param file a file with the JSON Web Key Set

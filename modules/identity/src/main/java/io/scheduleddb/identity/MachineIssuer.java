@@ -8,9 +8,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /// An issuer of tokens for programs, such as a Kubernetes cluster or GitHub Actions. Strangers can
-/// often get tokens from the same issuer, so a token counts only if a rule matches it.
+/// often get tokens from the same issuer, so a token is accepted only if a rule matches it.
 ///
-/// @param name the prefix of its subjects in the audit log
+/// @param name the name of the issuer, which the audit log puts before each token's subject
 /// @param rules in order of precedence
 public record MachineIssuer(
     String name, KeyLocation keys, Set<String> audiences, List<Rule> rules) {
@@ -69,7 +69,7 @@ public record MachineIssuer(
     return role.grantedTo(name + ":" + Claims.printable(token.getSubject()));
   }
 
-  /// Lists the token's values of the claims that the rules test.
+  /// For each claim that the rules test, lists the token's values.
   private String describe(JWTClaimsSet token) {
     return rules.stream()
         .flatMap(rule -> rule.claims().keySet().stream())

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param issuer the issuer URL, which is also the base of the discovery document
 /// @param dashboard the dashboard's registration at the provider
-/// @param cli the CLI's registration. Its secret, if it has one, is sent to anyone who asks
+/// @param cli the CLI's registration. Its secret, if it has one, isn't confidential: the server
+///   sends it to any client that requests it
 /// @param authentication how the dashboard's secret is sent
 /// @param scopes the OAuth scopes that a sign-in requests
 /// @param audiences the accepted audiences; a token must have one of them

@@ -94,7 +94,7 @@ final class ProviderClient {
 
   private Response send(URI address, HttpRequest.Builder request, @Nullable String authorization)
       throws IOException {
-    // A Kubernetes API server serves its keys only under the second media type.
+    // A Kubernetes API server serves its keys only as `application/jwk-set+json`.
     request.uri(address).header("Accept", "application/json, application/jwk-set+json");
     if (authorization != null) {
       request.header("Authorization", authorization);
@@ -103,7 +103,8 @@ final class ProviderClient {
     if (proxy != null && proxy.authorization() != null) {
       request.header("Proxy-Authorization", proxy.authorization());
     }
-    // A request's own timeout would end with the response headers.
+    // The timeout is applied to the future, because `HttpRequest`'s own timeout stops counting when
+    // the response headers arrive.
     Future<HttpResponse<String>> pending =
         http.sendAsync(
             request.build(), BodyHandlers.limiting(BodyHandlers.ofString(), MAX_RESPONSE_BYTES));

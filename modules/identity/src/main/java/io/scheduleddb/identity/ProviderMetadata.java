@@ -9,8 +9,8 @@ import java.net.URISyntaxException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The provider's endpoints, from OpenID Connect Discovery. Issuers that sign no users in, such as
-/// Kubernetes and GitHub Actions, list only their keys.
+/// The provider's endpoints, from OpenID Connect Discovery. Issuers that don't offer user sign-in,
+/// such as Kubernetes and GitHub Actions, list only their keys.
 ///
 /// @param authenticationMethods how the token endpoint accepts client secrets; empty if not listed
 record ProviderMetadata(

@@ -11,14 +11,15 @@ import java.util.Set;
 /// A named set of permissions.
 ///
 /// @param members the values of the roles claim that grant this role
-/// @param binding the jobs that it covers
+/// @param binding the jobs that the role gives access to
 public record Role(String name, Set<String> members, Set<Scope> scopes, KeyBinding binding) {
   public Role {
     members = Set.copyOf(members);
     scopes = Collections.unmodifiableSet(EnumSet.copyOf(scopes));
   }
 
-  /// Returns a standard role, which covers all jobs and is granted by its own name.
+  /// Returns a standard role. It covers all jobs, and is granted to users whose roles claim
+  /// contains the role's name.
   static Role of(StandardRole role) {
     return new Role(role.text(), Set.of(role.text()), role.scopes(), KeyBinding.NONE);
   }

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The configured roles in order of precedence, followed by the standard roles.
 ///
-/// @param hasImplicitAdmin whether the claim value `admin` makes a cluster administrator although
-///   no configured role says so
+/// @param hasImplicitAdmin whether a user with the claim value `admin` becomes a cluster
+///   administrator through the standard role, without any configured role granting that
 public record Roles(List<Role> all, boolean hasImplicitAdmin) {
   private static final List<Role> STANDARD_ROLES =
       Arrays.stream(StandardRole.values()).map(Role::of).toList();
@@ -23,10 +23,10 @@ public record Roles(List<Role> all, boolean hasImplicitAdmin) {
     all = List.copyOf(all);
   }
 
-  /// Puts `own` before the standard roles. A role with a standard role's name replaces it. If `own`
-  /// has a role for the cluster's administrators, no claim value grants the standard role `admin`
-  /// any more. Otherwise, an unrelated group that happens to be named "admin" would grant full
-  /// access.
+  /// Puts the configured roles, `own`, before the standard roles. A configured role replaces a
+  /// standard role of the same name. If `own` defines a role for the cluster's administrators, the
+  /// claim value `admin` no longer grants the standard role `admin`. That keeps an unrelated group
+  /// that happens to be named "admin" from getting full access.
   static Roles with(List<Role> own) {
     List<Role> all = new ArrayList<>(own);
     boolean hasAdministrators =

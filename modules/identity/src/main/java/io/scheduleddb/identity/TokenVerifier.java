@@ -31,7 +31,8 @@ final class TokenVerifier {
           "RS256", "RS384", "RS512", "PS256", "PS384", "PS512", "ES256", "ES384", "ES512", "EdDSA",
           "Ed25519");
 
-  /// The X.509 encoding of an Ed25519 public key, up to the key itself (RFC 8410, section 4).
+  /// The fixed bytes that precede an Ed25519 public key in its X.509 encoding (RFC 8410, section
+  /// 4).
   private static final String ED25519_PREFIX = "302a300506032b6570032100";
 
   private TokenVerifier() {}

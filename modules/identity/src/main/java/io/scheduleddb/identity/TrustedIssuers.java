@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 
 /// Selects the issuer of a token, verifies the token, and returns its identity. Thread-safe.
 ///
-/// The users' provider may also be listed as a machine issuer. Its rules are then tried first.
+/// The provider that signs users in may also be listed as a machine issuer. In that case, the
+/// machine issuer's rules are tried before the user roles.
 final class TrustedIssuers {
   private final IdentityOptions options;
   private final InstantSource clock;
@@ -45,7 +46,8 @@ final class TrustedIssuers {
       try {
         return identify(token, issuer);
       } catch (InvalidTokenException e) {
-        // The next candidate may accept the token. Otherwise, the last one gives the reason.
+        // The next candidate may accept the token. If none does, the last candidate's error is
+        // reported.
       }
     }
     return identify(token, candidates.getLast());

@@ -12,8 +12,8 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 
-/// A token whose signature hasn't been verified yet. Its claims are checked first, so that a token
-/// that is expired or meant for someone else causes no request to the issuer.
+/// A token whose signature hasn't been verified yet. Its claims are checked before the signature,
+/// so that a token that is expired or meant for someone else causes no request to the issuer.
 record UnverifiedToken(SignedJWT jwt, JWTClaimsSet claims) {
   private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(1);
 
@@ -33,7 +33,8 @@ record UnverifiedToken(SignedJWT jwt, JWTClaimsSet claims) {
     }
   }
 
-  /// Returns whether the token names `issuer`. Google documents that it may omit the scheme.
+  /// Returns whether the token names `issuer`. According to Google's documentation, its tokens may
+  /// omit `https://` from the issuer.
   boolean isFrom(String issuer) {
     return issuer.equals(claims.getIssuer())
         || (issuer.equals("https://accounts.google.com")

@@ -6,7 +6,7 @@ import io.scheduleddb.api.access.KeyBinding;
 import java.util.List;
 import java.util.Set;
 
-/// Finds a user's role in a verified token, or explains why it grants none.
+/// Finds a user's role in a verified token, or explains why the token grants no role.
 final class UserRoles {
   private UserRoles() {}
 
@@ -38,7 +38,8 @@ final class UserRoles {
         .formatted(claim, Claims.printable(String.join(", ", names(token))));
   }
 
-  /// Above 200 groups, Entra ID replaces the claim with a reference to its Graph API.
+  /// Returns whether Entra ID omitted the claim because the user is in more than 200 groups. It
+  /// then sends a reference to its Graph API instead.
   private static boolean isOverage(JWTClaimsSet token, String claim) {
     return !Claims.texts(token, "_claim_names." + claim).isEmpty()
         || (claim.equals("groups") && token.getClaim("hasgroups") != null);

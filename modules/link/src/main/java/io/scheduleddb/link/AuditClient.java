@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Reads a cluster's audit log from one of its nodes, for operator commands.
 public final class AuditClient implements AutoCloseable {
-  /// The page size. This many records fit in the response size limit, even with the longest names.
+  /// The page size. A full page stays below the response size limit even if all names in it have
+  /// the maximum length.
   private static final int PAGE_SIZE = 200;
 
   private final LinkOptions options;

@@ -13,8 +13,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow.Subscription;
 import org.jspecify.annotations.Nullable;
 
-/// Streams a response body to a file or pipe, and computes its length and SHA-256. It is called by
-/// one thread at a time, and its results may be read once its stage has completed.
+/// Streams a response body to a file or pipe, and computes its length and SHA-256. Its methods are
+/// called by one thread at a time. The length and hash may be read once the future from [#getBody]
+/// has completed.
 final class BytesSubscriber implements BodySubscriber<byte[]> {
   private final WritableByteChannel out;
   private final Runnable progress;

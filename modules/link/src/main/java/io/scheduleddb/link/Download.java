@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 final class Download implements BodyHandler<byte[]>, AutoCloseable {
   private static final Pattern POSITION = Pattern.compile("(\\d{1,18})/(-1|\\d{1,18})");
 
-  /// The space that must remain free for the Raft log after the download. On a small disk, 1/32 of
-  /// the disk is enough.
+  /// The space that must remain free for the Raft log after the download. On a small disk, the
+  /// requirement is reduced to 1/32 of the disk's size.
   private static final long SPARE_BYTES = 32 << 20;
 
   private static final int SPARE_DISK_DIVISOR = 32;
@@ -63,8 +63,8 @@ final class Download implements BodyHandler<byte[]>, AutoCloseable {
     }
   }
 
-  /// Streams a successful response to the file, which leaves its in-memory body empty. An error
-  /// response is read into memory instead.
+  /// Streams the body of a successful response to the file, so the `HttpResponse` has an empty
+  /// body. An error response is read into memory instead.
   @Override
   public BodySubscriber<byte[]> apply(ResponseInfo response) {
     deadline.extend(limits.silence());

@@ -125,7 +125,7 @@ public final class HttpPeerLink implements PeerLink {
     return result;
   }
 
-  /// Completes a request. It is called exactly once, however the request ended.
+  /// Completes a request. It is called exactly once, no matter how the request ended.
   private void complete(
       CompletableFuture<byte[]> result,
       String address,

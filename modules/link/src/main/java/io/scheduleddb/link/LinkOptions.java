@@ -20,7 +20,8 @@ public record LinkOptions(@Nullable String token, Limits limits, @Nullable SSLCo
   /// @param connect the connect timeout; it is short, because nodes are close together and an
   ///   unreachable node blocks the caller
   /// @param self the timeout for a status request
-  /// @param copy how long a node may take to copy its store before it sends the first byte
+  /// @param copy the time to wait for the first byte of a download, while the other node copies its
+  ///   store
   /// @param silence the maximum gap between two bytes of a copy
   /// @param documentBytes the maximum size of a JSON document
   /// @param messageBytes the maximum size of the response to a message

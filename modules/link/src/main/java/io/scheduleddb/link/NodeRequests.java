@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 final class NodeRequests {
   private NodeRequests() {}
 
-  /// Returns a `GET` request for `path` on the node at `address`, which may have a path prefix.
+  /// Returns a `GET` request for `path` on the node at `address`. If `address` has a path of its
+  /// own, `path` is appended to it.
   ///
   /// @param token the bearer token, or null to send none
   static HttpRequest.Builder get(URI address, String path, @Nullable String token) {

@@ -41,7 +41,7 @@ final class PeerResponses {
     return new PeerLinkException(address + " " + message, true);
   }
 
-  /// Converts the reason for a missing response to a [PeerLinkException].
+  /// Converts the exception of a request that got no response to a [PeerLinkException].
   ///
   /// Only a failure to connect proves that the request wasn't sent. If a persistent connection
   /// closes before the response arrives, the other node may have received the request. The HTTP
@@ -61,7 +61,7 @@ final class PeerResponses {
     };
   }
 
-  /// Returns the root cause's message. The HTTP client wraps it in exceptions that have none.
+  /// Returns the root cause's message. The HTTP client wraps it in exceptions that have no message.
   private static String reason(ConnectException e) {
     Throwable deepest = e;
     while (deepest.getCause() != null) {

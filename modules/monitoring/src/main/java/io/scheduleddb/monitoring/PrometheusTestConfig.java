@@ -11,11 +11,11 @@ import java.util.Map;
 /// The shipped Prometheus configuration and rules, adapted to run in seconds and without
 /// Kubernetes.
 ///
-/// Debian's Prometheus lacks Kubernetes service discovery. Each job therefore gets static targets
-/// with the labels that discovery would add, and the shipped relabeling runs unchanged.
+/// Debian's Prometheus lacks Kubernetes service discovery. Each scrape job therefore gets static
+/// targets with the labels that discovery would add, and the shipped relabeling runs unchanged.
 ///
 /// @param interval the scrape and evaluation interval
-/// @param pods the targets, by job
+/// @param pods the targets, by scrape job
 public record PrometheusTestConfig(
     MonitoringFiles shipped, Duration interval, Map<String, List<Pod>> pods) {
   public PrometheusTestConfig {

@@ -12,7 +12,7 @@ public record PromqlExpression(String text) {
       Pattern.compile(
           "\\b(by|without|on|ignoring|group_left|group_right)\\s*\\([^)]*\\)|\\[[^\\]]*\\]");
 
-  /// Matches a metric name, but not a function name, and its label matchers.
+  /// Matches a metric name together with its label matchers. Doesn't match function names.
   private static final Pattern SELECTOR =
       Pattern.compile("(?<![\\w:.\"])([a-zA-Z_:][\\w:]*+)(?!\\s*\\()\\s*(\\{[^}]*\\})?");
 

@@ -7,15 +7,16 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Finds the scheduled times of one job. Reuse a search for consecutive times: it parses the
-/// schedule once and remembers which exclusion rules can't match yet. Not thread-safe.
+/// Finds the scheduled times of one job. Reuse one instance to find consecutive times, because it
+/// parses the schedule only once and remembers which exclusion rules can't match until later. Not
+/// thread-safe.
 public final class DueSearch {
-  /// A *span* is a continuous period that is excluded. If a search passes this many spans without
+  /// A *span* is a continuous period that is excluded. If a search skips this many spans without
   /// finding a due time, the rest of the schedule counts as excluded. With one span per day, that
   /// is almost three years.
   private static final int MAX_SPANS = 1_000;
 
-  /// A search for an instant that isn't excluded ends here.
+  /// The search for a time that isn't excluded stops at this instant.
   private static final Instant END = Instant.parse("9999-12-31T00:00:00Z");
 
   /// The fixed cost of finding one instant of a schedule, in steps of [WorkMeter].

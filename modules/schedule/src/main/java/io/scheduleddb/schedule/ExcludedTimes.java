@@ -20,8 +20,8 @@ public final class ExcludedTimes {
     this.followsJob = followsJob;
   }
 
-  /// Prepares exclusions for lookups. If they use each job's own time zone, the result uses UTC
-  /// until [#forJobIn] sets another zone.
+  /// Prepares exclusions for lookups. If the exclusions are defined in each job's own time zone,
+  /// the result uses UTC until [#forJobIn] sets another zone.
   ///
   /// @throws java.time.zone.ZoneRulesException if this machine doesn't know a zone
   public static ExcludedTimes of(Exclusions exclusions) {

@@ -11,8 +11,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// A recurrence rule as calendars and libraries write it: an `RRULE` line, optionally preceded by a
-/// `DTSTART` line.
+/// A recurrence rule in the form that calendar programs and libraries write: an `RRULE` line,
+/// optionally preceded by a `DTSTART` line.
 ///
 /// @param rule the unparsed text of the rule
 /// @param start the `DTSTART`, or null if there is none
@@ -24,8 +24,9 @@ public record RecurrenceRuleText(
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss").withResolverStyle(ResolverStyle.STRICT);
 
-  /// Matches `DTSTART` as a property with parameters, or as a rule part as older libraries write
-  /// it.
+  /// Matches `DTSTART` in either form: as a property with optional parameters
+  /// (`DTSTART;TZID=UTC:...`), or as a part of the rule (`DTSTART=...`), which older libraries
+  /// write.
   private static final Pattern START =
       Pattern.compile(
           "(?<![\\w-])DTSTART((?:;[^:\\s]+)?)[:=]([^:;\\s]+)", Pattern.CASE_INSENSITIVE);

@@ -21,8 +21,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Computes when a job is due. The results depend on this machine's time zone data, so only
-/// proposers may call it, never code that applies a log entry.
+/// Computes when a job is due. The results depend on this machine's time zone data, so use this
+/// class only when proposing a command, never when applying a log entry.
 public final class ScheduleCalculator {
   /// A placeholder for a job that has no ID yet.
   private static final JobId ANY_JOB = new JobId("any");
@@ -66,13 +66,13 @@ public final class ScheduleCalculator {
     return CronDialect.of(cron.dialect()).write(CronExpressionCache.read(cron, job));
   }
 
-  /// Returns the DST rules of a recurrence rule, which aren't configurable.
+  /// Returns the DST rules that apply to a recurrence rule. They aren't configurable.
   public static DstRules dst(Schedule.Recurrence recurrence) {
     return ZonedRecurrence.of(recurrence).dst();
   }
 
-  /// Returns a job's effective DST rules, never with [Overlap#UNSPECIFIED], or null if its schedule
-  /// has no configurable rules.
+  /// Returns a job's effective DST rules, or null if its schedule has no configurable DST rules. In
+  /// the result, [Overlap#UNSPECIFIED] is resolved to `ONCE` or `TWICE`.
   public static @Nullable DstRules dst(JobSpec job) {
     return switch (job.schedule()) {
       case Schedule.Cron cron -> dst(cron, CronExpressionCache.read(cron, job.id()));
@@ -104,7 +104,8 @@ public final class ScheduleCalculator {
     return next(job, after, List.of());
   }
 
-  /// Explains which parts of a job's schedule match or don't match an instant, ignoring its bounds.
+  /// Explains which parts of a job's schedule match or don't match an instant, ignoring the job's
+  /// bounds.
   public static List<Explanation.Reason> reasons(JobSpec job, Instant at) {
     return ScheduleExplainer.of(
         job, at, at.equals(new ScheduleTimes(job).unbounded(at.minusMillis(1))));

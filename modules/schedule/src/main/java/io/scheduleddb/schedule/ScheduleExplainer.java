@@ -21,7 +21,8 @@ import java.util.List;
 import java.util.function.Function;
 
 /// Explains why a schedule is or isn't due at an instant. [ScheduleCalculator#next] alone decides
-/// whether it is due; this class only finds the parts of the schedule that are responsible.
+/// whether the schedule is due; this class only finds the parts of the schedule that cause that
+/// result.
 final class ScheduleExplainer {
   private ScheduleExplainer() {}
 

@@ -10,10 +10,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Orders the addresses of a host. It keeps the DNS order, alternates IPv4 and IPv6, and *demotes*
-/// an address, moving it to the end, if another address recently accepted a connection sooner. A
-/// dead address thus delays one call instead of every call, and the healthy ones still share the
-/// load. Thread-safe.
+/// Orders the addresses of a host. It starts from the DNS order and alternates IPv4 and IPv6. An
+/// address is *demoted*, or moved to the end, if an address that was tried after it recently
+/// connected first. A dead address thus delays one call instead of every call, and the healthy ones
+/// still share the load. Thread-safe.
 public final class AddressOrder {
   /// How long an address stays demoted.
   private static final Duration DEMOTION_TIME = Duration.ofMinutes(10);

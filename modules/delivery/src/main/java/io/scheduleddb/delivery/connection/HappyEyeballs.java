@@ -30,15 +30,15 @@ public final class HappyEyeballs {
 
   /// An established connection.
   ///
-  /// @param slower the addresses that started earlier but did not connect first
+  /// @param slower the addresses that were tried before the winning address
   public record Winner(SocketChannel channel, List<InetSocketAddress> slower) {}
 
   private HappyEyeballs(List<InetSocketAddress> addresses) {
     this.addresses = addresses;
   }
 
-  /// Waits until an address accepts, all have failed, or the thread is interrupted. A single
-  /// address is connected on the calling thread.
+  /// Waits until an address accepts, all have failed, or the thread is interrupted. If there is
+  /// only one address, it is connected on the calling thread.
   public static Winner connect(List<InetSocketAddress> addresses)
       throws IOException, InterruptedException {
     if (addresses.size() > 1) {

@@ -2,7 +2,7 @@ package io.scheduleddb.delivery.connection;
 
 import io.scheduleddb.api.HttpUrl;
 
-/// The destination of a connection. Calls with the same origin can share one.
+/// The destination of a connection. Calls with the same origin can share a connection.
 ///
 /// @param host a name or an address; an IPv6 address has no brackets
 public record Origin(boolean tls, String host, int port) {

@@ -39,7 +39,7 @@ public final class OriginConnection implements AutoCloseable {
     return reader;
   }
 
-  /// Writes a whole request with one call.
+  /// Writes a whole request in a single write operation.
   public void send(byte[] request) throws IOException {
     reader.begin();
     out.write(request);

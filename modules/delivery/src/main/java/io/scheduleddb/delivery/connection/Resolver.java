@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /// Resolves host names. The platform's lookup is uninterruptible and blocks for as long as the name
-/// server is unresponsive. It therefore runs on a few platform threads: on a virtual thread, it
-/// would pin a carrier that other calls need. Thread-safe.
+/// server is unresponsive. Lookups therefore run on a small pool of platform threads. On a virtual
+/// thread, a lookup would pin a carrier thread that other calls need. Thread-safe.
 public final class Resolver implements AutoCloseable {
   private final Lookup names;
   private final ThreadPoolExecutor lookups;
@@ -36,8 +36,8 @@ public final class Resolver implements AutoCloseable {
     lookups.allowCoreThreadTimeOut(true);
   }
 
-  /// Returns at least one address of `host`, in the order in which to try them. Waits until the
-  /// thread is interrupted.
+  /// Returns at least one address of `host`, in the order in which to try them. Has no practical
+  /// timeout; interrupt the thread to stop waiting.
   ///
   /// @throws UnknownHostException if the host has no address
   public InetAddress[] addresses(String host) throws UnknownHostException, InterruptedException {

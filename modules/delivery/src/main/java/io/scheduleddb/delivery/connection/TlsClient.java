@@ -19,8 +19,8 @@ import javax.net.ssl.StandardConstants;
 ///
 /// The JDK sends the server name (SNI) only if it contains a dot, and rejects names with an
 /// underscore. Docker and Kubernetes services have such names, and their proxies select
-/// certificates by SNI. This class therefore always sends the name, and verifies host names with an
-/// underscore itself.
+/// certificates by SNI. This class therefore always sends the name, and performs its own host name
+/// verification for names that contain an underscore.
 public final class TlsClient {
   /// The type of a DNS entry among a certificate's alternative names (RFC 5280 §4.2.1.6).
   private static final Integer DNS_NAME = 2;

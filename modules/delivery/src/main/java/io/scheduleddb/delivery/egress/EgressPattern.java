@@ -25,13 +25,13 @@ final class EgressPattern {
 
   private final String text;
 
-  /// In lowercase; null for an address pattern.
+  /// The host pattern in lowercase, or null if this is an address pattern.
   private final @Nullable String host;
 
   private final byte[] network;
   private final int prefix;
 
-  /// 0 matches any port.
+  /// The port, or 0 to match any port.
   private final int port;
 
   private EgressPattern(String text, @Nullable String host, byte[] network, int prefix, int port) {
@@ -95,7 +95,8 @@ final class EgressPattern {
     return host == null && hasPort(port) && other.length == network.length && isWithin(other);
   }
 
-  /// Returns whether the host in a receiver's URL matches, be it a name or an address.
+  /// Returns whether this pattern matches the host in a receiver's URL, which may be a name or an
+  /// IP address.
   boolean hasOrigin(Origin origin) {
     return Resolver.isLiteral(origin.host())
         ? hasAddress(InetAddress.ofLiteral(origin.host()), origin.port())

@@ -61,7 +61,7 @@ public final class EgressRules {
     return preset != Preset.OPEN || !denied.isEmpty();
   }
 
-  /// Returns the addresses of a receiver that may be called.
+  /// Returns those of a receiver's addresses that may be called.
   ///
   /// @throws BlockedTargetException if there are none
   public List<InetSocketAddress> permitted(String host, List<InetSocketAddress> addresses) {
@@ -78,9 +78,9 @@ public final class EgressRules {
     return permitted;
   }
 
-  /// Replaces `0.0.0.0` or `::` with the loopback address, which is the address that the rules
-  /// checked. The JDK would instead connect to the address of the machine's host name, which may be
-  /// denied.
+  /// If there is a deny list, replaces `0.0.0.0` or `::` with the loopback address, which is the
+  /// address that the list was checked against. The JDK would instead connect to the address of the
+  /// machine's host name, which may be denied.
   private InetSocketAddress specified(InetSocketAddress address) {
     return !denied.isEmpty() && address.getAddress().isAnyLocalAddress()
         ? new InetSocketAddress(InetAddress.getLoopbackAddress(), address.getPort())
@@ -105,8 +105,9 @@ public final class EgressRules {
     return shown + " isn't allowed: EGRESS_PRESET is " + preset.name().toLowerCase(Locale.ROOT);
   }
 
-  /// Returns why a receiver that only a proxy can resolve may not be called, or null if it may.
-  /// Address patterns cannot be checked in that case.
+  /// Checks a receiver whose host name only a proxy can resolve. Returns why the receiver may not
+  /// be called, or null if it may. Address patterns can't be checked, because the address is
+  /// unknown.
   public @Nullable String rejectionReason(String host, int port) {
     for (EgressPattern pattern : denied) {
       if (pattern.hasHost(host, port)) {

@@ -18,7 +18,8 @@ record NoProxyList(List<Entry> entries, List<String> ignored) {
   private static final Pattern SHORT_RANGE =
       Pattern.compile("(\\d{1,3}(?:\\.\\d{1,3}){0,2})(?:(?:\\.\\*){1,3}|(/\\d{1,2}))");
 
-  /// What may precede a domain without changing its meaning.
+  /// A leading `.` or `*`, which is ignored: `.example.com` and `*example.com` both mean
+  /// `example.com`.
   private static final Pattern DOMAIN_PREFIX = Pattern.compile("^(?:\\.|\\*(?=[A-Za-z0-9]))");
 
   /// A parsed entry.
@@ -61,7 +62,8 @@ record NoProxyList(List<Entry> entries, List<String> ignored) {
     return origin -> exact.hasOrigin(origin) || subdomains.hasOrigin(origin);
   }
 
-  /// A host name has at most one colon, unlike an IPv6 address.
+  /// Returns whether `name` is a host name, with an optional port. Such a name has at most one
+  /// colon, unlike an IPv6 address.
   private static boolean isDomain(String name) {
     return !name.startsWith("*")
         && name.matches(".*[A-Za-z].*")

@@ -25,8 +25,8 @@ final class ProxyUrlParser {
 
   /// Parses a URL such as `http://user:password@proxy:3128`. The scheme is optional.
   ///
-  /// @throws IllegalArgumentException if the URL is invalid. The message gives the reason, but no
-  ///   part of the URL, because any part of a malformed URL may be the password
+  /// @throws IllegalArgumentException if the URL is invalid. The message gives the reason but
+  ///   quotes no part of the URL, because any part of a malformed URL may be the password
   static ProxyServer parse(String url) {
     Matcher parts = URL.matcher(url);
     if (!parts.matches() || !parts.group(4).matches("/?")) {

@@ -9,10 +9,10 @@ import java.util.stream.Stream;
 
 /// Classifies addresses by the special-purpose address registries (RFC 6890).
 final class SpecialAddresses {
-  /// The metadata services, which hand out credentials without authentication. The first address is
-  /// common to most clouds. It is followed by further IPv4 and IPv6 addresses of AWS, Google,
-  /// Oracle, Akamai and OpenStack, and then by those of Alibaba, Azure, Oracle, Tencent and
-  /// Scaleway.
+  /// The addresses of cloud metadata services, which hand out credentials without authentication.
+  /// Most clouds use the first address. Next come additional IPv4 and IPv6 addresses of AWS,
+  /// Google, Oracle, Akamai and OpenStack, and then the addresses of Alibaba, Azure, Oracle,
+  /// Tencent and Scaleway.
   private static final List<EgressPattern> METADATA =
       patterns(
           "169.254.169.254",
@@ -52,8 +52,8 @@ final class SpecialAddresses {
           "2001:db8::/32",
           "3fff::/20");
 
-  /// The IPv6 ranges that can be public: global unicast, unless a range above excludes the address,
-  /// and NAT64, which is public if its embedded IPv4 address is.
+  /// The IPv6 ranges that can be public. A global unicast address is public unless it is in
+  /// [#NOT_PUBLIC]. A NAT64 address is public if its embedded IPv4 address is public.
   private static final List<EgressPattern> GLOBAL = patterns("2000::/3", "64:ff9b::/96");
 
   private static final EgressPattern NAT64 = EgressPattern.of("64:ff9b::/96");

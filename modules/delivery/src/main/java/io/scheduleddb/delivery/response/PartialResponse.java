@@ -37,7 +37,8 @@ public final class PartialResponse {
     return retryAfter == null ? null : RetryAfterParser.parse(retryAfter, now);
   }
 
-  /// Returns whether the body has no declared length although the connection stays open.
+  /// Returns whether the body's end can't be detected: the body has no declared length, and the
+  /// receiver keeps the connection open.
   public boolean isEndless() {
     return endless;
   }

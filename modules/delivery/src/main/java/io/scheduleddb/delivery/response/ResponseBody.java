@@ -16,8 +16,8 @@ final class ResponseBody {
   private final ResponseReader reader;
   private final boolean chunked;
 
-  /// The bytes left in the body or chunk; [#TO_THE_END] if the body ends with the connection, or
-  /// [#UNREADABLE] if its length is invalid.
+  /// The bytes left in the body or chunk; [#TO_THE_END] if the body ends when the connection
+  /// closes, or [#UNREADABLE] if its length is invalid.
   private long left;
 
   private boolean complete;

@@ -110,7 +110,7 @@ public final class ResponseHead {
         && (connection == null || !connection.contains("close"));
   }
 
-  /// Returns whether the headers are irregular enough that the end of the response is uncertain.
+  /// Returns whether the headers are so irregular that it is uncertain where the response ends.
   boolean isMalformed() {
     return malformed;
   }

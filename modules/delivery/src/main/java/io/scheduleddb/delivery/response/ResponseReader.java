@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 
 /// A buffered reader of a receiver's responses. Not thread-safe.
 public final class ResponseReader {
-  /// The limit on all header, chunk and trailer lines of a response together.
+  /// The limit on the total size of a response's header lines, chunk size lines and trailer lines.
   private static final int MAX_LINE_BYTES_PER_RESPONSE = 1 << 20;
 
   private final InputStream in;
@@ -54,8 +54,8 @@ public final class ResponseReader {
     return read;
   }
 
-  /// Reads a line and returns it without its CRLF or LF. A long line is truncated after at least
-  /// `limit` bytes.
+  /// Reads a line and returns it without its CRLF or LF. A line that is longer than `limit` bytes
+  /// may be truncated, but never to fewer than `limit` bytes.
   ///
   /// @throws EOFException if the connection ends first
   /// @throws ProtocolException if the response's lines together exceed

@@ -5,7 +5,8 @@ import java.util.List;
 /// The days that a cron expression matches. Each list starts with the rule for plain numbers,
 /// followed by the other rules, sorted by their text and without duplicates.
 ///
-/// @param either whether a day must match either list rather than both
+/// @param either true if a day needs to match only one of the two lists; false if it must match
+///   both
 record CronDays(List<DayRule> ofMonth, List<DayRule> ofWeek, boolean either) {
 
   /// Returns the matching days of `month` as bits 1 to 31.

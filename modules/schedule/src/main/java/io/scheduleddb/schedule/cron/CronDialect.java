@@ -11,7 +11,8 @@ public sealed interface CronDialect permits UnixCron, QuartzCron, SpringCron {
   /// @throws IllegalArgumentException with a message for the user
   CronTimes read(String expression);
 
-  /// Formats `times` canonically: without names or macros, and with equal text for equal sets.
+  /// Formats `times` canonically. The text has no names or macros, and expressions that match the
+  /// same values get the same text.
   String write(CronTimes times);
 
   static CronDialect of(Schedule.Dialect dialect) {

@@ -16,8 +16,8 @@ import java.util.function.IntConsumer;
 record CronField(
     String name, int min, int max, int first, int last, Map<String, Integer> names, int cycle) {
 
-  /// The largest step, as in `*/100`. It affects only the year field, because the other fields have
-  /// a lower `max`.
+  /// The largest step, as in `*/100`. This limit matters only for the year field, because the steps
+  /// of other fields are already limited by their lower `max`.
   private static final int MAX_STEP = 100;
 
   private static final Map<String, Integer> MONTHS =

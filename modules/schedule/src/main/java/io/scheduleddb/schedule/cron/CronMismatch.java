@@ -52,8 +52,8 @@ public record CronMismatch(CronTimes times, List<String> fields, int sunday) {
     }
   }
 
-  /// Adds a reason for each day field that doesn't match. Adds none if the day matches overall,
-  /// which it can with only one of the two fields.
+  /// Adds a reason for each day field that doesn't match. Adds no reason if the day matches
+  /// overall, because for some expressions it is enough that one of the two day fields matches.
   private void days(List<Reason> mismatches, LocalDateTime local) {
     MonthShape month = MonthShape.of(YearMonth.from(local));
     int day = local.getDayOfMonth();
