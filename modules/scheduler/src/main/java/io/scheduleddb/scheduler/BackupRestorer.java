@@ -32,15 +32,15 @@ import org.jspecify.annotations.Nullable;
 ///
 /// - All grants of the old cluster are revoked. Every entry that is due by now is *uncertain*, as
 ///   after a crash ([io.scheduleddb.api.delivery.Grant#uncertainUntil]).
-/// - At-most-once jobs get the outcome `unknown` for each instant that is due by now, including
-///   scheduled instants that have no entry in the backup, and continue after now. The same applies
-///   to occurrences that were waiting: in a queue, for an earlier occurrence, or as a redelivery or
-///   backfill.
+/// - An at-most-once job gets the outcome `unknown` for each scheduled time that has passed,
+///   including times that have no entry in the backup. The job then continues with its next future
+///   time. Its occurrences that were waiting also get the outcome `unknown`, whether they were
+///   waiting in a queue, for an earlier occurrence, or as part of a redelivery or backfill.
 /// - All other jobs follow their misfire policies. They may be delivered a second time, with the
 ///   same `webhook-id`.
 ///
-/// The changes are commands, applied as if they had been logged right after the backup. All later
-/// entries have a later term and a higher index.
+/// The restorer makes these changes by applying commands, as if they had been logged right after
+/// the backup. All later log entries have a later term and a higher index.
 public final class BackupRestorer {
   private static final String REASON =
       "restored from a backup: the cluster before it may have delivered this";
@@ -109,8 +109,8 @@ public final class BackupRestorer {
     apply(commands);
   }
 
-  /// Visits the non-empty slots up to slightly after now, to include entries that the restore
-  /// releases.
+  /// Visits the non-empty slots up to a time slightly after now. The margin is needed because
+  /// waiting entries that the restore releases start slightly after now.
   private void forEachSlot(LongConsumer slot) {
     long last = options.slots().of(now.plus(QueuePromoter.AHEAD));
     List<SlotLoad> loads = store.reader().slots(Long.MIN_VALUE, last, PAGE);

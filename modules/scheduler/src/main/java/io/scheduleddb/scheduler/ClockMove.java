@@ -50,7 +50,7 @@ final class ClockMove {
     return to;
   }
 
-  /// Returns the clock's next stop, given that the next work is due at `due`.
+  /// Returns the time at which the clock stops next, given that the next work is due at `due`.
   Instant stop(Instant due) {
     stops++;
     return wanted.outage() || to.isBefore(due) ? to : due;

@@ -22,8 +22,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/// Predicts which executions a cluster restored from a backup will deliver although the old cluster
-/// may have delivered them. Reads the backup's pending entries once, and changes nothing.
+/// Predicts which executions a cluster restored from a backup will deliver, even though the old
+/// cluster may already have delivered them. Reads the backup's pending entries once, and changes
+/// nothing.
 public final class RestoreForecast {
   private static final int PAGE = 256;
   private static final long PAGE_BYTES = 4 << 20;
@@ -47,8 +48,8 @@ public final class RestoreForecast {
 
   /// The overdue entries of one [Kind].
   ///
-  /// @param count the number of executions for the kinds that are delivered, and the number of
-  ///   entries for the other kinds
+  /// @param count the number of executions if the kind is one that is delivered. For `MISSED` and
+  ///   `AT_MOST_ONCE`, the number of entries
   /// @param capped whether a job has more executions than were counted
   /// @param examples the first few jobs
   public record Group(long count, boolean capped, List<JobId> examples) {
@@ -93,7 +94,8 @@ public final class RestoreForecast {
     return groups.getOrDefault(kind, Group.EMPTY);
   }
 
-  /// Returns whether the backup was made during a delivery pause, which a restore keeps.
+  /// Returns whether deliveries were paused when the backup was made. If so, they stay paused after
+  /// a restore.
   public boolean isPaused() {
     return paused;
   }
@@ -149,7 +151,8 @@ public final class RestoreForecast {
     }
   }
 
-  /// Counts, up to `limit`, the scheduled times from `first` until now that aren't too old.
+  /// Counts the scheduled times from `first` until now, omitting those that are older than the
+  /// job's maximum misfire age. Stops counting at `limit`.
   private int overdue(Job job, Instant first, int limit) {
     Duration maxAge = job.spec().policies().misfireMaxAge();
     Instant nominal = now.minus(job.spec().offset());

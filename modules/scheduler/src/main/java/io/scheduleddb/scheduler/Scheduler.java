@@ -122,7 +122,7 @@ public final class Scheduler {
     return stateMachine;
   }
 
-  /// Connects a standalone scheduler without secrets to its log.
+  /// Connects the scheduler to its log, for a standalone node that has no secrets.
   public Running connect(
       Replicator replicator, Courier courier, Capacity capacity, Tracing tracing) {
     return connect(replicator, courier, capacity, tracing, SecretCipher.NONE, CallExchange.NONE);
@@ -130,8 +130,8 @@ public final class Scheduler {
 
   /// Connects the scheduler to its log.
   ///
-  /// @param calls makes this node's calls
-  /// @param exchange shares calls with other nodes
+  /// @param calls the courier that makes this node's calls
+  /// @param exchange the channel through which calls are shared with other nodes
   public Running connect(
       Replicator replicator,
       Courier calls,
@@ -283,8 +283,8 @@ public final class Scheduler {
       return services;
     }
 
-    /// Sets the callback that signals that [#step] has work. It may run on any thread and must not
-    /// block. Call this once, before the first step.
+    /// Sets the callback to run when [#step] has work to do. The callback may run on any thread and
+    /// must not block. Call this once, before the first step.
     public void onWork(Runnable wake) {
       inbox.onMessage(wake);
     }
@@ -295,8 +295,8 @@ public final class Scheduler {
       searches.runOn(executor);
     }
 
-    /// Does all work that is possible at `now`, without blocking. Returns when to call it again,
-    /// unless the [#onWork] callback runs first. Confined to one thread.
+    /// Does all work that is possible at `now`, without blocking. Returns the time at which to call
+    /// this method again. Call it earlier if the [#onWork] callback runs. Confined to one thread.
     public Instant step(Instant now) {
       Instant dispatch = dispatcher.step(now);
       Instant purge = purger.step(now);
@@ -328,7 +328,7 @@ public final class Scheduler {
       return dispatcher.stopped();
     }
 
-    /// Releases the grants after [#stop] without waiting for calls in flight, which become
+    /// Releases the grants after [#stop] without waiting for calls in flight. Those calls become
     /// uncertain. Call this before transferring leadership, so that the successor doesn't have to
     /// wait. Returns the same future as `stop`. Calls that end while this node is still the leader
     /// are recorded, and the successor repeats the others.

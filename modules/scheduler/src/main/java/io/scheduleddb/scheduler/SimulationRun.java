@@ -42,9 +42,9 @@ final class SimulationRun {
 
   static final int MAX_CALLS = 3_000;
 
-  /// When the clock skips idle time, it stops [#BEFORE_SLOT] before a slot begins, so that the
-  /// scheduler can request the grant. It stops again [#BEFORE_START] before an entry starts, so
-  /// that the scheduler can read the entry.
+  /// When the clock skips idle time, it stops at the duration [#BEFORE_SLOT] before the start of a
+  /// slot, so that the scheduler can request the slot's grant. It stops again at [#BEFORE_START]
+  /// before an entry's start time, so that the scheduler can read the entry.
   private static final Duration BEFORE_SLOT = Duration.ofSeconds(4);
 
   private static final Duration BEFORE_START = Duration.ofSeconds(2);
@@ -149,7 +149,7 @@ final class SimulationRun {
   }
 
   /// Steps the scheduler, the log and the receiver until no work is left at this instant. Returns
-  /// when the scheduler must be stepped again.
+  /// the time at which the scheduler must be stepped again.
   private Instant settle() {
     Instant wake = scheduler.step(now);
     while (log.work(node) || courier.work()) {
@@ -172,7 +172,8 @@ final class SimulationRun {
     return isOverdue.getAsBoolean() ? End.TIME : End.COMPLETE;
   }
 
-  /// Returns the time until which an idle scheduler has no work, unless a call ends.
+  /// Returns the time at which an idle scheduler next has work. A call that ends may create work
+  /// earlier.
   private Instant idleUntil(long job) {
     Instant start =
         store.reader().entries(job).stream()
@@ -188,8 +189,8 @@ final class SimulationRun {
     return now.isBefore(granting) ? granting : start.minus(BEFORE_START);
   }
 
-  /// Returns when the rate limit of the job's queue allows the next start. A queued occurrence may
-  /// also wait for a call to end, but that is a separate event.
+  /// Returns the time at which the rate limit of the job's queue allows the next start. A queued
+  /// occurrence may also wait for a call to end, but that is a separate event.
   private Instant nextQueueStart(long number) {
     Job job = Objects.requireNonNull(store.reader().job(number));
     long micros = store.write(writer -> writer.queues().nextStart(job.spec().placement().name()));

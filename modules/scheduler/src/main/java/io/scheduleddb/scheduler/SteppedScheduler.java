@@ -34,16 +34,16 @@ import org.jspecify.annotations.Nullable;
 /// # Advancing the clock
 ///
 /// The clock jumps from one due instant to the next, and stays at each until all due calls are
-/// delivered and recorded. Calls are therefore made in order, however long receivers take, and
-/// requests that a receiver makes during a call take effect before time advances. While the clock
-/// isn't being advanced, a job that is due now is delivered immediately.
+/// delivered and recorded. Calls are therefore made in order, no matter how long receivers take,
+/// and requests that a receiver makes during a call take effect before time advances. While the
+/// clock isn't being advanced, a job that is due now is delivered immediately.
 ///
 /// # The internal clock
 ///
 /// Queued and triggered attempts get a start time that is a millisecond or more after their due
 /// time, so that no two entries have the same sort key. But a user who advances the clock exactly
-/// to the due time expects them to run. The scheduler therefore uses an internal clock, which
-/// advances up to [#AHEAD] beyond the visible clock to start such attempts.
+/// to the due time expects those attempts to run. The scheduler therefore uses an internal clock,
+/// which advances up to [#AHEAD] beyond the visible clock to start such attempts.
 ///
 /// All work happens in [#work], on one thread. Requests may come from any thread.
 public final class SteppedScheduler implements InstantSource, AutoCloseable {
@@ -138,8 +138,8 @@ public final class SteppedScheduler implements InstantSource, AutoCloseable {
     return move.end();
   }
 
-  /// Does all possible work, at this instant and up to the clock's target. Returns when it must
-  /// wait for receivers or requests.
+  /// Does all work that is possible at the current instant and, during a move, up to the clock's
+  /// target. Returns as soon as further progress depends on a receiver's response or a new request.
   public void work() {
     while (!closed && settle()) {
       ClockMove activeMove = activeMove();
@@ -163,8 +163,8 @@ public final class SteppedScheduler implements InstantSource, AutoCloseable {
   /// Does all work at this instant; returns false if calls are still in flight.
   private boolean settle() {
     while (true) {
-      // Read this before the step. If no call is in flight now, the step sees the results of all
-      // calls.
+      // Read `isBusy` before the step. If no call is in flight at this point, the step is certain
+      // to see the results of all calls.
       boolean busy = calls.isBusy();
       long before = calls.count();
       boolean responded = calls.respond();
@@ -179,8 +179,8 @@ public final class SteppedScheduler implements InstantSource, AutoCloseable {
     }
   }
 
-  /// Advances the internal clock to the next attempt if it is due by the visible clock; returns
-  /// whether it did.
+  /// Advances the internal clock to the start time of the next attempt, if that attempt is already
+  /// due according to the visible clock. Returns whether the clock was advanced.
   private boolean advanceInternalClock() {
     coming = coming();
     DueJob next = coming;

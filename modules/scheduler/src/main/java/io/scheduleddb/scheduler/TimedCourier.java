@@ -13,10 +13,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Makes calls through another courier, but reports their duration by the test clock. The duration
-/// is zero unless [#take] has configured one for the URL. If the real response arrives before that
-/// duration has passed on the test clock, it is held until [#respond] is called at its end time.
-/// Thread-safe.
+/// Makes calls through another courier, but reports their duration as measured by the test clock.
+/// The duration is zero unless [#take] has configured one for the URL. If the real response arrives
+/// before that duration has passed on the test clock, the response is held, and [#respond] reports
+/// it once the duration has passed. Thread-safe.
 final class TimedCourier implements Courier {
   private final Courier courier;
   private final InstantSource clock;

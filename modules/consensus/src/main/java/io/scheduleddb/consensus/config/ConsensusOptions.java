@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 /// @param founder whether a node without a log starts a single-node cluster. Otherwise it stays
 ///   passive until it is added
 /// @param listens whether a node without a log joins as a listener, because the cluster has enough
-///   voters. A listener can be promoted to a voter, but a voter can't become a listener
+///   voters. A listener can be promoted to a voter, but a voter can't be demoted, so a node must
+///   start as a listener to be one
 /// @param bindHost the address to which the Raft port is bound
 /// @param raftDirectory `<DATA_DIR>/raft`, which holds this node's log, term and vote
 /// @param clock the source of entry timestamps
@@ -111,7 +112,8 @@ public record ConsensusOptions(
   /// @param waitingBytes the maximum memory that those commands may use
   /// @param batchCommands the maximum number of commands in an entry
   /// @param batchBytes the size at which an entry stops accepting commands. The last command may
-  ///   exceed this size, but the entry still stays below the 4 MB that Ratis can append
+  ///   take the entry past this size, but the entry still stays below the 4 MB that Ratis can
+  ///   append
   /// @param commandBytes the maximum size of a command
   /// @param batchesInFlight the maximum number of entries that are appended but not yet applied.
   ///   Only the newest of these entries can be uncommitted. The limit is small, so that waiting

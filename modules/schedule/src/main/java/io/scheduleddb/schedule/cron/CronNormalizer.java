@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 ///
 /// The rewritten expression is what gets stored, so that nodes of earlier versions can read it.
 public final class CronNormalizer {
-  /// The expansions of macros for the `quartz` dialect. Quartz itself has no macros, but they are
-  /// unambiguous because they mean the same in every other dialect.
+  /// The expansions of macros for the `quartz` dialect. Quartz itself has no macros, but each macro
+  /// is unambiguous because it has the same meaning in all other dialects.
   private static final Map<String, String> QUARTZ =
       Map.of(
           "@yearly", "0 0 0 1 1 ?",
@@ -41,8 +41,8 @@ public final class CronNormalizer {
   /// Matches a range, but not `L-3`, which is an offset from the last day of the month.
   private static final Pattern RANGE = Pattern.compile("(?!L-)(\\w+)-(\\w+)(/\\d+)?");
 
-  /// Match Unicode spaces and dashes, which appear in expressions copied from web pages and word
-  /// processors.
+  /// `WIDE_SPACE` and `DASH` match Unicode spaces and dashes, which appear in expressions copied
+  /// from web pages and word processors.
   private static final Pattern WIDE_SPACE = Pattern.compile("(?U)\\s+");
 
   private static final Pattern DASH = Pattern.compile("[\\u2010-\\u2015\\u2212]");
@@ -57,8 +57,8 @@ public final class CronNormalizer {
 
   private CronNormalizer() {}
 
-  /// @throws IllegalArgumentException if the text is in a foreign syntax or belongs in another job
-  ///   field
+  /// @throws IllegalArgumentException if the text uses another scheduler's syntax, or contains
+  ///   something that belongs in another job field, such as a time zone
   public static String plain(Dialect dialect, String expression) {
     String blanks = WIDE_SPACE.matcher(expression).replaceAll(" ").strip();
     String text = DASH.matcher(blanks).replaceAll("-");

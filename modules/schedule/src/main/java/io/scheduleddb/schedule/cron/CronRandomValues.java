@@ -3,14 +3,15 @@ package io.scheduleddb.schedule.cron;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Resolves random values in `unix` expressions, which keep jobs with the same expression from all
-/// running in the same minute. The notation is from OpenBSD's crontab(5): `~` is any value of the
-/// field, `0~29` is a value in a range (either end is optional), and `~/15` is every 15th value
-/// from a random offset below 15.
+/// Resolves random values in `unix` expressions. Random values keep jobs with the same expression
+/// from all running in the same minute. The notation is from OpenBSD's crontab(5): `~` is any value
+/// of the field, `0~29` is a value in a range (either end is optional), and `~/15` is every 15th
+/// value from a random offset below 15.
 ///
-/// Like Jenkins' `H`, the values are derived from the job's ID. They are constant for a job on
-/// every node, and evenly distributed across jobs. Also as in Jenkins, a day of the month without
-/// an upper bound is at most 28, so that it exists in every month.
+/// Like Jenkins' `H`, the values are derived from the job's ID. A job always gets the same values,
+/// on every node, and the values are evenly distributed across jobs. Also as in Jenkins, a random
+/// day of the month is at most 28 unless the expression gives an upper bound, so that the day
+/// exists in every month.
 final class CronRandomValues {
   /// The last day that every month has.
   private static final int SAFE_DAY = 28;

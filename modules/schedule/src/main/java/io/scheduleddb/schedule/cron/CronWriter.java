@@ -13,7 +13,7 @@ record CronWriter(int min, int max) {
   static final CronWriter DATES = new CronWriter(1, 31);
   static final CronWriter MONTHS = new CronWriter(1, 12);
 
-  /// A range of fewer numbers is no shorter than a list.
+  /// The minimum length of a run that is written as a range: `1-2` is no shorter than `1,2`.
   private static final int MIN_RANGE_SIZE = 3;
 
   boolean isAll(long set) {
@@ -30,7 +30,7 @@ record CronWriter(int min, int max) {
     return list(set, isAll(set));
   }
 
-  /// Formats a field that begins with `*` if and only if `star` is true.
+  /// Formats a field. The text begins with `*` if and only if `star` is true.
   String list(long set, boolean star) {
     if (!star) {
       return String.join(",", parts(BitSet.valueOf(new long[] {set})));

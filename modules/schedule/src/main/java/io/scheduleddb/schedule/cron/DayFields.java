@@ -92,7 +92,7 @@ record DayFields(CronField month, CronField week, int sunday) {
     };
   }
 
-  /// Formats a rule other than plain numbers in this dialect.
+  /// Formats a rule that uses `L`, `W` or `#`, with this dialect's weekday numbers.
   String text(DayRule rule) {
     return switch (rule) {
       case DayRule.Last(int back, boolean workday) ->

@@ -50,7 +50,7 @@ sealed interface DayRule {
     }
   }
 
-  /// `5L`: the last given weekday of the month.
+  /// `5L`: the last occurrence of a weekday in the month, such as the last Friday.
   record LastOf(int weekday) implements DayRule {
     @Override
     public long in(MonthShape month) {
@@ -59,7 +59,7 @@ sealed interface DayRule {
     }
   }
 
-  /// `5#2`: the nth given weekday of the month, if it exists.
+  /// `5#2`: the nth occurrence of a weekday in the month, such as the second Friday, if it exists.
   record Nth(int weekday, int nth) implements DayRule {
     @Override
     public long in(MonthShape month) {

@@ -24,7 +24,7 @@ record MonthShape(int length, int first) {
     return 1 + Math.floorMod(weekday - first, 7);
   }
 
-  /// Returns the workday (Monday to Friday) nearest to `day` within the month.
+  /// Returns the workday (Monday to Friday) that is nearest to `day` and in the same month.
   int nearestWorkday(int day) {
     int weekday = (first + day - 1) % 7;
     if (weekday == 6) {

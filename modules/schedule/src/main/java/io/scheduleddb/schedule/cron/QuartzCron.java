@@ -9,9 +9,11 @@ import org.jspecify.annotations.Nullable;
 /// year, with `L W #`. Modeled on `org.quartz.CronExpression` in Quartz 2.5.
 ///
 /// Exactly one of the day fields is `?`. Weekdays are numbered from 1 (Sunday) to 7 (Saturday), and
-/// a lone `L` means Saturday. Ranges can wrap around, as in `22-2` and `NOV-FEB`, except for years.
+/// a lone `L` means Saturday. In every field except the year, a range can wrap around, as in `22-2`
+/// and `NOV-FEB`.
 ///
-/// It deliberately differs where Quartz is wrong or unspecified:
+/// This dialect deliberately differs from Quartz where Quartz is wrong or its behavior is
+/// unspecified:
 ///
 /// - Steps after names take effect (`MON-FRI/2`).
 /// - `L`, `W` and `#` can appear in lists.

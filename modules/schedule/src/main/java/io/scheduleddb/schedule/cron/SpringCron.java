@@ -7,13 +7,15 @@ import java.util.Map;
 /// or a macro. Modeled on `org.springframework.scheduling.support.CronExpression` in Spring
 /// Framework 7.
 ///
-/// A day must match both day fields, in which `?` means `*`. Weekdays are numbered from 1 (Monday)
-/// to 7 (Sunday, also written 0), so `*/2` means Monday, Wednesday, Friday and Sunday. A range can
-/// start at, end at or wrap around Sunday.
+/// A day must match both day fields. In those fields, `?` means `*`. Weekdays are numbered from 1
+/// (Monday) to 7 (Sunday, also written 0), so `*/2` means Monday, Wednesday, Friday and Sunday. A
+/// range can start at, end at or wrap around Sunday.
 ///
-/// It deliberately differs where Spring is wrong or unspecified:
+/// This dialect deliberately differs from Spring where Spring is wrong or its behavior is
+/// unspecified:
 ///
-/// - The workday nearest to the last day stays in its month (Spring skips that month).
+/// - The workday nearest to the last day of a month is chosen within that month (Spring skips the
+///   month).
 /// - `7-7` means Sunday, not every day.
 /// - Steps and offsets are bounded.
 /// - A search doesn't give up on rare dates.

@@ -6,8 +6,8 @@ import java.util.Map;
 /// The `unix` dialect: minute, hour, day of month, month and day of week, with `L W #`, or a macro.
 /// Modeled on Vixie cron's crontab(5).
 ///
-/// - If both day fields are restricted, a day must match either one. If one begins with `*` or `?`,
-///   a day must match both (see the note in crontab(5)).
+/// - If both day fields are restricted, a day only needs to match one of them. If either field
+///   begins with `*` or `?`, a day must match both (see the note in crontab(5)).
 /// - If the hour field begins with `*`, the job runs continuously, including both passes of an hour
 ///   that a DST transition repeats (see Debian's cron(8)).
 ///
@@ -65,8 +65,9 @@ enum UnixCron implements CronDialect {
     return field.startsWith("*") || field.startsWith("?");
   }
 
-  /// Formats `times` canonically. Keeps a leading `*` where it affects the meaning: in the hour
-  /// field for DST transitions, and in the day fields for whether both must match.
+  /// Formats `times` canonically. Keeps a leading `*` where it affects the meaning. In the hour
+  /// field, it determines how a repeated hour is handled. In the day fields, it determines whether
+  /// a day must match both fields.
   @Override
   public String write(CronTimes times) {
     CronDays days = times.days();

@@ -51,7 +51,7 @@ final class DailyHours {
     }
   }
 
-  /// Returns the end of the first entry that contains `at`, or null if none does.
+  /// Returns the end of the first excluded range that contains `at`, or null if none does.
   @Nullable LocalDateTime end(LocalDateTime at) {
     int found = Arrays.binarySearch(starts, at.toLocalTime().toNanoOfDay());
     long end = ends[found >= 0 ? found : -found - 2];

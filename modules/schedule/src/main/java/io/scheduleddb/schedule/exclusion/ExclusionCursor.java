@@ -12,18 +12,20 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Looks up instants in an [ExclusionIndex], fastest in ascending order. Not thread-safe.
+/// Looks up instants in an [ExclusionIndex]. Lookups are fastest when the instants are in ascending
+/// order. Not thread-safe.
 ///
-/// Local exclusions apply to wall-clock time. A span ends at the next DST transition at the latest,
-/// and the time after it is looked up again, so skipped and repeated hours need no special rules.
+/// Local exclusions apply to wall-clock time. If a DST transition occurs within a span, the span is
+/// cut off there, and the time after the transition is looked up separately. Skipped and repeated
+/// hours therefore need no special handling.
 ///
 /// # Rules
 ///
 /// A rule excludes an instant only if one of its spans begins shortly before that instant, so a
 /// single lookup doesn't need to search ahead. In a series of nearby lookups, the cursor also
-/// searches ahead for the rule's next span, and skips the rule until then. The distance grows with
-/// the series: after lookups that cover 30 days, it searches 30 days ahead. A rule that rarely
-/// matches is therefore evaluated a few times per series instead of once per lookup.
+/// searches ahead for the rule's next span, and skips the rule until then. How far it searches
+/// grows with the series: once the lookups cover 30 days, the cursor searches 30 days ahead. A rule
+/// that rarely matches is therefore evaluated a few times per series instead of once per lookup.
 public final class ExclusionCursor {
   private static final long MAX_LOOKAHEAD_SECONDS = Duration.ofDays(366).toSeconds();
 
@@ -41,14 +43,15 @@ public final class ExclusionCursor {
   private final ExclusionIndex index;
   private final ZoneId zone;
 
-  /// For each rule, an epoch second such that the rule excludes nothing from `previous` until then.
+  /// For each rule, the epoch second up to which the rule is known to exclude nothing, starting
+  /// from `previous`.
   private final long[] quietUntil;
 
   private long allQuietUntil;
   private Instant first = Instant.MAX;
   private Instant previous = Instant.MAX;
 
-  /// @param zone the time zone of everything in `index` that has none of its own
+  /// @param zone the time zone for the exclusions in `index` that don't specify their own
   public ExclusionCursor(ExclusionIndex index, ZoneId zone) {
     this.index = index;
     this.zone = zone;

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The content of [Exclusions] in sorted arrays, independent of their time zone. Immutable.
-/// Everything except rules is found by binary search.
+/// The content of [Exclusions], stored in sorted arrays that don't depend on the time zone. All
+/// exclusions except recurrence rules are found by binary search. Immutable.
 public final class ExclusionIndex {
   /// What indexing one date, hour or period costs, in steps of [WorkMeter].
   private static final int ENTRY_COST = 6;
@@ -26,7 +26,7 @@ public final class ExclusionIndex {
 
   private final SpanSet exact;
 
-  /// Local periods, as if the zone were UTC.
+  /// The periods in local time, converted to instants as if the zone were UTC.
   private final SpanSet local;
 
   private final long[] epochDays;
@@ -80,8 +80,8 @@ public final class ExclusionIndex {
     return exact.end(at);
   }
 
-  /// Returns the end of the first local period, day or hours that contain `at`, or null if none do.
-  /// [LocalDateTime#MAX] means that there is no end.
+  /// Returns the end of the first local exclusion (a period, a day or a range of hours) that
+  /// contains `at`, or null if none does. [LocalDateTime#MAX] means that the exclusion never ends.
   @Nullable LocalDateTime localEnd(LocalDateTime at) {
     Instant period = local.end(at.toInstant(ZoneOffset.UTC));
     if (period != null) {

@@ -8,7 +8,8 @@ import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 
 /// The local times of a calendar interval of days or months. Each time is computed from the anchor,
-/// so that the 31st stays the 31st in every month that has one.
+/// not from the previous time, so that a job anchored on the 31st returns to the 31st after a
+/// shorter month.
 public record IntervalTimes(LocalDateTime anchor, Period period) implements LocalDueTimes {
 
   public static IntervalTimes of(Schedule.EveryPeriod every) {

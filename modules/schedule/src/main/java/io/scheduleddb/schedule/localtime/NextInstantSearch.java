@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The search visits the segments of time in which the UTC offset is constant. Within a segment,
 /// local time is continuous, so a plain calendar search suffices. The DST rules apply between
-/// segments. After a gap, the skipped local times are searched for a match, which is then due at
-/// the transition. After an overlap, the repeated local times are skipped unless `bothPasses` is
-/// set.
+/// segments. After a gap, if `gap` is `RUN_AFTER` and the schedule matches one of the skipped local
+/// times, the job is due at the transition. After an overlap, the repeated local times are skipped
+/// unless `bothPasses` is set.
 ///
 /// Each result is strictly later than `after`, so no instant is returned twice.
 ///
@@ -54,7 +54,8 @@ public record NextInstantSearch(ZoneRules rules, Gap gap, boolean bothPasses) {
     return null;
   }
 
-  /// Returns the end of the overlap if `local` is in its second pass, otherwise `local`.
+  /// If `local` is a repeated local time and `offset` is that of its second pass, returns the end
+  /// of the overlap. Otherwise returns `local`.
   private LocalDateTime afterRepetition(LocalDateTime local, ZoneOffset offset) {
     ZoneOffsetTransition change = rules.isFixedOffset() ? null : rules.getTransition(local);
     return change != null && change.isOverlap() && change.getOffsetAfter().equals(offset)

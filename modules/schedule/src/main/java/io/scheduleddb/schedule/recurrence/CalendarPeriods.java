@@ -8,9 +8,9 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The periods of a yearly, monthly, weekly or daily rule: every `interval`-th one, counted from
-/// the period that contains the start. A search jumps directly to its first period, however far
-/// that is from the start.
+/// The periods of a yearly, monthly, weekly or daily rule. The rule uses every `interval`-th
+/// period, counted from the period that contains the rule's start. A search jumps directly to the
+/// first period that it needs, no matter how far that period is from the start.
 final class CalendarPeriods implements Periods {
   private final RecurrenceRule.Frequency frequency;
   private final int interval;
@@ -61,7 +61,7 @@ final class CalendarPeriods implements Periods {
     };
   }
 
-  /// Returns the first period on the interval that doesn't end before `date`.
+  /// Returns the first period that the rule uses and that doesn't end before `date`.
   private LocalDate periodFor(LocalDate date) {
     long away = unit().between(origin, begin(date));
     return origin.plus(Math.ceilDiv(away, interval) * interval, unit());
@@ -84,7 +84,7 @@ final class CalendarPeriods implements Periods {
     return null;
   }
 
-  /// Returns the next period on the interval. Daily rules skip months that don't match.
+  /// Returns the next period that the rule uses. Daily rules skip months that don't match.
   private LocalDate after(LocalDate period) {
     boolean skipMonth = unit() == ChronoUnit.DAYS && !days.allowsMonth(period);
     return skipMonth
@@ -110,7 +110,8 @@ final class CalendarPeriods implements Periods {
     return day == null ? null : at(day, 0);
   }
 
-  /// Applies `BYSETPOS`, which counts over the whole period, including any part before the start.
+  /// Applies `BYSETPOS`, which counts over the whole period, including any part of the period that
+  /// is before the rule's start.
   private @Nullable LocalDateTime firstPositionIn(List<LocalDate> due, LocalDateTime from) {
     long size = (long) due.size() * times.size();
     LocalDate fromDate = from.toLocalDate();

@@ -5,9 +5,9 @@ import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import org.jspecify.annotations.Nullable;
 
-/// The periods of an hourly, minutely or secondly rule in local time: every `interval`-th one,
-/// counted from the period that contains the start. Months, days, hours and minutes that don't
-/// match are skipped in one step.
+/// The periods of an hourly, minutely or secondly rule, in local time. The rule uses every
+/// `interval`-th period, counted from the period that contains the rule's start. A search skips a
+/// whole month, day, hour or minute in one step if it doesn't match.
 final class ClockPeriods implements Periods {
   private static final long DAY = 86_400;
   private static final long HOUR = 3_600;
@@ -41,8 +41,9 @@ final class ClockPeriods implements Periods {
     seconds = limit(rule, RulePart.BYSECOND, 61, unit == 1);
   }
 
-  /// Returns the numbers that a part allows. That is all of them if the part is absent, or if it
-  /// expands the period instead of limiting it.
+  /// Returns the numbers that a rule part allows. All numbers are allowed if the part is absent, or
+  /// if it selects times within a period instead of filtering periods, as `BYMINUTE` does in an
+  /// hourly rule.
   private static boolean[] limit(RecurrenceRule rule, RulePart part, int size, boolean limits) {
     boolean[] allowed = new boolean[size];
     for (int number = 0; number < size; number++) {
@@ -55,7 +56,7 @@ final class ClockPeriods implements Periods {
     return time.toEpochSecond(ZoneOffset.UTC);
   }
 
-  /// Returns the first period on the interval that begins at or after `second`.
+  /// Returns the first period that the rule uses and that begins at or after `second`.
   private long periodFrom(long second) {
     long away = Math.ceilDiv(second, unit) - origin;
     return origin + Math.ceilDiv(away, interval) * interval;

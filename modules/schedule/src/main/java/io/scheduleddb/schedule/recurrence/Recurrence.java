@@ -8,22 +8,24 @@ import org.jspecify.annotations.Nullable;
 
 /// A recurrence rule with its start (`DTSTART`), in local time.
 ///
-/// The start is the origin of the periods and supplies the values that the rule omits. It is due
-/// only if it matches the rule. `BYSETPOS` counts over the whole period, including any part before
-/// the start. In a yearly rule without `BYMONTH`, `BYMONTHDAY` applies to every month. Dates that
-/// don't exist, such as February 30, are skipped.
+/// Periods are counted from the start, which also supplies the values that the rule omits, such as
+/// the time of day. The start itself is due only if it matches the rule. `BYSETPOS` counts over the
+/// whole period, including any part before the start. In a yearly rule without `BYMONTH`,
+/// `BYMONTHDAY` applies to every month. Dates that don't exist, such as February 30, are skipped.
 ///
 /// # Search limits
 ///
-/// The calendar repeats every 400 years. For yearly, monthly, weekly and daily rules, examining as
-/// many periods as that cycle has is therefore exhaustive for any interval, and takes a few
-/// milliseconds at worst. Shorter frequencies are limited to [#CLOCK_STEPS], because a secondly
-/// rule that matches one second of the day can need 86,400 steps. No search goes beyond the year
-/// 9999. A rule with no match within its limit is treated as ended.
+/// The calendar repeats every 400 years. For yearly, monthly, weekly and daily rules, a search
+/// therefore examines at most as many periods as there are in 400 years. That is exhaustive for any
+/// interval, and takes a few milliseconds at worst. For shorter frequencies, the limit is
+/// [#CLOCK_STEPS], which is high because a secondly rule that matches one second of the day can
+/// need 86,400 steps. No search goes beyond the year 9999. A rule with no match within its limit is
+/// treated as ended.
 public final class Recurrence {
   private static final int CLOCK_STEPS = 100_000;
 
-  /// The maximum number of periods examined to find the end of a `COUNT`.
+  /// The maximum number of periods that are examined to find the last occurrence of a rule with
+  /// `COUNT`.
   private static final int COUNT_STEPS = 1_000_000;
 
   private final RecurrenceRule.Frequency frequency;

@@ -63,7 +63,8 @@ public record RecurrenceMismatch(
   }
 
   /// @param fromStart the value that applies if the rule omits the part
-  /// @param any the longest frequency for which an omitted part matches every value
+  /// @param any the frequency at and below which the rule matches every value if it omits the part,
+  ///   such as `HOURLY` for `BYHOUR`
   private void part(
       List<Reason> mismatches, RulePart part, int value, int fromStart, Frequency any) {
     if (!rule.has(part) && rule.frequency().compareTo(any) <= 0) {

@@ -53,7 +53,7 @@ public record RecurrenceRule(
   /// An element of `BYDAY`.
   ///
   /// @param number the ordinal within the month or year, counted from the end if negative; 0 for
-  ///   all
+  ///   every such weekday
   public record Weekday(DayOfWeek day, int number) {
     @Override
     public String toString() {

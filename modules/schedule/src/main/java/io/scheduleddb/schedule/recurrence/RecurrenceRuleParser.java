@@ -25,15 +25,15 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Parses a case-insensitive recurrence rule, with or without the `RRULE:` prefix. Rejects anything
-/// outside the grammar of RFC 5545, and the combinations of parts that it forbids.
+/// outside the grammar of RFC 5545, and the combinations of parts that the RFC forbids.
 public final class RecurrenceRuleParser {
-  /// The maximum `COUNT`. A longer series must use `UNTIL`, because the end of a `COUNT` is found
-  /// by enumerating its occurrences.
+  /// The maximum `COUNT`. A longer series must use `UNTIL`, because the end of a rule with `COUNT`
+  /// is found by enumerating all its occurrences.
   static final int MAX_COUNT = 10_000;
 
   private static final int MAX_INTERVAL = 1_000_000;
 
-  /// What parsing a rule and preparing it for searches costs, in steps of [WorkMeter].
+  /// The cost of parsing a rule and preparing it for searches, in steps of [WorkMeter].
   private static final int RULE_COST = 60;
 
   private static final int CHARACTER_COST = 3;

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 /// Spans that start at the local times of a recurrence rule. Immutable and independent of the time
 /// zone.
 public final class RecurringSpans {
-  /// An upper estimate of the memory of a prepared rule, without its exceptions.
+  /// An upper estimate of the memory that a prepared rule uses, not counting its omitted start
+  /// times.
   private static final int RULE_BYTES = 2_500;
 
   private final Recurrence recurrence;
@@ -79,7 +80,7 @@ public final class RecurringSpans {
   }
 
   /// Returns the first start after `time` and up to `horizon`, or null if there is none. The cost
-  /// depends on the distance to `horizon`, however rarely the rule matches.
+  /// is bounded by the distance to `horizon`, even for a rule that rarely matches.
   public @Nullable LocalDateTime firstAfter(
       LocalDateTime time, LocalDateTime horizon, ZoneId zone) {
     LocalDateTime last = until == null ? end : LocalDateTime.ofInstant(until, zone);

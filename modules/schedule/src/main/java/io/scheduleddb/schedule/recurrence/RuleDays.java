@@ -10,9 +10,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// The days that match all day parts of a recurrence rule. Depending on the frequency, RFC 5545
-/// says that a part either expands or limits the set. Within one period these are equivalent, once
-/// the omitted values are taken from the start.
+/// The days that match all day parts of a recurrence rule, such as `BYDAY` and `BYMONTHDAY`. RFC
+/// 5545 says that, depending on the frequency, a part either expands or limits the set of days.
+/// This class treats every part as a filter. Within one period, that gives the same result,
+/// provided that the values that the rule omits are taken from its start.
 ///
 /// `BYWEEKNO` uses the week number in the week-based year, so December 29 can be in week 1.
 final class RuleDays {
@@ -99,7 +100,8 @@ final class RuleDays {
     return numbered[day].has(ordinal, ordinal + (length - dayNumber) / 7);
   }
 
-  /// A week belongs to the year that contains its fourth day, and therefore most of its days.
+  /// Returns whether `BYWEEKNO` allows the week of `date`. A week belongs to the year that contains
+  /// its fourth day, because that year contains most of its days.
   private boolean allowsWeek(LocalDate date) {
     int inWeek = Math.floorMod(date.getDayOfWeek().getValue() - weekStart.getValue(), 7);
     LocalDate fourth = date.plusDays(3L - inWeek);
@@ -151,7 +153,8 @@ final class RuleDays {
       return empty;
     }
 
-    /// Returns whether the set contains item `number` of `count` items.
+    /// Returns whether the set contains position `number` in a sequence of `count` items, counted
+    /// from either end.
     boolean has(int number, int count) {
       return !empty && (fromStart[number] || fromEnd[count - number + 1]);
     }

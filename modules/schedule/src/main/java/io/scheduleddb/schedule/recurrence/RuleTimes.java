@@ -4,9 +4,9 @@ import io.scheduleddb.schedule.recurrence.RecurrenceRule.Frequency;
 import java.time.LocalTime;
 import java.util.List;
 
-/// The times within each period of a rule, or within each day if the period is longer. These are
-/// all combinations of its hours, minutes and seconds, in order. They are computed on demand,
-/// because a day can have 86,400.
+/// The times within each period of a rule, or within each day if the period is longer than a day.
+/// These are all combinations of the rule's hours, minutes and seconds, in order. They are computed
+/// on demand, because a day can have 86,400 of them.
 final class RuleTimes {
   private static final List<Integer> BEGIN = List.of(0);
 
@@ -14,8 +14,9 @@ final class RuleTimes {
   private final int[] minutes;
   private final int[] seconds;
 
-  /// Sets units that are at least as long as the period to zero, and takes omitted values from
-  /// `start`.
+  /// Creates the times of `rule`. A unit that is at least as long as the period is set to zero: for
+  /// example, the times of an hourly rule all have hour 0. Values that the rule omits are taken
+  /// from `start`.
   RuleTimes(RecurrenceRule rule, LocalTime start) {
     Frequency frequency = rule.frequency();
     hours = numbers(frequency.isOfClock() ? BEGIN : or(rule, RulePart.BYHOUR, start.getHour()));

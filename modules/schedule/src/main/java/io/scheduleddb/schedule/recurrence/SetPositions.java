@@ -24,7 +24,8 @@ final class SetPositions {
     return positions.length == 0;
   }
 
-  /// Returns whether any period can have a selected time.
+  /// Returns whether the rule can select any time. It can't if every position exceeds the maximum
+  /// number of times in a period.
   boolean isReached() {
     return reached;
   }

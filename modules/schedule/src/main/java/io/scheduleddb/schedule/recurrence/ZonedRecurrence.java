@@ -17,16 +17,17 @@ import org.jspecify.annotations.Nullable;
 /// # DST transitions
 ///
 /// RFC 5545 contradicts itself about skipped local times: it says both that they are ignored and
-/// that they are shifted by the length of the gap (§3.3.10). Here they are due at the transition,
-/// as for any other schedule. A repeated local time is due only the first time, unless the
-/// frequency is shorter than a day and there is no `BYHOUR`. Such a rule runs continuously through
-/// both passes, like a cron expression whose hour is `*`.
+/// that they are shifted by the length of the gap (§3.3.10). In this class, a skipped time is due
+/// at the transition, as for any other schedule. A repeated local time is due only the first time,
+/// unless the frequency is shorter than a day and there is no `BYHOUR`. Such a rule runs
+/// continuously through both passes, like a cron expression whose hour is `*`.
 ///
 /// # Search
 ///
-/// Instants are in the same order as local times, except for the second pass of an overlap. The
-/// next local time therefore gives the next instant, unless the search starts in the first pass and
-/// finds nothing more there. In that case it continues at the start of the second pass.
+/// Instants are in the same order as local times, except in the second pass of an overlap. The next
+/// matching local time therefore usually gives the next instant. The exception is a search that
+/// starts in the first pass and finds no further match in that pass. If the rule runs through both
+/// passes, such a search continues at the start of the second pass.
 public final class ZonedRecurrence {
   private final RecurrenceRule rule;
   private final Recurrence recurrence;
@@ -125,7 +126,8 @@ public final class ZonedRecurrence {
   }
 
   /// Returns the instant after `after` at which a local time is due. A skipped time is due at the
-  /// transition. A repeated time uses the second pass only if the first is already past.
+  /// transition. A repeated time is due in the second pass only if the rule runs through both
+  /// passes and the time's first pass isn't after `after`.
   private Instant instant(LocalDateTime local, Instant after) {
     List<ZoneOffset> offsets = rules.getValidOffsets(local);
     if (offsets.isEmpty()) {

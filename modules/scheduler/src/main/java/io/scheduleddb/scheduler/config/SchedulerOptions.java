@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 /// @param node the ID of this node, as it appears in grants and in the ledger
 /// @param slotGap the length of a slot, from 1 s to 1 h; fixed when the cluster is formed
 /// @param maxInFlight the maximum number of concurrent calls, which bounds memory
-/// @param maxInFlightPerHost the maximum number of concurrent calls to one host and port, which
-///   bounds the capacity that a hanging receiver can occupy
+/// @param maxInFlightPerHost the maximum number of concurrent calls to one host and port, so that a
+///   receiver that hangs can't use up all of `maxInFlight`
 /// @param maxInFlightBytes the maximum total size of the calls in flight
 /// @param maxBuffered the maximum number of due entries in memory, including those that wait for a
 ///   busy host
@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
 /// @param jobLimit the maximum number of stored jobs
 /// @param retention how long finished jobs and the ledger are kept
 /// @param auditRetention how long the audit log is kept
-/// @param fenceWindow how long a node may start calls after a majority last confirmed its
-///   leadership, and thus how long its successor waits; the state machine assumes
-///   [#MAX_FENCE_WINDOW]
+/// @param fenceWindow how long a node may keep starting calls after a majority last confirmed its
+///   leadership. Its successor must wait at least as long. The state machine ignores this setting
+///   and assumes [#MAX_FENCE_WINDOW]
 /// @param defaults the defaults for fields that a job omits
 /// @param earlyPurge whether successful history is purged early when space runs short
 public record SchedulerOptions(
@@ -63,7 +63,8 @@ public record SchedulerOptions(
 
   /// The operator's notification settings.
   ///
-  /// @param defaults the rules that apply unless a job, its queue or its namespace has one
+  /// @param defaults the notification rules that apply if a job, its queue and its namespace have
+  ///   no rule of their own
   /// @param publicUrl the URL of the dashboard, or null if it is unknown
   /// @param cluster the ID of the cluster, which identifies the sender
   public record Notices(JobNotices defaults, @Nullable String publicUrl, UUID cluster) {

@@ -7,7 +7,7 @@ import java.util.List;
 /// This node's position in the committed log. The thread that applies the log writes it, and the
 /// dispatcher reads it.
 ///
-/// The position advances before the entries are applied, so it is never older than a row that the
+/// The position advances before the entries are applied, so it always covers every row that the
 /// dispatcher has read from the store. A leader applies its own grant before it starts a call, so
 /// the index and the log format are up to date by then, even after a restart.
 public final class AppliedLog {
@@ -29,7 +29,8 @@ public final class AppliedLog {
     return index;
   }
 
-  /// Returns whether every command that is submitted from now on is logged in at least this format.
+  /// Returns whether every command that is submitted from now on will be logged in the format
+  /// `wanted` or a newer one.
   public boolean isSince(int wanted) {
     return format >= wanted;
   }

@@ -29,15 +29,15 @@ public final class CalendarCache {
   /// The size of the cache, which is enough for the largest set of calendars that one job can use.
   private static final long MAX_BYTES = 16L << 20;
 
-  /// The maximum number of changed calendars to track by name. Beyond it, the whole cache is
-  /// cleared.
+  /// The maximum number of changed calendars to track by name. If more have changed, the whole
+  /// cache is cleared.
   private static final int MAX_TRACKED_CHANGES = 10_000;
 
   private final LongSupplier applied;
   private final Function<String, @Nullable Calendar> stored;
 
-  /// Lets each namespace load only one calendar at a time, because parsing a calendar takes many
-  /// times the memory of the result.
+  /// Lets each namespace load only one calendar at a time, because parsing a calendar temporarily
+  /// takes many times as much memory as the cached result.
   private final NamespacePermits reading = new NamespacePermits(1);
 
   // Guarded by this.
@@ -90,7 +90,8 @@ public final class CalendarCache {
     prepared.clear();
   }
 
-  /// Returns a log index. Later lookups use calendars that are at least as new as that entry.
+  /// Returns the log index up to which the cache is current. Later lookups reflect every calendar
+  /// change up to and including that entry.
   public long index() {
     return index;
   }
@@ -120,8 +121,9 @@ public final class CalendarCache {
     return times != null && times.forJobIn(jobZone).end(at) != null;
   }
 
-  /// Returns the exclusions of a job: its calendars in order, then its own. A missing calendar
-  /// excludes nothing; the log refuses a job that names one.
+  /// Returns the exclusions of a job: its calendars in order, then its own. A calendar that doesn't
+  /// exist excludes nothing; a job that names such a calendar is rejected when its command is
+  /// applied.
   public List<ExcludedTimes> times(JobExclusions exclude, String jobZone) {
     if (exclude.isNothing()) {
       return List.of();
@@ -154,8 +156,8 @@ public final class CalendarCache {
       if (times != null) {
         return times;
       }
-      // Charging the caller's meter may block, so load without it and charge it after releasing the
-      // permit.
+      // Charging the caller's meter may block, so load the calendar unmetered, and charge the meter
+      // after releasing the permit.
       times = WorkMeter.NONE.<@Nullable ExcludedTimes>measure(() -> load(name));
     } finally {
       reading.release(namespace);

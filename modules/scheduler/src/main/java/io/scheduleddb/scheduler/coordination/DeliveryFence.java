@@ -9,15 +9,15 @@ import java.util.function.BooleanSupplier;
 ///
 /// For the second check, it isn't enough that a majority has recently confirmed this node as the
 /// leader. Between the two checks, the node may have lost and regained the leadership, and another
-/// leader may have made the call or responded `cancelled` for it. A call may therefore start only
-/// in the epoch in which it was dispatched.
+/// leader may have made the call, or told a client that the job was `cancelled`. A call may
+/// therefore start only in the epoch in which it was dispatched.
 public final class DeliveryFence {
   /// The maximum clock skew between two successive leaders. Each leader's clock may differ from the
   /// majority's by 500 ms, possibly in opposite directions, and measuring the difference adds an
   /// error of half a round trip.
   public static final Duration CLOCKS_APART = Duration.ofMillis(1_250);
 
-  /// The epoch while this node isn't the leader.
+  /// The value of `epoch` while this node isn't the leader.
   private static final long NONE = -1;
 
   private final AppliedLog log = new AppliedLog();
@@ -25,12 +25,13 @@ public final class DeliveryFence {
   private volatile long epoch = NONE;
   private volatile boolean shut;
 
-  /// Returns the log position that calls carry as their fence.
+  /// Returns the applied log, whose index is sent with each call as its fence.
   public AppliedLog log() {
     return log;
   }
 
-  /// Sets the check for whether a majority has recently confirmed the leadership.
+  /// Sets the function that returns whether a majority has recently confirmed this node as the
+  /// leader.
   public void connect(BooleanSupplier confirmed) {
     this.confirmed = confirmed;
   }

@@ -13,8 +13,8 @@ import java.time.Duration;
 ///   log format 18
 /// @param epoch the epoch in which it started; a result that arrives in a later epoch is discarded
 /// @param waited how long it waited in its queue
-/// @param paced whether its queue has a rate limit, which requires the exact time at which the
-///   request is sent
+/// @param paced whether its queue has a rate limit. If so, the rate limiter needs to know the exact
+///   time at which the request is sent
 public record InFlightAttempt(
     SlotEntry entry,
     Job job,

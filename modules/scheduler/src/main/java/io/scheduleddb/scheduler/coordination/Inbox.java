@@ -22,7 +22,8 @@ public final class Inbox {
   /// An event for the dispatcher.
   public sealed interface Message {
     /// This node is the leader and has applied all entries of earlier terms. `since` is the time of
-    /// the last such entry; no earlier leader has seen anything that was logged later.
+    /// the last such entry; anything that is logged after that time is unknown to all earlier
+    /// leaders.
     record Leading(long term, Instant since) implements Message {}
 
     /// This node is not, or is no longer, the leader.
@@ -50,13 +51,13 @@ public final class Inbox {
     /// The state or spec of an entry's job has changed, and the entry remains.
     record Changed(SlotEntry entry) implements Message {}
 
-    /// A command that locked a job was applied or never will be, so the lock can be released. This
-    /// message comes after those for the command's effects. Otherwise an entry that the command
-    /// removed could start between the two messages.
+    /// A command that locked a job has been applied, or is known never to be applied, so the lock
+    /// can be released. This message follows the messages for the command's effects. If it came
+    /// first, the dispatcher could start an entry that the command had removed.
     record Settled(Command command) implements Message {}
 
-    /// The log has applied a command that skips, defers or queues an entry. This message comes
-    /// after those for the command's effects.
+    /// The log has applied a command that skips, defers or queues an entry. This message follows
+    /// the messages for the command's effects.
     record Decided(SlotEntry entry) implements Message {}
 
     /// A dispatcher command that was sent in `term` could not be logged.
@@ -77,13 +78,13 @@ public final class Inbox {
     /// A calendar was stored or deleted.
     record CalendarsChanged(String name) implements Message {}
 
-    /// Individual jobs may need rescheduling because of a calendar change.
+    /// Individual jobs were marked for rescheduling because of a calendar change.
     record JobsBehind() implements Message {}
 
     /// The log has settled a command of the `CalendarRescheduler`.
     record Rescheduled(Command command, Reply reply) implements Message {}
 
-    /// A queue has waiting occurrences, and has capacity for them from `at` on.
+    /// A queue has waiting occurrences, and can start them at `at` or later.
     record Waiting(String queue, Instant at) implements Message {}
 
     /// A job was paused and resumes automatically at `until`.
@@ -95,8 +96,8 @@ public final class Inbox {
     /// Notifications are waiting to be sent.
     record NoticesWait() implements Message {}
 
-    /// The job's next due time has moved past `due`, whose call has started, or the job has no
-    /// further occurrence.
+    /// The call for the occurrence at `due` has started, and the job has since advanced to its next
+    /// due time, or has no further occurrence.
     record Advanced(long job, Instant due) implements Message {}
 
     /// A call ended.
@@ -113,7 +114,8 @@ public final class Inbox {
     /// The request of a call was written at `at`. Only calls of rate-limited queues report this.
     record Sent(InFlightAttempt flight, Instant at) implements Message {}
 
-    /// A call was not made, for example because the fence was closed once it had connected.
+    /// A call was not made, for example because the fence had closed by the time that the
+    /// connection was established.
     record Withheld(InFlightAttempt flight) implements Message {}
 
     /// The grants were released.

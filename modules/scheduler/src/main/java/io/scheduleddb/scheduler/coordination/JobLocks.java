@@ -17,11 +17,11 @@ import org.jspecify.annotations.Nullable;
 /// Tracks which occurrences have an attempt in flight, and which jobs must not start another.
 ///
 /// After the API responds with `cancelled`, no call of the job may start. After a replacement, no
-/// call may start with the old spec. But the dispatcher could start one between the proposal of the
-/// command and its application. So before the command is logged, the leader locks the job and
-/// writes the attempts in flight into the command. It does both atomically, so every start is
-/// either recorded or prevented. The dispatcher releases the lock after it has seen the command's
-/// effects.
+/// call may start with the old spec. But the dispatcher could start a call after the command is
+/// proposed and before it is applied. So before the command is logged, the leader locks the job and
+/// writes the attempts in flight into the command. It does both atomically, so every attempt is
+/// either listed in the command or prevented from starting. The dispatcher releases the lock after
+/// it has seen the command's effects.
 ///
 /// One monitor guards all state, and is held only for a few map operations. The proposer's thread
 /// locks jobs, the dispatcher's thread starts and ends attempts, and any thread may query.
@@ -31,7 +31,8 @@ public final class JobLocks {
 
   /// The holders of the lock on a job (by ID) or a queue (by name). Holders are compared by
   /// identity, because a command can be released twice: once when it is abandoned, and again if it
-  /// is applied after all. The second release must not free the lock of another, equal command.
+  /// turns out to be applied anyway. The second release must not free the lock of another, equal
+  /// command.
   private final Map<Object, Set<Object>> held = new HashMap<>();
 
   private final Map<JobId, List<Instant>> inFlight = new HashMap<>();
@@ -39,7 +40,7 @@ public final class JobLocks {
   /// The latest planned start time of any attempt that was started.
   private Instant startedUntil = Instant.EPOCH;
 
-  /// Returns whether a command needs a lock while it is in flight.
+  /// Returns whether a command needs a lock from the time that it is proposed until it is applied.
   public static boolean takes(Command command) {
     return subject(command) != null;
   }
@@ -141,7 +142,7 @@ public final class JobLocks {
     held.computeIfAbsent(id, _ -> Collections.newSetFromMap(new IdentityHashMap<>())).add(holder);
   }
 
-  /// Releases the lock of a command, if it still holds it.
+  /// Releases the lock that `command` took. Does nothing if the command no longer holds the lock.
   public void release(Command command) {
     Object id = subject(command);
     if (id != null) {
@@ -149,7 +150,7 @@ public final class JobLocks {
     }
   }
 
-  /// Releases the lock of `holder`, if it still holds it.
+  /// Releases the lock that `holder` took. Does nothing if `holder` no longer holds the lock.
   public synchronized void release(Object id, Object holder) {
     held.computeIfPresent(
         id,

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Prepared calendars by name, bounded in size. Not thread-safe.
 ///
-/// When it is full, the namespace that uses the most memory loses its least recently used calendar.
-/// A namespace with many large calendars therefore evicts only its own.
+/// When the cache is full, it evicts the least recently used calendar of the namespace that uses
+/// the most memory. A namespace with many large calendars therefore evicts only its own calendars.
 final class PreparedCalendars {
   private final long maxBytes;
   private final Map<NamespaceName, Share> shares = new HashMap<>();

@@ -9,18 +9,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Enforces a rate limit as the receiver sees it: no span of one period contains more arrivals than
-/// the rate allows.
+/// Enforces a rate limit as the receiver sees it: in any time window of one period, no more calls
+/// arrive than the rate allows.
 ///
 /// Evenly spaced start times aren't enough. At 5 calls per second, the first and sixth calls are
-/// planned exactly one second apart. Each leaves a little late, because the log had to be written,
+/// planned exactly one second apart. Each is sent a little late, because the log had to be written,
 /// the machine was busy or a connection had to be opened, and each then spends time on the network.
-/// If the first loses more time than the sixth, all six arrive within one second.
+/// If the first call is delayed more than the sixth, all six arrive within one second.
 ///
 /// So the log spaces start times slightly further apart than the rate requires ([#gap]). In
-/// addition, at a rate of N calls per period, this class delays a call until one period, plus a
-/// margin for the network, after the Nth previous call was sent. A call's send time is noted when
-/// it starts and corrected when its request is written, because connecting can be slow.
+/// addition, this class enforces a minimum distance: at a rate of N calls per period, a call may
+/// start no earlier than one period, plus a margin for the network, after the Nth most recent call
+/// was sent. A call's send time is noted when it starts and corrected when its request is written,
+/// because connecting can be slow.
 public final class RateLimiter {
   /// The extra time that the log adds to each period when it assigns start times, limited to a
   /// tenth of the period. Half of it absorbs variation in network delay. The other half is how late
@@ -29,8 +30,8 @@ public final class RateLimiter {
 
   private static final int MARGIN_DIVISOR = 10;
 
-  /// The maximum number of calls remembered per queue. A higher rate is enforced in parts: 5,000
-  /// per minute becomes 1,000 per 12 seconds.
+  /// The maximum number of calls remembered per queue. A higher rate is converted to an equivalent
+  /// rate over a shorter period: 5,000 per minute becomes 1,000 per 12 seconds.
   private static final int MAX_CALLS = 1_000;
 
   private final Map<String, CallWindow> queues = new HashMap<>();
@@ -53,8 +54,8 @@ public final class RateLimiter {
   private static final class CallWindow {
     private final Queue.Rate rate;
 
-    /// The maximum number of calls in one period. A call must be sent at least `apart` after the
-    /// call that is `maxCalls` positions before it.
+    /// The maximum number of calls in one period. At least the duration `apart` must pass between a
+    /// call and the call that is `maxCalls` positions before it.
     private final int maxCalls;
 
     private final Duration apart;
@@ -103,7 +104,8 @@ public final class RateLimiter {
     return period.plus(margin(period)).dividedBy(rate.starts() / parts);
   }
 
-  /// Returns when the call for an entry that its queue has released may start: now or later.
+  /// Returns the time, `now` or later, at which an entry's call may start. The entry must already
+  /// have been released by its queue.
   public Instant start(String queue, Queue.Rate rate, SlotEntry entry, Instant now) {
     CallWindow window = queues.get(queue);
     if (window == null || !window.rate.equals(rate)) {
@@ -116,7 +118,8 @@ public final class RateLimiter {
     if (!next.isAfter(now)) {
       return now;
     }
-    // Give each entry its own time, so that they don't all wake up when only one may start.
+    // Give each waiting entry a different start time, so that they don't all wake up when only one
+    // of them may start.
     Instant start = waited ? next : window.start(window.waiting, now);
     window.waiting++;
     waiting.put(entry, window);
@@ -141,8 +144,8 @@ public final class RateLimiter {
     }
   }
 
-  /// Notes that the request of a call was written at `at`. If later calls have already pushed it
-  /// out of the window, it is counted again.
+  /// Notes that the request of a call was written at `at`. If later calls have already pushed this
+  /// call out of the window, it is added to the window again.
   public void sent(SlotEntry entry, Instant at) {
     Start start = starts.remove(entry);
     if (start != null) {

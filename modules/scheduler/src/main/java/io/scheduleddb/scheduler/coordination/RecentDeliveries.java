@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 public final class RecentDeliveries {
   private static final int MINUTES = 60;
 
-  /// The maximum number of hosts per minute. Further hosts are counted together under an empty
-  /// name.
+  /// The maximum number of hosts that are counted separately in each minute. Further hosts are
+  /// counted together under an empty name.
   private static final int MAX_HOSTS = 100;
 
   /// The number of hosts that are reported.
@@ -148,7 +148,7 @@ public final class RecentDeliveries {
     return new Host(name, count.calls, count.failed, mean, count.error);
   }
 
-  /// Returns a lateness percentile, rounded up to a power of two milliseconds.
+  /// Returns a lateness percentile. The number of milliseconds is rounded up to a power of two.
   private static Duration late(Count count, double share) {
     long rest = (long) Math.ceil(count.calls * share);
     int digits = 0;

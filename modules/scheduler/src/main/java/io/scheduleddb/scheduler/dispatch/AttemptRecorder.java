@@ -42,14 +42,15 @@ public final class AttemptRecorder {
     lockedForPause.clear();
   }
 
-  /// Returns the commands that move a recurring job to its next occurrence when this call starts;
-  /// empty if the call isn't for the job's newest occurrence. Changes nothing.
+  /// Returns the commands that move a recurring job to its next occurrence, to be sent when this
+  /// call starts. Returns an empty list if the call isn't for the job's newest occurrence. Has no
+  /// side effects.
   List<Command> advance(InFlightAttempt flight) {
     Job job = flight.job();
     Instant due = flight.entry().due();
     boolean newest = job.spec().schedule().recurring() && due.equals(job.nextDue());
-    // A withheld call starts a second time, and the `AdvanceJob` from its first start may still be
-    // in flight.
+    // A call that was withheld is started again later. By then, the `AdvanceJob` from its first
+    // start may not have been applied yet.
     if (!newest || advancing.containsKey(new Occurrence(job.number(), due))) {
       return List.of();
     }
@@ -63,7 +64,7 @@ public final class AttemptRecorder {
         : List.of(advance);
   }
 
-  /// Sends the result of [#advance] for a call that starts.
+  /// Sends the commands that [#advance] returned. Called when the call starts.
   void started(InFlightAttempt flight, List<Command> advance) {
     if (!advance.isEmpty()) {
       advancing.put(
@@ -72,7 +73,8 @@ public final class AttemptRecorder {
     }
   }
 
-  /// Notes that the job has advanced past `due`, and sends the records that waited for that.
+  /// Notes that the job has advanced past `due`, and sends the `RecordAttempt` commands that were
+  /// waiting for `AdvanceJob` to be applied.
   void advanced(long job, Instant due) {
     var waiting = advancing.remove(new Occurrence(job, due));
     if (waiting != null) {
@@ -81,8 +83,8 @@ public final class AttemptRecorder {
   }
 
   /// Records the end of a call. If the result may pause the job, locks the job until the command is
-  /// applied, because a pause removes the job's next entry on the assumption that its call hasn't
-  /// started.
+  /// applied. The lock is needed because a pause removes the job's next entry, and assumes that the
+  /// call for that entry hasn't started.
   void ended(InFlightAttempt flight, Command.RecordAttempt attempt) {
     if (mayPause(flight.job(), attempt) && lockedForPause.add(flight.entry())) {
       jobLocks.hold(flight.job().id(), flight);

@@ -7,8 +7,9 @@ import java.util.Map;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Entries that wait for an earlier occurrence of their job to end. The oldest comes first, but
-/// backfills and redeliveries come last, because they wait for all other occurrences.
+/// Entries that wait for an earlier occurrence of their job to end. Entries are ordered oldest
+/// first, except that backfills and redeliveries come last, because they wait for all other
+/// occurrences.
 final class BlockedEntries {
   private static final Comparator<SlotEntry> ORDER =
       Comparator.comparing((SlotEntry entry) -> entry.cause().origin().isRepair())

@@ -39,8 +39,8 @@ final class CallLimiter {
     return maxInFlight - inFlight;
   }
 
-  /// Returns the number of free global permits if `scope` is a host. A namespace isn't limited by
-  /// that number.
+  /// If `scope` is a host, returns the number of free global permits. If it is a namespace, returns
+  /// [Integer#MAX_VALUE], because namespace permits don't depend on the global limit.
   private int free(String scope) {
     return NamespaceLimiter.isNamespace(scope) ? Integer.MAX_VALUE : free();
   }
@@ -87,7 +87,8 @@ final class CallLimiter {
     limiterFor(scope).park(scope, entry);
   }
 
-  /// Releases the permits of a call. Returns its namespace's scope if it held a permit there.
+  /// Releases the permits of a call. If the call held a namespace permit, returns the scope of that
+  /// namespace. Otherwise returns null.
   @Nullable String leave(InFlightAttempt flight) {
     inFlight--;
     bytesInFlight -= flight.bytes();
@@ -109,7 +110,8 @@ final class CallLimiter {
     return next;
   }
 
-  /// Returns and forgets the scope in which an entry was offered a permit, or null if it wasn't.
+  /// Returns the scope in which `entry` was offered a permit, and forgets the offer. Returns null
+  /// if there was no offer.
   @Nullable String admitted(SlotEntry entry) {
     return admitted.remove(entry);
   }
@@ -125,7 +127,8 @@ final class CallLimiter {
     return inFlight;
   }
 
-  /// Returns when the entry that has waited longest for `host` was due; null if none waits.
+  /// Returns the planned start time of the entry that has waited longest for `host`, or null if no
+  /// entry is waiting.
   @Nullable Instant oldestWaiting(String host) {
     return hosts.oldestWaiting(host);
   }

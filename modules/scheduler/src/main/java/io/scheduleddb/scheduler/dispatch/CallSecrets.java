@@ -9,9 +9,9 @@ import java.util.function.UnaryOperator;
 
 /// The secrets that go into the URL and the headers of one call. Each is read once.
 final class CallSecrets {
-  /// The maximum total length of the secrets in one call. A job's size limit doesn't bound this,
-  /// because it counts only the names of secrets, and a job can repeat a name thousands of times.
-  /// Few servers accept a request whose URL and headers are longer than this.
+  /// The maximum total length of the secrets in one call. A job's size limit doesn't bound this
+  /// length, because that limit counts only the names of secrets, and a job can repeat a name
+  /// thousands of times. Few servers accept a request whose URL and headers are longer than this.
   private static final int MAX_CHARACTERS = 16_384;
 
   private final UnaryOperator<String> stored;

@@ -138,8 +138,8 @@ public final class CallTracker {
     }
   }
 
-  /// Returns `verdict`, or `CANCELLED` if a newer occurrence aborted the call before it reached a
-  /// final result of its own.
+  /// Returns `CANCELLED` if a newer occurrence aborted the call before the call reached a final
+  /// result of its own. Otherwise returns `verdict`.
   Verdict verdict(InFlightAttempt flight, Attempt.Result result, Verdict verdict) {
     Started started = unsettled.get(flight.entry());
     String replaced = started == null ? null : started.replaced;
@@ -206,7 +206,8 @@ public final class CallTracker {
     return unsettled.isEmpty() && lost.isEmpty();
   }
 
-  /// Returns the latest planned start of an unsettled call in each slot.
+  /// For each slot that has unsettled calls, returns the latest planned start time among those
+  /// calls.
   List<Command.InFlight> inFlight() {
     SortedMap<Long, Instant> latest = new TreeMap<>();
     Stream.concat(unsettled.keySet().stream(), lost.keySet().stream())
