@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
 /// released entry holds a catch-up permit until its call ends or the log settles it.
 ///
 /// Each host has one *lane* per namespace, in which the oldest entry goes first. Hosts and their
-/// lanes are served round-robin, so a slow host or a large backlog delays only its own entries. A
-/// released entry that must then wait for something in its own namespace, such as a quota, is
-/// *suspended*: it gives up its permit and counts only against its lane. A waiting entry uses about
-/// 100 bytes.
+/// lanes are served round-robin, so a slow host or a large backlog delays only its own entries. If
+/// a released entry then has to wait for something in its own namespace, such as a quota, it is
+/// *suspended*: it gives up its permit and counts only against the limit of its lane. A waiting
+/// entry uses about 100 bytes.
 final class CatchUpQueue {
   /// The longest time for which unused catch-up capacity is saved up. Without this limit, a quiet
   /// minute would allow a minute's worth of calls to start at once.
@@ -57,7 +57,8 @@ final class CatchUpQueue {
       this.name = name;
     }
 
-    /// Returns the entry that this host releases next, with whether the rate applies to it.
+    /// Returns the entry that this host releases next, paired with a flag that is true if the
+    /// catch-up rate applies to the entry.
     Map.Entry<SlotEntry, Boolean> next() {
       return readyLanes.getFirst().queue.firstEntry();
     }
@@ -67,7 +68,7 @@ final class CatchUpQueue {
     private final Host host;
     private final NamespaceName namespace;
 
-    /// The waiting entries in order, each with whether the catch-up rate applies to it.
+    /// The waiting entries in order. The value is true if the catch-up rate applies to the entry.
     private final SequencedMap<SlotEntry, Boolean> queue = new LinkedHashMap<>();
 
     private int released;
@@ -207,8 +208,8 @@ final class CatchUpQueue {
     ended(entry);
   }
 
-  /// Frees the permit of a released entry. The call may belong to an earlier epoch, so if the same
-  /// entry is waiting here again, it stays queued.
+  /// Frees the permit of a released entry. The call that ended may belong to an earlier epoch, and
+  /// the current epoch may have queued the same entry again. In that case, the entry stays queued.
   void ended(SlotEntry entry) {
     freePermit(entry);
     Lane lane = suspended.remove(entry);

@@ -8,8 +8,8 @@ import io.scheduleddb.scheduler.coordination.InFlightAttempt;
 import io.scheduleddb.scheduler.coordination.Inbox;
 import java.time.InstantSource;
 
-/// Connects one call to the dispatcher: checks the fence for the courier, and puts the call's
-/// result into the inbox.
+/// Connects one call to the dispatcher: tells the courier whether the fence is open, and puts the
+/// call's result into the inbox.
 final class CourierCallback implements Courier.Caller {
   private final InFlightAttempt flight;
   private final Tracing.Sending sending;

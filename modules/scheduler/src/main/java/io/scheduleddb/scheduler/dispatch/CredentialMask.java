@@ -6,22 +6,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// Masks the credentials of a call that aren't stored secrets, in case the receiver echoes them:
-/// confidential header values and the OpenID Connect token. Callers who may not see these can still
-/// read the history.
+/// Masks confidential header values and the OpenID Connect token, in case the receiver echoes them.
+/// Unlike stored secrets, they aren't masked elsewhere, and users who may not see them can still
+/// read the response in the history.
 final class CredentialMask {
-  /// Shorter values, such as `true`, occur in responses by chance.
+  /// Shorter values, such as `true`, aren't masked, because they occur in responses by chance.
   private static final int MIN_LENGTH = 6;
 
-  /// A JSON Web Token, which the end of the excerpt may have truncated. The node that makes the
-  /// call issues the token, so only its form is known here.
+  /// Matches a JSON Web Token, even one that is cut off at the end of the response excerpt. The
+  /// token is issued by the node that makes the call, so this class knows its format but not its
+  /// value.
   private static final Pattern TOKEN = Pattern.compile("eyJ[\\w-]*+(\\.[\\w-]*+){1,2}");
 
   private static final Pattern SCHEME = Pattern.compile("^[A-Za-z]+ +");
 
   private CredentialMask() {}
 
-  /// Returns whether the call has such credentials.
+  /// Returns whether the call has a confidential header or an OpenID Connect token.
   static boolean applies(Target target) {
     return target.proof().audience() != null
         || target.headers().stream().anyMatch(Target.Header::isConfidential);

@@ -27,14 +27,14 @@ import org.jspecify.annotations.Nullable;
 /// # Backlog
 ///
 /// Entries that an outage made late are read into a separate backlog. They are evaluated only when
-/// no on-time entry is due, and those to be delivered then wait in the [CatchUpQueue]. On-time
-/// entries therefore never wait for the backlog, either to be read or to start.
+/// no on-time entry is due, and the ones that must be delivered then wait in the [CatchUpQueue].
+/// On-time entries therefore never wait for the backlog, either to be read or to start.
 final class DispatchEntries {
   /// How long before their start time entries are read from the store.
   private static final Duration READ_AHEAD = Duration.ofSeconds(1);
 
-  /// If reading lags by more than [#MAX_READ_LAG] because of a burst, the entries that are due now
-  /// are read ahead of the burst, once per [#READ_AHEAD_INTERVAL].
+  /// If a burst makes reading lag by more than this, the entries that are due now are read without
+  /// waiting for the rest of the burst. That happens once per [#READ_AHEAD_INTERVAL].
   private static final Duration MAX_READ_LAG = Duration.ofMillis(20);
 
   private static final Duration READ_AHEAD_INTERVAL = Duration.ofMillis(5);
@@ -111,8 +111,8 @@ final class DispatchEntries {
     return counts[state.ordinal()];
   }
 
-  /// Changes the state of an entry. Returns false if the log has settled it in the meantime. The
-  /// caller adds the entry to the index for the new state.
+  /// Changes the state of an entry. Returns false if the log has settled the entry in the meantime.
+  /// The caller adds the entry to the index for the new state.
   private boolean move(SlotEntry entry, EntryState to) {
     EntryState from = states.get(entry);
     if (from == null) {
@@ -259,7 +259,7 @@ final class DispatchEntries {
     backlog.remove(entry);
   }
 
-  /// Wakes the next blocked entry of the job whose occurrence `over` has ended.
+  /// Called when the occurrence `over` has ended. Wakes the next blocked entry of the same job.
   void unblock(SlotEntry over) {
     SlotEntry next = blocked.next(over);
     if (next != null) {

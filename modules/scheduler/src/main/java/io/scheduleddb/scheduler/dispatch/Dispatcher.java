@@ -137,8 +137,8 @@ public final class Dispatcher {
         null);
   }
 
-  /// Returns the start time of the oldest entry that is ready, or null if there is none. Returns
-  /// null, too, if a delivery pause held that entry back, so that it isn't reported as late.
+  /// Returns the start time of the oldest entry that is ready, or null if there is none. Also
+  /// returns null if that entry was delayed by a delivery pause, so that it isn't reported as late.
   private @Nullable Instant oldestDue() {
     Instant first = processor.firstReady();
     return first == null || deliveryPause.state().heldBack(first) ? null : first;
@@ -264,7 +264,7 @@ public final class Dispatcher {
   }
 
   private void added(Inbox.Message.Added added, Instant now) {
-    // Entries that are added before granting begins are read from the store when it does.
+    // Entries that are added before granting begins are read from the store once granting begins.
     if (!granting || stopping) {
       return;
     }
@@ -358,9 +358,9 @@ public final class Dispatcher {
     commandSender.stopGranting();
   }
 
-  /// Releases the grants once the last call is settled or the grace period has ended, so that as
-  /// little as possible is uncertain for the next leader. A follower has no grants, but waits until
-  /// it has reported its delegated calls to the leader.
+  /// Releases the grants once the last call is settled or the grace period has ended, so that the
+  /// next leader has to treat as few entries as possible as uncertain. A follower has no grants,
+  /// but waits until it has reported its delegated calls to the leader.
   private void finishStop() {
     if (!stopping || releasing) {
       return;

@@ -34,11 +34,12 @@ public final class DueEntryProcessor {
   /// How many entries are evaluated before the clock and the inbox are checked again.
   private static final int MAX_ENTRIES_PER_STEP = 256;
 
-  /// How often a closed fence is polled. It opens when a majority responds, which sends no message.
+  /// How often a closed fence is polled. The fence opens when a majority responds, but the
+  /// dispatcher gets no inbox message about that.
   private static final Duration FENCE_POLL = Duration.ofMillis(20);
 
-  /// How often a busy log is polled. Backlog that is only recorded as missed makes no calls, so no
-  /// call limit slows it down.
+  /// How often a busy log is polled. Recording backlog entries as missed makes no calls, so the
+  /// call limits don't slow that work down. It waits while the log is busy instead.
   private static final Duration BUSY_LOG_POLL = Duration.ofMillis(10);
 
   /// How long a call waits when this node lacks the key for one of its secrets.
@@ -61,9 +62,9 @@ public final class DueEntryProcessor {
   private final QueueGate gate;
   private final FastHosts fastHosts = new FastHosts();
 
-  /// The entries for which a command is in flight instead of a call. They aren't evaluated again
-  /// until it is applied. A pause and a resume can remove such an entry and store an equal one
-  /// first, and the command then applies to the new entry.
+  /// The entries for which a command, rather than a call, is in flight. They aren't evaluated again
+  /// until the command is applied. Before that happens, pausing and resuming the job can remove
+  /// such an entry and store an equal one. The command then applies to the new entry.
   private final Set<SlotEntry> deciding = new HashSet<>();
 
   public DueEntryProcessor(
@@ -131,8 +132,8 @@ public final class DueEntryProcessor {
     }
   }
 
-  /// Releases the permits of a call that has ended. They are also offered to other hosts, whose
-  /// share grows with the number of free permits.
+  /// Releases the permits of a call that has ended. Permits are also offered to other hosts,
+  /// because a host's share grows with the number of free permits.
   void ended(InFlightAttempt flight) {
     String namespace = callLimiter.leave(flight);
     entries.catchUp().ended(flight.entry());
@@ -147,8 +148,9 @@ public final class DueEntryProcessor {
     gate.sent(flight, at);
   }
 
-  /// Requeues the entry of a call of this epoch that was not made. It starts when the fence
-  /// reopens, even for an at-most-once job, because nothing was sent.
+  /// Requeues an entry whose call was started in this epoch but never sent. The entry starts again
+  /// when the fence reopens. That is safe even for an at-most-once job, because the receiver got
+  /// nothing.
   void withheld(InFlightAttempt flight) {
     fastHosts.abandoned(flight.entry());
     gate.ended(flight.entry());
@@ -158,7 +160,8 @@ public final class DueEntryProcessor {
     }
   }
 
-  /// Requeues, as uncertain, the entry of a call of this epoch whose delegate was lost.
+  /// Requeues an entry whose call was delegated in this epoch to a node that was then lost. The
+  /// entry is marked as uncertain.
   void lost(InFlightAttempt flight, Instant now) {
     fastHosts.abandoned(flight.entry());
     gate.ended(flight.entry());
@@ -201,7 +204,7 @@ public final class DueEntryProcessor {
     entries.unlock();
   }
 
-  /// Called when the log has applied the command that was sent for an entry instead of a call.
+  /// Called when the log has applied a command that was sent in place of an entry's call.
   void decided(SlotEntry entry) {
     if (deciding.remove(entry) && entries.isHeld(entry)) {
       entries.unlock();
@@ -247,8 +250,8 @@ public final class DueEntryProcessor {
   }
 
   /// Evaluates an entry and acts on the decision. Returns the host that is called, or null if no
-  /// call starts. If the job was replaced while it waited for a permit, this can be a different
-  /// host.
+  /// call starts. If the job was replaced while the entry waited for a permit, the result can
+  /// differ from the host that the entry waited for.
   private @Nullable String process(DueQueue.Waiting due, Instant now, long epoch) {
     SlotEntry entry = due.entry();
     Job job = due.job() != null ? due.job() : reader.job(entry.job());
@@ -274,8 +277,8 @@ public final class DueEntryProcessor {
     if (decision instanceof DispatchDecision.Wait
         && ticket != null
         && ticket.stage() == QueueTicket.Stage.UP) {
-      // Earlier occurrences may be waiting for the queue capacity that this one holds, so it waits
-      // only for calls in flight.
+      // This occurrence holds queue capacity that earlier occurrences may be waiting for. To avoid
+      // a deadlock, it waits only if another call of the job is in flight.
       decision = calls.hasOtherCallInFlight(entry, job) ? decision : new DispatchDecision.Deliver();
     }
     boolean delivers =
@@ -316,7 +319,8 @@ public final class DueEntryProcessor {
 
   private void lineUp(SlotEntry entry, Job job, Grant grant, long index) {
     if (jobLocks.isHeld(job.id())) {
-      // The overlap policy isn't checked again later, so it must see a pending trigger.
+      // Wait for the pending command, which may be a trigger. The overlap policy must take the
+      // trigger into account now, because the policy isn't checked again later.
       entries.lock(entry);
       return;
     }
@@ -359,7 +363,7 @@ public final class DueEntryProcessor {
         }
       }
       case DispatchDecision.Later(Instant at) -> {
-        // The execution that this one waits for may need its catch-up permit.
+        // Free this entry's catch-up permit, because the execution that it waits for may need one.
         entries.catchUp().ended(entry);
         entries.delay(entry, at);
       }
@@ -369,7 +373,7 @@ public final class DueEntryProcessor {
     }
   }
 
-  /// Sends the command that replaces a call. The job continues at `next`.
+  /// Sends a command for an entry instead of making its call. The job continues at `next`.
   private void decide(
       SlotEntry entry, Job job, long index, Command command, @Nullable Instant next) {
     entries.settle(entry);
@@ -380,8 +384,9 @@ public final class DueEntryProcessor {
     }
   }
 
-  /// Aborts the calls of the job's earlier occurrences, and ends those without a call through the
-  /// log. An aborted call is ended by its own record, so its attempt appears in the ledger.
+  /// Ends the job's earlier occurrences. If an occurrence has a call in flight, the call is
+  /// aborted, and recording its result ends the occurrence, so the attempt appears in the ledger.
+  /// The other occurrences are ended by a command.
   private void endEarlier(SlotEntry entry, Job job, long fence, String reason) {
     List<SlotEntry> earlier = rules.replacedBy(entry, job);
     earlier.forEach(each -> calls.replace(each, reason));
@@ -415,7 +420,8 @@ public final class DueEntryProcessor {
     return flight.host();
   }
 
-  /// Starts a call, or returns its permits if its job is locked or its search is deferred.
+  /// Starts a call. If the job is locked or its schedule search is deferred, releases the call's
+  /// permits instead.
   private boolean startCall(InFlightAttempt flight, Grant grant) {
     boolean started = false;
     try {
@@ -451,7 +457,8 @@ public final class DueEntryProcessor {
     return entries.waiting();
   }
 
-  /// Returns when the oldest entry was due that waits for the cluster rather than for its receiver.
+  /// Returns the earliest start time among the entries that are waiting for the cluster rather than
+  /// for a slow receiver.
   @Nullable Instant firstReady() {
     Instant first = entries.first();
     if (callLimiter.waiting() + entries.catchUp().waiting() > 0) {

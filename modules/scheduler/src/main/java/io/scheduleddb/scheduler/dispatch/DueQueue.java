@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Entries that wait for their start time, in due order. Their jobs are cached within a byte
-/// budget; other jobs are read again when they are due.
+/// budget; jobs that don't fit are read again when they are due.
 final class DueQueue {
   /// The size of a typical job: a URL and a few short fields.
   private static final int TYPICAL_JOB_BYTES = 256;
@@ -24,7 +24,7 @@ final class DueQueue {
     this.maxBytes = maxBytes;
   }
 
-  /// Returns by how much a job exceeds the typical size.
+  /// Returns the number of bytes by which a job exceeds the typical size.
   static int bytes(Job job) {
     return Math.max(0, job.spec().length() - TYPICAL_JOB_BYTES);
   }

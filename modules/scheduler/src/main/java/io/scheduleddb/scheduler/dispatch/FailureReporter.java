@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 /// because their receiver is gone or their time zone is unknown.
 ///
 /// A receiver that is down causes thousands of these events. For each kind, the first few in a time
-/// window are logged individually, and the rest as a count. The history of each job has them all.
+/// window are logged individually, and the rest as a count. The jobs' histories still record every
+/// event.
 final class FailureReporter {
   private final Window failures =
       new Window("deliveries-failed", "further failed executions were not logged individually");
@@ -47,7 +48,8 @@ final class FailureReporter {
             .with("reason", reason)
             .warn("an execution failed permanently");
       }
-      // It has its own limit, because the failures that it reports would use up the shared one.
+      // Failed notifications have their own log limit, because the job failures that they report
+      // would use up the shared limit.
       if (flight.job().id().isNotice() && notifications.tryAcquire(now)) {
         about("notification-failed", flight, attempt, outcome)
             .with("notice_of", flight.job().spec().labels().get(NoticeJobFactory.LABEL))

@@ -10,8 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedSet;
 
-/// Finds the hosts whose receivers aren't the bottleneck. If entries wait for a permit of such a
-/// host, the cluster is too slow, so their wait counts toward the cluster's lateness.
+/// Finds the hosts whose receivers aren't the bottleneck. If entries have to wait for a permit of
+/// such a host, the cluster itself is too slow, so the waiting time counts toward the cluster's
+/// lateness.
 ///
 /// The response time alone doesn't identify these hosts, because a node that is short of CPU
 /// measures long response times for every receiver. A host is fast if, over the last few seconds,
@@ -30,8 +31,8 @@ final class FastHosts {
   /// The time constant of the exponential decay of the measurements.
   private static final double DECAY_MILLIS = 2_000;
 
-  /// The number of hosts that are evaluated, which bounds the work of a step. They are the hosts
-  /// that most recently completed a call.
+  /// Only the hosts that most recently completed a call are evaluated, up to this number. This
+  /// bounds the work of a step.
   private static final int MAX_RECENT_HOSTS = 16;
 
   /// The hosts that are recent or have calls in flight.

@@ -9,17 +9,18 @@ import io.scheduleddb.scheduler.leader.CommandSender;
 /// Issues the value of the `Scheduled-Fence` header: the leader's log index when it starts a call.
 ///
 /// The index never decreases. A new leader starts calls only after logging its grant, which comes
-/// after every entry that its predecessor has seen. A retry, the job's next execution and the next
-/// holder of a concurrency key all start after a log entry that ends the previous call, so their
-/// values are strictly higher. Release 1.0 sends the log index of the slot's grant instead, so
-/// values don't decrease when leaders of the two versions alternate.
+/// after every log entry that the previous leader has seen. A retry, the job's next execution and
+/// the next holder of a concurrency key all start after a log entry that ends the previous call, so
+/// their values are strictly higher. Release 1.0 sends the log index of the slot's grant instead.
+/// Both are log indexes, so values don't decrease even when leadership alternates between release
+/// 1.0 and a later release.
 ///
 /// There is one case without such a log entry: repeating a call whose delegate was lost. If nothing
 /// has been logged since that call, this class logs a command that has no effect, and calls wait
 /// until it is applied.
 final class FenceTokens {
-  /// A slot that is never granted. Closing it is a command without effect that every log format
-  /// supports.
+  /// A slot that is never granted. The command that closes it has no effect, and every log format
+  /// supports that command.
   private static final long NO_SLOT = -1;
 
   private final AppliedLog log;

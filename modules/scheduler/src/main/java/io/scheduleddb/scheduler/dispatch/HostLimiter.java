@@ -13,16 +13,16 @@ import java.util.SequencedSet;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
-/// Limits the calls in flight to each host, and queues the entries that wait for it. A waiting
-/// entry holds no job data, so a receiver that hangs uses no threads and little memory, and delays
-/// no other host.
+/// Limits the calls in flight to each host, and queues the entries that wait for a permit. A
+/// waiting entry holds no job data, so a receiver that hangs uses no threads and little memory, and
+/// delays no other host.
 ///
 /// Slow hosts can never take all permits. With many active hosts, no host may have more calls in
 /// flight than there are free permits (the dynamic threshold of Choudhury and Hahne, 1998). One to
 /// four hosts can together use about four fifths of the permits, and more hosts can use more.
 final class HostLimiter {
-  /// With fewer active hosts than this, each host may have a multiple of the number of free permits
-  /// in flight.
+  /// With fewer active hosts than this, a host's limit on calls in flight can be a multiple of the
+  /// number of free permits.
   private static final int MANY_HOSTS = 4;
 
   /// How many hosts [#next] checks for a free permit.
@@ -70,8 +70,8 @@ final class HostLimiter {
     return at.inFlight < Math.min(limits.applyAsInt(host), (long) share * free);
   }
 
-  /// Returns a host that has waiting entries and a free permit, or null if there is none among the
-  /// next few.
+  /// Returns a host that has waiting entries and a free permit, or null if the next
+  /// [#MAX_HOSTS_CHECKED] waiting hosts have no free permit.
   @Nullable String next(int free) {
     for (int looks = Math.min(MAX_HOSTS_CHECKED, waitingHosts.size()); looks > 0; looks--) {
       String host = waitingHosts.removeFirst();
@@ -120,7 +120,8 @@ final class HostLimiter {
     return next;
   }
 
-  /// Returns when the entry that has waited longest for `host` was due; null if none waits.
+  /// Returns the due time of the entry that has waited longest for `host`, or null if no entry is
+  /// waiting.
   @Nullable Instant oldestWaiting(String host) {
     Host at = hosts.get(host);
     return at == null || at.queue.isEmpty() ? null : at.queue.getFirst().at();

@@ -15,8 +15,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Enforces the concurrency and rate quotas of namespaces. The leader starts all calls, so it can
-/// enforce them alone. A new leader counts from zero, so calls of its predecessor can briefly
-/// exceed a quota.
+/// enforce them alone. A new leader counts from zero, so a quota can briefly be exceeded while
+/// calls of the previous leader are still in flight.
 ///
 /// Under a rate limit, only the entries that will start next are given a start time. The others
 /// wait for a permit, like the entries that exceed the concurrency limit.
@@ -24,7 +24,8 @@ final class NamespaceLimiter {
   /// The maximum number of entries per namespace that are given a start time.
   private static final int MAX_TIMED_ENTRIES = 256;
 
-  /// Distinguishes a namespace from a host, which never contains a space.
+  /// Distinguishes the scope of a namespace from that of a host. A host name never contains a
+  /// space.
   private static final String PREFIX = "namespace ";
 
   private static final int PAGE = 1_000;
@@ -34,7 +35,7 @@ final class NamespaceLimiter {
   private final RateLimiter rates = new RateLimiter();
   private final Map<Call, String> inFlight = new HashMap<>();
 
-  /// The entries that have a start time, with their scopes, and their number per scope.
+  /// Maps each entry that has a start time to its scope. `timedCounts` counts them per scope.
   private final Map<SlotEntry, String> timed = new HashMap<>();
 
   private final Map<String, Integer> timedCounts = new HashMap<>();
@@ -84,7 +85,8 @@ final class NamespaceLimiter {
     return quotas.containsKey(scope) ? scope : null;
   }
 
-  /// Returns the permits and waiting entries, which work as they do for hosts.
+  /// Returns the limiter for the namespaces' permits and waiting entries. It treats each namespace
+  /// as a host.
   HostLimiter permits() {
     return permits;
   }
@@ -99,8 +101,9 @@ final class NamespaceLimiter {
     return timedCounts.getOrDefault(scope, 0) >= MAX_TIMED_ENTRIES;
   }
 
-  /// Returns when the rate limit of its namespace allows a call to start. If too many entries
-  /// already have a start time, returns `now`, and the entry then waits for a permit.
+  /// Returns the time at which the rate limit of the job's namespace allows the call to start. If
+  /// too many entries already have a start time, returns `now`, and the entry then waits for a
+  /// permit.
   Instant start(Job job, SlotEntry entry, Instant now) {
     String scope = scopeOf(job);
     Quota quota = scope == null ? null : quotas.get(scope);

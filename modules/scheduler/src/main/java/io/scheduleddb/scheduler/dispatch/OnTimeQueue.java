@@ -6,7 +6,7 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /// On-time entries that wait for their start time or for evaluation. During a burst, later entries
-/// are read ahead and alternate with those of the burst, so thousands of jobs that are due at one
+/// are read ahead and take turns with the burst's entries, so thousands of jobs that are due at one
 /// instant don't delay other jobs.
 final class OnTimeQueue {
   private final DueQueue inOrder;

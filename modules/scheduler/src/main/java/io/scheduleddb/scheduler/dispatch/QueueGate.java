@@ -48,8 +48,8 @@ final class QueueGate {
     return standing != null && standing.queue().rate() != null;
   }
 
-  /// Returns when a call whose turn has come may start, so that the receiver sees no more calls
-  /// than the rate limit allows.
+  /// Returns the earliest start time for a call that has reached its turn in the queue. Starts are
+  /// spaced so that the receiver sees no more calls than the rate limit allows.
   Instant start(@Nullable Standing standing, SlotEntry entry, Instant now) {
     return standing == null || standing.queue().rate() == null
         ? now

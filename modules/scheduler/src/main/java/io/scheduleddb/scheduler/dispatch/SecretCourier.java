@@ -67,7 +67,7 @@ public record SecretCourier(
   }
 
   /// Returns false if this node lacks the key for one of the job's secrets. A secret that doesn't
-  /// exist is an error in the job, and fails the call instead.
+  /// exist is an error in the job, so this method returns true and the call fails.
   @Override
   public boolean canDeliver(Job job) {
     Queue queue = queue(job.spec().placement().queue());

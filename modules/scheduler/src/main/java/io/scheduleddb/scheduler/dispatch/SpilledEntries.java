@@ -19,12 +19,12 @@ import org.jspecify.annotations.Nullable;
 /// Tracks due entries that are left in the store because too many entries already wait for their
 /// host. They are read again when the host has room, and their slots stay open until then.
 ///
-/// A host may have as many waiting entries as there is free room in the buffer (the dynamic
-/// threshold of Choudhury and Hahne, 1998). A host that hangs therefore never fills the buffer, and
-/// the entries of other hosts are still read.
+/// The number of entries that wait for one host may not exceed the free space in the buffer (the
+/// dynamic threshold of Choudhury and Hahne, 1998). A host that hangs therefore never fills the
+/// buffer, and the entries of other hosts are still read.
 final class SpilledEntries {
-  /// The minimum delay between two scans. After a longer scan, the delay equals its duration, so
-  /// scanning takes at most half of the time.
+  /// The minimum delay between two scans. If a scan takes longer than this, the next delay is as
+  /// long as that scan, so scanning takes at most half of the time.
   private static final Duration MIN_SCAN_DELAY = Duration.ofMillis(100);
 
   /// The prefix of a pseudo-host for each namespace. Entries that wait for a background search are
@@ -32,7 +32,8 @@ final class SpilledEntries {
   private static final String SEARCHES = "searches ";
 
   /// Entries that wait for a real host are spilled per namespace, so that one namespace's backlog
-  /// never spills that of another. This prefix is followed by the namespace, a space and the host.
+  /// never causes another namespace's entries to be spilled. This prefix is followed by the
+  /// namespace, a space and the host.
   private static final String LANE = "lane ";
 
   private final DeferredSearches searches;

@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The store records which calendar changes are pending and how far each has been processed. A
 /// change is processed one page of jobs at a time, and the next page begins when the log has
-/// applied all of this one. A new leader therefore continues where the old one stopped, and
-/// repeating a page does nothing.
+/// applied all commands for the current page. A new leader therefore continues where the old one
+/// stopped, and repeating a page does nothing.
 ///
 /// Each namespace has its own page, so slow searches in one don't delay another. Deliveries come
 /// first: only a few jobs are checked per step.
@@ -52,7 +52,8 @@ public final class CalendarRescheduler {
   private final Queue<Check> ready = new ArrayDeque<>();
   private final Map<NamespaceName, Page> pages = new LinkedHashMap<>();
 
-  /// The jobs being checked that the store has marked individually as needing a new due time.
+  /// The jobs that are being checked because the store marked them individually as needing a new
+  /// due time.
   private final Set<Long> singles = new HashSet<>();
 
   /// Moves in flight, with the checks to repeat if the log refuses them.

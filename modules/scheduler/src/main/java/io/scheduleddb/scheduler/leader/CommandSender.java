@@ -74,12 +74,14 @@ public final class CommandSender {
             });
   }
 
-  /// Returns the next command whose notifications a quota has refused; null if there is none.
+  /// Returns the next `SendNotices` command that was refused because of a quota, or null if there
+  /// is none.
   Command.@Nullable SendNotices pollRefusedNotices() {
     return refusedNotices.poll();
   }
 
-  /// Sends a command without resending it on failure. The caller repeats it or can do without it.
+  /// Sends a command without resending it on failure. Use this for commands that are optional or
+  /// that the caller repeats anyway.
   public void sendOnce(Command command) {
     var _ = replicator.submit(command);
   }
@@ -122,7 +124,8 @@ public final class CommandSender {
   /// Resends the queued commands if it is time. Returns when to call again, or null if none are
   /// queued.
   ///
-  /// A resend time that is further away than the delay means that the clock went back.
+  /// If the resend time is more than [#RESEND_DELAY] in the future, the clock was set back, and the
+  /// commands are resent immediately.
   public @Nullable Instant sendAgain(Instant now) {
     boolean waits = sendAgainAt != null;
     if (waits && (!now.isBefore(sendAgainAt) || now.plus(RESEND_DELAY).isBefore(sendAgainAt))) {

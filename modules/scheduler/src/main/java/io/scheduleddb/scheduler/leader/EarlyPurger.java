@@ -20,9 +20,9 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// Purges the oldest successful history while a voter's disk is under pressure, starting with the
-/// largest namespace, and in any namespace that is close to its byte quota. Runs on the
-/// dispatcher's thread while this node leads.
+/// Purges the oldest history of successful executions in two cases: while a voter's disk is under
+/// pressure, starting with the largest namespace, and while a namespace is close to its byte quota.
+/// Runs on the dispatcher's thread while this node leads.
 ///
 /// No index orders history by namespace and age. Instead, each namespace has its own cursor into
 /// the history of all namespaces, and each step scans a bounded window from there. The purge
@@ -46,7 +46,7 @@ public final class EarlyPurger {
   /// during the previous scan.
   private static final Duration RESCAN_EVERY = Duration.ofHours(1);
 
-  /// The fraction of `max_bytes` from which a namespace is purged.
+  /// A namespace is purged once it uses this fraction of `max_bytes`.
   private static final double NEAR_QUOTA = 0.9;
 
   private final EarlyPurge setting;

@@ -14,9 +14,9 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 
-/// Tracks on the leader which namespaces have no room for notification jobs, and when each can use
-/// its overflow job again. The state machine has the last word on quotas; the job limit and the
-/// storage limit are settings of a node, so they are checked only here.
+/// Tracks which namespaces have no room for notification jobs, and when each namespace can use its
+/// overflow job again. Runs on the leader. The state machine makes the final check of quotas. The
+/// job limit and the storage limit are node settings, so they are checked only here.
 final class NoticeLimits {
   /// The shortest time between two overflow jobs of a namespace.
   static final Duration OVERFLOW_INTERVAL = Duration.ofSeconds(10);
@@ -52,7 +52,8 @@ final class NoticeLimits {
     return now.isBefore(at) || !now.isBefore(at.plus(OVERFLOW_INTERVAL));
   }
 
-  /// Returns how many jobs to send for a namespace at most; 0 or less if it is at a limit.
+  /// Returns the maximum number of notification jobs that can be created in a namespace. The result
+  /// is 0 or less if a limit is reached.
   long room(NamespaceName name) {
     boolean limited =
         refusedAt.containsKey(name)

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 /// A receiver that is down makes thousands of jobs fail. Each URL therefore gets the first
 /// [#MAX_INDIVIDUAL] failure notifications of a minute individually, and the rest as one digest at
 /// the end of that minute. Completion notifications, and the alerts of recurring jobs, are always
-/// sent individually. The exception is a namespace that is at a limit: all of its notifications go
-/// through one overflow job, as a digest per recipient ([NoticeLimits]).
+/// sent individually. However, if a namespace has reached a quota or a storage limit, all of its
+/// notifications go through one overflow job, as a digest per recipient ([NoticeLimits]).
 public final class NoticeSender {
   static final int MAX_INDIVIDUAL = 10;
   static final Duration WINDOW = Duration.ofMinutes(1);
@@ -40,7 +40,7 @@ public final class NoticeSender {
   /// How soon to check again while the log hasn't applied the last command.
   private static final Duration APPLY_POLL = Duration.ofMillis(50);
 
-  /// How soon to look again at notifications that are held at a limit.
+  /// How soon to recheck notifications that are waiting because a limit is reached.
   private static final Duration LIMIT_POLL = Duration.ofSeconds(1);
 
   private static final Duration NEXT_PAGE = Duration.ofMillis(5);
@@ -53,7 +53,8 @@ public final class NoticeSender {
   private final NoticeLimits limits;
   private final Map<Recipient, Window> windows = new HashMap<>();
 
-  /// For each recipient, the last notification of a command that may not be applied yet.
+  /// For each recipient, the last notification that was included in a command. The log may not have
+  /// applied that command yet.
   private final Map<Recipient, Notice.Place> sent = new HashMap<>();
 
   /// The state of the current pass over all recipients.
@@ -107,7 +108,8 @@ public final class NoticeSender {
     }
   }
 
-  /// Takes back the commands that a quota has refused; their notifications are still stored.
+  /// Handles the commands that were refused because of a quota. Their notifications are still
+  /// stored, so they are sent again later.
   private void takeRefusals(Instant now) {
     for (var send = commandSender.pollRefusedNotices();
         send != null;
@@ -159,7 +161,8 @@ public final class NoticeSender {
     windows.values().removeIf(window -> window.isOver(now));
   }
 
-  /// Lets a recipient compete for the overflow job; the longest wait wins at the end of the pass.
+  /// Makes a recipient a candidate for its namespace's overflow job. At the end of the pass, the
+  /// job goes to the recipient that has waited longest.
   private Instant hold(Recipient recipient, NamespaceName owner, Instant now) {
     if (limits.mayOverflow(owner)) {
       for (Notice first : unsent(recipient, 1)) {
@@ -190,7 +193,8 @@ public final class NoticeSender {
             "a quota or storage limit is reached: sending notifications through the overflow job");
   }
 
-  /// Returns the oldest notifications of a recipient; none while a command for it is in flight.
+  /// Returns the oldest notifications of a recipient, or an empty list while a command for that
+  /// recipient is in flight.
   private List<Notice> unsent(Recipient recipient, int limit) {
     List<Notice> notices = reader.notices().notices(recipient, limit);
     Notice.Place before = sent.get(recipient);

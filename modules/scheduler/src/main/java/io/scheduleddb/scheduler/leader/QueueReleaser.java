@@ -16,8 +16,9 @@ import org.jspecify.annotations.Nullable;
 /// Asks the log to release the waiting occurrences of queues that have capacity: one at a time
 /// under a rate limit, and as fast as their calls can start after a queue's limits change.
 public final class QueueReleaser {
-  /// The maximum number of due entries, or of entries released from one queue, that may wait for
-  /// their calls. Releasing more would gain nothing, and would lose their order in the queue.
+  /// Releasing stops when this many entries are waiting for their calls to start. The limit applies
+  /// both to all due entries and to the entries released from one queue. Releasing more would gain
+  /// nothing, and the released entries would lose their queue order.
   public static final int MAX_WAITING = 2 * QueuePromoter.MAX_RELEASED;
 
   private static final Duration RECHECK_DELAY = Duration.ofMillis(50);
@@ -48,8 +49,8 @@ public final class QueueReleaser {
     next.merge(queue, at, (one, other) -> one.isBefore(other) ? one : other);
   }
 
-  /// Throttles the job's whole queue if the receiver responded with `Retry-After`, because it would
-  /// reject the queue's other calls, too.
+  /// Throttles the job's whole queue if the receiver responded with `Retry-After`, because the
+  /// receiver would reject the queue's other calls, too.
   public void ended(JobSpec spec, Attempt.Result result) {
     String queue = spec.placement().isNamed() ? spec.placement().queue() : null;
     Duration asked = result.retryAfter();

@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 
-/// Requests the grants for slots. It requests each slot shortly before the slot begins and, after a
-/// failover or a clock jump, every past slot that still has entries. Leader only.
+/// Requests the grants for slots. It requests each slot shortly before the slot begins. After a
+/// failover or a clock jump, it also requests every past slot that still has entries. Leader only.
 public final class SlotGranter {
   /// How long before its start a slot is requested, to give the log time to grant it.
   private static final Duration LEAD = Duration.ofSeconds(2);
@@ -74,8 +74,8 @@ public final class SlotGranter {
   }
 
   /// Requests the slots that earlier leaders still hold, and no others. This is called during a
-  /// delivery pause, because the log can then still conclude that those leaders started no call
-  /// after the pause began.
+  /// delivery pause. While the pause lasts, the log can still conclude that those leaders started
+  /// no call after the pause began.
   public void takeOver() {
     reader.grants().stream()
         .filter(grant -> !grant.owners().isEmpty())

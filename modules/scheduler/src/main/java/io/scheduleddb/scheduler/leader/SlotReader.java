@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A slot's `cursor` is the last entry that was read. When a new entry is stored, the dispatcher
 /// gets an inbox message. If the entry sorts after the cursor, a later page will contain it. If it
-/// sorts before the cursor, no page will, so the caller must take it from the message.
+/// sorts before the cursor, no page will, so the caller must take the entry from the message.
 public final class SlotReader {
   /// The page size: large enough to make reading cheap, and small enough that a page takes only a
   /// few milliseconds.
@@ -108,8 +108,8 @@ public final class SlotReader {
     return false;
   }
 
-  /// Returns the next page of the earliest slot from `first` to `last` that has unread entries, or
-  /// an empty list if there is none.
+  /// Finds the earliest slot between `first` and `last` that has unread entries, and returns its
+  /// next page. Returns an empty list if there is no such slot.
   public List<DueJob> read(long first, long last, long maxBytes) {
     for (Stream stream : streams.tailMap(first).values()) {
       if (stream.grant.slot() > last) {
@@ -159,7 +159,8 @@ public final class SlotReader {
     return new SlotEntry(slot, at, 0, at, 1);
   }
 
-  /// Returns whether [#readAhead] has passed a new entry that the cursor hasn't.
+  /// Returns whether a new entry lies in the range that [#readAhead] has already read, ahead of the
+  /// cursor.
   public boolean isAhead(SlotEntry entry) {
     Stream stream = streams.get(entry.slot());
     return stream != null && stream.ahead != null && stream.ahead.has(entry);

@@ -15,8 +15,9 @@ import java.util.List;
 /// successor's election. A new grant marks entries as uncertain by time alone
 /// ([Grant#uncertainUntil]), so the time of the grant must be later than the old leader's last
 /// start. That start was timed by the old leader's clock, which may be ahead of this node's. The
-/// delay is therefore the fence window plus the maximum clock skew. The alternative, marking the
-/// entries of the near future as uncertain, would drop at-most-once calls that were never made.
+/// delay is therefore the fence window plus the maximum clock skew. The alternative would be to
+/// mark entries that are due in the near future as uncertain, but that would drop at-most-once
+/// calls that were never made.
 ///
 /// Released grants need no delay. Neither do grants that this node held alone: either the process
 /// that held them is dead, or it is this process, and [DeliveryFence] blocks the calls of its
@@ -32,7 +33,8 @@ import java.util.List;
 /// # Measuring the delay
 ///
 /// The delay is counted in short increments of the dispatcher's clock, so a clock change alters it
-/// by at most one increment. The sleep between two steps doesn't depend on that clock.
+/// by at most one increment. A clock change doesn't affect how long the dispatcher sleeps between
+/// two steps.
 public final class TakeoverDelay {
   private static final Duration INCREMENT = Duration.ofMillis(20);
 

@@ -9,7 +9,7 @@ import java.util.Locale;
 /// Builds the request bodies for alerting services. All notifications about one job address the
 /// same alert, so a repeated failure updates it and the recovery resolves it.
 final class AlertBodies {
-  /// PagerDuty's limit.
+  /// PagerDuty's limit for the summary.
   private static final int MAX_SUMMARY_BYTES = 1_024;
 
   private AlertBodies() {}

@@ -41,7 +41,8 @@ final class BoundedText {
         || (c >= 0x2066 && c <= 0x2069);
   }
 
-  /// Counts an unpaired surrogate like the replacement character that is sent for it.
+  /// Returns the length of `text` in UTF-8. An unpaired surrogate counts as 3 bytes, the size of
+  /// the replacement character that is sent in its place.
   static int bytes(String text) {
     return text.codePoints().map(c -> c < 0x80 ? 1 : c < 0x800 ? 2 : c < 0x10000 ? 3 : 4).sum();
   }

@@ -7,10 +7,11 @@ import java.util.function.IntFunction;
 /// Builds the request bodies for chat services. Job names and error messages are user text, which
 /// must never become a mention or a link with a misleading label.
 final class ChatBodies {
-  /// Discord's limit. Those of the other services are higher, and few messages come close.
+  /// Discord's limit for the message text. The other services allow more, and few messages come
+  /// close to it.
   private static final int MAX_TEXT_BYTES = 2_000;
 
-  /// A longer link is omitted, so that it leaves room for the text.
+  /// A longer link is omitted, to leave room for the text.
   private static final int MAX_LINK_BYTES = 1_000;
 
   private static final String DISCORD_MARKUP = "\\*_~`|<>[]#-@";

@@ -32,12 +32,13 @@ import org.jspecify.annotations.Nullable;
 
 /// Creates the jobs that deliver notifications.
 ///
-/// @param overflow whether it makes overflow jobs, which have one id per namespace
+/// @param overflow whether to create overflow jobs. All overflow jobs of a namespace use the same
+///   ID
 public record NoticeJobFactory(JobStore.Reader reader, NoticeOrigin origin, boolean overflow) {
   /// The label that links a notification job to the job that it reports on.
   public static final String LABEL = "notice_of";
 
-  /// The label with the namespace of the job that it reports on.
+  /// The label that holds the namespace of the job that the notification is about.
   private static final String NAMESPACE_LABEL = "notice_namespace";
 
   /// The label that selects all notification jobs, including digests.
@@ -52,7 +53,8 @@ public record NoticeJobFactory(JobStore.Reader reader, NoticeOrigin origin, bool
 
   private static final int MAX_JOBS_IN_DIGEST = 10;
 
-  /// Returns the job for one notification, or null if the job that it reports on no longer exists.
+  /// Returns the job for one notification, or null if the job that the notification is about no
+  /// longer exists.
   public Command.@Nullable CreateJob create(Notice notice, Instant now) {
     Job job = reader.job(notice.place().job());
     if (job == null) {
@@ -119,8 +121,9 @@ public record NoticeJobFactory(JobStore.Reader reader, NoticeOrigin origin, bool
     return new Command.CreateJob(spec, now, null, null);
   }
 
-  /// Gives the notifications about one job the same concurrency key. Otherwise a failure that is
-  /// being retried could arrive after the recovery and reopen the alert.
+  /// Gives the notifications about one job the same concurrency key. Otherwise a failure
+  /// notification that is being retried could arrive after the recovery notification and reopen the
+  /// alert.
   private static QueuePlacement inOrder(Notice notice, NamespaceName owner) {
     return new QueuePlacement(
         owner.isDefault() ? null : owner.qualify(""),

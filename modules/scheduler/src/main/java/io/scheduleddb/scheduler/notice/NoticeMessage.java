@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 /// @param event the name of the event, such as `failed`
 /// @param job the job that it reports on; null for a digest or a test
 /// @param text one or two sentences, which contain unescaped user text
-/// @param details all facts, as the body of a CloudEvent has them
+/// @param details all details of the event, in the form of the CloudEvent body
 /// @param link the related page of the dashboard, or null
-/// @param alert the effect in the formats that open alerts
+/// @param alert the alert to open, update or resolve, if the destination is an alerting service
 record NoticeMessage(
     String id,
     String event,

@@ -17,11 +17,13 @@ import org.jspecify.annotations.Nullable;
 
 /// Creates the message for an event, a digest or a test.
 record NoticeMessageFactory(NoticeOrigin origin) {
-  /// How long the alert of a recurring job outlasts its next execution. A failure is reported only
-  /// once, so the alert must stay open until the recovery, but not forever if the job is deleted.
+  /// How long the alert for a recurring job stays open after the job's next due time. A failure is
+  /// reported only once, so the alert must stay open until the recovery, but not forever if the job
+  /// is deleted.
   private static final Duration RECURRING_ALERT = Duration.ofDays(30);
 
-  /// The lifetime of an alert that no recovery resolves.
+  /// The lifetime of an alert for a one-time job or a digest, which no recovery notification
+  /// resolves.
   private static final Duration SINGLE_ALERT = Duration.ofDays(1);
 
   private static final Duration TEST_ALERT = Duration.ofMinutes(5);
@@ -99,7 +101,7 @@ record NoticeMessageFactory(NoticeOrigin origin) {
         first.jobName(), "digest", namespace, null, first.at(), text, details, link, alert);
   }
 
-  /// Creates a test message. It has an event name of its own, so that no program takes it for a
+  /// Creates a test message. It has an event name of its own, so that no program mistakes it for a
   /// real failure.
   NoticeMessage test(String id, NamespaceName namespace, TestEvent event, Instant now) {
     String text =

@@ -44,8 +44,9 @@ public record NoticeRules(NamespaceName namespace, List<JobNotices> levels, JobN
     if (rule == null || destination == null) {
       return null;
     }
-    // Release 1.0 compares the rules. That must not decide for a destination with options, because
-    // a team's PagerDuty rule can equal the cluster's and yet refer to the team's own secret.
+    // Release 1.0 treats a rule as the cluster's if it equals the cluster's rule. That test is
+    // wrong for a destination with options, because a team's PagerDuty rule can equal the cluster's
+    // rule and still refer to the team's own secret.
     boolean isOfCluster =
         destination.isPlain() ? rule.equals(select(cluster, failures)) : isInherited(failures);
     return isOfCluster ? destination.text() : namespace.qualify(destination.text());

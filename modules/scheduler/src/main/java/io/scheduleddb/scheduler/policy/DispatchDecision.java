@@ -12,8 +12,8 @@ public sealed interface DispatchDecision {
 
   /// Make the call through the catch-up queue, because it is late.
   ///
-  /// @param isPaced whether the catch-up rate applies. It does if an outage, a pause, a queue or a
-  ///   user's request made the entry late, but not if a burst did
+  /// @param isPaced whether the catch-up rate applies. True if the entry is late because of an
+  ///   outage, a pause, a queue or a user's request; false if it is late because of a burst
   record CatchUp(boolean isPaced) implements DispatchDecision {
     /// Creates a provisional decision. [DispatchRules] sets `isPaced` before returning it.
     CatchUp() {

@@ -48,8 +48,8 @@ public final class DispatchRules {
   }
 
   /// Starts a new epoch. Earlier leaders never saw a job that was created after `since`, so they
-  /// can't have called it. Its entries are therefore never uncertain, even if they were due before
-  /// this leader got the grant for their slot.
+  /// can't have made a call for it. The entries of such a job are therefore never uncertain, even
+  /// if they were due before this leader got the grant for their slot.
   public void lead(Instant since) {
     this.since = since;
     lost.clear();
@@ -73,7 +73,8 @@ public final class DispatchRules {
     withheld.remove(entry);
   }
 
-  /// Notes that this epoch makes calls from `now` on. All calls of earlier leaders started before.
+  /// Notes that this epoch makes calls from `now` on. All calls of earlier leaders started before
+  /// `now`.
   public void begin(Instant now) {
     this.begun = now;
   }
@@ -98,8 +99,8 @@ public final class DispatchRules {
   }
 
   /// Returns whether an occurrence is late for a reason other than a burst: it was already a
-  /// misfire when this epoch began making calls, it fell into a pause, or it is a backfill or
-  /// redelivery.
+  /// misfire when this epoch began making calls, it was due while its job was paused, or it is a
+  /// backfill or redelivery.
   private boolean isLeftBehind(SlotEntry entry, Job job) {
     return entry.at().isBefore(begun.minus(MisfireRules.GRACE))
         || entry.cause().origin().isRepair()
@@ -145,8 +146,9 @@ public final class DispatchRules {
         && entry.cause().origin() == Origin.TRIGGERED
         && decision instanceof DispatchDecision.Skip(_, var outcome, _, _)
         && outcome == Outcome.SKIPPED) {
-      // An earlier leader may have delivered this triggered occurrence before the job was resumed
-      // and produced the earlier occurrence that now overlaps it. Wait instead of skipping it.
+      // An earlier leader may already have delivered this triggered occurrence. The overlap can
+      // have arisen afterward, if the job was resumed and opened an occurrence with an earlier due
+      // time. So wait instead of skipping.
       return oneTimeOverlaps.applyTo(job)
           ? new DispatchDecision.Defer(OverlapRules.STILL_OPEN, null)
           : new DispatchDecision.Wait();
@@ -162,7 +164,7 @@ public final class DispatchRules {
   /// Returns whether an uncertain occurrence must end as unknown even though its job currently has
   /// no URL. The job may have had a URL when an earlier leader called it, and may get one again
   /// while the occurrence is queued. The log doesn't record that a queued occurrence was uncertain,
-  /// so it would then be called a second time.
+  /// so the receiver would then be called a second time.
   private static boolean mayBeCalledTwice(Job job) {
     Policies policies = job.spec().policies();
     return policies.delivery() == Guarantee.AT_MOST_ONCE
@@ -181,8 +183,8 @@ public final class DispatchRules {
     return UnknownZones.known(() -> dueTimes.exclusion(job.spec(), entry.due()));
   }
 
-  /// Returns when a possible earlier call for this entry has certainly timed out. Its concurrency
-  /// key must not pass to another occurrence before then.
+  /// Returns the time by which any earlier call for this entry must have timed out. The entry's
+  /// concurrency key must not pass to another occurrence before then.
   private Instant callIsOver(SlotEntry entry, Job job) {
     return lost.getOrDefault(entry, begun)
         .plus(job.spec().target().timeout())
@@ -240,7 +242,8 @@ public final class DispatchRules {
         : overlaps.evaluate(entry, job, now);
   }
 
-  /// Returns the open occurrences that end after the decision [DispatchDecision.Replace].
+  /// Returns the open occurrences that must end if the decision for `entry` is
+  /// [DispatchDecision.Replace].
   public List<SlotEntry> replacedBy(SlotEntry entry, Job job) {
     if (oneTimeOverlaps.applyTo(job)) {
       return oneTimeOverlaps.replacedBy(entry);

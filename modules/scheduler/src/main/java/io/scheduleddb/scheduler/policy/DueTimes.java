@@ -68,7 +68,7 @@ public final class DueTimes {
     return at.equals(ScheduleCalculator.next(spec, at.minusMillis(1)));
   }
 
-  /// Returns whether `at` is a first run that the user specified and the schedule doesn't match.
+  /// Returns whether `at` is a user-specified first run at a time that the schedule doesn't match.
   /// Rescheduling never moves such a run.
   public boolean isFirstRun(JobSpec spec, @Nullable Instant at) {
     return at != null
@@ -113,8 +113,8 @@ public final class DueTimes {
     return withCalendarCheck(index, job.spec(), new Command.Conditional(job.id(), same, move));
   }
 
-  /// Returns the first due instant after `after` that no other occurrence has taken, for a job that
-  /// is being rescheduled. A cancelled or triggered occurrence may have taken an instant.
+  /// Returns the next due instant for a job that is being rescheduled: the first one after `after`
+  /// that isn't already used by another occurrence, such as a cancelled or triggered one.
   public @Nullable Instant nextUntaken(Job job, Instant after, JobStore.Reader reader) {
     DueSource.Search search = source.search(job.spec(), after);
     Instant next = search.next(after);
@@ -178,9 +178,9 @@ public final class DueTimes {
     return passed;
   }
 
-  /// Returns the due instants from `first` up to `until`, at most [#MAX_AT_ONCE], and their
-  /// successor. It ignores `max_occurrences`, because occurrences that fall into a pause don't
-  /// count.
+  /// Returns the due instants from `first` up to `until`, at most [#MAX_AT_ONCE], and the due
+  /// instant that follows them. It ignores `max_occurrences`, because occurrences that are due
+  /// during a pause don't count.
   public Span span(JobSpec spec, Instant first, Instant until) {
     List<Instant> all = new ArrayList<>();
     DueSource.Search search = source.search(spec, until);
@@ -203,7 +203,8 @@ public final class DueTimes {
   ///   node doesn't know the job's time zone ([UnknownZones])
   public record Span(List<Instant> dues, @Nullable Instant next) {}
 
-  /// Returns the due instants up to `now` that a job hasn't reached because deliveries are behind.
+  /// Returns the due instants up to `now` that a job hasn't advanced to yet, because deliveries are
+  /// behind.
   public List<Instant> passed(Job job, Instant now) {
     Instant newest = job.nextDue();
     boolean behind = newest != null && !newest.isAfter(now);

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Applies the misfire policy to occurrences that are overdue after an outage or a pause.
 public record MisfireRules(DueTimes dueTimes) {
-  /// An occurrence that is later than this is a misfire. The value exceeds the duration of a
-  /// failover, so a failover only delays calls.
+  /// An occurrence that is overdue by more than this is a misfire. The value exceeds the duration
+  /// of a failover, so a failover only delays calls.
   public static final Duration GRACE = Duration.ofSeconds(10);
 
   public static final String LEFT_BEHIND = "left behind by an outage";
@@ -48,7 +48,7 @@ public record MisfireRules(DueTimes dueTimes) {
     return recurring ? recurring(entry, job, now) : once(job);
   }
 
-  /// Decides on the first occurrence that fell into a pause that has ended.
+  /// Decides, after a pause has ended, on the first occurrence that was due during the pause.
   ///
   /// @param misfire the policy that the user chose for the occurrences of this pause
   DispatchDecision afterPause(SlotEntry entry, Job job, Misfire misfire) {
@@ -134,8 +134,8 @@ public record MisfireRules(DueTimes dueTimes) {
     return max == 0 ? wanted : Math.clamp(max - job.occurrences() + 1, 0, wanted);
   }
 
-  /// Returns the due instants up to `now` that a job hasn't reached because deliveries are behind,
-  /// as many as fit into one log entry.
+  /// Returns the due instants up to `now` that a job hasn't advanced to yet, because deliveries are
+  /// behind. Returns only as many as fit into one log entry.
   public List<Instant> passed(Job job, Instant now) {
     Overdue overdue = overdue(job, now);
     Instant newest = Objects.requireNonNullElse(job.nextDue(), now);
@@ -146,7 +146,8 @@ public record MisfireRules(DueTimes dueTimes) {
             .toList();
   }
 
-  /// Returns how many occurrences the policy drops, given that `paused` of them fell into a pause.
+  /// Returns how many occurrences the policy drops, given that `paused` of them were due during a
+  /// pause.
   private static int dropped(Misfire misfire, int paused) {
     return switch (misfire) {
       case SKIP -> paused;

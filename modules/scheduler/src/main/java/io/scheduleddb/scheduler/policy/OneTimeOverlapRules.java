@@ -15,9 +15,10 @@ import java.util.List;
 /// Applies the overlap policies `queue` and `replace` to one-time jobs.
 ///
 /// A one-time job has several open executions when it is replaced, triggered or redelivered before
-/// an execution has ended. The rules for recurring jobs don't fit: they drop executions because
-/// another one will follow, and they assume that a later scheduled time means a newer execution. A
-/// replacement can have any timestamp, and it may be the job's last chance to run.
+/// an execution has ended. The rules for recurring jobs don't fit: they drop executions on the
+/// assumption that another one will follow, and they assume that a later scheduled time means a
+/// newer execution. A replacement can have any timestamp, and it may be the job's last chance to
+/// run.
 ///
 /// Any number of executions of a one-time job can therefore wait. They are parked in the replicated
 /// state (`OneTimeOverlapTransitions`), where neither a failover nor a misfire policy can drop
@@ -103,8 +104,8 @@ public record OneTimeOverlapRules(JobStore.Reader reader, JobLocks jobLocks, App
 
   /// Postpones a call while another call of the job is in flight. This covers the attempts that
   /// [#evaluate] lets through or never sees: retries, redeliveries, and attempts that waited in a
-  /// queue. A call whose delegate was lost still counts as in flight, and its repetition doesn't
-  /// wait.
+  /// queue. A call whose delegate was lost still counts as in flight, but the attempt that repeats
+  /// that call doesn't wait for it.
   DispatchDecision withoutOverlap(
       DispatchDecision decision, SlotEntry entry, Job job, Instant now) {
     boolean calls =

@@ -19,8 +19,9 @@ import java.time.Instant;
 ///
 /// # Backfills and redeliveries
 ///
-/// Unless overlap is allowed, these wait for every due occurrence of their job, and run oldest
-/// first. Scheduled occurrences ignore them, so a backfill never causes one to be skipped.
+/// Unless overlap is allowed, backfills and redeliveries wait for every due occurrence of their
+/// job, and run oldest first. Scheduled occurrences ignore them, so a backfill never causes a
+/// scheduled occurrence to be skipped.
 ///
 /// # Long-running retries
 ///
@@ -32,10 +33,10 @@ import java.time.Instant;
 ///
 /// After an outage, many occurrences are due at once. Under `fire_all`, each waits for the previous
 /// one instead of being skipped, queued or replaced. Which occurrences count as backlog depends on
-/// the overlap policy. Under `replace`, only misfires do, so that a call that hangs across a
-/// failover is still replaced. Under the other overlap policies, any occurrence does that the
-/// scheduler evaluates more than a second late. Occurrences that fell into a pause wait in the same
-/// way.
+/// the overlap policy. Under `replace`, only misfires count, so a call that hangs across a failover
+/// is still replaced. Under the other overlap policies, an occurrence counts as backlog if the
+/// scheduler evaluates it more than a second late. Occurrences that were due during a pause wait in
+/// the same way.
 public final class OverlapRules {
   public static final String STILL_OPEN = "an earlier occurrence was still open";
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Schedules the retries of recurring jobs under a long-running policy
 /// ([RetryPolicy#isLongRunning]). Retries can continue for hours or days, but are timed to end
-/// before the next occurrence starts, so that it isn't skipped.
+/// before the next occurrence starts, so that the next occurrence isn't skipped.
 ///
 /// The policy is recognized by its field values, so it needs no new log format. A leader of an
 /// older release treats it as an ordinary policy.
@@ -53,8 +53,8 @@ record RecurringRetryRules(Backoff backoff, FollowingOccurrences followers) {
     return new Next(backoff.next(RetryPolicy.DEFAULT, made, result), null);
   }
 
-  /// Returns `at`, or an earlier time, so that the attempt times out before the next occurrence
-  /// starts. Returns null if there is no such time.
+  /// Returns a start time that lets the attempt time out before the next occurrence starts: `at` if
+  /// possible, and otherwise an earlier time. Returns null if there is no such time.
   private @Nullable Instant before(
       Instant following, Instant at, JobSpec spec, Attempt.Result result) {
     Instant now = result.endedAt();

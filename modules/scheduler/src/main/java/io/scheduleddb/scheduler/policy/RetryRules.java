@@ -74,7 +74,8 @@ public final class RetryRules {
 
   private boolean sendsAccessToken(JobSpec spec) {
     String queue = spec.placement().queue();
-    // The spec of a call in flight lacks the headers, which can override the queue's credentials.
+    // Read the job from the store, because the spec of a call in flight omits the headers, and a
+    // header can override the queue's credentials.
     Job job = queue == null ? null : store.job(spec.id());
     return queue == null || job == null
         ? spec.target().proof().oauth() != null

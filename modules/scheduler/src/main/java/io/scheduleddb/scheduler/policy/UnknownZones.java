@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
 /// Handles jobs whose time zone is missing from this node's data, after a downgrade or because the
 /// node is the last to be upgraded.
 ///
-/// The job's pending due time is known, because another node computed it, but the following one
-/// can't be computed. The occurrence therefore runs normally, and the command that advances the job
-/// sets the next due time to the current one. The state machine recognizes this marker, and the job
-/// is said to *stay*. The job is then paused with a reason, and a user resumes it once the leader
-/// knows the zone. Other jobs aren't affected.
+/// The job's pending due time is known, because another node computed it, but this node can't
+/// compute the due time after it. The occurrence therefore runs normally, and the command that
+/// advances the job sets the next due time to the current one. The state machine recognizes this
+/// marker, and the job is said to *stay*. The job is then paused with a reason, and a user resumes
+/// it once the leader knows the zone. Other jobs aren't affected.
 public final class UnknownZones {
   private UnknownZones() {}
 

@@ -18,7 +18,7 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The dispatcher's source of due instants, which never does much work on its thread.
+/// Finds due instants for the dispatcher without ever doing much work on the dispatcher's thread.
 ///
 /// A search runs inline within an [InlineBudget]. Beyond that it throws [SearchDeferredException].
 /// The caller, which must not have changed anything yet, passes the exception to [#defer] and sets
@@ -26,10 +26,10 @@ import org.jspecify.annotations.Nullable;
 /// its decision, now with the result available. Results accumulate per job until all its callers
 /// have called [#release], so each repetition gets further than the previous one.
 ///
-/// Only the time at which a result is available depends on the budget, never the result.
+/// The budget affects only when a result is available, never its value.
 public final class DeferredSearches implements DueSource {
-  /// Extra time that a background search covers beyond the present, so that its result is still
-  /// sufficient when the dispatcher gets to it.
+  /// How far beyond the current time a background search looks, so that its result still reaches
+  /// the current time when the dispatcher uses it.
   private static final Duration MARGIN = Duration.ofSeconds(1);
 
   private final JobStore.Reader reader;
@@ -54,7 +54,7 @@ public final class DeferredSearches implements DueSource {
     this.direct = new DirectSearches(calendars);
   }
 
-  /// Sets where deferred searches run, before the first one.
+  /// Sets the executor for deferred searches. Call this before the first search is deferred.
   public void runOn(SearchExecutor executor) {
     lanes.runOn(executor);
   }

@@ -8,7 +8,7 @@ import io.scheduleddb.scheduler.coordination.CalendarCache;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// Searches on the calling thread, charging its `WorkMeter`. Thread-safe.
+/// Searches on the calling thread, and charges the work to that thread's `WorkMeter`. Thread-safe.
 public record DirectSearches(CalendarCache calendars) implements DueSource {
   @Override
   public Search search(JobSpec spec, @Nullable Instant until) {
@@ -38,7 +38,8 @@ public record DirectSearches(CalendarCache calendars) implements DueSource {
     return own != null && ExcludedTimes.of(own).end(at) != null ? "the job's own exclude" : null;
   }
 
-  /// Returns the zone of a job. An exact interval has none, but its `exclude` may name one.
+  /// Returns the time zone of a job. An exact interval has no zone, but the job's `exclude` may
+  /// specify one.
   private static String zone(JobSpec spec) {
     String zone = spec.schedule().zone();
     Exclusions own = spec.exclude().own();

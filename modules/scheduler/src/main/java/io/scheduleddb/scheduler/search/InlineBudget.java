@@ -39,7 +39,8 @@ final class InlineBudget {
     }
   }
 
-  /// Returns a meter for one search, which throws [SearchDeferredException] when the budget ends.
+  /// Returns a meter for one search, which throws [SearchDeferredException] when the budget is used
+  /// up.
   WorkMeter meter(JobId job, Supplier<Query> query) {
     WorkMeter outer = WorkMeter.current();
     return new WorkMeter() {

@@ -32,7 +32,8 @@ final class SearchLanes {
       this.namespace = namespace;
     }
 
-    /// Returns the work for the background. Called on the dispatcher's thread when it starts.
+    /// Returns the work to run in the background. Called on the dispatcher's thread when the task
+    /// starts.
     abstract Supplier<@Nullable SearchResults> start();
 
     /// Receives the outcome on the dispatcher's thread; null if the job no longer exists.
@@ -52,7 +53,7 @@ final class SearchLanes {
     }
   }
 
-  /// Drops a task that hasn't started, or aborts it at its next step.
+  /// Cancels a task. A queued task is dropped, and a running task is aborted at its next step.
   void cancel(Task task) {
     SequencedSet<Task> lane = lanes.get(task.namespace);
     if (lane != null && lane.contains(task) && !task.cancelled) {

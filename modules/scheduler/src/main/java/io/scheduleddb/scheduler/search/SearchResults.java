@@ -18,13 +18,13 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// The results of background searches for one job. Valid until its schedule or one of its calendars
-/// changes. Immutable once [#of] has returned it.
+/// The results of background searches for one job. They are valid until the job's schedule or one
+/// of its calendars changes. Immutable once [#of] has returned it.
 final class SearchResults {
   /// The maximum length of a series, which is the most that one decision of the dispatcher needs.
   private static final int MAX_SERIES = 1_000;
 
-  /// Earlier results beyond this number aren't carried over to the next search.
+  /// If there are more earlier results than this, none are carried over to the next search.
   private static final int MAX_KEPT = 2 * MAX_SERIES;
 
   private final Inputs inputs;
@@ -36,8 +36,8 @@ final class SearchResults {
   /// A known result, which may be "none".
   record SearchValue<T>(@Nullable T value) {}
 
-  /// The parts of a job that determine its due instants. Its own exclusions can be large, so only
-  /// their digest is kept.
+  /// The parts of a job that determine its due instants. The job's own exclusions can be large, so
+  /// only their digest is kept.
   private record Inputs(Schedule schedule, Bounds bounds, List<String> calendars, String own) {
     static Inputs of(JobSpec spec) {
       Exclusions own = spec.exclude().own();

@@ -65,8 +65,8 @@ public record CommandClient(Replicator replicator, JobStore.Reader reader) {
         : new Command.Conditional(id, expected, command);
   }
 
-  /// Submits a command without waiting; a refusal fails the future. It must be a client command,
-  /// because followers forward no others to the leader.
+  /// Submits a command without waiting; a refusal fails the future. The command must be a client
+  /// command, because followers forward only those to the leader.
   CompletableFuture<Reply> propose(Command command) {
     Invariant.check(command.isFromClient(), "not a client command", command);
     return PinnedCommands.submit(replicator, audited(command)).thenApply(CommandClient::accepted);
