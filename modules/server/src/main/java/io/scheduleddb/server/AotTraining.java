@@ -43,8 +43,8 @@ public final class AotTraining {
 
   private AotTraining() {}
 
-  /// Skips the first two arguments, the launcher's `-m` and [Main], which follow the name of this
-  /// class on the command line.
+  /// Starts a node and runs the commands. The first two arguments are skipped: they are the
+  /// launcher's `-m` and [Main], which follow the name of this class on the command line.
   public static void main(String[] arguments) {
     Main.main(Arrays.copyOfRange(arguments, 2, arguments.length));
     String port = System.getenv().getOrDefault("HTTP_PORT", "8080");

@@ -10,7 +10,7 @@ import java.util.concurrent.Semaphore;
 /// a CPU.
 final class BackgroundSearches implements SearchExecutor {
   /// A search that has read more calendar data than this needs a permit. That bounds memory use,
-  /// because a search holds its data even after the cache has evicted it.
+  /// because a search holds its data even after the cache has evicted that data.
   private static final long LARGE_BYTES = 1 << 20;
 
   private static final int MAX_LARGE_SEARCHES = 2;

@@ -202,7 +202,8 @@ public final class Main {
   private static void run(List<String> arguments) {
     ProcessHalt failStop = new ProcessHalt();
     try {
-      // These come first, because reading the other settings already uses them.
+      // These come first, because reading the other settings needs the time zone data and the CA
+      // certificates.
       ZoneDataChoice zoneData = ZoneDataChoice.of(arguments, System.getenv());
       zoneData.install();
       SystemTrust trust = SystemTrust.install(System.getenv());
@@ -244,7 +245,8 @@ public final class Main {
     Security.setProperty("networkaddress.cache.negative.ttl", "0");
   }
 
-  /// Logs an uncaught exception. A JVM error ends the process, because its state is unreliable.
+  /// Logs an uncaught exception. A `VirtualMachineError` ends the process, because the JVM's state
+  /// is no longer reliable.
   private static void uncaught(Thread thread, Throwable failure, ProcessHalt failStop, Logger log) {
     if (failure instanceof VirtualMachineError) {
       failStop.fail("thread " + thread.getName() + " failed", failure);

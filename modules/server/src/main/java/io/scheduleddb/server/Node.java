@@ -161,8 +161,8 @@ final class Node implements AutoCloseable {
     node.watch.start();
     node.zoneWatch.start();
     if (!node.replica.verified()) {
-      // The scan stops the node if it finds damage. Until it has finished, each row is verified
-      // when it is read.
+      // The scan stops the node if it finds damage. Until the scan has finished, each row is
+      // verified when it is read.
       var _ = node.verifier.verifyInBackground();
     }
     return node;
@@ -339,7 +339,8 @@ final class Node implements AutoCloseable {
     }
   }
 
-  /// Logs the removal once, although the log and the cluster service both detect it.
+  /// Logs this node's removal only once, although both the replicated log and the cluster service
+  /// detect it.
   private void logRemoval() {
     if (removalLogged.compareAndSet(false, true)) {
       Event.of("removed").warn("this node was removed from the cluster");

@@ -120,8 +120,8 @@ public final class Explainer {
   }
 
   /// Returns the last due instant between the job's creation and `at`, or null. Schedules can only
-  /// be searched forward, so this doubles a window before `at` until it contains a due instant, and
-  /// then bisects it.
+  /// be searched forward, so this method doubles the length of a window that ends at `at` until the
+  /// window contains a due instant, and then bisects the window.
   private @Nullable Instant before(Job job, Instant at) {
     Instant first = job.createdAt().minusMillis(1);
     Instant after = dueTimes.next(job.spec(), at);

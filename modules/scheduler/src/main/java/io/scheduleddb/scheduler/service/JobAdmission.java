@@ -25,7 +25,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Validates a client's draft and completes it into a job. Errors name the offending field.
+/// Validates a client's draft and fills in the missing values to create a job. Errors name the
+/// offending field.
 public final class JobAdmission {
   /// The number of gaps between occurrences that a jitter is checked against.
   private static final int GAPS = 100;
@@ -181,8 +182,8 @@ public final class JobAdmission {
     }
   }
 
-  /// Rejects recurring-only fields on a one-time job, unless they have no effect: bounds that
-  /// include its instant, and empty exclusions.
+  /// Rejects recurring-only fields on a one-time job. Values that have no effect are allowed, such
+  /// as bounds that include the job's scheduled time, and empty exclusions.
   private static void checkOnce(JobDraft draft, Instant due) {
     Instant start = draft.get(JobSchema.START_DATE);
     if (start != null && start.isAfter(due)) {

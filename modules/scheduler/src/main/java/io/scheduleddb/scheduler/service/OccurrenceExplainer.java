@@ -40,8 +40,8 @@ public final class OccurrenceExplainer {
     this.queueExplainer = new QueueExplainer(reader.queues());
   }
 
-  /// Explains an occurrence that has an outcome. An occurrence that was cancelled can have one
-  /// before it is due.
+  /// Explains an occurrence that has an outcome. A cancelled occurrence can have an outcome before
+  /// it is due.
   Verdict settled(
       Job job, Execution execution, Outcome outcome, Instant now, List<Reason> reasons) {
     queueExplainer.addPastWait(job, execution, reasons);
@@ -263,8 +263,8 @@ public final class OccurrenceExplainer {
     return Reason.of(Code.RECKONED_OTHERWISE, text).with("next_due", next);
   }
 
-  /// Returns the reason why a paused or finished job doesn't run at `at`, or null if its status
-  /// doesn't prevent that.
+  /// Returns the reason why a paused or finished job doesn't run at `at`, or null if the job's
+  /// status allows it to run then.
   private static @Nullable Reason stopped(Job job, Instant at) {
     Instant since = job.updatedAt();
     if (job.status() == JobStatus.PAUSED && job.nextDue() != null && !at.isBefore(job.nextDue())) {

@@ -50,12 +50,12 @@ record PageBuilder<T, K>(Function<T, K> key, Function<List<K>, PartialPage<T, K>
   }
 
   /// Iterates over `found`, and then reads the items in `left` as they are needed. A slow client
-  /// may take minutes to receive a page, which must not stay in memory for that long.
+  /// may take minutes to receive a page, and the whole page must not stay in memory for that long.
   Iterator<T> items(List<T> found, List<K> left) {
     return new Parts(new ArrayDeque<>(found), left);
   }
 
-  /// An iterator that drops its reference to each item when it returns it.
+  /// An iterator that keeps no reference to an item after returning it.
   private final class Parts implements Iterator<T> {
     private final Queue<T> found;
     private List<K> left;

@@ -36,8 +36,8 @@ record PauseSettler(CommandClient commandClient, DueTimes dueTimes) {
             + "\" has too many missed executions to record in one request; retry to continue");
   }
 
-  /// Returns the next command, or null if the job isn't paused at a past instant or its following
-  /// instants can't be computed.
+  /// Returns the next command. Returns null if the job isn't paused, if its next due time is after
+  /// `until`, or if no later due time can be computed.
   private Command.@Nullable PassPause part(@Nullable Job job, Instant until) {
     Instant first = job == null || job.status() != JobStatus.PAUSED ? null : job.nextDue();
     if (job == null || first == null || first.isAfter(until)) {

@@ -8,7 +8,8 @@ import io.scheduleddb.api.store.JobStore;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// Derives a job's retry state from its slot entries, so that it needs no storage of its own.
+/// Derives a job's retry state from its slot entries, so the state doesn't have to be stored
+/// separately.
 final class PendingRetries {
   private PendingRetries() {}
 
@@ -23,7 +24,7 @@ final class PendingRetries {
   }
 
   /// Returns when the backoff of a retry ends. The start time of a queued or parked entry is only a
-  /// placeholder, so its time comes from its queue ticket.
+  /// placeholder, so for such an entry the time is read from its queue ticket.
   private static Instant backoffEnd(Job job, SlotEntry entry, JobStore.Reader reader) {
     if (!entry.isInLine() && !entry.isParked()) {
       return entry.at();

@@ -11,8 +11,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/// Briefly caches that a namespace has reached a limit, so that further requests are rejected
-/// without a log entry and don't slow down other namespaces.
+/// Briefly remembers that a namespace has reached a limit. Further requests are then rejected
+/// without a log entry, so they don't slow down other namespaces.
 final class RecentRefusals {
   /// The longest time for which a refusal is cached. It is short, because capacity may become
   /// available earlier than the refusal's `Retry-After` predicts.

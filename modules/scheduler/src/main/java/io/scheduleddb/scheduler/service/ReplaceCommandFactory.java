@@ -114,8 +114,8 @@ record ReplaceCommandFactory(JobAdmission admission, DueTimes dueTimes) {
         : admission.firstDue(spec, from);
   }
 
-  /// Counts the occurrences that have started or will be caught up, excluding the pending one and
-  /// those that are missed.
+  /// Counts the occurrences that have started, plus the overdue ones that will still be delivered.
+  /// The pending occurrence and missed occurrences aren't counted.
   private static long started(Job job, MisfireRules.Overdue overdue, Instant now) {
     Instant next = job.nextDue();
     boolean pending = next != null && (next.isAfter(now) || job.spec().schedule().recurring());

@@ -211,8 +211,8 @@ public final class ReplicatedJobService implements JobService {
             refusal.problem().kind() == Problem.Kind.NOT_FOUND
                 && stored != null
                 && reader.job(stored.number()) == null;
-        // If the job was deleted in the meantime, retry, which creates it. Don't if the caller's
-        // precondition requires the deleted job.
+        // If the job was deleted in the meantime, retry, which creates it. Don't retry if the
+        // caller's precondition requires the job that was deleted.
         if (!deleted || expected instanceof Precondition.SameJob) {
           throw refusal;
         }
@@ -268,7 +268,7 @@ public final class ReplicatedJobService implements JobService {
     return (Reply.Placed) commandClient.submit(id, expected.pinnedTo(job), trigger);
   }
 
-  /// Returns the first millisecond at or after `at` that isn't a time of the schedule.
+  /// Returns the first millisecond at or after `at` that the schedule doesn't match.
   private Instant firstUnscheduled(JobSpec spec, Instant at) {
     Instant free = at;
     while (dueTimes.matchesSchedule(spec, free)) {
@@ -327,8 +327,8 @@ public final class ReplicatedJobService implements JobService {
         .page(reader.executions(job, before, limit + 1, PageBuilder.FIRST_READ_BYTES), limit);
   }
 
-  /// Reads the executions at the given instants, which are sorted newest first. Ignores executions
-  /// that were recorded between those instants after the page was listed.
+  /// Reads the executions at the given instants, which are sorted newest first. If further
+  /// executions in the same time range were recorded after the page was listed, they are ignored.
   private PartialPage<Execution, Instant> executions(long job, List<Instant> times) {
     Instant end = times.getFirst().plusMillis(1);
     List<Execution> found =

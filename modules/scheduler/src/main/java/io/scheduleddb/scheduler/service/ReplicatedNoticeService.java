@@ -101,7 +101,8 @@ public record ReplicatedNoticeService(
         place.destination(), owner, owner.equals(rules.namespace()) ? signingSecret : null);
   }
 
-  /// Teams don't see the cluster's destination, which the response or the error may name.
+  /// Removes the response excerpt and the error message. They may reveal the cluster's destination,
+  /// which teams must not see.
   private static Attempt.Result withoutText(Attempt.Result result) {
     return new Attempt.Result(
         result.startedAt(),

@@ -65,8 +65,7 @@ public record ReplicatedSecretService(
         throw e;
       }
       // Until all nodes are upgraded, the only way to store the value again is a rotation, which
-      // would drop the older values that are still valid. If there are any, leave the secret
-      // unchanged.
+      // drops the older values. If any of those are still valid, leave the secret unchanged.
       return previous.isEmpty()
           ? submit(new Command.PutSecret(name, sealed, now))
           : new Reply.SecretStored(stored, false);

@@ -145,8 +145,8 @@ record ScheduleParser(JobDraft draft, Instant now) {
     };
   }
 
-  /// Parses a rule. It starts at its `DTSTART` or `anchor`, at `start_date` or now, in that order
-  /// of preference.
+  /// Parses a recurrence rule. It starts at its `DTSTART` or at `anchor`. If neither is set, it
+  /// starts at `start_date`, or else now.
   private Schedule recurrence(String rule) {
     try {
       RecurrenceRuleText text = RecurrenceRuleText.read(rule);

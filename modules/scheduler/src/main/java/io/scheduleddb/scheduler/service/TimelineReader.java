@@ -24,8 +24,8 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.stream.LongStream;
 
-/// Counts future occurrences. The next occurrence of each job is read from the slots. Later ones
-/// are computed, once for all jobs that share a schedule.
+/// Counts future occurrences. The next occurrence of each job is read from the slots. Later
+/// occurrences are computed, and jobs that share a schedule share the result.
 final class TimelineReader {
   private static final JobFilter RECURRING =
       new JobFilter(Set.of(JobStatus.PENDING, JobStatus.IN_PROGRESS), true, Map.of());

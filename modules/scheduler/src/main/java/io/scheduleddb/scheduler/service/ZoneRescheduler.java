@@ -66,8 +66,8 @@ public record ZoneRescheduler(CommandClient commandClient, DueTimes dueTimes, In
     return new ZoneImpact(found, reached, more);
   }
 
-  /// Returns how this node's time zone data affects a job. Returns null if it gives the same next
-  /// occurrence, or if that occurrence is already due.
+  /// Returns how this node's time zone data affects a job. Returns null if the job's next
+  /// occurrence is the same under this data, or is already due.
   private @Nullable Affected affected(ZonedJob zoned, Instant now) {
     Job job = zoned.job();
     try {

@@ -44,7 +44,8 @@ final class CallMessages {
 
   /// The leader's response.
   ///
-  /// @param lease how long calls may be started, in nanoseconds from when the request was sent
+  /// @param lease how long calls may be started, in nanoseconds from when the delegate sent its
+  ///   request
   /// @param time the leader's current time
   /// @param orders the calls to make
   /// @param aborted the numbers of the calls to abort

@@ -29,8 +29,8 @@ final class CallPool {
   /// How long a call waits for a delegate before the leader makes it.
   private static final long MAX_WAIT_NANOS = 250_000_000;
 
-  /// A delegate may always take this many of the waiting calls in one response, even if an even
-  /// split among all delegates would give it fewer.
+  /// A delegate with enough capacity may take this many of the waiting calls in one response, even
+  /// if an even split among all delegates would give it fewer.
   private static final int MIN_SHARE = 8;
 
   /// The maximum payload size of one response, unless a single call is larger.
@@ -44,7 +44,8 @@ final class CallPool {
   private long epoch = CallExchange.NOBODY;
   private boolean stopping;
 
-  /// Until when delegates may start the calls that they got before this node lost the leadership.
+  /// The time until which delegates may still start the calls that they received before this node
+  /// lost the leadership.
   private long startingUntil;
 
   private long numbers;
@@ -95,8 +96,8 @@ final class CallPool {
   }
 
   /// Offers a call to the delegates. Returns null if no delegate has capacity for it, or if the
-  /// leader isn't busy enough to delegate: fewer than `busy` calls are waiting here or in flight at
-  /// delegates.
+  /// leader isn't busy enough to delegate. The leader is busy enough when at least `busy` calls are
+  /// waiting here or in flight at delegates.
   synchronized @Nullable SharedCall offer(Delivery delivery, Caller caller, int busy) {
     if (epoch == CallExchange.NOBODY || stopping || delivery.others().isEmpty()) {
       return null;
@@ -172,8 +173,8 @@ final class CallPool {
     return response;
   }
 
-  /// Returns whether a waiting call can go to this delegate now. An empty response would only make
-  /// it poll again immediately.
+  /// Returns whether a waiting call can go to this delegate now. If not, the leader should hold the
+  /// request, because an empty response would only make the delegate poll again immediately.
   private boolean hasCallFor(DelegateNode delegate, long now) {
     return !waiting.isEmpty()
         && !stopping
@@ -193,8 +194,8 @@ final class CallPool {
     }
   }
 
-  /// Takes back the calls that were assigned to a delegate but aren't in its list. The response
-  /// that contained them was lost.
+  /// Takes back the calls that were assigned to a delegate but aren't in `kept`, the list of calls
+  /// that it has received. The response that contained those calls was lost.
   private static void withdrawMissingCalls(DelegateNode delegate, Set<Long> kept, FollowUps next) {
     dismiss(delegate, next);
     List<SharedCall> missing =
@@ -226,7 +227,8 @@ final class CallPool {
   }
 
   private byte[] message(DelegateNode delegate, FollowUps next) {
-    // Read the lease before checking the calls' fences, so that it can't be from a later epoch.
+    // Read the lease before checking the calls' fences, so that the lease can't be from a later
+    // epoch than the calls.
     long lease = stopping ? 0 : exchange.confirmedFor();
     long now = exchange.nanos();
     List<Order> orders = lease > 0 ? orders(delegate, now, next) : List.of();

@@ -80,7 +80,8 @@ public final class CallSharing {
     pool.end();
   }
 
-  /// Stops starting calls for the leader, and stops delegates from starting this node's calls.
+  /// Stops delegation in both directions: this node starts no more calls for the leader, and
+  /// delegates start no more calls for this node.
   public void stop() {
     pool.stop();
     runner.stop();

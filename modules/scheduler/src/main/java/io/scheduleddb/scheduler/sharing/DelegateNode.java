@@ -82,7 +82,7 @@ final class DelegateNode {
     return !calls.isEmpty() && now - leased < 0;
   }
 
-  /// Returns until when the delegate may start one of its calls, or 0 if it has none.
+  /// Returns the time until which the delegate may start one of its calls, or 0 if it has none.
   long startsUntil() {
     return calls.isEmpty() ? 0 : leased;
   }

@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 final class DelegateNodes {
   private final Map<String, DelegateNode> asking = new HashMap<>();
 
-  /// The delegates whose node has since sent a request from another process.
+  /// The delegates that were superseded, because another process of the same node has sent a
+  /// request since.
   private final List<DelegateNode> replaced = new ArrayList<>();
 
   private long sessions;

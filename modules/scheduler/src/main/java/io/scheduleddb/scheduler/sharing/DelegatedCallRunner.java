@@ -32,13 +32,13 @@ import org.jspecify.annotations.Nullable;
 /// gets an immediate response, carries the results collected since the last one. Results therefore
 /// travel in batches that grow with the load.
 final class DelegatedCallRunner {
-  /// The timeout of a long poll, which is longer than the leader holds one.
+  /// The timeout of a long poll, which exceeds the longest time for which the leader holds a poll.
   private static final Duration LONG_POLL_TIMEOUT = Duration.ofSeconds(15);
 
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(2);
 
-  /// The delays before the next request, in nanoseconds: when the leader gave no lease, after a
-  /// failure, and when the two nodes are incompatible.
+  /// The delays before the next request, in nanoseconds, for three cases: the leader gave no lease,
+  /// a request failed, or the two nodes are incompatible.
   private static final long NO_LEASE_DELAY = 20_000_000;
 
   private static final long FAILURE_DELAY = 250_000_000;
@@ -55,7 +55,8 @@ final class DelegatedCallRunner {
   private final Map<Long, DelegatedCall> calls = new HashMap<>();
   private List<DelegatedCall> unstarted = new ArrayList<>();
 
-  /// The results in the request that is in flight, and those that haven't been sent yet.
+  /// `reporting` holds the results in the request that is in flight, and `unreported` holds the
+  /// results that haven't been sent yet.
   private final List<Report> reporting = new ArrayList<>();
 
   private final List<Report> unreported = new ArrayList<>();
@@ -182,7 +183,7 @@ final class DelegatedCallRunner {
     unreported.clear();
   }
 
-  /// Starts a new round, in which outstanding responses are ignored.
+  /// Starts a new round. Responses to the requests of earlier rounds are ignored from now on.
   private void endRound() {
     round++;
     mustListCalls = true;
@@ -299,7 +300,7 @@ final class DelegatedCallRunner {
     return response.aborted().stream().map(calls::get).filter(Objects::nonNull).toList();
   }
 
-  /// Removes and returns the calls that wait for a lease, if the lease is valid.
+  /// If the lease is valid, removes and returns the calls that were waiting for it.
   private List<DelegatedCall> startable() {
     long now = exchange.nanos();
     if (unstarted.isEmpty() || now < mayStartUntil) {

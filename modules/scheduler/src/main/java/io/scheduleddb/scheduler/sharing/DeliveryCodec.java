@@ -40,7 +40,7 @@ final class DeliveryCodec {
     }
   }
 
-  /// Reads the current field of `in`. Skips it and returns null if it isn't a call.
+  /// Reads the current field of `in`. If the field isn't a call, skips it and returns null.
   static @Nullable Delivery read(ProtoReader in, SecretCipher cipher) {
     return switch (in.field()) {
       case OPEN -> in.message(DeliveryCodec::read);

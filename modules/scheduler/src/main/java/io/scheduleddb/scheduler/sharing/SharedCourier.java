@@ -37,7 +37,7 @@ final class SharedCourier implements Courier {
     call.here().begun(make(call.delivery(), call.caller()));
   }
 
-  /// Counts down the local calls as they end.
+  /// Decrements the number of local calls when a call ends.
   private final class Counted implements Caller {
     private final Caller caller;
 

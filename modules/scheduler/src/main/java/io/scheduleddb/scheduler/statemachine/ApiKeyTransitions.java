@@ -53,12 +53,13 @@ public final class ApiKeyTransitions {
     return new Reply.Deleted();
   }
 
-  /// Removes a deleted namespace from the keys that list it among others, so that they don't open a
-  /// new namespace of the same name. A key that is left without a namespace to belong to is
-  /// deleted.
+  /// Removes a deleted namespace from every key that is bound to several namespaces, so that those
+  /// keys don't grant access to a new namespace with the same name. A key is deleted if the
+  /// namespace that would now own it doesn't exist.
   static void withdraw(NamespaceName deleted, ApplyContext context) {
     ApiKeyStore.Writer keys = context.writer().apiKeys();
-    // The number of keys per namespace is limited, and those for several belong to the default one.
+    // Keys that are bound to several namespaces belong to the default namespace. Reading all of its
+    // keys is safe, because the number of keys per namespace is limited.
     for (ApiKey key : keys.keys(NamespaceName.DEFAULT, "", Integer.MAX_VALUE)) {
       SortedSet<String> remaining = new TreeSet<>(key.binding().namespaces());
       if (remaining.remove(deleted.value())) {
@@ -72,7 +73,7 @@ public final class ApiKeyTransitions {
     }
   }
 
-  /// Records the use of a key. Nodes report uses independently, so a later one may already be
+  /// Records the use of a key. Nodes report uses independently, so a later use may already be
   /// stored.
   static Reply use(Command.NoteKeyUse use, ApplyContext context) {
     ApiKey key = context.writer().apiKeys().key(use.id());

@@ -31,8 +31,9 @@ record ApplyContext(
     ReleasedCapacity freed,
     RecentDeliveries deliveries) {
 
-  /// The dispatcher isn't notified of entries in slots that start later than this. It opens a slot
-  /// two seconds before its start, and a leader never applies the log minutes late.
+  /// The dispatcher isn't notified of an entry whose slot starts more than this far in the future.
+  /// That is safe because the dispatcher opens a slot only two seconds before the slot starts, and
+  /// a leader is never minutes behind in applying the log.
   private static final Duration NEAR = Duration.ofMinutes(10);
 
   LogPosition position() {
@@ -120,10 +121,10 @@ record ApplyContext(
     }
   }
 
-  /// Records the outcome of a scheduled occurrence that never had an entry, unless it already has
-  /// one. If the occurrence has an entry after all, nothing is recorded, because that entry will
-  /// record the outcome. This happens when an occurrence was cancelled before it was due and is now
-  /// being redelivered.
+  /// Records the outcome of a scheduled occurrence that is expected to have no entry. An existing
+  /// outcome is kept. If the occurrence does have an entry, nothing is recorded, because that entry
+  /// will record the outcome. This happens when an occurrence was cancelled before it was due and
+  /// is now being redelivered.
   void settle(long job, Instant due, Outcome outcome, @Nullable String reason) {
     boolean open = isSince(17) && writer.entry(job, due) != null;
     if (!open && writer.record(job, due, outcome, now(), reason)) {

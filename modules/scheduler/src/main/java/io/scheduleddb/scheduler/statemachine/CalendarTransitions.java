@@ -17,11 +17,11 @@ import org.jspecify.annotations.Nullable;
 
 /// Applies commands to calendars, and tracks which jobs must be rescheduled.
 ///
-/// Changing a calendar doesn't touch its jobs, of which there may be a million. It only records the
-/// change, and `CalendarRescheduler` then reschedules them. A command whose due time was computed
-/// from the old calendar can still be logged after the change. Such a command carries the log index
-/// at which it was computed ([Command.CalendarChecked]). If a calendar has changed since that
-/// index, the command's job is marked for rescheduling individually.
+/// Changing a calendar doesn't touch its jobs, of which there may be a million. The command only
+/// records the change, and `CalendarRescheduler` then reschedules the jobs. A command whose due
+/// time was computed from the old calendar can still be logged after the change. Such a command
+/// carries the log index at which it was computed ([Command.CalendarChecked]). If a calendar has
+/// changed since that index, the command's job is marked for rescheduling individually.
 public final class CalendarTransitions {
   /// When a calendar can't be deleted because jobs use it, the error counts up to [#MAX_COUNTED] of
   /// those jobs and names up to [#MAX_NAMED].

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Three requests use the history to avoid a second call: creating a job with an existing ID,
 /// replacing a job with a time at which it has already run, and a backfill. Purging therefore
-/// leaves a *purge mark* for the job: the time up to which its successes may have been removed.
-/// These requests check the mark, which is kept until the purged history would have expired anyway.
+/// leaves a *purge mark* for the job: the time up to which its successes may have been removed. The
+/// three requests check the mark, which is kept until the purged history would have expired anyway.
 public final class EarlyPurgeTransitions {
   private EarlyPurgeTransitions() {}
 
@@ -33,9 +33,10 @@ public final class EarlyPurgeTransitions {
     return new Reply.Done(executions);
   }
 
-  /// Returns whether an execution that the leader selected can still be purged. It can't if it was
-  /// redelivered in the meantime. Nor can it if the job's schedule hasn't reached its time yet,
-  /// because the recorded outcome is what prevents a second run at that time.
+  /// Returns whether an execution that the leader selected can still be purged. It can't be purged
+  /// if it was redelivered in the meantime, or if the job hasn't advanced past the execution's
+  /// scheduled time. In the second case, only the recorded outcome prevents a second run at that
+  /// time.
   private static boolean isPurgeable(Job job, Command.Recorded execution, ApplyContext context) {
     Instant due = execution.due();
     Instant next = job.status().isFinal() ? null : job.nextDue();
@@ -75,7 +76,7 @@ public final class EarlyPurgeTransitions {
     return isPurged(due, context.writer().earlyPurge().purgedThrough(id));
   }
 
-  /// Returns the refusal to create a job with the ID of a purged job, or null if the ID has no
+  /// Returns a refusal if a new job would reuse the ID of a purged job, or null if the ID has no
   /// purge mark.
   static @Nullable Reply rejectionReason(JobId id, ApplyContext context) {
     Instant through = context.writer().earlyPurge().purgedThrough(id);

@@ -21,9 +21,9 @@ final class GrantTransitions {
   private static final Duration DEPOSED_HOLDER_WINDOW =
       SchedulerOptions.MAX_FENCE_WINDOW.plus(DeliveryFence.CLOCKS_APART);
 
-  /// Grants a slot, at most once per epoch and never for an older epoch, because a grant is useless
-  /// after its own term. If the previous holder never released the slot, it may have started
-  /// anything that was due until now.
+  /// Grants a slot, at most once per epoch. A request from an older epoch is stale, because a grant
+  /// is useless after its term has ended. If the previous holder never released the slot, that
+  /// holder may have started any entry that was due up to now.
   static Reply grant(Command.GrantSlot command, ApplyContext context) {
     if (command.epoch() < context.position().term()) {
       return new Reply.Stale();
@@ -31,8 +31,8 @@ final class GrantTransitions {
     Grant earlier = context.writer().grant(command.slot());
     if (earlier != null && earlier.epoch() >= command.epoch()) {
       if (earlier.epoch() == command.epoch()) {
-        // The holder tried to close the slot and forgot it, but a late entry kept it open. Send the
-        // existing grant to the dispatcher again.
+        // The holder tried to close the slot and dropped it from memory, but an entry that was
+        // stored late kept the slot open. Send the existing grant to the dispatcher again.
         context.effects().add(new Inbox.Message.Granted(earlier));
       }
       return new Reply.Stale();
@@ -99,7 +99,8 @@ final class GrantTransitions {
     return deposed ? mayHaveBegun(entry, context) : grant.leavesUncertain(entry);
   }
 
-  /// Returns whether an attempt is due by any node's clock, regardless of who holds its slot.
+  /// Returns whether an attempt may already be due according to some node's clock, regardless of
+  /// who holds its slot.
   static boolean mayHaveBegun(SlotEntry entry, ApplyContext context) {
     return !entry.at().isAfter(context.now().plus(DEPOSED_HOLDER_WINDOW));
   }

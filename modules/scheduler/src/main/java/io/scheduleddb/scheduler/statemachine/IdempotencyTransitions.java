@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 final class IdempotencyTransitions {
   private IdempotencyTransitions() {}
 
-  /// Returns the reply to a repeated request, which `again` builds from the job and the recorded
-  /// use, or a refusal if the key can't be used. Returns null if the key is new or null.
+  /// Returns the reply to a repeated request, or a refusal if the key can't be used. `again` builds
+  /// the reply from the job and the key's recorded use. Returns null if the key is new or null.
   static @Nullable Reply repeatedRequestReply(
       @Nullable IdempotencyKey key, ApplyContext context, BiFunction<Job, KeyUse, Reply> again) {
     return key == null

@@ -123,8 +123,8 @@ final class JobTransitions {
       Job job, List<Instant> inFlight, @Nullable String reason, ApplyContext context) {
     boolean open = false;
     for (SlotEntry entry : context.writer().entries(job.number())) {
-      // A parked redelivery can't be in flight. If its due time is listed, that call has since
-      // ended and the occurrence was reopened.
+      // A parked redelivery can't be in flight. If `inFlight` lists its due time, that refers to an
+      // earlier call, which ended before the occurrence was reopened.
       boolean waits = context.isSince(16) && entry.isParked() && entry.cause().origin().isRepair();
       boolean isInFlight = inFlight.contains(entry.due()) && !waits;
       if (isInFlight || GrantTransitions.mayHaveStarted(entry, context)) {

@@ -30,7 +30,8 @@ public final class NamespaceTransitions {
 
   private static final long MICROS = 1_000;
 
-  /// The suggested retry delay at `max_jobs`. Room appears when jobs are deleted or purged.
+  /// The suggested retry delay for a namespace that has reached `max_jobs`. Jobs can be created
+  /// again once others are deleted or purged.
   private static final Duration RETRY_AFTER = Duration.ofSeconds(30);
 
   private NamespaceTransitions() {}
@@ -91,8 +92,8 @@ public final class NamespaceTransitions {
     return new Reply.Done(more ? 1 : 0);
   }
 
-  /// Removes up to `limit` resources of a namespace that is being deleted. Returns their number,
-  /// which is less than `limit` if nothing is left.
+  /// Removes up to `limit` resources of a namespace that is being deleted. Returns the number
+  /// removed, which is less than `limit` if nothing is left.
   static int purge(int limit, ApplyContext context) {
     NamespaceStore.Writer namespaces = context.writer().namespaces();
     Namespace namespace = namespaces.deleting();
@@ -174,8 +175,9 @@ public final class NamespaceTransitions {
     return quota.createRate() == null ? null : pace(name, quota.createRate(), more, context);
   }
 
-  /// Enforces `create_rate`. A burst may use a full period's allowance. A batch is accepted if a
-  /// single job would be, and its excess delays later requests.
+  /// Enforces `create_rate`. A burst may use a full period's allowance. The whole batch is accepted
+  /// if the rate allows at least one more job. Every job in it counts against the rate, which
+  /// delays later requests.
   private static Reply.@Nullable Refused pace(
       NamespaceName name, Queue.Rate rate, int more, ApplyContext context) {
     long now = Duration.between(Instant.EPOCH, context.now()).toNanos() / MICROS;

@@ -13,13 +13,13 @@ import java.util.List;
 ///
 /// Notification jobs count like other jobs. When they don't fit, [Command.SendNotices] is refused
 /// and the notifications stay stored. The leader then delivers them through the namespace's single
-/// overflow job, which replaces its finished predecessor. A namespace therefore exceeds its limits
-/// by at most one job, and its recipients still learn of failures.
+/// overflow job, which replaces the previous overflow job once that has finished. A namespace
+/// therefore exceeds its limits by at most one job, and its recipients still learn of failures.
 final class NoticeOverflow {
   /// How many notifications are held for one recipient before they are merged into a count.
   static final int MAX_HELD = 100;
 
-  /// How long after its overflow job has finished a namespace still counts as being at a limit.
+  /// How long a namespace still counts as being at a limit after its overflow job has finished.
   private static final Duration IN_USE = Duration.ofMinutes(1);
 
   private NoticeOverflow() {}
@@ -44,7 +44,8 @@ final class NoticeOverflow {
     return first.isEmpty() || first.getFirst().place().isBehind(send.last());
   }
 
-  /// Checks the bytes first, because passing the other check uses up `create_rate`.
+  /// Checks `max_bytes` first, because the check of the job quotas uses up `create_rate` when it
+  /// passes.
   private static boolean fitsQuota(
       Command.SendNotices send, NamespaceName owner, ApplyContext context) {
     return StorageQuotas.newJobs(send.jobs(), context) == null
@@ -60,10 +61,12 @@ final class NoticeOverflow {
     return previous == null;
   }
 
-  /// Bounds the notifications held for the recipient of one that was just added.
+  /// Called after a notification was added. Limits the number of notifications that are held for
+  /// its recipient.
   ///
-  /// All of them are merged into the newest. A command in flight then either covers the merged row,
-  /// and has counted the same notifications, or covers nothing and is stale.
+  /// If there are more than [#MAX_HELD], they are all merged into the newest one. That is safe even
+  /// while a `SendNotices` command is in flight. Either the command includes the newest
+  /// notification, and so has counted exactly the merged ones, or it matches no row and is stale.
   static void bound(Notice.Place added, ApplyContext context) {
     NoticeStore.Writer notices = context.writer().notices();
     if (!context.isSince(StorageQuotas.SINCE)

@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 /// Tracks the failure streaks of jobs and stores their notices.
 ///
 /// A notice is stored in the same transaction as the outcome that it reports, so none is lost. The
-/// leader then turns it into a job whose call delivers it, with the same retries, signatures and
-/// egress rules as any other call.
+/// leader then creates a job that delivers the notice, with the same retries, signatures and egress
+/// rules as any other call.
 final class NoticeTransitions {
   /// The log format that introduced notices.
   private static final int SINCE = 12;
@@ -46,7 +46,7 @@ final class NoticeTransitions {
       context.telemetry().notified(outcome);
     }
     boolean recurring = job.spec().schedule().recurring();
-    // Release 1.0 reads a streak without an outcome as empty, even if it was notified.
+    // Release 1.0 reads a streak that has no outcome as empty, even if a notice was sent for it.
     boolean hasStreak = recurring && (job.streak().last() != null || context.isSince(18));
     Streak before = hasStreak ? job.streak() : Streak.NONE;
     Streak after = before.then(outcome, entry.cause().origin().isRepair());
@@ -60,8 +60,8 @@ final class NoticeTransitions {
     }
   }
 
-  /// Returns whether a missed occurrence doesn't count as a failure: it fell into a pause, or a
-  /// newer occurrence is delivered instead.
+  /// Returns whether a missed occurrence doesn't count as a failure: it was due during a pause, or
+  /// a newer occurrence is delivered instead.
   private static boolean isExpectedMiss(
       Job job, Outcome outcome, @Nullable String reason, ApplyContext context) {
     Instant next = job.nextDue();
@@ -92,8 +92,8 @@ final class NoticeTransitions {
     return add(rules, new JobEvent(kind, job, due, outcome, streak.failures()), context);
   }
 
-  /// Called when this occurrence's outcome has paused its job. The notice also counts as the notice
-  /// of the failure.
+  /// Called when this occurrence's outcome has paused its job. The notice about the pause also
+  /// serves as the failure notice.
   static void paused(Job job, Instant due, ApplyContext context) {
     Streak streak = job.streak();
     Outcome outcome = Objects.requireNonNullElse(streak.last(), Outcome.FAILED);
@@ -147,8 +147,9 @@ final class NoticeTransitions {
     return true;
   }
 
-  /// A digest can't open or resolve the alert of a single job. Recurring jobs report each streak
-  /// only once, so their alerts don't need one.
+  /// Returns whether the notice may be included in a digest. The alerts of recurring jobs may not,
+  /// because a digest can't open or resolve the alert of a single job. They also need no digest,
+  /// because a recurring job reports each failure streak only once.
   private static boolean mayBeSummarized(NoticeRules rules, JobEvent event) {
     if (event.kind == Kind.COMPLETED) {
       return false;

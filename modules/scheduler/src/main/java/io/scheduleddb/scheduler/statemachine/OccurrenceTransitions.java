@@ -27,8 +27,8 @@ final class OccurrenceTransitions {
     return moved.revision() == job.revision() ? new Reply.Stale() : new Reply.Done(0);
   }
 
-  /// Advances a job whose newest occurrence is `due` to the next one. Returns the job unchanged if
-  /// it has already advanced or must not advance.
+  /// Advances a job from its newest occurrence, `due`, to the next one. Returns the job unchanged
+  /// if it has already advanced or must not advance.
   static Job advance(
       Job job, Instant due, int passed, @Nullable Instant next, ApplyContext context) {
     boolean current = due.equals(job.nextDue()) && job.spec().schedule().recurring();
@@ -36,7 +36,7 @@ final class OccurrenceTransitions {
       return job;
     }
     // Count the passed occurrences even if the job has no next one, because a calendar change may
-    // make it active again.
+    // make the job active again.
     long count = job.occurrences() + (context.isSince(8) ? passed : 0);
     Job after =
         next == null
@@ -60,7 +60,7 @@ final class OccurrenceTransitions {
   }
 
   /// Records an attempt made under the current grant. A late report from an earlier holder is
-  /// stale, because its successor repeats the attempt.
+  /// stale, because the current holder repeats the attempt.
   static Reply attempt(Command.RecordAttempt command, ApplyContext context) {
     SlotEntry entry = command.entry();
     if (!isCurrent(command.attempt(), entry, context) || !context.unschedule(entry)) {
@@ -135,7 +135,7 @@ final class OccurrenceTransitions {
   }
 
   /// Ends occurrences without an attempt, if that was decided under the current grant. A deposed
-  /// holder may have decided on outdated state, so its successor decides again.
+  /// holder may have based its decision on outdated state, so the current holder decides again.
   static Reply skip(Command.SkipOccurrences skip, ApplyContext context) {
     SlotEntry entry = skip.entry();
     Job job = context.writer().job(entry.job());
@@ -170,7 +170,8 @@ final class OccurrenceTransitions {
   }
 
   /// Removes a missed occurrence from the job's count after the job has already advanced past it.
-  /// If `max_occurrences` had made it the last occurrence, the job may now get another one.
+  /// If that occurrence was the last one that `max_occurrences` allowed, the job may now get
+  /// another one.
   static Job uncount(Job job, ApplyContext context) {
     if (!job.spec().schedule().recurring()) {
       return job;
@@ -183,8 +184,9 @@ final class OccurrenceTransitions {
     return after;
   }
 
-  /// Records the outcome of an occurrence and updates its job. A one-time job finishes with its
-  /// last occurrence; it has several if it was replaced or triggered while one was open.
+  /// Records the outcome of an occurrence and updates its job. A one-time job finishes when its
+  /// last occurrence ends. Such a job has several occurrences if it was replaced or triggered while
+  /// one was open.
   static void end(
       Job job, SlotEntry entry, Outcome outcome, @Nullable String reason, ApplyContext context) {
     context.settle(entry, outcome, reason);
@@ -238,8 +240,8 @@ final class OccurrenceTransitions {
     SlotEntry entry = next == null ? null : context.writer().entry(number, next);
     if (entry != null
         && !entry.cause().origin().isRepair()
-        // Keep an entry that is waiting for a retry. It is the job's next occurrence only if a
-        // one-time job was replaced.
+        // Keep an entry that is waiting for a retry. Such an entry belongs to the job's next
+        // occurrence only if the job is a one-time job that was replaced.
         && (entry.attempt() == 1 || !context.isSince(14))
         && entry.at().isAfter(context.now())
         && !GrantTransitions.mayHaveStarted(entry, context)) {

@@ -45,7 +45,8 @@ final class OneTimeOverlapTransitions {
     }
   }
 
-  /// Parks an execution again if it was released but can't have started before `job` was paused.
+  /// Called when `job` is paused. Parks a released execution again, unless it may already have
+  /// started.
   static void paused(Job job, ApplyContext context) {
     if (!applyTo(job, context)) {
       return;
@@ -63,8 +64,9 @@ final class OneTimeOverlapTransitions {
     startNext(job, context);
   }
 
-  /// Returns whether an execution is active, which it is from the moment it is due by any leader's
-  /// clock until it ends. A redelivery isn't active while it waits for a retry.
+  /// Returns whether an execution is active. It becomes active as soon as any leader's clock could
+  /// show it as due, and stays active until it ends. A redelivery isn't active while it waits for a
+  /// retry.
   private static boolean isActive(SlotEntry entry, ApplyContext context) {
     return entry.isInLine()
         || !entry.at().isAfter(context.now().plus(DeliveryFence.CLOCKS_APART))

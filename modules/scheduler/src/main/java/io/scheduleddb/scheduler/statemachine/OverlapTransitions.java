@@ -100,7 +100,7 @@ final class OverlapTransitions {
 
   /// Schedules a parked entry for just after now. The new start time ensures that the entry differs
   /// from the one that was parked. Otherwise a duplicate `DeferOccurrence` in the log would match
-  /// it and park it again while its call is in flight.
+  /// the entry and park it again while its call is in flight.
   static void start(Job job, SlotEntry parked, ApplyContext context) {
     context.unschedule(parked);
     context.move(job, parked, context.now().plusMillis(1), parked.attempt());

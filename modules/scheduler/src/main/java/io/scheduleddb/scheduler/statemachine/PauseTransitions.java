@@ -56,8 +56,8 @@ final class PauseTransitions {
     return new Reply.Changed(after);
   }
 
-  /// Removes the entry of the next occurrence, unless this or an earlier holder may have started
-  /// it.
+  /// Removes the entry of the next occurrence, unless the current leader or an earlier one may have
+  /// started its call.
   private static void dropNext(Job job, List<Instant> inFlight, ApplyContext context) {
     Instant next = job.nextDue();
     SlotEntry entry = next == null ? null : context.writer().entry(job.number(), next);
@@ -86,8 +86,8 @@ final class PauseTransitions {
     // future doesn't count as missed.
     Instant until = context.now().minus(job.spec().offset());
     boolean missed = next != null && !open && !next.isAfter(until);
-    // The job is finished if its last occurrence was waiting when the pause began, because the
-    // pause skipped it.
+    // If the job's last occurrence was waiting when the pause began, the pause skipped that
+    // occurrence, so the job is now finished.
     boolean over = next == null && context.writer().entries(job.number()).isEmpty();
     Job after =
         job.moved(over ? JobStatus.COMPLETED : JobStatus.PENDING, next, context.now())

@@ -35,7 +35,8 @@ public final class QueuePromoter {
   private static final int MAX_EARLIER_CHECKED = 16;
 
   /// The maximum number of keys whose occurrences are promoted when a queue's settings change. For
-  /// any further key, a higher limit takes effect when its next occurrence ends.
+  /// the remaining keys, a raised limit takes effect the next time an occurrence with that key
+  /// ends.
   private static final int MAX_KEYS = 1_000;
 
   private static final long MICROS = 1_000;
@@ -71,7 +72,8 @@ public final class QueuePromoter {
     context.effects().add(new Inbox.Message.Waiting(queue, context.now()));
   }
 
-  /// Gives the key to as many waiting occurrences as its limit allows; returns their number.
+  /// Gives the concurrency key to as many waiting occurrences as the key's limit allows. Returns
+  /// how many received it.
   private int promote(String queue, String key) {
     int limit = settings(queue).keyConcurrency();
     int room = limit - holders(queue, key, limit);
@@ -164,8 +166,8 @@ public final class QueuePromoter {
     return next.isBefore(from) ? from : next;
   }
 
-  /// Truncates to the precision of the log and the store. The rate's own state keeps microseconds,
-  /// so that rounding errors don't accumulate.
+  /// Truncates to the precision of the log and the store. The rate limiter's stored state keeps
+  /// microseconds, so that rounding errors don't accumulate.
   private static Instant inMillis(Instant start) {
     return start.truncatedTo(ChronoUnit.MILLIS);
   }
@@ -206,8 +208,8 @@ public final class QueuePromoter {
     return (asked.isAfter(context.now()) ? asked : context.now()).plusMillis(1);
   }
 
-  /// Returns whether a queued occurrence has exceeded `misfire_max_age`. Occurrences that fell into
-  /// a pause are exempt. So is a recurring job's newest occurrence, which has only just been
+  /// Returns whether a queued occurrence has exceeded `misfire_max_age`. Occurrences that were due
+  /// during a pause are exempt. So is a recurring job's newest occurrence, which has only just been
   /// queued.
   private boolean isTooOld(Job job, SlotEntry entry) {
     Instant nominal = context.now().minus(job.spec().offset());

@@ -114,8 +114,8 @@ final class QueueTicketTransitions {
         tried || (before != null && before.tried()));
   }
 
-  /// Called between attempts. The occurrence keeps its key, which preserves the order, but releases
-  /// its share of the queue's concurrency.
+  /// Called between attempts. The occurrence keeps its concurrency key, so that later occurrences
+  /// with that key can't overtake it, but releases its share of the queue's concurrency.
   static void suspendForRetry(SlotEntry entry, ApplyContext context) {
     QueueTicket ticket = context.writer().queues().turn(entry.job(), entry.due());
     if (ticket != null) {
@@ -151,7 +151,8 @@ final class QueueTicketTransitions {
 
   /// Skips the queued occurrences of a job that is being paused, unless they have started.
   ///
-  /// @param inFlight null if unknown; then every occurrence that may have started is kept
+  /// @param inFlight the due times of the calls in flight, or null if they are unknown, in which
+  ///   case every occurrence that may have started is kept
   static void skipWaiting(Job job, @Nullable List<Instant> inFlight, ApplyContext context) {
     if (!job.spec().placement().waits() || !job.spec().schedule().recurring()) {
       return;

@@ -18,7 +18,7 @@ import java.util.Set;
 ///
 /// Stored jobs keep running at the quota, so their history would otherwise grow past it and block
 /// every new job until the retention ends. Executions are purged oldest first, while the namespace
-/// uses more than 90% of its quota and its history more than 10%.
+/// uses more than 90% of its quota and history alone takes more than 10%.
 ///
 /// No index orders one namespace's history by age, so each command takes a sample of jobs and
 /// purges the oldest executions among them. The sample depends on the log index alone, and is

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A job may have thousands of these occurrences, and the dispatcher keeps due entries in memory.
 /// So only a few start at a time: one, unless they may overlap. The others are parked, as in
-/// [OverlapTransitions]. Every transition that ends one or resumes the job calls [#fill]. None
-/// starts while the job is paused.
+/// [OverlapTransitions]. Every transition that ends such an occurrence or resumes the job calls
+/// [#fill]. No redelivery or backfill starts while the job is paused.
 public final class RedeliveryTransitions {
   /// The maximum number of open redeliveries and backfills per job. It is limited because
   /// cancelling the job ends all of them in one transaction.
@@ -126,8 +126,9 @@ public final class RedeliveryTransitions {
     return new Reply.Repaired(taken);
   }
 
-  /// Returns whether a backfill should run `due`, which must have no open occurrence. It leaves out
-  /// instants that the schedule hasn't reached, including those of a pause that hasn't ended.
+  /// Returns whether a backfill should run `due`. The caller must ensure that `due` has no open
+  /// occurrence. Returns false for instants that the job hasn't advanced past, including those
+  /// during a pause that hasn't ended.
   public static boolean isMissing(Job job, Instant due, @Nullable Outcome outcome, boolean again) {
     Instant next = job.status().isFinal() ? null : job.nextDue();
     return (next == null || due.isBefore(next)) && (again || outcome != Outcome.COMPLETED);

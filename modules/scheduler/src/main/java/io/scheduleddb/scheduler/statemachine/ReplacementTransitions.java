@@ -21,8 +21,9 @@ import org.jspecify.annotations.Nullable;
 /// # Switching schedules
 ///
 /// The old schedule applies up to the proposer's time (`from`) and the new one after it, so each
-/// instant belongs to exactly one. An old occurrence that is due by then keeps its entry and is
-/// delivered according to the new spec. So does one that may have started. Later ones are removed.
+/// instant belongs to exactly one schedule. An old occurrence keeps its entry if it is due by
+/// `from` or may have started, and is then delivered according to the new spec. The other old
+/// occurrences are removed.
 ///
 /// An old occurrence that is due after `from` may already have started, under a deposed leader or
 /// under a leader whose clock is ahead of the proposer's. The new schedule must begin after every
@@ -119,7 +120,7 @@ final class ReplacementTransitions {
   /// Returns the start time for the new schedule's first attempt. If the attempt replaces the entry
   /// `before`, its start time must differ from that entry's, because a late command about the old
   /// entry would otherwise match the new one. If `before` is parked or queued, its original start
-  /// time is unknown but not after now.
+  /// time is unknown, but can't be later than now.
   private static Instant startOf(Instant start, @Nullable SlotEntry before, ApplyContext context) {
     if (before == null) {
       return start;
@@ -174,7 +175,8 @@ final class ReplacementTransitions {
     return !job.status().isFinal() && job.status() != JobStatus.PAUSED && job.nextDue() != null;
   }
 
-  /// Counts the instants that the job hasn't reached.
+  /// Counts the instants in `dues`, up to the replacement's `from`, that the job hasn't advanced to
+  /// yet.
   private static long passed(Job job, List<Instant> dues, Command.ReplaceJob replace) {
     return dues.stream().filter(due -> isAhead(job, due, replace)).count();
   }
@@ -194,7 +196,8 @@ final class ReplacementTransitions {
     }
   }
 
-  /// Gives an entry or an outcome to each overdue instant of the old schedule.
+  /// Handles the overdue instants of the old schedule: each one is either scheduled for delivery or
+  /// recorded as missed.
   private static void settleOverdue(
       Job job, Job after, Command.ReplaceJob replace, ApplyContext context) {
     for (Instant missed : replace.missed()) {

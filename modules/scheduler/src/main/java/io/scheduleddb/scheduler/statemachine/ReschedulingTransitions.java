@@ -13,13 +13,14 @@ import org.jspecify.annotations.Nullable;
 
 /// Moves a job's next occurrence after its due instant was recomputed.
 ///
-/// The occurrence is moved, not ended: it gets no outcome and counts once. Both its old and its new
-/// instant must be safely in the future by the log's time. A new instant in the past might already
-/// have had an occurrence, and an old entry that is due might be starting. In either case the
-/// command is stale, and the job is marked so that the leader computes its due time again.
+/// The occurrence is moved, not ended: it gets no outcome, and counts only once toward
+/// `max_occurrences`. Both its old and its new instant must be safely in the future by the log's
+/// time. A new instant in the past might already have had an occurrence, and an old entry that is
+/// due might be starting. In either case the command is stale, and the job is marked so that the
+/// leader computes its due time again.
 ///
 /// A job that completed because it had no further due time becomes active again if it now has one.
-/// A paused job moves without getting an entry.
+/// A paused job gets the new due time, but no entry is stored for it.
 final class ReschedulingTransitions {
   private ReschedulingTransitions() {}
 
@@ -42,8 +43,8 @@ final class ReschedulingTransitions {
   }
 
   /// Returns whether a job in its current state can be moved. A paused job isn't moved if its due
-  /// time is in the past, if that occurrence may have started, or if there is no new due time. Its
-  /// due time is recomputed when it resumes.
+  /// time is in the past, if its next occurrence may have started, or if there is no new due time.
+  /// In those cases, the due time is recomputed when the job resumes.
   private static boolean canMove(Job job, @Nullable Instant next, ApplyContext context) {
     return switch (job.status()) {
       case PENDING, IN_PROGRESS -> true;
@@ -55,8 +56,8 @@ final class ReschedulingTransitions {
 
   private static boolean canMoveWhilePaused(Job job, ApplyContext context) {
     Instant due = job.nextDue();
-    // A paused job without a due time must accept a new one, because it would otherwise complete as
-    // soon as it has no open occurrence.
+    // A paused job without a due time must be given the new due time, because the job would
+    // otherwise complete as soon as it has no open occurrence.
     return due == null
         ? context.isSince(16) && job.spec().schedule().recurring()
         : due.isAfter(context.now()) && context.writer().entry(job.number(), due) == null;

@@ -65,8 +65,8 @@ final class RetryTransitions {
     };
   }
 
-  /// Returns false for a retry that is due anyway, that waits for its queue, or that a deposed
-  /// leader may be starting.
+  /// Returns whether a retry is still waiting for its backoff to end. Returns false if the retry is
+  /// already due, if it is waiting for its queue, or if a deposed leader may be starting it.
   private static boolean isInBackoff(SlotEntry entry, ApplyContext context) {
     QueueTicket ticket = context.writer().queues().turn(entry.job(), entry.due());
     boolean pacedByQueue = ticket != null && ticket.stage() == QueueTicket.Stage.UP;
@@ -78,16 +78,16 @@ final class RetryTransitions {
   }
 
   /// Returns whether moving the retry would end an at-most-once execution as unknown. That happens
-  /// if it moves into a slot that a deposed leader still holds, because the next grant marks the
-  /// entries there as uncertain.
+  /// if the retry moves into a slot that a deposed leader still holds, because the next grant marks
+  /// the entries there as uncertain.
   private static boolean wouldBeLost(Job job, SlotEntry entry, ApplyContext context) {
     return job.spec().policies().delivery() == Guarantee.AT_MOST_ONCE
         && GrantTransitions.mayHaveStarted(moved(entry, context), context);
   }
 
-  /// Returns the entry with a start time just after now. It is never before the scheduled time,
-  /// which can be later than the log's time if the log lags behind the clock that started the
-  /// previous attempt.
+  /// Returns the entry with a start time just after now. The start time is never before the
+  /// scheduled time. The scheduled time can be later than the log's time if the previous attempt
+  /// was started by a clock that is ahead of the log.
   private static SlotEntry moved(SlotEntry entry, ApplyContext context) {
     Instant at = (entry.due().isAfter(context.now()) ? entry.due() : context.now()).plusMillis(1);
     return context.slots().entry(at, entry.job(), entry.due(), entry.attempt(), entry.cause());

@@ -142,8 +142,8 @@ public final class SchedulerStateMachine implements StateMachine {
     return replies;
   }
 
-  /// Strips the spec from the reply to a small command. Thousands of replies may be held until the
-  /// transaction ends, on every replica.
+  /// Strips the job's spec from the reply to a small command, to save memory. Every replica may
+  /// hold thousands of replies until the transaction ends.
   private static Reply compact(Reply reply) {
     return switch (reply) {
       case Reply.Cancelled(Job job, boolean inFlight) -> new Reply.Cancelled(job.bare(), inFlight);
@@ -233,8 +233,9 @@ public final class SchedulerStateMachine implements StateMachine {
     return reply;
   }
 
-  /// Checks a precondition. If the job is missing, the command itself reports that, unless it would
-  /// create the job.
+  /// Checks a precondition. If the job doesn't exist, the wrapped command is applied anyway and
+  /// reports the missing job itself. The exception is a command that would create the job, which
+  /// must satisfy the precondition.
   private Reply conditional(Command.Conditional conditional, ApplyContext context) {
     Job job = context.writer().job(conditional.id());
     boolean creates = conditional.command() instanceof Command.ReplaceJob;

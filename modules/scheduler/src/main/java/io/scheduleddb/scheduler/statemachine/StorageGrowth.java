@@ -13,7 +13,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Computes how many bytes a client's command adds to the store. Byte quotas and the storage limit
-/// refuse only commands that add some, so deleting and shrinking always work.
+/// refuse only commands that add bytes, so deleting and shrinking always work.
 ///
 /// Operations that may be needed in an emergency count as no growth: pausing a queue, rotating a
 /// key or a secret, and creating keys outside of team namespaces.

@@ -18,12 +18,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Enforces what one namespace may store: its `max_bytes`, and the number of its calendars,
-/// secrets, queues and API keys. Each limit is per namespace, so no team can use up another's.
+/// secrets, queues and API keys. Each limit is per namespace, so no team can use up another team's
+/// allowance.
 final class StorageQuotas {
   /// The log format from which these limits apply. Before it, the counts are limited per cluster.
   static final int SINCE = 18;
 
-  /// The limit for calendars, secrets and queues each, and for the keys of the default namespace.
+  /// The maximum number of calendars, of secrets and of queues in a namespace. It also limits the
+  /// API keys of the default namespace.
   static final int MAX_ITEMS = 10_000;
 
   /// The limit for the API keys of any other namespace.
@@ -33,7 +35,8 @@ final class StorageQuotas {
 
   private StorageQuotas() {}
 
-  /// Returns the refusal of a command that exceeds a limit, or null. Changes nothing.
+  /// Returns a refusal if a command exceeds a limit, or null if it doesn't. Doesn't change the
+  /// store.
   static Reply.@Nullable Refused rejectionReason(Command command, ApplyContext context) {
     if (!context.isSince(SINCE)) {
       return null;
@@ -86,7 +89,8 @@ final class StorageQuotas {
     };
   }
 
-  /// Checks these jobs together. A repeated request stores nothing, and so needs no room.
+  /// Checks the combined size of these jobs against `max_bytes`. A repeated request stores nothing,
+  /// and so needs no room.
   static Reply.@Nullable Refused newJobs(List<Command.CreateJob> jobs, ApplyContext context) {
     Map<NamespaceName, Long> bytes = new LinkedHashMap<>();
     Set<JobId> seen = new HashSet<>();

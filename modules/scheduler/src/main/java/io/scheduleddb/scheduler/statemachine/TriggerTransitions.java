@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The schedule is unaffected, with one exception: the trigger replaces the pending occurrence of a
 /// one-time job, so that the job is still delivered once. If that occurrence may have started, or
-/// the job is paused, it is kept and the trigger is additional.
+/// if the job is paused, the occurrence is kept and the trigger adds another one.
 final class TriggerTransitions {
   private TriggerTransitions() {}
 
@@ -78,8 +78,9 @@ final class TriggerTransitions {
         && (trigger.overlap() == Overlap.ALLOW || trigger.overlap() == Overlap.REPLACE);
   }
 
-  /// Returns whether the request asks to be skipped because another execution is open. Such a
-  /// trigger must not replace `pending`, because the job would then never run.
+  /// Returns whether the trigger is skipped, because it requests the overlap policy `skip` and
+  /// another execution is open. Such a trigger must not replace `pending`, because the job would
+  /// then never run.
   private static boolean isSkipped(
       SlotEntry pending, Command.TriggerJob trigger, ApplyContext context) {
     return context.isSince(18)
@@ -111,8 +112,8 @@ final class TriggerTransitions {
   }
 
   /// Returns the first instant from `at` that is after every occurrence that may have started.
-  /// Otherwise the trigger would count as the earlier one, and an occurrence that a deposed leader
-  /// has delivered would be recorded as skipped.
+  /// Otherwise the trigger would count as the earlier occurrence, and an occurrence that a deposed
+  /// leader has delivered would be recorded as skipped.
   private static Instant afterStarted(Job job, Instant at, ApplyContext context) {
     return context.writer().entries(job.number()).stream()
         .filter(entry ->
