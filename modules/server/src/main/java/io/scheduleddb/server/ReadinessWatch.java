@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Logs one line whenever this node becomes ready or unready, with the reason, and whenever it
 /// starts or stops refusing jobs for lack of capacity. Polls every two seconds on the thread
-/// `state-watch`, so it can miss shorter changes.
+/// `state-watch`, so it can miss a state that lasts less than that.
 final class ReadinessWatch implements AutoCloseable {
   private static final Logger LOG = Logger.getLogger("scheduled-db");
   private static final int PERIOD_MILLIS = 2_000;
@@ -26,7 +26,7 @@ final class ReadinessWatch implements AutoCloseable {
 
   /// @param failing the failing checks of `/health/ready`; empty if the node is ready
   /// @param waitingFor what the node needs to become a member, or null if it is one
-  /// @param trouble the problem that keeps it from working, or null
+  /// @param trouble the problem that keeps the node from working, or null
   record Readiness(List<String> failing, @Nullable String waitingFor, @Nullable String trouble) {
     Readiness {
       failing = List.copyOf(failing);
@@ -78,8 +78,8 @@ final class ReadinessWatch implements AutoCloseable {
     logShortageChange(shortage.get());
   }
 
-  /// Logs the start and the end of a shortage. Its description isn't compared, because it includes
-  /// the disk usage, which changes constantly.
+  /// Logs the start and the end of a shortage. A change in the shortage's description isn't logged,
+  /// because the description includes the disk usage, which changes constantly.
   private void logShortageChange(@Nullable String why) {
     boolean now = why != null;
     if (now == full) {

@@ -44,8 +44,8 @@ final class CallPool {
   private long epoch = CallExchange.NOBODY;
   private boolean stopping;
 
-  /// The time until which delegates may still start the calls that they received before this node
-  /// lost the leadership.
+  /// The time until which delegates may still start calls that they received before this node lost
+  /// the leadership.
   private long startingUntil;
 
   private long numbers;

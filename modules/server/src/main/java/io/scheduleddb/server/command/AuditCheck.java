@@ -44,7 +44,7 @@ final class AuditCheck {
 
   /// Returns the report, after all lines have been read.
   ///
-  /// @param cutoff the time before which the retention removes lines
+  /// @param cutoff the retention cutoff; lines older than this may have been purged
   /// @throws CommandFailedException if a line is missing or modified
   String result(Instant cutoff) {
     if (known != null && known.number() > (newest == null ? 0 : newest.number())) {

@@ -7,9 +7,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// What the operator stores outside the cluster after a check: the value of `--known`. Anyone who
-/// can rewrite the log can also change its times, so only the times kept here show whether the
-/// retention explains a missing line.
+/// The value that the operator stores outside the cluster after a check, and passes to the next
+/// check as `--known`. It includes timestamps, which show whether a missing line was old enough to
+/// be purged. The log's own timestamps can't show that, because anyone who can rewrite the log can
+/// change them too.
 ///
 /// @param number the number of the newest line
 /// @param hash the hash of the newest line

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// `scheduled-db audit verify`: checks the hash chain of the audit log, and that a line the
-/// operator noted earlier is unchanged.
+/// `scheduled-db audit verify`: verifies the hash chain of the audit log. With `--known`, it also
+/// verifies that the line from an earlier check is unchanged.
 public final class AuditCommand {
   private static final String KNOWN = "--known";
 
@@ -38,7 +38,8 @@ public final class AuditCommand {
     Map<String, String> environment = System.getenv();
     Configuration configuration = words.configuration(environment);
     URI node = NodeUrl.of(words, configuration, environment);
-    // The cluster token grants access to everything except API keys and the audit log.
+    // Use the administrator's key, because the cluster token doesn't grant access to API keys or
+    // the audit log.
     List<String> adminKeys = configuration.access().adminKeys().get();
     LinkOptions options =
         LinkOptions.forCommand(

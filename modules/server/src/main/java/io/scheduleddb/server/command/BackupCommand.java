@@ -23,9 +23,9 @@ import java.util.Map;
 import java.util.Set;
 import javax.net.ssl.SSLContext;
 
-/// `scheduled-db backup`: downloads a backup from a running node. A file has a temporary name until
-/// it is complete and verified. Output to a pipe (`-`) is streamed without touching the file
-/// system, and the exit code indicates whether it is complete.
+/// `scheduled-db backup`: downloads a backup from a running node. The output file has a temporary
+/// name until it is complete and verified. Output to a pipe (`-`) is streamed without touching the
+/// file system, and the exit code indicates whether the backup is complete.
 ///
 /// All messages go to stderr.
 public final class BackupCommand {
@@ -36,7 +36,7 @@ public final class BackupCommand {
   /// busy disk.
   private static final Duration CREATION_TIMEOUT = Duration.ofMinutes(15);
 
-  /// How long the download may stall, since the reader of a pipe may pause.
+  /// How long the download may stall. The timeout is long because the reader of a pipe may pause.
   private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(1);
 
   private final BackupClient client;

@@ -69,8 +69,8 @@ public record CommandArguments(
     return options.containsKey(name);
   }
 
-  /// Returns the node's settings with the caller's key. As in client commands, `--key-file` or its
-  /// environment variable names the key file.
+  /// Returns the node's configuration, with the caller's key file as `ADMIN_KEY_FILE`. As in client
+  /// commands, `--key-file` or `SCHEDULED_DB_KEY_FILE` names that file.
   public Configuration configuration(Map<String, String> environment) {
     Map<String, String> all = new HashMap<>(environment);
     String key = Setting.ADMIN_KEY_FILE.name();

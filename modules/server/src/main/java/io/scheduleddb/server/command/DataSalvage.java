@@ -25,8 +25,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.UUID;
 
-/// The part of `scheduled-db recover` that deals with damaged data: without `--discard-damaged` it
-/// refuses such data, and with it, it keeps the intact rows.
+/// The part of `scheduled-db recover` that deals with damaged data. By default, damaged data is
+/// refused. With `--discard-damaged`, the damaged rows are deleted and the intact ones are kept.
 ///
 /// @param log the log of the node's old cluster
 record DataSalvage(
@@ -35,7 +35,8 @@ record DataSalvage(
   /// The result of a salvage.
   ///
   /// @param report the text for the operator
-  /// @param recovered whether the node is already a new cluster, because its log was replaced
+  /// @param recovered true if the log was replaced, which has already turned the node into a new
+  ///   cluster
   record Result(String report, boolean recovered) {}
 
   /// Verifies the store and the log, so that damaged data never becomes the seed of a new cluster.

@@ -33,8 +33,8 @@ final class ForecastReport {
 
   private ForecastReport() {}
 
-  /// Returns the report for a verified backup file. Opening a backup migrates it, so this works on
-  /// a temporary copy in `folder`, which only its owner can read.
+  /// Returns the report for a verified backup file. Opening a backup migrates it, so this method
+  /// works on a temporary copy in `folder`. Only the current user can read the copy.
   static String ofFile(Path backup, BackupFormat.Contents contents, Path folder) {
     if (folder.toFile().getUsableSpace() / 2 < backup.toFile().length()) {
       return unavailable(folder + " has too little free space for a temporary copy");

@@ -21,7 +21,7 @@ public final class NodeUrl {
   private NodeUrl() {}
 
   /// Returns the URL for a command that any node can serve: the URL in `words`, otherwise
-  /// `SCHEDULED_DB_URL`, otherwise the node with these settings.
+  /// `SCHEDULED_DB_URL`, otherwise the URL of the node that `configuration` describes.
   public static URI of(
       CommandArguments words, Configuration configuration, Map<String, String> environment) {
     String server = environment.getOrDefault(URL_VARIABLE, "");
@@ -29,7 +29,7 @@ public final class NodeUrl {
     return named ? of(words, configuration) : url(server.strip());
   }
 
-  /// Returns the URL in `words`, or otherwise that of the node with these settings.
+  /// Returns the URL in `words`, or otherwise the URL of the node that `configuration` describes.
   public static URI of(CommandArguments words, Configuration configuration) {
     String given = words.has(SERVER) ? words.option(SERVER) : words.option(URL);
     return of(given, configuration.http(), configuration.tls() != null);

@@ -85,8 +85,8 @@ public final class RestoreCommand {
         CommandFailedException.OUTPUT, "the restore failed; run it again: " + cause);
   }
 
-  /// Drains standard input after a rejected restore. The sender may block until its data is
-  /// consumed; `kubectl exec` blocks forever.
+  /// Drains standard input after a rejected restore. Some senders block until their data is
+  /// consumed, and `kubectl exec` would block forever.
   public static void readToTheEnd(List<String> arguments) {
     if (arguments.contains(PIPE)) {
       try {

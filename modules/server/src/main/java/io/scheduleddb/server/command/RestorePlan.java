@@ -19,17 +19,17 @@ import java.util.UUID;
 /// ## The log of the new cluster
 ///
 /// Every call carries the log index at its start (`Scheduled-Fence`), and receivers may reject
-/// calls with a lower index than they have seen. The old cluster advanced by an unknown amount
-/// after the backup, as may other clusters restored from the same backup. The new log therefore
-/// starts at the number of microseconds since 1970. A log grows by less than one entry per
-/// microsecond, so every earlier log is below that index. The index stays below 2^53, the limit for
-/// JSON numbers, until the year 2255.
+/// calls with a lower index than one they have already seen. The old cluster's log grew by an
+/// unknown amount after the backup, and so may the logs of other clusters that were restored from
+/// the same backup. The new log therefore starts at the number of microseconds since 1970. A log
+/// grows by less than one entry per microsecond, so every earlier log is below that index. The
+/// index stays below 2^53, the limit for JSON numbers, until the year 2255.
 public final class RestorePlan {
   /// How far this machine's clock may lag behind the clock of the node that made the backup.
   private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(1);
 
-  /// A restore needs an extra eighth of the backup's size, because its changes are also in the
-  /// write-ahead log.
+  /// A restore needs extra space of one eighth of the backup's size, because the changes that it
+  /// makes are also written to the write-ahead log.
   private static final int SPARE_PART = 8;
 
   private static final long SPARE_BYTES = 16 << 20;
@@ -60,8 +60,8 @@ public final class RestorePlan {
     return contents;
   }
 
-  /// Returns the time at which the old cluster is assumed to have stopped. It can't have delivered
-  /// anything that is due later.
+  /// Returns the time at which the old cluster is assumed to have stopped. The old cluster can't
+  /// have delivered anything that is due later.
   public Instant now() {
     return now;
   }

@@ -79,7 +79,8 @@ public record Configuration(
   /// How this node finds and joins its cluster.
   ///
   /// @param token the shared secret that authenticates nodes to each other, or null
-  /// @param otherTokens additional accepted tokens; an empty string accepts nodes without a token
+  /// @param otherTokens additional accepted tokens; an empty string means that nodes without a
+  ///   token are accepted
   /// @param expect the number of nodes that form the cluster initially
   /// @param discovery how peers are found
   /// @param electionTimeout the minimum time without a message from the leader before an election

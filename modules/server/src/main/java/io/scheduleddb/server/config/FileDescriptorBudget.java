@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /// Divides the process's file descriptors among their uses. Each connection takes one. Without a
-/// separate limit, clients could exhaust them, and the node could no longer accept connections,
-/// make calls or write files.
+/// separate limit, clients could use up all descriptors, and the node could no longer accept
+/// connections, make calls or write files.
 ///
 /// @param connections the maximum number of API connections from clients and other nodes
 /// @param calls the maximum number of in-flight calls

@@ -11,7 +11,8 @@ import java.util.Map;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/// Reaches identity providers with the same CAs and, by default, the same proxy as receivers.
+/// The network settings for requests to identity providers. These requests use the same CAs as
+/// calls to receivers and, by default, the same proxy.
 ///
 /// @param egressAuthorities the value of `EGRESS_CA_FILE`, or null
 record IdentityNetwork(@Nullable Path egressAuthorities, EgressProxies proxies)

@@ -126,7 +126,7 @@ public record ModuleOptionsFactory(Configuration configuration, String version) 
                 configuration.publicUrl(), this::signingKeys, configuration.secrets().audiences()));
   }
 
-  /// Returns the settings that requests for jobs and secrets are checked against.
+  /// Returns the settings that are used to validate requests for jobs and secrets.
   public CallSettings calls() {
     SecretSettings secrets = configuration.secrets();
     return new CallSettings(secrets.audiences(), secrets.signing(), configuration.notices());

@@ -118,7 +118,8 @@ public final class SettingSource {
     return values.get(setting);
   }
 
-  /// Returns whether the setting was given as a flag, and thus to this process specifically.
+  /// Returns whether the setting was given as a flag. Unlike an environment variable, a flag is
+  /// always meant for this process.
   boolean isFlag(@Nullable Setting setting) {
     return setting != null && flags.contains(setting);
   }

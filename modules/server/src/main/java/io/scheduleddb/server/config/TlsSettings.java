@@ -63,8 +63,8 @@ public record TlsSettings(NodeTls node, AccessMode clients, List<String> peerNam
     }
   }
 
-  /// Returns the certificate whose validity the metrics report for a role, or null if there is
-  /// none.
+  /// Returns the certificate for `role` whose expiry is reported in the metrics, or null if there
+  /// is none.
   @Nullable X509Certificate certificate(CertificateRole role) {
     return switch (role) {
       case NODE -> node.firstToExpire();

@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Operators often set these variables for every process, including those that don't trace. They
 /// therefore apply only when tracing is enabled, and never prevent startup: an invalid variable is
-/// logged as a warning and treated as unset. If ignoring it would change how the collector is
-/// contacted, tracing is disabled. Variables for metrics, logs and limits are ignored. A flag is
-/// meant for this node specifically, so an invalid flag is rejected.
+/// logged as a warning and treated as unset. If ignoring the variable would change how the
+/// collector is contacted, tracing is disabled. Variables for metrics, logs and limits are ignored.
+/// A flag is meant for this node specifically, so an invalid flag is rejected.
 final class TracingSettings {
   private static final String PATH = "/v1/traces";
   private static final String URL =
@@ -165,7 +165,8 @@ final class TracingSettings {
         && uri.getRawFragment() == null;
   }
 
-  /// Rejects a list that lacks the only supported value, and returns that value.
+  /// Returns `known`, the only supported value. Throws if the setting is a list that doesn't
+  /// include it.
   private String require(Setting setting, String known) {
     String value = settings.get(setting);
     if (value != null && !words(value).contains(known)) {

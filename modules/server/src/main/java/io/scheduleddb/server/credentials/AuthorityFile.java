@@ -8,11 +8,12 @@ import java.util.function.Supplier;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
-/// Loads CA files and follows their changes.
+/// Loads CA files and reloads them when they change.
 final class AuthorityFile {
   private AuthorityFile() {}
 
-  /// Returns the CAs in a file, which is reloaded every few seconds, or none without a file.
+  /// Returns a supplier of the CAs in `file`, which is reloaded every few seconds. If `file` is
+  /// null, the supplied list is empty.
   ///
   /// @throws IllegalArgumentException if the file can't be used; the message names the setting
   static Supplier<List<X509Certificate>> load(String setting, @Nullable Path file) {

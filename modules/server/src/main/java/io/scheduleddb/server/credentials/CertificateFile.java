@@ -12,7 +12,8 @@ import java.util.regex.Pattern;
 
 /// Reads the certificates of a PEM file, which may also contain a private key.
 public final class CertificateFile {
-  /// The blocks that are usually combined with certificates. The JDK's parser rejects them.
+  /// Matches the private key and parameter blocks that often share a file with certificates. They
+  /// are removed before parsing, because the JDK's parser rejects them.
   private static final Pattern OTHER_BLOCK =
       Pattern.compile(
           "(?s)-----BEGIN ([A-Z ]*(?:PRIVATE KEY|PARAMETERS))-----.*?-----END \\1-----\\s*");

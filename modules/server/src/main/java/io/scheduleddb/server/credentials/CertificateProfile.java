@@ -73,7 +73,7 @@ record CertificateProfile(List<String> names, boolean server, boolean client) {
     return names.stream().anyMatch(name -> HostNames.matches(name, host));
   }
 
-  /// Returns whether the certificate has a name from `TLS_PEER_NAMES`, where `*` means any.
+  /// Returns whether the certificate has a name from `TLS_PEER_NAMES`, where `*` matches any name.
   boolean hasNameIn(List<String> patterns) {
     return patterns.stream()
         .anyMatch(pattern ->

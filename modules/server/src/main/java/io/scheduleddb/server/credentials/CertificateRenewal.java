@@ -49,7 +49,8 @@ final class CertificateRenewal implements ReloadedFile.Reader<Pair> {
     return pair;
   }
 
-  /// A defect that isn't fatal is tolerated if the certificate in use has it too, or is unusable.
+  /// Rejects a candidate that has a fatal defect. Any other defect is tolerated only if the
+  /// certificate in use has the same defect, or has a fatal one.
   private void requireNoWorse(Pair candidate, Pair inUse) throws IOException {
     Instant now = clock.instant();
     Map<Defect, String> known = check.defects(inUse.chain(), now);

@@ -31,14 +31,15 @@ record CertificateRules(@Nullable Cluster cluster) {
     WRONG_HOST,
     NOT_A_PEER_NAME;
 
-    /// Returns whether no peer can accept the certificate. Whether a peer tolerates any other
-    /// defect depends on its own files and settings.
+    /// Returns whether this defect makes every peer reject the certificate. A peer may tolerate the
+    /// other defects, depending on that peer's files and settings.
     boolean isFatal() {
       return this == OUTSIDE_VALIDITY || this == NOT_FOR_SERVERS || this == NOT_FOR_CLIENTS;
     }
   }
 
-  /// Returns the defects, each with a phrase that follows "the certificate".
+  /// Returns the defects, each with a phrase that completes a sentence that starts with "the
+  /// certificate".
   Map<Defect, String> defects(List<X509Certificate> chain, Instant now) throws IOException {
     Map<Defect, String> defects = validity(chain, now);
     CertificateProfile profile = CertificateProfile.of(chain.getFirst());

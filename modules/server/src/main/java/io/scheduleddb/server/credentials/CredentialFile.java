@@ -7,8 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/// Reads a file with keys or certificates, and explains a failure. The JDK's exceptions give only
-/// the path.
+/// Reads a file with keys or certificates. If that fails, the exception says why, unlike the JDK's
+/// exceptions, which contain only the path.
 final class CredentialFile {
   private CredentialFile() {}
 

@@ -18,14 +18,16 @@ import org.jspecify.annotations.Nullable;
 /// The addresses at which this node expects other nodes, and thus the names that a peer's
 /// certificate may have.
 ///
-/// The members in the local log are not enough. A joining node has none yet, and a node that was
-/// down doesn't know the members that were added meanwhile, although one of them may be the leader
-/// or need its vote. The set therefore also has the nodes that discovery finds, those that ask to
-/// join, and those that other nodes report in [#refresh]. Thread-safe.
+/// The members in the local log are not enough. A joining node has no members in its log yet. A
+/// node that was down doesn't know the members that were added meanwhile, although one of them may
+/// be the leader or may need this node's vote. The set therefore also includes the nodes that
+/// discovery finds, those that ask to join, and those that other nodes report in [#refresh].
+/// Thread-safe.
 public final class KnownNodes {
   private static final int MAX_ADDRESSES = 256;
 
-  /// Long enough for a removed node to report the results of its last calls.
+  /// How long an address is remembered. This is long enough for a removed node to report the
+  /// results of its last calls.
   private static final Duration RETENTION = Duration.ofMinutes(10);
 
   private final String ownHost;
@@ -44,7 +46,7 @@ public final class KnownNodes {
     this.addresses = new RecentSet<>(MAX_ADDRESSES, RETENTION, nanoTime);
   }
 
-  /// Returns a discovery that adds everything that `discovery` finds.
+  /// Wraps `discovery`, so that every peer that it finds becomes a known node.
   public Discovery observe(Discovery discovery) {
     return new Discovery() {
       @Override
@@ -71,7 +73,7 @@ public final class KnownNodes {
     };
   }
 
-  /// Adds the members of the running log from now on.
+  /// Treats the members of the running log as known nodes from now on.
   ///
   /// @param current supplies the members without blocking
   /// @param ask returns the status of the node at an address, after verifying its certificate
@@ -119,7 +121,8 @@ public final class KnownNodes {
         }
       }
     } catch (PeerLinkException | ProblemException e) {
-      // The other nodes may respond, and the next refused certificate starts another refresh.
+      // Ignore the failure: another node may respond, and the next refused certificate starts
+      // another refresh.
     }
   }
 }

@@ -32,7 +32,8 @@ final class NodeCertificate extends X509ExtendedKeyManager {
       PrivateKey own = privateKey(key);
       for (int i = 0; i < chain.size(); i++) {
         if (belongTogether(own, chain.get(i).getPublicKey())) {
-          // A combined file may list the issuers first, but TLS requires the node's own first.
+          // A combined file may list the issuers first, but TLS requires the node's own certificate
+          // to come first.
           chain.addFirst(chain.remove(i));
           return new Pair(own, List.copyOf(chain));
         }
@@ -54,8 +55,8 @@ final class NodeCertificate extends X509ExtendedKeyManager {
       }
     }
 
-    /// Returns whether the keys match. They don't while a renewal has replaced only one of the two
-    /// files.
+    /// Returns whether the keys match. They don't match during a renewal, when only one of the two
+    /// files has been replaced.
     private static boolean belongTogether(PrivateKey own, PublicKey certified) {
       try {
         Signature signature =

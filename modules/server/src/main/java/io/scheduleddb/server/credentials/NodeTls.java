@@ -129,7 +129,7 @@ public final class NodeTls {
     return files.authorities() != null;
   }
 
-  /// Returns whether clients' certificates come from other CAs than those of nodes.
+  /// Returns whether clients' certificates are issued by different CAs than nodes' certificates.
   public boolean hasClientAuthorities() {
     return files.clientAuthorities() != null;
   }

@@ -11,16 +11,18 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Distinguishes the certificates of nodes from other certificates of the same CA. A node's
-/// certificate is also valid for a server, and has a name from `TLS_PEER_NAMES` or, without that
-/// setting, the name of [a known node][KnownNodes]. The caller has already verified the CA.
+/// Distinguishes the certificates of nodes from other certificates of the same CA. A certificate
+/// belongs to a node if it is valid for server authentication and has a name from `TLS_PEER_NAMES`.
+/// Without that setting, it must have the name of [a known node][KnownNodes]. The caller has
+/// already verified the CA.
 ///
 /// An unknown name is refused at once, and the known nodes are refreshed in the background. Nodes
 /// retry continuously, so a real node is accepted on a later attempt. Thread-safe.
 final class PeerCertificates implements PeerVerifier {
   private static final int MAX_CERTIFICATES = 64;
 
-  /// Limits the requests to other nodes that refused certificates can cause.
+  /// The minimum time between two refreshes, so that refused certificates can't cause a flood of
+  /// requests to other nodes.
   private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(1);
 
   private final List<String> peerNames;
@@ -93,7 +95,8 @@ final class PeerCertificates implements PeerVerifier {
     return null;
   }
 
-  /// Logs the refusal only if the name stays unknown, because new members are refused briefly too.
+  /// Refreshes the known nodes in the background. The refusal is logged only if the name is still
+  /// unknown after a delay, because legitimate new members are briefly refused too.
   private void refresh(X509Certificate certificate, CertificateProfile profile, String reason) {
     if (nanoTime.getAsLong() - refreshedAt < REFRESH_INTERVAL.toNanos()
         || !refreshing.compareAndSet(false, true)) {
