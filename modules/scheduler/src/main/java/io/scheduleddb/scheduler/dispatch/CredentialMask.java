@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /// Masks confidential header values and the OpenID Connect token, in case the receiver echoes them.
-/// Unlike stored secrets, they aren't masked elsewhere, and users who may not see them can still
-/// read the response in the history.
+/// Users who may not see these credentials can still read the response in the history. Stored
+/// secrets are masked separately.
 final class CredentialMask {
   /// Shorter values, such as `true`, aren't masked, because they occur in responses by chance.
   private static final int MIN_LENGTH = 6;

@@ -39,7 +39,7 @@ public final class DueEntryProcessor {
   private static final Duration FENCE_POLL = Duration.ofMillis(20);
 
   /// How often a busy log is polled. Recording backlog entries as missed makes no calls, so the
-  /// call limits don't slow that work down. It waits while the log is busy instead.
+  /// call limits don't slow that work down. Instead, the backlog waits while the log is busy.
   private static final Duration BUSY_LOG_POLL = Duration.ofMillis(10);
 
   /// How long a call waits when this node lacks the key for one of its secrets.

@@ -162,7 +162,7 @@ public final class NoticeSender {
   }
 
   /// Makes a recipient a candidate for its namespace's overflow job. At the end of the pass, the
-  /// job goes to the recipient that has waited longest.
+  /// overflow job is used for the recipient that has waited longest.
   private Instant hold(Recipient recipient, NamespaceName owner, Instant now) {
     if (limits.mayOverflow(owner)) {
       for (Notice first : unsent(recipient, 1)) {

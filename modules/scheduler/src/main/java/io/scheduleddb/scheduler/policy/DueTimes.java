@@ -203,8 +203,8 @@ public final class DueTimes {
   ///   node doesn't know the job's time zone ([UnknownZones])
   public record Span(List<Instant> dues, @Nullable Instant next) {}
 
-  /// Returns the due instants up to `now` that a job hasn't advanced to yet, because deliveries are
-  /// behind.
+  /// If deliveries are behind, returns the due instants up to `now` that the job hasn't advanced to
+  /// yet.
   public List<Instant> passed(Job job, Instant now) {
     Instant newest = job.nextDue();
     boolean behind = newest != null && !newest.isAfter(now);

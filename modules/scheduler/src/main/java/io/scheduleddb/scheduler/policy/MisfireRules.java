@@ -134,8 +134,8 @@ public record MisfireRules(DueTimes dueTimes) {
     return max == 0 ? wanted : Math.clamp(max - job.occurrences() + 1, 0, wanted);
   }
 
-  /// Returns the due instants up to `now` that a job hasn't advanced to yet, because deliveries are
-  /// behind. Returns only as many as fit into one log entry.
+  /// If deliveries are behind, returns the due instants up to `now` that the job hasn't advanced to
+  /// yet. Returns only as many as fit into one log entry.
   public List<Instant> passed(Job job, Instant now) {
     Overdue overdue = overdue(job, now);
     Instant newest = Objects.requireNonNullElse(job.nextDue(), now);

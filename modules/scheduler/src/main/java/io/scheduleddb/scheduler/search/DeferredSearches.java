@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The budget affects only when a result is available, never its value.
 public final class DeferredSearches implements DueSource {
-  /// How far beyond the current time a background search looks, so that its result still reaches
-  /// the current time when the dispatcher uses it.
+  /// How far beyond the current time a background search looks, so that the result is still up to
+  /// date when the dispatcher uses it.
   private static final Duration MARGIN = Duration.ofSeconds(1);
 
   private final JobStore.Reader reader;

@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// The results of background searches for one job. They are valid until the job's schedule or one
-/// of its calendars changes. Immutable once [#of] has returned it.
+/// of its calendars changes. An instance is immutable once [#of] has returned it.
 final class SearchResults {
   /// The maximum length of a series, which is the most that one decision of the dispatcher needs.
   private static final int MAX_SERIES = 1_000;

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The old schedule applies up to the proposer's time (`from`) and the new one after it, so each
 /// instant belongs to exactly one schedule. An old occurrence keeps its entry if it is due by
-/// `from` or may have started, and is then delivered according to the new spec. The other old
-/// occurrences are removed.
+/// `from` or may have started, and is then delivered according to the new spec. The same applies to
+/// retries, triggers, redeliveries and backfills. All other old occurrences are removed.
 ///
 /// An old occurrence that is due after `from` may already have started, under a deposed leader or
 /// under a leader whose clock is ahead of the proposer's. The new schedule must begin after every
