@@ -13,8 +13,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /// Parses PEM private keys in PKCS #8, or in the older RSA (PKCS #1) and elliptic curve (SEC 1)
-/// formats that OpenSSL and cert-manager still write by default. The JDK reads only PKCS #8, so the
-/// older formats are wrapped in it.
+/// formats that OpenSSL and cert-manager still write by default. The JDK reads only PKCS #8, so a
+/// key in an older format is first wrapped in a PKCS #8 structure.
 final class PrivateKeyParser {
   private static final Pattern PEM =
       Pattern.compile("-----BEGIN ((?:RSA |EC )?PRIVATE KEY)-----([^-]*)-----END \\1-----");
@@ -79,7 +79,7 @@ final class PrivateKeyParser {
     throw new IllegalArgumentException("the private key's curve must be P-256, P-384 or P-521");
   }
 
-  /// `PrivateKeyInfo` of RFC 5208: version 0, algorithm, key.
+  /// Wraps a key in the `PrivateKeyInfo` structure of RFC 5208: version 0, algorithm, key.
   private static byte[] wrapped(byte[] algorithm, byte[] key) {
     ByteArrayOutputStream all = new ByteArrayOutputStream();
     all.writeBytes(new byte[] {2, 1, 0});

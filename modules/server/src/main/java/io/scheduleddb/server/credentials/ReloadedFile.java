@@ -55,7 +55,7 @@ public final class ReloadedFile<T> implements Supplier<T> {
     try {
       value = reader.read();
     } catch (IOException | IllegalArgumentException e) {
-      // Other messages may quote the content, which is secret.
+      // Messages of other exceptions may quote the file's content, which is secret.
       boolean safe = e instanceof IOException || e instanceof InvalidCertificateException;
       Event.of("file-unreadable")
           .with("setting", name)

@@ -33,7 +33,7 @@ public final class SecretKeyFile implements SecretKeys {
   private final ReloadedFile<List<Key>> keys;
   private final SecureRandom random = new SecureRandom();
 
-  /// @param id identifies the key in the values that it encrypted
+  /// @param id stored with each value that this key encrypts, to identify the key for decryption
   private record Key(String id, SecretKeySpec key) {
     static Key of(String line) {
       byte[] bytes = HexFormat.of().parseHex(line);

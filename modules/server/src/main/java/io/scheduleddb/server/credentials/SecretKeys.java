@@ -3,7 +3,7 @@ package io.scheduleddb.server.credentials;
 import io.scheduleddb.api.secret.SecretCipher;
 import java.util.List;
 
-/// This node's keys for secrets.
+/// The keys with which this node encrypts and decrypts secrets.
 public interface SecretKeys extends SecretCipher {
   /// The keys of a node without `SECRETS_KEY_FILE`.
   SecretKeys NONE =

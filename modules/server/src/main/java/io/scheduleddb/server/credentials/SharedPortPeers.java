@@ -8,11 +8,12 @@ import java.util.List;
 import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
-/// Recognizes nodes on an API port that also trusts the clients' CAs.
+/// Tells other nodes apart from clients on an API port that trusts the CAs of both.
 ///
-/// The issuer is determined during the handshake and remembered. Verifying it for each request
-/// would break a long-lived connection when its certificate expires or its CA is removed, even
-/// though the peer renewed its certificate long ago. Thread-safe.
+/// Whether a certificate comes from a node CA is determined during the handshake and remembered.
+/// Verifying the certificate again for each request would break a long-lived connection once that
+/// certificate expires or its CA is removed, even if the peer has long had a new certificate.
+/// Thread-safe.
 final class SharedPortPeers implements PeerVerifier {
   private static final int MAX_CERTIFICATES = 1024;
 
@@ -26,20 +27,20 @@ final class SharedPortPeers implements PeerVerifier {
     this.peers = peers;
   }
 
-  /// Notes whether the certificate of a handshake comes from one of the nodes' CAs.
+  /// Remembers the certificate from a handshake if one of the nodes' CAs issued it.
   void classify(List<X509Certificate> chain) {
     try {
       nodeAuthorities.checkClientTrusted(chain.toArray(new X509Certificate[0]), "UNKNOWN");
       issuedForNodes.add(chain.getFirst());
     } catch (CertificateException e) {
-      // The certificate is a client's, which may use all other routes.
+      // The certificate belongs to a client, which may use every route except those for nodes.
     }
   }
 
   @Override
   public @Nullable String rejectionReason(List<X509Certificate> chain, @Nullable String joining) {
     if (!issuedForNodes.contains(chain.getFirst())) {
-      // Its CA may have been added to the nodes' CAs since the handshake.
+      // The certificate's issuer may have been added to the nodes' CAs since the handshake.
       classify(chain);
     }
     return issuedForNodes.contains(chain.getFirst())

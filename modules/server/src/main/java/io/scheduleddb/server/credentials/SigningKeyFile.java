@@ -37,7 +37,8 @@ public final class SigningKeyFile {
 
   /// A signing key and the JSON Web Key members of its public key.
   ///
-  /// @param rank its position in the order of [SigningKeyRotation]; the lowest signs tokens
+  /// @param rank the key's position in the order that [SigningKeyRotation] determines. The key with
+  ///   the lowest rank signs tokens
   public record Pair(SigningKey key, Map<String, String> shown, int rank) {}
 
   /// Returns the file's current keys, in the file's order.
@@ -73,7 +74,8 @@ public final class SigningKeyFile {
           byte[] encoded = publicHalf(edwards).getEncoded();
           // The last 32 bytes, after the algorithm identifier, are the curve point.
           byte[] point = Arrays.copyOfRange(encoded, encoded.length - 32, encoded.length);
-          // The same key in the form of Standard Webhooks. Verifiers ignore unknown members.
+          // `whpk` is the same key in the Standard Webhooks format. Adding it is safe, because
+          // verifiers ignore unknown JWK members.
           String whpk = "whpk_" + Base64.getEncoder().encodeToString(point);
           yield pair(
               key,

@@ -12,20 +12,22 @@ import java.util.Map;
 /// keys, so a new key takes over only after it has been published for [#PUBLICATION_PERIOD], or
 /// when no older key is left. Thread-safe.
 final class SigningKeyRotation {
-  /// Longer than gateways cache keys: 20 minutes for Istio, two hours for Amazon API Gateway.
+  /// Exceeds the time for which gateways cache keys: 20 minutes for Istio, and two hours for Amazon
+  /// API Gateway.
   static final Duration PUBLICATION_PERIOD = Duration.ofDays(1);
 
   private final Instant modified;
   private Map<String, Instant> publishedSince = Map.of();
 
-  /// @param modified when the file was last changed. Its first keys count as published since then
+  /// @param modified when the key file was last changed. The keys that the file contains when it is
+  ///   first read count as published since that time
   SigningKeyRotation(Instant modified) {
     this.modified = modified;
   }
 
-  /// Returns the key IDs with the preferred one first: those past their publication period in the
-  /// file's order, and then the others, oldest first. Of two equally new keys, the later one in the
-  /// file counts as older.
+  /// Returns the key IDs in order of preference. Keys that have been published for at least
+  /// [#PUBLICATION_PERIOD] come first, in the file's order. The other keys follow, oldest first. If
+  /// two of those were added at the same time, the one further down in the file counts as older.
   synchronized List<String> order(List<String> keys, Instant now) {
     Instant added = publishedSince.isEmpty() ? modified : now;
     Map<String, Instant> since = new HashMap<>();

@@ -24,12 +24,14 @@ import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 
-/// The directory that holds all of a node's data. One process at a time locks it.
+/// The directory that holds all of a node's data. A lock ensures that only one process uses it at a
+/// time.
 ///
-/// `node.properties` records the settings that the first start fixed. A node with a different ID,
-/// cluster name or slot length would misread the data, so it refuses to start. The file also holds
-/// the peer ID, which belongs to the disk: a node that loses its disk gets a new peer ID. Format 1
-/// predates multi-node clusters, and such a directory is opened as a single-node cluster.
+/// `node.properties` records the settings that can't change after the first start: the node ID, the
+/// cluster name and the slot length. A node that is configured with other values would misread the
+/// data, so it refuses to start. The file also holds the peer ID, which belongs to the disk: a node
+/// that loses its disk gets a new peer ID. Format 1 predates multi-node clusters, and such a
+/// directory is opened as a single-node cluster.
 public final class DataDirectory implements AutoCloseable {
   static final String FILE = "node.properties";
   static final String STANDING = "standing.properties";
@@ -50,10 +52,10 @@ public final class DataDirectory implements AutoCloseable {
     this.standing = standing;
   }
 
-  /// Creates the directory if necessary, locks it, and checks the settings that the first start
-  /// fixed.
+  /// Creates the directory if necessary, locks it, and checks that the settings recorded at the
+  /// first start haven't changed.
   ///
-  /// @throws InvalidSettingException if another process has locked it, or a fixed setting has
+  /// @throws InvalidSettingException if another process has locked it, or a recorded setting has
   ///   changed
   /// @throws UncheckedIOException if it isn't writable
   public static DataDirectory open(Configuration configuration) {
@@ -65,7 +67,8 @@ public final class DataDirectory implements AutoCloseable {
     return Files.exists(configuration.dataDirectory().resolve(FILE));
   }
 
-  /// Opens an empty directory for a restore, and marks it until [RestoreMark#end].
+  /// Opens an empty directory for a restore, and marks it as being restored until [RestoreMark#end]
+  /// is called.
   ///
   /// @throws InvalidSettingException if it isn't empty, or another process has locked it
   public static DataDirectory forRestore(Configuration configuration, RestoreMark.Staging staging) {
@@ -106,7 +109,7 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   /// Deletes temporary files of an earlier process, which may be what filled the disk, and releases
-  /// the reserve if that isn't enough.
+  /// space from the [DiskReserve] if the disk is still too full.
   private static void makeRoom(Path path) throws IOException {
     delete(path.resolve(RestoreMark.STAGING));
     if (Files.exists(path.resolve(FILE))) {
@@ -199,7 +202,8 @@ public final class DataDirectory implements AutoCloseable {
     return alone;
   }
 
-  /// Rejects data whose slot length is unknown, because it would be misread.
+  /// Rejects a directory that has data but no `node.properties`. The slot length of that data is
+  /// unknown, so it could be misread.
   private static void requireNew(Path path, Path file) {
     if (Files.exists(raft(path)) || Files.exists(database(path))) {
       throw new InvalidSettingException(
@@ -238,8 +242,8 @@ public final class DataDirectory implements AutoCloseable {
     }
   }
 
-  /// Refuses to start a member whose log is missing, because it would begin a second log under the
-  /// same identity.
+  /// Refuses to start a member whose log is missing, because the member would otherwise begin a
+  /// new, empty log under its old identity.
   public void requireLog() {
     UUID cluster = standing.standing().cluster();
     Path log = cluster == null ? null : raft().resolve(cluster.toString());
@@ -266,8 +270,8 @@ public final class DataDirectory implements AutoCloseable {
     return new Quarantine(path);
   }
 
-  /// Opens the directory again after its data was quarantined, with a new peer id. The result takes
-  /// over the lock; don't use this object any more.
+  /// Opens the directory again after its data was quarantined, with a new peer id. The returned
+  /// object takes over the lock, so don't use this object afterward.
   public DataDirectory reopen(Configuration configuration) throws IOException {
     return locked(path, lockFile, configuration);
   }

@@ -14,19 +14,20 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Determines whether the disk of the data directory has room for more jobs. Measures on demand, at
-/// most once a second. The space above the limit is reserved for writes that must still succeed:
-/// outcomes, cancellations and the log. Space that the node holds but can reuse counts as free.
-/// Thread-safe.
+/// most once a second. New jobs are refused once usage reaches the [StorageLimit]. The remaining
+/// space is reserved for writes that must still succeed: outcomes, cancellations and the log. Space
+/// that the node holds but can reuse counts as free. Thread-safe.
 public final class DiskCapacity implements Capacity {
   private static final Duration PERIOD = Duration.ofSeconds(1);
 
-  /// Pressure begins and ends at these fractions of the limit: 70% and 68% of the disk by default.
+  /// Disk pressure, which triggers early purging, begins and ends at these fractions of the limit.
+  /// With the default limit, it begins when the disk is 70% full and ends below 68%.
   private static final double PRESSURE_BEGINS = 0.875;
 
   private static final double PRESSURE_ENDS = 0.85;
 
-  /// A store that is smaller than this fraction of the limit isn't purged. The disk is then filled
-  /// by other data, so purging wouldn't help.
+  /// A store that is smaller than this fraction of the limit isn't purged early. In that case the
+  /// disk is mostly filled by other data, so purging wouldn't help.
   private static final double SIGNIFICANT_STORE = 0.05;
 
   /// With less free space than this, even a small store is worth purging.
@@ -54,9 +55,11 @@ public final class DiskCapacity implements Capacity {
   /// How the data directory uses the disk.
   ///
   /// @param storeBytes the data in the store
-  /// @param reusableBytes allocated but available: free pages of the store, and the reserve
-  /// @param temporaryBytes held only until a download or a content check ends, or until the
-  ///   operator deletes quarantined data; they count toward the limit, but cause no pressure
+  /// @param reusableBytes space that is allocated but can be reused: the store's free pages and the
+  ///   [DiskReserve]
+  /// @param temporaryBytes space that is used only until a download or a content check ends, or
+  ///   until the operator deletes quarantined data. It counts toward the limit, but not toward disk
+  ///   pressure
   public record Footprint(long storeBytes, long reusableBytes, long temporaryBytes) {
     public static final Footprint NONE = new Footprint(0, 0, 0);
   }

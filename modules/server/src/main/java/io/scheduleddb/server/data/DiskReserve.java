@@ -19,20 +19,20 @@ public final class DiskReserve {
 
   private static final int DISK_PART = 20;
 
-  /// On a small disk, the reserve still has this size, but at most a sixth of the disk, because the
-  /// released space must hold a write-ahead log.
+  /// The minimum size of the reserve, because the space that it frees must hold a write-ahead log.
+  /// On a very small disk, the minimum is a sixth of the disk instead.
   private static final long MIN_BYTES = 24 << 20;
 
   private static final int SMALL_DISK_PART = 6;
 
-  /// No reserve is written while this much is free.
+  /// The reserve isn't written while the disk has more free space than this.
   private static final long AMPLE_BYTES = 8L << 30;
 
   /// Free space that a node needs to start and to apply deletions.
   private static final long START_BYTES = 16 << 20;
 
-  /// The reserve is written only if the space that remains free is at least this multiple of its
-  /// size.
+  /// The reserve is written only if the free space left afterward is at least this many times the
+  /// size of the reserve.
   private static final int FREE_PER_BYTE = 2;
 
   private static final int CHUNK_BYTES = 1 << 20;
@@ -50,11 +50,12 @@ public final class DiskReserve {
     return file.length();
   }
 
-  /// Frees enough of the reserve for a start. The rest stays for another start, in case the disk
-  /// fills up again before the operator has acted.
+  /// If the disk is too full for the node to start, shrinks the reserve by the missing amount. The
+  /// rest of the reserve is kept for a later start, in case the disk fills up again before the
+  /// operator has acted.
   ///
-  /// @param walBytes the size of the write-ahead log; the database can grow by that much at the
-  ///   start
+  /// @param walBytes the size of the write-ahead log; the database can grow by that much during
+  ///   startup
   void releaseIfFull(long walBytes) {
     long missing = START_BYTES + walBytes - directory.getUsableSpace();
     long held = bytes();
@@ -72,7 +73,7 @@ public final class DiskReserve {
         .warn("the disk is full; delete jobs, shorten the retention or enlarge the volume");
   }
 
-  /// Restores the reserve if the disk has room for it.
+  /// Grows the reserve back to its full size if the disk has room for it.
   void refill() {
     long total = directory.getTotalSpace();
     long wanted =

@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/// Once a second, on the thread `disk-watch`: returns unused space to the file system, restores the
-/// [DiskReserve], and measures how the data directory uses the disk.
+/// Returns unused space to the file system, refills the [DiskReserve], and measures how the data
+/// directory uses the disk. Runs once a second on the thread `disk-watch`.
 public final class DiskWatch implements AutoCloseable {
   private final SpaceReclaimer reclaimer;
   private final DiskReserve reserve;
@@ -28,7 +28,7 @@ public final class DiskWatch implements AutoCloseable {
     this.failStop = failStop;
   }
 
-  /// Compacts the store if that is worthwhile, then keeps watching it.
+  /// Compacts the store if that is worthwhile, and then starts the background thread.
   public static DiskWatch start(
       DataDirectory directory, SpaceReclaimer reclaimer, FailStop failStop) {
     DiskWatch watch = new DiskWatch(directory, reclaimer, failStop);
@@ -36,7 +36,8 @@ public final class DiskWatch implements AutoCloseable {
       reclaimer.reclaimAtStartup();
       watch.measure();
     } catch (RuntimeException e) {
-      // Compaction may be the first to read a damaged page, and `failStop` records the damage.
+      // Compaction may be the first operation to read a damaged page. Report the failure to
+      // `failStop`, which records the damage.
       failStop.fail("could not start", e);
       throw e;
     }
@@ -75,7 +76,7 @@ public final class DiskWatch implements AutoCloseable {
             space.usedBytes(), space.freeBytes() + reserve.bytes(), temporary);
   }
 
-  /// Waits for the current step, so that the store can be closed afterward.
+  /// Stops the thread and waits for it to finish, so that the store can be closed afterward.
   @Override
   public void close() {
     closed.countDown();

@@ -63,8 +63,8 @@ public record DurableProperties(Path file, String comment) {
     syncDirectory();
   }
 
-  /// Syncs the directory. That requires a channel, which an interrupt closes, so it retries after
-  /// an interrupt.
+  /// Syncs the directory. This requires a `FileChannel`, which is closed if the thread is
+  /// interrupted, so the sync is retried after an interrupt.
   private void syncDirectory() throws IOException {
     boolean interrupted = false;
     while (true) {

@@ -11,8 +11,9 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 
-/// `standing.properties` in the data directory. Records which node this one endorsed as the founder
-/// during cluster formation, its membership status, and whether it has started its log.
+/// The file `standing.properties` in the data directory. It records this node's membership status,
+/// whether this node has started its log, and which node it endorsed as the founder while the
+/// cluster was forming.
 public final class MembershipStateFile implements MembershipStateStore {
   private static final String LOG_STARTED = "log_started";
 
@@ -61,14 +62,15 @@ public final class MembershipStateFile implements MembershipStateStore {
     return state;
   }
 
-  /// Returns whether this node's log may contain entries that it has acknowledged. That can be true
-  /// before its membership is confirmed: a founder accepts jobs as soon as it leads, and a joining
-  /// node votes as soon as it is added.
+  /// Returns whether this node's log may contain entries that the node has acknowledged. That can
+  /// be true even before the node's membership is confirmed: a founder accepts jobs as soon as it
+  /// leads, and a joining node votes as soon as it is added.
   boolean hasStartedLog() {
     return logStarted || state.member();
   }
 
-  /// Records that the log exists, durably. It is called before the node serves or asks to join.
+  /// Durably records that the log exists. Called before the node serves requests or asks to join a
+  /// cluster.
   public synchronized void markLogStarted() {
     if (!hasStartedLog()) {
       logStarted = true;

@@ -10,12 +10,14 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// Discards the data of a member that is too far behind for the leader's log and whose disk can't
-/// hold both its own store and the leader's.
+/// Discards a member's outdated data to make room for a download of the leader's store. This is
+/// necessary when the member is too far behind to catch up from the leader's log, and its disk
+/// can't hold both stores.
 ///
-/// The download would replace that store anyway, and everything in it is committed on a majority. A
-/// member must not forget what it acknowledged, though, so the node restarts and joins with a new
-/// peer id. `obsolete.properties` carries the decision across the restart and across a crash.
+/// No data is lost: the download would replace the member's store anyway, and everything in that
+/// store is committed on a majority. However, a member must never forget entries that it has
+/// acknowledged, so the node restarts and joins as a new member, with a new peer id. The file
+/// `obsolete.properties` records the decision, so that it survives the restart or a crash.
 ///
 /// @param directory the data directory, whose lock the caller holds
 public record ObsoleteData(Path directory) {
@@ -26,7 +28,8 @@ public record ObsoleteData(Path directory) {
         directory.resolve("obsolete.properties"), "This node's data is to be downloaded again");
   }
 
-  /// Ends the process if discarding the store at the next start would make room for the download.
+  /// If discarding the store would free enough space for the download, records a request to discard
+  /// it at the next start and ends the process. Otherwise does nothing.
   public void restartIfItMakesRoom(
       NoRoomForCopyException shortage, long storeBytes, FailStop failStop) {
     if (storeBytes < shortage.missingBytes()) {
@@ -45,7 +48,7 @@ public record ObsoleteData(Path directory) {
                 + ". Start it again: it will discard its outdated data and join as a new member"));
   }
 
-  /// Returns whether the last process asked for the data to be discarded.
+  /// Returns whether the previous run of this node requested that the data be discarded.
   public boolean isRequested() {
     return mark().exists();
   }
@@ -55,9 +58,9 @@ public record ObsoleteData(Path directory) {
     mark().delete();
   }
 
-  /// Deletes the data and leaves a node without an identity that will join `source`. Does nothing
-  /// and returns false unless that is the node's own cluster: another one with the same name, such
-  /// as one restored from a backup, may lack this node's data.
+  /// Deletes the data, including the node's identity, and sets the node up to join the cluster
+  /// `source`. Does nothing and returns false if `source` isn't the node's own cluster. Another
+  /// cluster with the same name, such as one restored from a backup, may lack this node's data.
   public boolean discard(@Nullable UUID own, UUID source) throws IOException {
     if (!source.equals(own)) {
       return false;
@@ -66,7 +69,7 @@ public record ObsoleteData(Path directory) {
     return finishDiscarding();
   }
 
-  /// Completes a deletion that has begun; returns false if none has.
+  /// Completes a deletion that has already begun. Returns false if no deletion is in progress.
   public boolean finishDiscarding() throws IOException {
     String cluster = isRequested() ? mark().read().getProperty(CLUSTER) : null;
     if (cluster == null) {

@@ -11,8 +11,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Objects;
 import java.util.Set;
 
-/// A temporary file in the destination directory, which is deleted on close unless it was kept.
-/// Only its owner can read it, because it contains secrets.
+/// A temporary file in the directory of its final destination. The file is deleted on close unless
+/// [#keepAs] was called. Only its owner can read it, because it contains secrets.
 public record PartialFile(Path file, FileChannel channel) implements AutoCloseable {
 
   public static Path folder(Path file) {

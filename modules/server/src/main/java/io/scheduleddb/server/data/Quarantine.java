@@ -21,11 +21,11 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The record that a node's data is damaged (`damaged.properties`), and the directories that such
-/// data is moved to (`quarantine/<time>`). Nothing here ever deletes quarantined data.
+/// Records in `damaged.properties` that a node's data is damaged, and moves such data to a
+/// directory `quarantine/<time>`. This class never deletes quarantined data.
 ///
-/// A move is crash-safe: its destination is recorded first, each step can be repeated, and the
-/// record itself moves last. The caller holds the lock of the data directory.
+/// A move is crash-safe: its destination is recorded first, each step can be repeated, and
+/// `damaged.properties` is moved last. The caller holds the lock of the data directory.
 public record Quarantine(Path directory) {
   static final String FOLDER = "quarantine";
   static final String RECORD = "damaged.properties";
@@ -35,8 +35,8 @@ public record Quarantine(Path directory) {
   private static final String SOURCE = "source";
   private static final String CLUSTER = "cluster";
 
-  /// The entries to move, in order. The identity moves last, because data without it can't be
-  /// opened.
+  /// The files and directories to move, in order. `node.properties`, which holds the node's
+  /// identity, moves last, because data that is left without that file can't be opened.
   static final List<String> CONTENTS =
       List.of(
           "state",
@@ -60,12 +60,12 @@ public record Quarantine(Path directory) {
     return recordIn(directory).exists();
   }
 
-  /// Returns the finding of the failed check. Requires [#isDamaged].
+  /// Returns what the failed check found. Call this only if [#isDamaged] is true.
   public String reason() throws IOException {
     return recordIn(directory).read().getProperty(REASON, "the reason was not recorded");
   }
 
-  /// Records a failed check, durably. An earlier record is kept.
+  /// Durably records a failed check. Does nothing if one is already recorded.
   public void recordDamage(String reason) throws IOException {
     if (!isDamaged()) {
       recordIn(directory).write(Map.of(REASON, reason, "detected_at", Instant.now().toString()));
@@ -77,8 +77,8 @@ public record Quarantine(Path directory) {
     recordIn(directory).delete();
   }
 
-  /// Moves the damaged data aside and leaves a node without an identity that will join `cluster`.
-  /// It can never found a cluster of its own, whatever its settings are.
+  /// Quarantines the damaged data, including the node's identity, and sets the node up to join
+  /// `cluster`. The node can then never start a new cluster of its own, regardless of its settings.
   ///
   /// @param source the HTTP address of that cluster's leader
   public void moveAside(String source, UUID cluster) throws IOException {
@@ -102,7 +102,7 @@ public record Quarantine(Path directory) {
     recordIn(directory).write(values);
   }
 
-  /// Completes a move that has begun; returns false if none has.
+  /// Completes a move that has already begun. Returns false if no move is in progress.
   public boolean finishMove() throws IOException {
     Properties stored = isDamaged() ? recordIn(directory).read() : new Properties();
     String name = stored.getProperty(DESTINATION);
@@ -142,7 +142,8 @@ public record Quarantine(Path directory) {
     return destination;
   }
 
-  /// Moves an entry of the data directory to a quarantine directory, unless that has one already.
+  /// Moves the file or directory `name` from the data directory to the quarantine directory
+  /// `destination`, unless `destination` already contains that name.
   public void move(String name, Path destination) throws IOException {
     if (Files.exists(directory.resolve(name)) && !Files.exists(destination.resolve(name))) {
       Files.move(
@@ -165,7 +166,8 @@ public record Quarantine(Path directory) {
     }
   }
 
-  /// Returns the address of the leader that the latest rebuild began with, or null.
+  /// Returns the address of the node that was the leader when this node's latest rebuild began, or
+  /// null if none is recorded.
   public @Nullable String latestSource() throws IOException {
     if (!Files.isDirectory(directory.resolve(FOLDER))) {
       return null;

@@ -12,13 +12,13 @@ import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 
 /// Chooses the Raft port. With `RAFT_PORT=0`, the first start picks a free port and later starts
-/// reuse it, because it is part of the address that the other members know. Only a single-node
-/// cluster picks a new port if the old one is in use.
+/// reuse it, because it is part of the address that the other members know. If the stored port is
+/// in use, the node picks a new one only if it is the cluster's only member.
 public final class RaftPort {
   static final String FILE = "raft-port.properties";
 
-  /// Below the ephemeral port range, where an outgoing connection could take the port while the
-  /// node is down.
+  /// The first port to choose from. The whole range is below the ephemeral ports, so that an
+  /// outgoing connection can't take the port while the node is down.
   private static final int FIRST = 20_000;
 
   private static final int COUNT = 12_000;

@@ -45,9 +45,12 @@ public record RestoreMark(Path directory) {
     }
   }
 
-  /// Durably marks an empty directory, or empties a marked one, and stages the backup. Data that
-  /// has failed a check counts as absent. It is quarantined only after `staging` has succeeded, and
-  /// from then on only a complete restore removes the mark, so that the node never starts empty.
+  /// Begins a restore: durably marks the directory and stages the backup. If an interrupted restore
+  /// has already marked the directory, its leftovers are deleted.
+  ///
+  /// Otherwise the directory must be empty, except for data that has failed a check. Such data is
+  /// quarantined only after `staging` has succeeded. From then on, only a complete restore removes
+  /// the mark, so that the node never starts with an empty store.
   ///
   /// @throws InvalidSettingException if the directory isn't empty
   void begin(Staging staging) throws IOException {

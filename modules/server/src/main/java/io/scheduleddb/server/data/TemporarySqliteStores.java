@@ -21,8 +21,8 @@ import java.util.function.Function;
 /// Provides temporary SQLite stores, one at a time, each in a directory that is deleted afterward.
 ///
 /// Requests run on virtual threads, which share one carrier thread per CPU. Work on a temporary
-/// store is CPU-bound and would starve them, so it runs on its own platform thread. A failure
-/// affects only that work and never ends the process.
+/// store is CPU-bound and would starve those threads, so the work runs on its own platform thread.
+/// A failure affects only that work and never ends the process.
 public final class TemporarySqliteStores implements TemporaryStores {
   /// How long a caller waits while the store is in use.
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(5);

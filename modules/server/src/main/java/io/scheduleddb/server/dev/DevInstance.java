@@ -22,7 +22,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.concurrent.locks.LockSupport;
 
-/// The state of a test node between two resets: an initially empty store, a scheduler with its
+/// The parts of a test node that a reset replaces: an initially empty store, a scheduler with its
 /// clock, and the `dispatcher` thread that runs the scheduler.
 final class DevInstance implements AutoCloseable {
   private final Path folder;

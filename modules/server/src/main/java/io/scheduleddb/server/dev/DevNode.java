@@ -27,7 +27,7 @@ final class DevNode implements TestClock, AutoCloseable {
   private int instanceCount;
   private volatile DevInstance instance;
 
-  /// Starts a node, which accepts requests on return.
+  /// Starts a node. It accepts requests as soon as this constructor returns.
   ///
   /// @param folder the data directory
   DevNode(DevSettings settings, Path folder, String version, FailStop failStop) {

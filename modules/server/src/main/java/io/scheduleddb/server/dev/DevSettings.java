@@ -82,8 +82,8 @@ record DevSettings(Configuration configuration, Instant now) {
   /// @param key the file with the key that encrypts secrets
   /// @throws InvalidSettingException if a flag is invalid
   static DevSettings read(List<String> arguments, Path folder, Path key) {
-    // Later flags win. The catch-up rate is set to its maximum, because the test clock doesn't
-    // advance while a backlog waits.
+    // These flags come first, so that the user's flags override them. The catch-up rate is set to
+    // its maximum, because the test clock doesn't advance while a backlog waits.
     List<String> flags =
         new ArrayList<>(
             List.of(

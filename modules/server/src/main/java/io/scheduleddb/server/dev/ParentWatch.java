@@ -5,9 +5,9 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// Ends this process when its parent exits for any reason, which closes the pipe to standard input.
-/// A terminal, a file or `/dev/null` is not watched, so a node can also be started manually or in
-/// the background.
+/// Ends this process when its parent exits for any reason. The exit is detected when the pipe to
+/// standard input closes. If standard input is a terminal, a file or `/dev/null`, it isn't watched,
+/// so a node can also be started manually or in the background.
 final class ParentWatch {
   private static final Path INPUT = Path.of("/proc/self/fd/0");
 

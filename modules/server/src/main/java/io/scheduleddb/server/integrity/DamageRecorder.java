@@ -9,8 +9,8 @@ import java.io.IOException;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/// Records a failure that is caused by damaged data before the process exits, so that the next
-/// start rebuilds the node instead of serving that data again. Thread-safe.
+/// If a fatal failure is caused by damaged data, records the damage before the process exits, so
+/// that the next start rebuilds the node instead of serving that data again. Thread-safe.
 public final class DamageRecorder implements FailStop {
   private final Quarantine quarantine;
   private final FailStop exit;
@@ -23,7 +23,8 @@ public final class DamageRecorder implements FailStop {
     this.exit = exit;
   }
 
-  /// Returns the finding, or null if `failure` has another cause, such as a full disk.
+  /// Returns a description of the damage that caused `failure`, or null if the failure has another
+  /// cause, such as a full disk.
   public static @Nullable String finding(Throwable failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof DamagedReplicaException

@@ -28,19 +28,22 @@ import org.jspecify.annotations.Nullable;
 
 /// Opens a node's data at startup, and replaces it if it is damaged.
 ///
-/// This runs before the log starts and before the node serves anything but its probes, so a damaged
-/// node never votes, leads, responds with data or seeds another node. A cluster member moves its
-/// data to the [Quarantine] once the [RebuildSourceSearch] allows it, and continues as a new, empty
-/// peer. Any other node keeps its data and fails with instructions.
+/// This runs before the log starts and before the node serves anything but its health probes, so a
+/// damaged node never votes, leads, responds with data or sends a copy of its store to another
+/// node. A cluster member moves its data to the [Quarantine] once the [RebuildSourceSearch] has
+/// found a verified copy to rebuild from, and continues as a new, empty peer. Any other node keeps
+/// its data and exits with an error that explains how to recover.
 public final class ReplicaStartup {
-  /// Long enough for the other nodes to start and elect a leader. After this timeout the process
-  /// exits, and the supervisor restarts it.
+  /// How long to search for a node to rebuild from, which is long enough for the other nodes to
+  /// start and elect a leader. After this timeout the process exits, and the supervisor restarts
+  /// it.
   private static final Duration SEARCH_TIMEOUT = Duration.ofSeconds(30);
 
-  /// A larger store would delay the start by seconds, so it is verified in the background.
+  /// A store up to this size is verified before the node starts. Verifying a larger one would delay
+  /// the start by seconds, so that is done in the background.
   private static final long VERIFIED_BEFORE_START_BYTES = 64 << 20;
 
-  /// Space for the log, in addition to the new store.
+  /// The free space that a rebuild needs for the log, in addition to the space for the new store.
   private static final long SPARE_BYTES = 64 << 20;
 
   private static final String SALVAGE =
@@ -73,9 +76,11 @@ public final class ReplicaStartup {
     this.telemetry = telemetry;
   }
 
-  /// Returns data that the node may run with. Blocks while a damaged node searches for a source.
+  /// Returns data that the node may run with. Blocks while a damaged node searches for a node to
+  /// rebuild from.
   ///
-  /// @throws IllegalStateException with instructions, if the data is damaged and can't be replaced
+  /// @throws IllegalStateException if the data is damaged and can't be replaced; the message
+  ///   explains how to recover
   public Replica open(DataDirectory directory) {
     Quarantine quarantine = directory.quarantine();
     try {

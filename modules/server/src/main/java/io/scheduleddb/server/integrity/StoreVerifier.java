@@ -20,7 +20,8 @@ public final class StoreVerifier {
   private final FailStop failStop;
   private final ReentrantLock scanning = new ReentrantLock(true);
 
-  /// How many scans have begun, and the number of the last one that passed.
+  /// `begun` counts the scans that have started. `passed` is the sequence number of the last scan
+  /// that succeeded.
   private volatile long begun;
 
   private long passed;
@@ -30,7 +31,7 @@ public final class StoreVerifier {
     this.failStop = failStop;
   }
 
-  /// Returns when a scan that began after this call has passed.
+  /// Blocks until the store has passed a scan that started after this method was called.
   ///
   /// @throws ProblemException if the store can't be verified
   public void verify() {
@@ -68,7 +69,7 @@ public final class StoreVerifier {
         this::verify, task -> Thread.ofPlatform().name("store-verifier").daemon().start(task));
   }
 
-  /// Returns snapshots and backups that verify the store before they copy it.
+  /// Wraps `snapshots` so that the store is verified before each snapshot or backup is made.
   public Snapshots guard(Snapshots snapshots) {
     return new Snapshots() {
       @Override

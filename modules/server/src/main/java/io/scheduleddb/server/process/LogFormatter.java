@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The logic that the text and JSON log formats share.
 public abstract class LogFormatter extends Formatter {
-  /// Libraries that are verbose at `info`. Their messages below `warn` appear only at `debug` or
-  /// `trace`.
+  /// Libraries that are verbose at `info`. Their messages below `warn` are shown only if the log
+  /// level is `debug` or `trace`.
   static final List<String> VERBOSE_LIBRARIES =
       List.of("org.apache.ratis", "io.helidon", "org.apache.ratis.thirdparty", "org.jgroups");
 
@@ -50,9 +50,9 @@ public abstract class LogFormatter extends Formatter {
     return value >= Level.FINE.intValue() ? "debug" : "trace";
   }
 
-  /// Returns whether the record's exception is logged on one line. That applies to libraries,
-  /// because the fatal message that follows explains their failure. Exceptions from our own code
-  /// get a stack trace.
+  /// Returns whether the record's exception is logged on one line, without a stack trace. In quiet
+  /// mode, this applies to exceptions that libraries log, because the fatal message that follows
+  /// explains the failure. Exceptions from our own code always get a stack trace.
   boolean isBrief(LogRecord record) {
     String name = String.valueOf(record.getLoggerName());
     return quiet && VERBOSE_LIBRARIES.stream().anyMatch(name::startsWith);

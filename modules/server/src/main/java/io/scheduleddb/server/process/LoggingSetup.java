@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Configures logging for the process: one line per message, as text or JSON.
 public final class LoggingSetup {
-  /// Loggers with a level of their own, kept here because the log manager holds them weakly.
+  /// Strong references to the loggers that have their own level. The log manager holds loggers only
+  /// weakly, so their levels could otherwise be lost.
   private static final List<Logger> KEPT =
       LogFormatter.VERBOSE_LIBRARIES.stream().map(Logger::getLogger).toList();
 
@@ -48,7 +49,7 @@ public final class LoggingSetup {
     PersistentHandler persistent =
         new PersistentHandler(
             out, json ? new JsonLogFormatter(quiet, node) : new TextLogFormatter(quiet));
-    // Set on the handler too, because the JVM resets the loggers' levels during shutdown.
+    // Set the level on the handler too, because the JVM resets the loggers' levels during shutdown.
     persistent.setLevel(level(logging.level()));
     persistent.setFilter(record -> !quiet || !(isLibraryNoise(record) || RATIS.isRoutine(record)));
     handler = persistent;
@@ -98,8 +99,8 @@ public final class LoggingSetup {
     }
   }
 
-  /// Flushes every message, and reinstalls itself when the JVM closes it, so that the shutdown can
-  /// be logged.
+  /// A log handler that flushes every message. It reinstalls itself when the JVM closes it, so that
+  /// messages can still be logged during shutdown.
   private static final class PersistentHandler extends StreamHandler {
     private final CountDownLatch closed = new CountDownLatch(1);
 

@@ -16,11 +16,12 @@ import org.jspecify.annotations.Nullable;
 /// would otherwise keep running unnoticed, unreachable for clients, probes and joining nodes.
 ///
 /// The thread `port-watch` connects to the port periodically. Only a refused connection counts as a
-/// failure: a timeout or a lack of file descriptors reveals nothing about the listener.
+/// failure, because a timeout or a lack of file descriptors doesn't show whether the server is
+/// still listening.
 public final class PortWatch implements AutoCloseable {
   private static final Duration PERIOD = Duration.ofSeconds(10);
 
-  /// After a refusal, the period is divided by this factor.
+  /// After a refused connection, the delay before the next check is divided by this factor.
   private static final int RETRY_DIVISOR = 5;
 
   /// The number of consecutive refusals that ends the process.

@@ -6,9 +6,9 @@ import java.util.logging.Level;
 import java.util.logging.LogRecord;
 
 /// Recognizes the warnings and errors that Ratis logs for the normal steps of a restart or a
-/// leadership transfer. They are shown at level `debug` only. A lost connection to a member that
-/// hasn't announced its shutdown is still a warning, and so is every message that isn't listed
-/// here.
+/// leadership transfer. They are shown at level `debug` only. Messages that aren't listed here keep
+/// their level. So does the warning about a lost connection, unless the other member had announced
+/// its shutdown.
 final class RatisLogFilter {
   private static final String TRANSPORT = "org.apache.ratis.grpc.server.";
   private static final String APPENDER = TRANSPORT + "GrpcLogAppender";
@@ -21,17 +21,18 @@ final class RatisLogFilter {
 
   private static final List<Routine> ROUTINE =
       List.of(
-          // A request reached a log that is starting or closing. The watchdog reports a log that
-          // closes by itself.
+          // A request arrived while the Raft log was starting or closing. If the log closes
+          // unexpectedly, the watchdog reports that separately.
           new Routine(SERVER, NOT_READY),
           new Routine(TRANSPORT, NOT_READY),
           // A leader has stepped down, or has closed its stream.
           new Routine(APPENDER, " is interrupted: "),
           new Routine(APPENDER, "received NOT_LEADER reply"),
           new Routine(TRANSPORT + "GrpcServerProtocolService", "CANCELLED: client cancelled"),
-          // This is how a leader finds the end of a follower's log.
+          // A leader finds the end of a follower's log by retrying after these replies.
           new Routine(APPENDER, "received INCONSISTENCY reply"),
-          // Logged for every attempt. The request that fails because of it is logged, too.
+          // Logged for every attempt to resolve a host name. The request that fails as a result is
+          // logged separately.
           new Routine("org.apache.ratis.thirdparty.io.grpc.", "Failed to resolve name"));
 
   private volatile Predicate<String> mentionsStoppedMember = _ -> false;

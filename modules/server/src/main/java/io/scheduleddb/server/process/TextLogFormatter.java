@@ -5,7 +5,8 @@ import io.scheduleddb.api.JsonText;
 import java.util.logging.LogRecord;
 import java.util.regex.Pattern;
 
-/// `2026-01-02T03:04:05.006Z info scheduled-db: message event=leads term=7`
+/// Formats each record as one line of text, such as
+/// `2026-01-02T03:04:05.006Z info scheduled-db: message event=leads term=7`.
 final class TextLogFormatter extends LogFormatter {
   private static final Pattern PLAIN = Pattern.compile("[!-~&&[^\"=]]+");
 
@@ -34,7 +35,8 @@ final class TextLogFormatter extends LogFormatter {
     return line.toString();
   }
 
-  /// Appends a field, quoting the value as in JSON if its end would be ambiguous.
+  /// Appends a field as `name=value`. The value is quoted as a JSON string unless it consists only
+  /// of printable ASCII characters other than spaces, `"` and `=`.
   private static void append(String name, Object value, StringBuilder line) {
     String text = value.toString();
     line.append(' ').append(name).append('=');

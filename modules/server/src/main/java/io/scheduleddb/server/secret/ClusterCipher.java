@@ -5,10 +5,12 @@ import io.scheduleddb.server.credentials.SecretKeys;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// This node's cipher, except that the key for a stored secret is agreed with the other members.
+/// Wraps this node's cipher, so that a secret that is to be stored is encrypted with a key that the
+/// other members also have.
 ///
-/// @param keyFor returns the id of the key for the secret with a given name; may block or refuse
-/// @param keyId the key that encrypts; null for this node's preferred key
+/// @param keyFor returns the id of the key for the secret with a given name; it may block, or throw
+///   if the secret must not be stored
+/// @param keyId the id of the key to encrypt with; null for this node's preferred key
 record ClusterCipher(SecretKeys own, UnaryOperator<String> keyFor, @Nullable String keyId)
     implements SecretCipher {
   @Override

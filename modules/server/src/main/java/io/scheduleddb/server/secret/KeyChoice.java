@@ -11,13 +11,13 @@ import java.util.stream.Collectors;
 ///
 /// Of this node's keys, it chooses the one that the most members have, and the first in the file if
 /// there is a tie. During a rolling key rotation, that is the old key until every node has the new
-/// one. A majority of the voters must have it, so a node with the wrong key can neither store
-/// secrets nor keep others from doing so.
+/// one. A majority of the voters must have the chosen key. A node with the wrong key therefore
+/// can't store secrets, but it also can't prevent the other nodes from storing them.
 ///
 /// @param votes whether this node votes
 record KeyChoice(boolean votes, List<MemberKeys> others) {
   /// @param own the ids of this node's keys, in the order of its file; not empty
-  /// @throws ProblemException if a majority of the voters shares none of these keys
+  /// @throws ProblemException if none of these keys is present on a majority of the voters
   String among(List<String> own) {
     if (!isMajority(other -> !(other instanceof MemberKeys.Unreachable))) {
       throw new ProblemException(

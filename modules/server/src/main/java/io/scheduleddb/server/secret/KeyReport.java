@@ -5,10 +5,12 @@ import io.scheduleddb.api.codec.ProtoWriter;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A node's keys for secrets: the message `Keys` of `link.proto`.
+/// Tells another node which keys for secrets this node has. It is sent as the message `Keys` of
+/// `link.proto`.
 ///
 /// @param peer the node's peer id
-/// @param keyIds the ids that the keys have in stored secrets; never the keys themselves
+/// @param keyIds the ids by which stored secrets refer to the keys. The keys themselves are never
+///   sent
 /// @param canDecrypt whether the node has verified that it can decrypt every stored secret
 record KeyReport(String peer, List<String> keyIds, boolean canDecrypt) {
   KeyReport {

@@ -21,11 +21,12 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// Checks once a second, on the thread `secret-key-watch`, that this node can decrypt the stored
-/// secrets. While it can't, the node reports trouble and so isn't ready, transfers the leadership
-/// to a voter that can, and refuses to store secrets. It keeps replicating and voting.
+/// secrets. A node that can't decrypt them reports that it isn't ready and refuses to store
+/// secrets. If it is the leader, it also transfers the leadership to a voter that can decrypt them.
+/// It keeps replicating and voting.
 ///
 /// The first check waits until the node has caught up with the leader, since the store of a new
-/// member is empty. The node isn't ready before that.
+/// member is empty. The node isn't ready until the first check has run.
 public final class SecretKeyWatch implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(SecretKeyWatch.class.getName());
   private static final Duration PERIOD = Duration.ofSeconds(1);
@@ -88,7 +89,8 @@ public final class SecretKeyWatch implements AutoCloseable {
     }
   }
 
-  /// Returns false if the watch was closed first.
+  /// Waits until this node has caught up with the leader. Returns false if the watch is closed
+  /// before that.
   private boolean awaitCatchUp() throws InterruptedException {
     CompletableFuture<Long> caughtUp = replicator.readable(Consistency.LEADER);
     while (!isClosedAfter(STARTUP_PERIOD)) {
@@ -147,7 +149,8 @@ public final class SecretKeyWatch implements AutoCloseable {
                 : "add the key that encrypted it to SECRETS_KEY_FILE");
   }
 
-  /// Returns the id of the key that is to encrypt the secret `name`, or refuses to store it.
+  /// Returns the id of the key with which to encrypt the secret `name`. Throws if the secret must
+  /// not be stored.
   private String keyFor(String name) {
     ClusterView view = replicator.view();
     List<MemberKeys> others = MemberKeys.ask(cluster, view, link, KEYS_TIMEOUT);

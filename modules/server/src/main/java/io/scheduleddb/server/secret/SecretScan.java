@@ -9,9 +9,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Looks for a stored secret whose key this node doesn't have.
 ///
-/// All secrets are read at the first step, after the keys have changed, and before an unreadable
-/// secret stops being reported. Otherwise a step reads one page, so its cost doesn't grow with the
-/// number of secrets. [#step] is called by one thread; the rest is thread-safe.
+/// A step normally reads one page of secrets, so its cost doesn't grow with the number of secrets.
+/// A step reads all secrets in three cases: it is the first step, the keys have changed, or the
+/// secret that was reported as unreadable is now readable or gone. [#step] is called by one thread;
+/// the rest is thread-safe.
 final class SecretScan {
   static final int PAGE_SECRETS = 32;
 

@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// The CA certificates that this machine trusts. As in OpenSSL, `SSL_CERT_FILE` replaces the
-/// system's bundle, and the directories in `SSL_CERT_DIR` add to it.
+/// system's bundle, and the certificates in the `SSL_CERT_DIR` directories are trusted in addition.
 ///
 /// @param sources the files and directories that the certificates are from
 /// @param skipped the number of certificates that Java can't parse
@@ -39,7 +39,7 @@ record CaBundle(List<Certificate> certificates, List<Path> sources, int skipped)
           .map(Path::of)
           .toList();
 
-  /// A system's bundle has about 250 KB.
+  /// The maximum size of a certificate file. A typical system bundle is about 250 KB.
   private static final int MAX_FILE_BYTES = 8 << 20;
 
   private static final Pattern PEM =
@@ -50,7 +50,7 @@ record CaBundle(List<Certificate> certificates, List<Path> sources, int skipped)
     sources = List.copyOf(sources);
   }
 
-  /// Returns the certificates, which are empty if the machine has none.
+  /// Loads the certificates. The bundle is empty if the machine has none.
   ///
   /// @throws InvalidSettingException if a variable names something that can't be used
   static CaBundle load(Map<String, String> environment, List<Path> systemFiles) {
@@ -64,7 +64,8 @@ record CaBundle(List<Certificate> certificates, List<Path> sources, int skipped)
               .formatted(FILE_VARIABLE, file));
     }
     String directories = environment.getOrDefault(DIRECTORY_VARIABLE, "").strip();
-    // Lists often name the directories of several distributions, so only one needs to exist.
+    // `SSL_CERT_DIR` often lists the directories of several Linux distributions, so only one of
+    // them needs to exist.
     List<Path> listed =
         Stream.of(directories.split(":", -1))
             .filter(each -> !each.isEmpty())
@@ -98,7 +99,8 @@ record CaBundle(List<Certificate> certificates, List<Path> sources, int skipped)
       return found > 0 && sources.add(source);
     }
 
-    /// Parses each certificate on its own, so that one that Java rejects doesn't disable the rest.
+    /// Parses one certificate. They are parsed separately, so that the others stay usable if Java
+    /// rejects one.
     private boolean addCertificate(String pem) {
       try {
         InputStream in = new ByteArrayInputStream(pem.getBytes(StandardCharsets.ISO_8859_1));

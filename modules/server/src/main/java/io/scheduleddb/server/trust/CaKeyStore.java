@@ -26,7 +26,7 @@ final class CaKeyStore extends KeyStoreSpi {
 
   @Override
   public void engineLoad(@Nullable InputStream stream, char @Nullable [] password) {
-    // The constructor has received the certificates.
+    // There is nothing to load, because the certificates were passed to the constructor.
   }
 
   @Override

@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Makes this machine's CA certificates the JVM's default trust store, so that every TLS client in
-/// the process uses them. The image has no certificates of its own, because they would be those of
-/// the machine that built it.
+/// the process uses them. The runtime image includes no certificates, because they would come from
+/// the build machine.
 ///
 /// An operator who sets the JVM's own property `javax.net.ssl.trustStore` gets that store instead.
 public final class SystemTrust {
@@ -44,8 +44,8 @@ public final class SystemTrust {
     return new SystemTrust(bundle);
   }
 
-  /// Installs the certificates for a command, which loads them only if it uses TLS. Problems are
-  /// written to standard error, and no CA is trusted then.
+  /// Like [#install], but loads the certificates only when TLS is first used, which suits CLI
+  /// commands. If loading fails, a warning is written to standard error and no CA is trusted.
   public static void installLazily(Map<String, String> environment) {
     if (System.getProperty(STORE_PROPERTY) == null) {
       register(() -> loadOrExplain(environment));

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Gives `java.time` the operator's time zone data instead of the image's. The JDK creates it when
-/// a time zone is first used; see [ZoneDataChoice#install].
+/// Gives `java.time` the operator's time zone data instead of the built-in data. The JDK creates
+/// this provider when a time zone is first used; see [ZoneDataChoice#install].
 public final class ExternalZoneProvider extends ZoneRulesProvider {
   private final ZoneDatabase database = ZoneDataChoice.installed();
   private final Map<String, ZoneRules> decoded = new ConcurrentHashMap<>();

@@ -13,8 +13,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Parses the POSIX TZ string at the end of a TZif file, such as `CET-1CEST,M3.5.0,M10.5.0/3`. It
-/// describes the zone's offsets after the last change that the file lists.
+/// Parses the POSIX TZ string at the end of a TZif file, such as `CET-1CEST,M3.5.0,M10.5.0/3`. The
+/// string describes how the zone's UTC offset changes after the last transition that the file lists
+/// explicitly.
 final class PosixZoneParser {
   private static final String NAME = "(?:[A-Za-z]{3,}|<[A-Za-z0-9+-]{3,}>)";
   private static final String TIME = "([+-]?\\d{1,3}(?::\\d\\d){0,2})";
@@ -32,7 +33,8 @@ final class PosixZoneParser {
 
   /// The first day on which a change can take place.
   ///
-  /// @param weekday the day of the week that the change waits for, or null for a fixed date
+  /// @param weekday the change takes place on the first such weekday on or after `earliest`; null
+  ///   for a fixed date
   private record Day(LocalDate earliest, @Nullable DayOfWeek weekday) {}
 
   /// Returns the yearly changes, or an empty list if the offset no longer changes.
@@ -47,11 +49,12 @@ final class PosixZoneParser {
       if (!zone.matches()) {
         throw new DateTimeException("invalid syntax");
       }
-      // Permanent daylight saving time is written as lasting from the first day to the last.
+      // The offset never changes if there is no daylight saving time, or if it is permanent.
+      // Permanent daylight saving time is written as lasting from day `0` to day `J365`.
       if (zone.group(3) == null || (zone.group(3).equals("0") && zone.group(5).equals("J365"))) {
         return List.of();
       }
-      // POSIX counts offsets westward.
+      // POSIX offsets are positive west of Greenwich, which is the opposite of Java's sign.
       ZoneOffset standard = ZoneOffset.ofTotalSeconds(-seconds(zone.group(1)));
       ZoneOffset daylight =
           ZoneOffset.ofTotalSeconds(
@@ -93,7 +96,8 @@ final class PosixZoneParser {
         after);
   }
 
-  /// Returns a day that is counted from the end of the month, whose length varies.
+  /// Returns a negative day of the month, which Java counts from the end of the month. This is
+  /// necessary because the length of February varies.
   private static int lastWeekOfFebruary(int movedDays) {
     if (movedDays > 0) {
       throw new DateTimeException("the change crosses the end of February");

@@ -23,7 +23,7 @@ public final class TzdbFile {
   /// Format 1, the string "TZDB", and the number of versions, which is always 1.
   private static final byte[] HEADER = {1, 0, 4, 'T', 'Z', 'D', 'B', 0, 1};
 
-  /// A real file has about 100 KB.
+  /// The maximum file size. A real file is about 100 KB.
   private static final long MAX_BYTES = 4 << 20;
 
   private TzdbFile() {}
@@ -83,7 +83,8 @@ public final class TzdbFile {
         out.writeShort(name);
         out.writeShort(indexes.get(name));
       }
-      // java.util.TimeZone expects a final list of aliases. Each alias already has its own entry.
+      // java.util.TimeZone expects the file to end with a list of aliases. The list is empty,
+      // because each alias has already been written as a zone.
       out.writeShort(0);
     }
   }

@@ -33,7 +33,7 @@ final class TzifParser {
           in.getInt(), in.getInt(), in.getInt(), in.getInt(), in.getInt(), in.getInt());
     }
 
-    /// Returns the length of the data block, given the length of a time in it.
+    /// Returns the length of the data block in bytes, if each timestamp takes `timeBytes`.
     int blockBytes(int timeBytes) {
       return Math.toIntExact(
           changes * (timeBytes + 1L)
@@ -49,7 +49,7 @@ final class TzifParser {
   static ZoneRules parse(byte[] file) throws IOException {
     try {
       ByteBuffer in = ByteBuffer.wrap(file);
-      // The first block repeats the data with 32-bit times.
+      // Skip the first block, which holds the same data with 32-bit timestamps.
       int firstBlockBytes = Header.read(in).blockBytes(Integer.BYTES);
       Header header = Header.read(in.position(in.position() + firstBlockBytes));
       if (header.leapSeconds != 0) {

@@ -16,10 +16,11 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Chooses between the image's time zone data and the data that `TIME_ZONE_DATA` names.
+/// Chooses between the built-in time zone data and the external data that `TIME_ZONE_DATA` names.
 ///
-/// Older external data is ignored with a warning. It isn't an error, because an upgrade can bring
-/// newer built-in data than the operator's, and the node must still start.
+/// External data that is older than the built-in data is ignored with a warning. This isn't an
+/// error, because an upgrade can make the built-in data the newer of the two, and the node must
+/// still start.
 public final class ZoneDataChoice {
   private static final Setting SETTING = Setting.TIME_ZONE_DATA;
   private static final String PROVIDER_PROPERTY = "java.time.zone.DefaultZoneRulesProvider";
@@ -39,8 +40,8 @@ public final class ZoneDataChoice {
     this.outdated = outdated;
   }
 
-  /// Reads the data that the setting names, if it is set. The setting is read here, ahead of all
-  /// others, because some of them load the JVM's time zone data.
+  /// Reads the data that `TIME_ZONE_DATA` names, if that is set. This setting is read before all
+  /// others, because parsing some of the others makes the JVM load its time zone data.
   ///
   /// @throws InvalidSettingException if the data can't be read
   public static ZoneDataChoice of(List<String> arguments, Map<String, String> environment) {
@@ -95,7 +96,7 @@ public final class ZoneDataChoice {
     return database;
   }
 
-  /// Returns the external data if it is to be used, or null if the image's is.
+  /// Returns the external data, or null if the built-in data is to be used.
   @Nullable ZoneDatabase replacement() {
     return outdated ? null : external;
   }
@@ -119,7 +120,7 @@ public final class ZoneDataChoice {
     return Objects.requireNonNull(installed);
   }
 
-  /// Warns if the external data is older than the image's.
+  /// Warns if the external data is older than the built-in data.
   public void warnIfIgnored() {
     if (outdated && external != null) {
       Event.of("time-zone-data-ignored")

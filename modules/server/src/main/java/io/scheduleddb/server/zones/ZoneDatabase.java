@@ -13,11 +13,12 @@ import java.util.regex.Pattern;
 /// One release of the IANA time zone database. The rules are kept encoded, because decoding all
 /// zones would take several megabytes. Not thread-safe while zones are being added.
 public final class ZoneDatabase {
-  /// Ignores suffixes that distributors add, as in `2026f-dirty`. The release after `z` is `za`.
+  /// Matches the name of a release, without any suffix that a distributor adds, as in
+  /// `2026f-dirty`. After the letter `z`, releases continue with `za`.
   private static final Pattern RELEASE = Pattern.compile("\\d{4}z*[a-z]");
 
-  /// The IANA names that Java's own data omits. Omitting them too means that nodes accept the same
-  /// names whatever the source of their data.
+  /// The IANA names that Java's own data omits. They are omitted here too, so that all nodes accept
+  /// the same zone names, regardless of where their data comes from.
   private static final Set<String> OMITTED =
       Set.of("EST", "HST", "MST", "ROC", "GMT+0", "GMT-0", "Factory");
 

@@ -12,18 +12,19 @@ import java.util.function.LongFunction;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/// Warns the operator when stored jobs are scheduled for other times than this node's time zone
-/// data gives them, as they are after an update of the data.
+/// Warns the operator when the stored due times of jobs differ from the times that this node's time
+/// zone data produces. This can happen after the data is updated.
 ///
 /// The data changes only with a restart, so the thread `time-zone-watch` checks all jobs once the
-/// node is ready, and repeats that only while some are affected. In a rolling upgrade, the node
-/// that restarts last therefore sees every job that an older node has scheduled.
+/// node is ready, and repeats the check only as long as some jobs are affected. In a rolling
+/// upgrade, the node that restarts last therefore sees every job that an older node has scheduled.
 public final class ZoneImpactWatch implements AutoCloseable {
   private static final Logger LOG = Logger.getLogger("scheduled-db");
   private static final Duration READY_POLL = Duration.ofSeconds(1);
   private static final Duration RECHECK = Duration.ofMinutes(1);
 
-  /// Each page is followed by a pause this many times as long, which limits a check to 5% of a CPU.
+  /// After each page of jobs, the check pauses for this many times as long as the page took. That
+  /// limits it to 5% of a CPU.
   private static final int PAUSE_FACTOR = 19;
 
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
@@ -36,7 +37,8 @@ public final class ZoneImpactWatch implements AutoCloseable {
   private volatile long affected;
   private boolean warned;
 
-  /// @param pageAfter returns the affected jobs after a job number
+  /// @param pageAfter checks the page of jobs that follows a given job number, and returns the
+  ///   affected ones
   public ZoneImpactWatch(BooleanSupplier ready, LongFunction<ZoneImpact> pageAfter) {
     this.ready = ready;
     this.pageAfter = pageAfter;
@@ -114,7 +116,8 @@ public final class ZoneImpactWatch implements AutoCloseable {
     return closed.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
   }
 
-  /// Waits for the current page, so that the store can be closed afterward.
+  /// Stops the watch and waits until the current page is checked, so that the store can be closed
+  /// afterward.
   @Override
   public void close() {
     closed.countDown();

@@ -32,13 +32,15 @@ public final class ZoneRulesBuilder {
     latest = at;
   }
 
-  /// @param yearly the rules for all times after the last change; empty if its offset is permanent
+  /// @param yearly the rules for all times after the last change; empty if the offset never changes
+  ///   again
   public ZoneRules build(List<ZoneOffsetTransitionRule> yearly) {
     int year = latest.atOffset(ZoneOffset.UTC).getYear();
     List<ZoneOffsetTransitionRule> ordered =
         yearly.stream().sorted(Comparator.comparing(rule -> rule.createTransition(year))).toList();
-    // Java applies the yearly rules from the last change of the wall offset on. That is too early
-    // if the last recorded change kept the offset, so the first changes are listed explicitly.
+    // Java applies the yearly rules starting at the last change of the wall offset. That is too
+    // early if a later recorded change left the wall offset the same. To prevent this, add the
+    // first transitions that the yearly rules produce as explicit changes.
     for (int each = year; each <= year + 1; each++) {
       for (ZoneOffsetTransitionRule rule : ordered) {
         Instant at = rule.createTransition(each).getInstant();

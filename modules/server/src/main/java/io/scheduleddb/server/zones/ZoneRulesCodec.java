@@ -19,11 +19,12 @@ import org.jspecify.annotations.Nullable;
 
 /// Converts the rules of a zone to and from the bytes that `tzdb.dat` stores.
 ///
-/// Those bytes are the external form of the JDK's serialization proxy for [ZoneRules]. This class
-/// obtains that proxy and lets it do the encoding. Input from a file reaches only the proxy, which
-/// reads numbers; it is never given to an [ObjectInputStream].
+/// Those bytes are what the JDK's serialization proxy for [ZoneRules] writes in `writeExternal`.
+/// This class obtains that proxy and lets it do the encoding. Bytes from a file are passed only to
+/// the proxy, which reads nothing but numbers. They are never passed to an [ObjectInputStream].
 final class ZoneRulesCodec {
-  /// Replaces the JVM-wide filter, with which Helidon rejects all classes once it has started.
+  /// Overrides the JVM-wide deserialization filter. Helidon sets that filter to reject all classes
+  /// when it starts.
   private static final ObjectInputFilter ONLY_ZONE_RULES =
       ObjectInputFilter.Config.createFilter("java.time.zone.*;!*");
 
@@ -40,7 +41,8 @@ final class ZoneRulesCodec {
     try {
       Externalizable proxy = proxyOf(ZoneOffset.UTC.getRules());
       proxy.readExternal(new Input(encoded));
-      // Only deserialization makes the proxy return the object that it has read.
+      // The proxy returns the rules that it has read only when it is deserialized, so serialize it
+      // and read it back.
       ByteArrayOutputStream bytes = new ByteArrayOutputStream();
       try (ObjectOutputStream out = new ObjectOutputStream(bytes)) {
         out.writeObject(proxy);

@@ -20,7 +20,7 @@ final class ZoneinfoDirectory {
   private static final String VERSION_PREFIX = "# version ";
   private static final Pattern NAME = Pattern.compile("[\\w+-]+(/[\\w+-]+)*");
 
-  /// The largest real file, the index, has about 110 KB.
+  /// The maximum file size. The largest real file, `tzdata.zi`, is about 110 KB.
   private static final int MAX_FILE_BYTES = 1 << 20;
 
   private static final int MAX_ALIAS_DEPTH = 8;
@@ -64,7 +64,7 @@ final class ZoneinfoDirectory {
         throw new IOException(name + " can't be used: " + e.getMessage(), e);
       }
     } else if (name.contains("/")) {
-      // Only legacy zones such as EST5EDT may be absent. They keep the image's rules.
+      // Only legacy zones such as EST5EDT may be absent. The built-in rules are used for them.
       throw new IOException("the file " + name + " is missing");
     }
   }

@@ -1,3 +1,3 @@
-/// The time zone data: its file formats, the choice between the image's data and the operator's,
-/// and the check for jobs that an update affects.
+/// The time zone data: its file formats, the choice between the built-in data and the operator's
+/// data, and the check for jobs that an update affects.
 package io.scheduleddb.server.zones;
