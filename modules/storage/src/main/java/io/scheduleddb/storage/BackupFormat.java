@@ -18,17 +18,18 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 
-/// Turns a copy of the store into a backup, and reads one. A backup has a row in `backup_label`,
-/// which is empty in a node's own database. The row records where the backup comes from, and a
-/// digest of all content, because SQLite's pages have no checksums.
+/// Turns a copy of the store into a backup, and reads backups. A backup has one row in the table
+/// `backup_label`; in a node's own database, that table is empty. The row records where the backup
+/// comes from. It also holds a digest of all content, because SQLite's pages have no checksums.
 public final class BackupFormat {
   private static final String DEFINITION =
       "SELECT sql FROM sqlite_schema WHERE name = 'backup_label'";
   private static final String ROOT_PAGE =
       "SELECT rootpage FROM sqlite_schema WHERE name = 'backup_label'";
 
-  /// Builds a query that returns the label's values as literals, so that they can be hashed with a
-  /// database that doesn't contain the row.
+  /// Generates a `SELECT` statement that has the label's values as literals. That statement can run
+  /// in a database without the label row, so that the label can be hashed together with that
+  /// database's content.
   private static final String AS_LITERALS =
       """
       SELECT concat('SELECT ', concat_ws(', ',
@@ -71,7 +72,7 @@ public final class BackupFormat {
     }
   }
 
-  /// Turns a copy of the store into a backup, after reading every page of it.
+  /// Turns a copy of the store into a backup, after verifying every page of the copy.
   static void label(StoreImage image, BackupLabel label) {
     switch (image) {
       case StagedImage staged -> label(staged.file(), label);
@@ -141,7 +142,8 @@ public final class BackupFormat {
     DatabaseFiles.requireSound(file, session);
     Found found = Objects.requireNonNull(session.sql(LOAD).first(Found::read), "no label");
     int schema = Schema.version(session);
-    // This release can compute the digest only for the current schema and that of release 1.0.
+    // This release can compute the digest only for the current schema and for the schema of release
+    // 1.0.
     boolean comparable = schema == Schema.CURRENT || schema == ContentHash.BASE_SCHEMA;
     if (comparable && !found.digest.equals(ContentHash.of(session, LABEL))) {
       throw SqliteStorageException.unsuitable(
@@ -166,7 +168,8 @@ public final class BackupFormat {
     DatabaseFiles.sync(Objects.requireNonNull(file.toAbsolutePath().getParent()));
   }
 
-  /// Opens a private file without a journal, because the file is discarded after a failure.
+  /// Opens a file that no other session uses. It needs no journal, because the file is discarded
+  /// after a failure.
   private static Session privateWriter(Path file) {
     Session session = Session.writer(file);
     session.use(_ -> session.ask("PRAGMA journal_mode = OFF"));

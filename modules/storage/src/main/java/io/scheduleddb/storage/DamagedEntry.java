@@ -29,7 +29,8 @@ record DamagedEntry(Scanned row, @Nullable Long job, @Nullable String id) {
         id);
   }
 
-  /// Returns whether the damage changed the job number. Only for tables whose key is that number.
+  /// Returns whether the damage changed the job number. Call this only for tables whose primary key
+  /// is the job number.
   boolean isRenumbered() {
     return !Objects.equals(job, row.key().getFirst());
   }

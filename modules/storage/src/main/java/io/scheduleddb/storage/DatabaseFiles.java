@@ -44,8 +44,9 @@ final class DatabaseFiles {
         });
   }
 
-  /// Verifies every page and every row checksum of a copy. Damage is reported as an unsuitable file
-  /// instead of as corruption, because the store of the node that received the copy is intact.
+  /// Verifies every page and every row checksum of a copy. Damage causes an ordinary failure
+  /// instead of a corruption error, because only the copy is damaged and this node's own store is
+  /// intact.
   static void requireSound(Path file, Session session) {
     try {
       IntegrityCheck.verify(session);

@@ -9,7 +9,8 @@ import io.scheduleddb.storage.table.MetaTable;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// The writing side of early purging. Usable only while the writer's session is entered.
+/// The writing side of early purging. Usable only by the thread that has entered the writer's
+/// session.
 final class EarlyPurgeWriter implements EarlyPurgeStore.Writer {
   private final EarlyPurgeTable table;
   private final SqliteWriter writer;

@@ -22,8 +22,8 @@ final class OnlineCopier {
         copy,
         () -> {
           try (LongReads.LongRead read = database.ownCopier()) {
-            // If the copy fills the disk, delete it before the read ends, because ending the read
-            // writes a checkpoint.
+            // If the copy fills the disk, delete it before the read ends. Ending the read runs a
+            // checkpoint, which needs disk space.
             DatabaseFiles.deleteOnFailure(
                 copy, () -> read.use(session -> session.vacuumInto(copy)));
           }

@@ -120,7 +120,8 @@ final class OpenDatabase {
 
   /// Makes all applied commits durable and returns their position. A commit reaches the write-ahead
   /// log before `applied` advances, so syncing that file is enough, even if readers prevent a
-  /// checkpoint. SQLite syncs the database itself before it reuses a checkpointed log.
+  /// checkpoint. Before SQLite overwrites a checkpointed log, it syncs the database file on its
+  /// own.
   LogPosition checkpoint() {
     LogPosition reached = applied;
     checkpoints.time(this::makeDurable);
@@ -165,7 +166,7 @@ final class OpenDatabase {
     return longReads.count();
   }
 
-  /// Returns up to `count` free pages to the file system at the next checkpoint. The caller must
+  /// Releases up to `count` free pages. The file shrinks at the next checkpoint. The caller must
   /// block the writer.
   void shrink(int count) {
     write(_ -> {
@@ -219,9 +220,9 @@ final class OpenDatabase {
     closePages();
   }
 
-  /// Like [#close], but also empties and deletes the write-ahead log, which SQLite would otherwise
-  /// apply to the file that replaces this one. The caller must have closed all sessions from
-  /// [#ownReader].
+  /// Like [#close], but also empties and deletes the write-ahead log. Otherwise SQLite would apply
+  /// the old log to the database file that replaces this one. The caller must have closed all
+  /// sessions from [#ownReader].
   void closeWhole() {
     checkpointer.close();
     readers.close();

@@ -5,11 +5,12 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Path;
 
-/// Reads pages of the live database file directly. Any thread.
+/// Reads pages of the live database file directly. Thread-safe.
 ///
 /// Closing any descriptor of a file releases all POSIX locks that the process holds on it,
-/// including SQLite's. This descriptor therefore stays open until the last session is closed. It is
-/// not a `FileChannel`, because an interrupt would close that.
+/// including SQLite's. This descriptor therefore stays open until the last session is closed. This
+/// class doesn't use a `FileChannel`, because an interrupt would close the channel and its
+/// descriptor.
 final class PageFile implements AutoCloseable {
   private final Path path;
   private final RandomAccessFile file;

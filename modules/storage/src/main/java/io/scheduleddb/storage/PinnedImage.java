@@ -21,12 +21,13 @@ import java.util.function.Function;
 /// SQLite never checkpoints a commit that is newer than the oldest open read transaction. A
 /// transaction that begins when the write-ahead log is completely checkpointed therefore keeps the
 /// database file unchanged, and the file alone is a consistent database. New commits accumulate in
-/// the write-ahead log until this image is closed, so reading fails before they fill the disk.
+/// the write-ahead log until this image is closed. If they are about to fill the disk, reading the
+/// image fails.
 final class PinnedImage implements StoreImage {
   private static final int CHUNK_BYTES = 64 << 10;
 
-  /// A transfer is aborted when the free disk space falls below this, or below 1/[#MIN_FREE_PART]
-  /// of the disk if that is less.
+  /// A transfer is aborted when the free disk space falls below this size. If 1/[#MIN_FREE_PART] of
+  /// the disk is smaller, that is the threshold instead.
   private static final long MIN_FREE_BYTES = 32 << 20;
 
   private static final int MIN_FREE_PART = 32;

@@ -12,9 +12,10 @@ import java.util.List;
 /// Deletes expired rows. Every replica deletes the same rows, because each query is ordered by
 /// stored values. Every query uses an index.
 ///
-/// The budget counts each job (with its spec, labels and entries), outcome, attempt, deletion
-/// marker and idempotency key as one row. Attempts are deleted before their outcome, and history
-/// before its job, so an exhausted budget never leaves an orphan or an occurrence that looks open.
+/// A purge has a budget of rows. Each job (with its spec, labels and entries), outcome, attempt,
+/// deletion marker and idempotency key counts as one row. Attempts are deleted before their
+/// outcome, and history before its job, so running out of budget never leaves orphaned rows, or an
+/// occurrence that has attempts but no outcome and therefore looks open.
 final class Purge {
   private static final String FINISHED =
       """

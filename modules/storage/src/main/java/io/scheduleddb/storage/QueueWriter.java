@@ -16,8 +16,8 @@ final class QueueWriter implements QueueStore.Writer {
   private final QueueTable queues;
   private final QueueTicketTable tickets;
 
-  /// Whether any ticket may exist. If not, removing an entry skips the lookup, which helps because
-  /// most stores have no queues.
+  /// Whether any ticket may exist. If not, the ticket lookup is skipped when an entry is removed.
+  /// This saves time in most stores, because they have no queues.
   private boolean mayHaveTickets;
 
   /// The session must be entered.

@@ -6,11 +6,13 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Shares the reader sessions among searches, whose cost depends on a tenant's data and filters.
+/// Shares the reader sessions among searches, because the cost of a search depends on a tenant's
+/// data and filters.
 ///
 /// All searches together may use half of the sessions, so that lookups and the dispatcher always
 /// get one. A search runs in bounded steps. Each namespace runs one step at a time, and steps run
-/// in arrival order. A long search therefore delays another search by only one step at a time.
+/// in arrival order. Other searches therefore wait only for single steps of a long search, not for
+/// all of it.
 final class SearchGate {
   private final TenantShares namespaces = new TenantShares(1);
   private final Semaphore sessions;

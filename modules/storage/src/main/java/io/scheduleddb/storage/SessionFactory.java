@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// Opens sessions on one database. `DESIGN.md` explains the settings.
+/// Opens sessions on one database. `DESIGN.md` explains the SQLite settings.
 final class SessionFactory {
   private final StorageOptions options;
 
@@ -44,8 +44,8 @@ final class SessionFactory {
       session.run("PRAGMA auto_vacuum = INCREMENTAL");
     }
     session.ask("PRAGMA journal_mode = WAL");
-    // Zero the deleted rows in pages that are written anyway. Otherwise a copy that is streamed
-    // from the database file would contain deleted data.
+    // Overwrite deleted rows with zeros in the pages that have to be written anyway. Otherwise a
+    // copy that is streamed from the database file would contain deleted data.
     session.ask("PRAGMA secure_delete = FAST");
     settings(session, options.writerCacheKib());
     // Checkpoints are explicit, because SQLite's automatic ones hide failed writes and syncs.

@@ -19,7 +19,8 @@ public final class SpaceReclaimer {
   /// The disk space that must remain free in addition to the rewritten copy of the store.
   private static final long SPARE_BYTES = 8 << 20;
 
-  /// The largest content that is rewritten while the node is running, because writes wait for it.
+  /// The largest store, in used bytes, that is rewritten while the node is running. Writes are
+  /// blocked during a rewrite.
   private static final long ONLINE_REWRITE_BYTES = 32 << 20;
 
   private final SqliteJobStore store;
@@ -29,10 +30,10 @@ public final class SpaceReclaimer {
   ///
   /// @param usedBytes pages of the database that hold data
   /// @param freeBytes pages of the database that new data reuses before the file grows
-  /// @param excessWalBytes by how much the write-ahead log has outgrown its usual size
+  /// @param excessWalBytes the amount by which the write-ahead log exceeds its usual size
   public record Space(long usedBytes, long freeBytes, long excessWalBytes) {}
 
-  /// @param directory for a temporary file, on the same file system as the store
+  /// @param directory holds a temporary file; must be on the same file system as the store
   public SpaceReclaimer(SqliteJobStore store, Path directory) {
     this.store = store;
     this.rewritten = directory.resolve("compacted.db");

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 /// Stores jobs in one SQLite database, with one writer session and a pool of reader sessions.
 ///
 /// Commits go to the write-ahead log (`-wal`) without a sync. The replicated log is the durable
-/// copy, and replays any commits lost in a power failure. After a [#checkpoint], the replicated log
-/// is no longer needed up to the returned position.
+/// copy: commits that are lost in a power failure are replayed from it. After a [#checkpoint], the
+/// entries of the replicated log up to the returned position are no longer needed.
 public final class SqliteJobStore implements JobStore {
   private final StorageOptions options;
   private final OpenDatabase.Listeners listeners;
@@ -25,8 +25,8 @@ public final class SqliteJobStore implements JobStore {
   private final SearchGate searches;
   private final SharedLock reads = new SharedLock();
 
-  /// Held by copies and digests. It is separate from `reads`, so that ordinary reads continue while
-  /// [#replaceWith] waits for a long read to end.
+  /// Held in shared mode while a copy or a digest is being made. It is separate from `reads`, so
+  /// that ordinary reads continue while [#replaceWith] waits for a long read to end.
   private final SharedLock longReads = new SharedLock();
 
   /// Held in shared mode by the writer, and exclusively by maintenance. The lock order is
@@ -46,8 +46,8 @@ public final class SqliteJobStore implements JobStore {
   /// file unchanged if it is damaged, isn't a database, belongs to another application, or was
   /// written by a newer version.
   ///
-  /// @param failStop notified when a read finds a disk failure or corruption; a write throws to its
-  ///   caller instead
+  /// @param failStop notified when a read finds a disk failure or corruption; a write that finds
+  ///   one throws an exception instead
   /// @param telemetry receives the durations of commits and checkpoints
   public static SqliteJobStore open(
       StorageOptions options, FailStop failStop, Telemetry.Store telemetry) {
@@ -100,8 +100,8 @@ public final class SqliteJobStore implements JobStore {
   @Override
   public void replaceWith(Path file) {
     if (DatabaseFiles.check(file) < Schema.CURRENT) {
-      // Migrate the copy before replacing the store. A migration can take minutes or fail, and the
-      // store remains usable in both cases.
+      // Migrate the copy before replacing the store. A migration can take minutes or fail, and this
+      // way the existing store remains usable in both cases.
       OpenDatabase.open(options.with(file), listeners).closeWhole();
     }
     longReads.alone(() -> reads.alone(() -> exchange(file)));
@@ -132,8 +132,9 @@ public final class SqliteJobStore implements JobStore {
     return read(open -> open.readers().read(PageUsage::of));
   }
 
-  /// Returns up to `pages` free pages to the file system. Does nothing and returns false during a
-  /// copy or a digest, because the moved pages would then only make the write-ahead log grow.
+  /// Shrinks the database file by up to `pages` free pages. Does nothing and returns false while a
+  /// copy or a digest is being made, because moving pages would then only make the write-ahead log
+  /// grow.
   boolean shrink(int pages) {
     return longReads.pass(() -> {
       if (database.longReadCount() > 0) {
@@ -155,8 +156,9 @@ public final class SqliteJobStore implements JobStore {
     }
   }
 
-  /// Replaces the database by a copy without free pages, made in `temporary`. Writes wait
-  /// meanwhile. Does nothing during a copy or a digest, or if the disk has no room.
+  /// Replaces the database with a copy that has no free pages, using `temporary` as the file for
+  /// that copy. Writes are blocked until it is done. Does nothing while another copy or a digest is
+  /// being made, or if the disk has no room.
   void rewrite(Path temporary) {
     longReads.aloneIfIdle(() ->
         writes.alone(() -> {

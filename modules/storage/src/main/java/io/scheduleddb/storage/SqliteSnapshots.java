@@ -26,13 +26,16 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Provides copies of the store. Nodes that request a copy while a recent one is in use share it,
-/// which is common when they start together. A backup has a label and is never shared. Thread-safe.
+/// Provides copies of the store. If a node requests a copy while a recent one is still in use, it
+/// gets the same copy. This is common when several nodes start together. A backup has a label and
+/// is never shared. Thread-safe.
 ///
-/// With ample free space a copy is a temporary file, which is compact and lets the write-ahead log
-/// be checkpointed during a slow download. Otherwise it is a [PinnedImage], which takes no space.
+/// If the disk has enough free space, a copy is a temporary file, which is compact and lets the
+/// write-ahead log be checkpointed during a slow download. Otherwise it is a [PinnedImage], which
+/// takes no space.
 public final class SqliteSnapshots implements Snapshots {
-  /// The maximum age of a shared copy. The replicated log supplies later changes.
+  /// The maximum age of a shared copy. A node that downloads it gets later changes from the
+  /// replicated log.
   private static final Duration MAX_SHARED_AGE = Duration.ofSeconds(10);
 
   /// The maximum number of concurrent downloads: enough for two joining nodes and one more.
@@ -228,8 +231,8 @@ public final class SqliteSnapshots implements Snapshots {
   private synchronized boolean isLastUser(SharedImage made) {
     made.users--;
     if (made.users == 0) {
-      // The copy is no longer in use, so discard it. Making a new one for the next request is
-      // cheaper than keeping the file.
+      // The copy is no longer in use, so discard it. Making a new copy for the next request is
+      // cheaper than keeping this one on disk.
       if (latest == made) {
         latest = null;
       }

@@ -49,8 +49,8 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// The write side of the store: all tables of the writer's session. Usable only while that session
-/// is entered.
+/// The write side of the store, which accesses all tables through the writer's session. Usable only
+/// by the thread that has entered that session.
 final class SqliteWriter implements JobStore.Writer {
   private static final String MARK_DELETED = "INSERT INTO deleted_job (number) VALUES (?)";
 

@@ -3,18 +3,18 @@ package io.scheduleddb.storage;
 import io.scheduleddb.api.Invariant;
 import java.nio.file.Path;
 
-/// The options for opening a store. Page caches are native memory outside the heap, and total
-/// `writerCacheKib + readers * readerCacheKib`.
+/// The options for opening a store. Page caches are native memory outside the heap, and their total
+/// size in KiB is `writerCacheKib + readers * readerCacheKib`.
 ///
 /// @param file the database file, which is created with its directory if necessary
 /// @param readers the maximum number of concurrent reads, 1 to 64; further reads wait. A read is
-///   native code that pins its carrier thread, so a few per core are enough
+///   native code that pins its carrier thread, so a few readers per core are enough
 /// @param writerCacheKib the writer's page cache in KiB, which should hold the pages of one
 ///   transaction
 /// @param readerCacheKib each reader's page cache in KiB; misses go to the operating system's page
 ///   cache
 /// @param walPages the size of the write-ahead log, in 4 KiB pages, that triggers a checkpoint. The
-///   log stays at about this size, which bounds the recovery after a crash
+///   log stays at about this size, which bounds the recovery time after a crash
 public record StorageOptions(
     Path file, int readers, int writerCacheKib, int readerCacheKib, int walPages) {
 

@@ -16,11 +16,12 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Removes damaged rows from the store of a stopped node that has no other copy. It runs at an
-/// operator's request and lists its changes. Everything happens in one transaction, which commits
-/// only if the store then passes a full check.
+/// Removes damaged rows from the store of a stopped node, for cases where no intact copy exists. It
+/// runs at an operator's request and lists its changes. Everything happens in one transaction,
+/// which commits only if the store then passes a full check.
 public final class StoreRepair {
-  /// The maximum number of rows to repair per table. If more are damaged, the final check fails.
+  /// The maximum number of rows to repair per table. If more rows are damaged, the final check
+  /// fails and nothing is changed.
   private static final int MAX_ROWS_PER_TABLE = 10_000;
 
   /// The tables whose key is the job number.
@@ -30,7 +31,8 @@ public final class StoreRepair {
   private static final List<CheckedTable> ENTRIES =
       List.of(CheckedTables.TURN, CheckedTables.SLOT_ENTRY);
 
-  /// Tables whose rows other jobs depend on. They are kept for the operator to correct.
+  /// Tables whose rows many jobs can depend on. Damaged rows in these tables are kept instead of
+  /// deleted, and the operator is asked to correct them.
   private static final List<CheckedTable> KEPT =
       List.of(CheckedTables.CALENDAR, CheckedTables.NAMESPACE);
 
@@ -100,8 +102,7 @@ public final class StoreRepair {
     return changes;
   }
 
-  /// Returns the damaged rows whose stored job number may differ from the one they were written
-  /// with.
+  /// Returns the damaged rows in which the damage may have changed the job number.
   private List<DamagedEntry> damagedEntries(CheckedTable table) {
     if (!ENTRIES.contains(table) && !JOBS.contains(table)) {
       return List.of();

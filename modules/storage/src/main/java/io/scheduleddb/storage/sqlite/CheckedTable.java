@@ -7,15 +7,18 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/// A table whose rows have a `checksum` column, and the columns that it covers.
+/// Describes a table whose rows have a `checksum` column, including which columns the checksum
+/// covers.
 ///
-/// The low 32 bits are the CRC32C of `columns` and are verified whenever a row is read. The high 32
-/// bits are the CRC32C of `searchColumns`, which hot queries don't fetch; only a full scan verifies
-/// them. The encoding is a storage format and must never change. NULL contributes nothing, so a
-/// nullable column can be appended to either list without rewriting the stored rows.
+/// The low 32 bits of the checksum are the CRC32C of `columns` and are verified whenever a row is
+/// read. The high 32 bits are the CRC32C of `searchColumns`, which hot queries don't fetch; only a
+/// full scan verifies them. The encoding is a storage format and must never change. A NULL value
+/// doesn't affect the checksum, so a nullable column can be appended to either list without
+/// rewriting the stored rows.
 ///
-/// @param key the primary key, separated by commas
-/// @param required false if rows that were written before checksums existed are left without one
+/// @param key the columns of the primary key, separated by commas
+/// @param required whether every row must have a checksum; false if rows from before checksums were
+///   introduced may lack one
 public record CheckedTable(
     String name, String key, List<String> columns, List<String> searchColumns, boolean required) {
   private static final int NUMBER = 1;
@@ -71,7 +74,8 @@ public record CheckedTable(
 
   /// Returns the checksum of a row.
   ///
-  /// @param values `columns`, then `searchColumns`: each a `Long`, `String`, `byte[]` or null
+  /// @param values the values of `columns` followed by those of `searchColumns`. Each is a `Long`,
+  ///   `String`, `byte[]` or null
   public long checksum(@Nullable Object[] values) {
     long low = Integer.toUnsignedLong(crc(values, 0, columns.size()));
     return searchColumns.isEmpty()

@@ -57,7 +57,8 @@ public final class ChecksumScan {
     return damaged(limit, (row, _) -> row);
   }
 
-  /// Like [#damaged(int)], but maps each row together with the values that its checksum covers.
+  /// Like [#damaged(int)], but passes each damaged row, and the values that its checksum covers, to
+  /// `mapping` and returns the results.
   public <T> List<T> damaged(int limit, BiFunction<Scanned, @Nullable Object[], T> mapping) {
     List<T> found = new ArrayList<>();
     int[] keyColumns = keyColumns();
@@ -101,7 +102,7 @@ public final class ChecksumScan {
     return page;
   }
 
-  /// Stores the checksum of the row's current values.
+  /// Makes the row valid by storing the checksum of its current values.
   public void accept(Scanned row) {
     String update = "UPDATE " + table.name() + " SET checksum = ?" + where("=");
     bindKey(session.sql(update).number(row.computed), row).run();
@@ -112,7 +113,8 @@ public final class ChecksumScan {
     bindKey(session.sql("DELETE FROM " + table.name() + where("=")), row).run();
   }
 
-  /// Deletes the row from a copy of its table, in which an intact row may have the same key.
+  /// Deletes the row from the table `copy`, which is a copy of the row's table. The stored checksum
+  /// must match too, because an intact row in the copy may have the same key.
   public void deleteFrom(String copy, Scanned row) {
     String delete = "DELETE FROM " + copy + where("=") + " AND checksum IS ?";
     SqlStatement statement = bindKey(session.sql(delete), row);

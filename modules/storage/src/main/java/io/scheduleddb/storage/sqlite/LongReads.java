@@ -8,9 +8,9 @@ import java.util.function.Supplier;
 /// Tracks reads of the whole database, such as copies and digests. Each has its own session.
 ///
 /// While a long read runs, later commits can't be checkpointed, so the write-ahead log grows. If
-/// the writer checkpointed that backlog, its first commit after the read would stall. The writer
-/// therefore skips checkpoints while [#running] is true, and the thread that ends the read runs the
-/// checkpoint.
+/// the writer had to checkpoint all those commits, its first commit after the read would stall. The
+/// writer therefore skips checkpoints while [#running] is true, and the thread that ends the read
+/// runs the checkpoint.
 public final class LongReads {
   private final AtomicInteger running = new AtomicInteger();
   private final int logPages;

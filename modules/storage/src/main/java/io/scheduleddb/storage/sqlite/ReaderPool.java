@@ -17,8 +17,8 @@ public final class ReaderPool implements AutoCloseable {
   private final Deque<Session> idle = new ArrayDeque<>();
   private volatile boolean closed;
 
-  /// @param failStop notified of a disk failure or corruption. The caller of a read can't handle
-  ///   these; it could only fail one request after another
+  /// @param failStop notified of a disk failure or corruption. The caller of a read can't recover
+  ///   from such an error, so without this every later request would fail too
   public ReaderPool(int size, Supplier<Session> opening, FailStop failStop) {
     this.size = size;
     this.failStop = failStop;

@@ -28,11 +28,11 @@ public final class Row {
     consumed = 0;
   }
 
-  /// Fetches the next columns, which must be [CheckedTable#selectList], and compares them with
-  /// their checksum before anything decodes them. They are then read as usual, without the
-  /// checksum.
+  /// Fetches the next columns, which must be [CheckedTable#selectList], and verifies their checksum
+  /// before anything decodes them. The caller then reads the columns as usual; the checksum column
+  /// is skipped.
   ///
-  /// @throws SqliteStorageException if they don't match
+  /// @throws SqliteStorageException if the checksum doesn't match
   public Row verify(CheckedTable table) {
     verified = values(table.columns().size());
     consumed = 0;

@@ -17,8 +17,8 @@ public final class Schema {
   /// "SDB1", which identifies the application in the file header.
   private static final int APPLICATION_ID = 0x53444231;
 
-  /// The oldest supported SQLite version. Older versions can lose checkpointed data when a reset of
-  /// the write-ahead log races with the checkpoint.
+  /// The oldest supported SQLite version. Older versions can lose checkpointed data if the
+  /// write-ahead log is reset while a checkpoint is running.
   private static final int[] OLDEST_SQLITE = {3, 51, 3};
 
   /// The last schema that may have specs in `old_spec`.
@@ -38,7 +38,8 @@ public final class Schema {
     this.session = session;
   }
 
-  /// Rejects a foreign or newer database before anything is written.
+  /// Rejects a database that belongs to another application or has a newer schema. Runs before
+  /// anything is written.
   public void check() {
     String sqlite = session.ask("SELECT sqlite_version()");
     int[] numbers = Arrays.stream(sqlite.split("\\.")).mapToInt(Integer::parseInt).toArray();

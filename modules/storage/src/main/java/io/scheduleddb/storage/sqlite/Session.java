@@ -18,13 +18,14 @@ import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteConnection;
 import org.sqlite.SQLiteOpenMode;
 
-/// A connection and its prepared statements, owned by the one thread that has entered it. A
-/// transaction begins with the first statement after [#enter] and ends with [#commit] or
-/// [#rollback].
+/// A connection and its prepared statements, used by one thread at a time. A thread enters the
+/// session by calling [#enter], and owns it until it calls [#leave]. A transaction begins with the
+/// first statement after [#enter] and ends with [#commit] or [#rollback].
 public final class Session implements AutoCloseable {
   private static final int BUSY_TIMEOUT_MS = 10_000;
 
-  /// Reports the total and the checkpointed pages of the write-ahead log, without checkpointing.
+  /// Reports how many pages the write-ahead log has and how many of them are checkpointed. It
+  /// doesn't run a checkpoint.
   private static final String LOG = "PRAGMA wal_checkpoint(NOOP)";
 
   private static final String CHECKPOINT = "PRAGMA wal_checkpoint(PASSIVE)";
@@ -50,9 +51,10 @@ public final class Session implements AutoCloseable {
   /// Opens `file` for writing, creating it if necessary. Doesn't read or write anything yet.
   ///
   /// Transactions take the write lock when they begin (`BEGIN IMMEDIATE`), even though there is
-  /// only one writer. A reader that sees the WAL index in the middle of a commit briefly takes that
-  /// lock to reread the index. SQLite waits for the lock at the start of a transaction, but fails
-  /// immediately if the transaction has already read something.
+  /// only one writer. The reason is that a reader can also hold that lock briefly: it takes the
+  /// lock to reread the WAL index if it saw the index in the middle of a commit. If the lock is
+  /// busy at the start of a transaction, SQLite waits for it. If the transaction has already read
+  /// something, SQLite fails immediately instead.
   public static Session writer(Path file) {
     return open(file, "BEGIN IMMEDIATE");
   }
@@ -165,8 +167,9 @@ public final class Session implements AutoCloseable {
     }
   }
 
-  /// Begins a transaction if necessary. The driver's own transactions aren't used, because it
-  /// begins the next one as soon as one ends and would never release the write lock.
+  /// Begins a transaction if necessary. The driver's own transactions aren't used, because the
+  /// driver begins a new transaction as soon as the previous one ends, so it would never release
+  /// the write lock.
   private void begin() {
     if (transactional && !inTransaction) {
       prepared(begin).run();
@@ -217,8 +220,8 @@ public final class Session implements AutoCloseable {
     return log == null ? Log.NONE : log;
   }
 
-  /// Checkpoints repeatedly until fewer than `pages` remain. Gives up after a few rounds if commits
-  /// outpace it.
+  /// Checkpoints repeatedly until fewer than `pages` pages are left to checkpoint. Gives up after a
+  /// few rounds if commits add pages faster than they are checkpointed.
   public void checkpointUntilBelow(int pages) {
     outsideTransactions(() -> {
       for (int round = 0; round < ROUNDS && readLog().left() >= pages; round++) {
@@ -247,8 +250,8 @@ public final class Session implements AutoCloseable {
     });
   }
 
-  /// Checkpoints the write-ahead log as far as readers allow, and returns whether that was all of
-  /// it. The caller must block commits by other sessions.
+  /// Checkpoints the write-ahead log as far as readers allow, and returns whether the whole log is
+  /// now checkpointed. The caller must block commits by other sessions.
   public boolean tryCheckpointAll() {
     Invariant.check(!inTransaction, "checkpoint in a transaction", file);
     // A checkpoint that is blocked by another checkpoint reports a length of -1.
@@ -259,7 +262,8 @@ public final class Session implements AutoCloseable {
   /// Writes the current content, without free pages, to a new file that can later shrink in place.
   public Path vacuumInto(Path copy) {
     outsideTransactions(() -> {
-      // On a database without auto-vacuum, this writes nothing and applies to the copy only.
+      // If the database doesn't use auto-vacuum, this pragma leaves it unchanged and affects only
+      // the copy.
       if (ask("PRAGMA auto_vacuum").equals("0")) {
         run("PRAGMA auto_vacuum = INCREMENTAL");
       }
@@ -268,7 +272,7 @@ public final class Session implements AutoCloseable {
     return copy;
   }
 
-  /// Returns the bytes of the whole database. Only for small ones.
+  /// Returns the bytes of the whole database. Use this only for small databases.
   public byte[] serialize() {
     try {
       return connection.unwrap(SQLiteConnection.class).serialize("main");

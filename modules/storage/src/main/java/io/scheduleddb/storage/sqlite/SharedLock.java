@@ -4,8 +4,9 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// A fair, non-reentrant lock with shared and exclusive modes. An exclusive request waits only for
-/// earlier requests, however many arrive later. A shared hold may be released by another thread.
+/// A fair, non-reentrant lock with shared and exclusive modes. A request for the exclusive lock
+/// waits only for earlier requests, so later ones can't starve it. A shared lock may be released by
+/// a thread other than the one that acquired it.
 public final class SharedLock {
   private static final int ALL = 1 << 20;
 

@@ -9,12 +9,12 @@ import java.util.concurrent.Executors;
 ///
 /// A checkpoint writes each changed page to its position in the database and syncs twice, which
 /// takes about 100 ms. A background thread does this so that commits don't wait. However, SQLite
-/// restarts the log only when all of it has been checkpointed, which never happens in the
-/// background while the writer commits continuously. The writer therefore checkpoints the remainder
-/// itself once it is small.
+/// restarts the log only when all of it has been checkpointed, which the background thread never
+/// achieves while the writer commits continuously. Once only a few pages remain, the writer
+/// therefore checkpoints them itself.
 public final class WalCheckpointer implements AutoCloseable {
-  /// The largest remainder, in pages, that the writer checkpoints. That takes a few milliseconds,
-  /// mostly for the syncs.
+  /// The largest number of remaining pages that the writer checkpoints itself. Such a checkpoint
+  /// takes a few milliseconds, mostly for the syncs.
   public static final int SHORT = 256;
 
   /// When the log reaches this multiple of the threshold, the writer waits for the checkpoint
@@ -49,8 +49,8 @@ public final class WalCheckpointer implements AutoCloseable {
     if (log.written() < pages || log.left() == 0 || !(tooLong || background.isDone())) {
       return;
     }
-    // This rethrows the failure of a background checkpoint, because a failed sync must never be
-    // retried.
+    // `join` rethrows the failure of an earlier background checkpoint. This is intended, because a
+    // failed sync must never be retried.
     background.join();
     if (tooLong || log.left() <= SHORT) {
       checkpoints.time(writer::checkpoint);

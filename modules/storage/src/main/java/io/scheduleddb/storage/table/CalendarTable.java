@@ -202,7 +202,8 @@ public final class CalendarTable implements CalendarStore.Reader, CalendarStore.
     session.sql(behind ? BEHIND : NOT_BEHIND).number(job).run();
   }
 
-  /// Updates the usage before a row is written, or removed with a size of 0.
+  /// Updates the namespace's storage usage. Call this before a row is written, or with `bytes` set
+  /// to 0 before it is removed.
   private void resize(String name, long bytes) {
     long before = Objects.requireNonNullElse(session.sql(SIZE).text(name).first(Row::number), 0L);
     UsageTable.resized(session, NamespaceName.of(name), Usage.Kind.CALENDARS, before, bytes);

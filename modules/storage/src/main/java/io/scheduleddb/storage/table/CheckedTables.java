@@ -66,8 +66,9 @@ public final class CheckedTables {
   public static final CheckedTable DELIVERY_STATE =
       CheckedTable.of("delivery_state", "one", "one, paused, since, reason, term, started_until");
 
-  /// Existing rows of the history tables get no checksums during an upgrade. They make up most of a
-  /// large store, and they eventually expire.
+  /// Existing rows of the history tables get no checksums during an upgrade. Computing them would
+  /// take long, because these rows make up most of a large store, and the rows eventually expire
+  /// anyway.
   public static final CheckedTable LEDGER =
       CheckedTable.of("ledger", "job, due", "job, due, outcome, recorded_at, reason, origin")
           .withoutBackfill();

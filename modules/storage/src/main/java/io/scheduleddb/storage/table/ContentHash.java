@@ -14,8 +14,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// A digest of the content that replicas must share: every column of every table, in key order.
-/// Each value is hashed with its type and length, so that the encoding is unambiguous. The files
-/// themselves differ between replicas, depending on how the log was batched.
+/// Each value is hashed with its type and length, so that the encoding is unambiguous. The database
+/// files themselves can't be compared, because their bytes depend on how each replica batched the
+/// log.
 ///
 /// `spec.trace` is excluded. It only links a job to the trace of the request that created it, and
 /// no replica's behavior depends on it. Nodes with schema 1 ignore it in the log, so after an
@@ -23,9 +24,10 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Row checksums are excluded too, because they are derived from the content.
 ///
-/// The digest has two parts, `base-additions`. The base covers the tables and columns of release
-/// 1.0 and equals the digest that 1.0 computes, so the nodes of a rolling upgrade show the same
-/// value and the backups of 1.0 stay verifiable. The additions cover everything newer.
+/// The digest consists of two hashes, written as `<base>-<additions>`. The base covers the tables
+/// and columns of release 1.0 and equals the digest that 1.0 computes, so the nodes of a rolling
+/// upgrade show the same value and the backups of 1.0 stay verifiable. The additions cover
+/// everything newer.
 ///
 /// Replicas compare digests only within one schema version. Any change here therefore needs a new
 /// schema version; otherwise nodes on the other release would appear to have different content.
@@ -66,7 +68,8 @@ public final class ContentHash {
           new Table("notice", "url, alarm, idx, job, due"),
           new Table("notice_default", "one"));
 
-  /// How many of each table's leading columns belong to the base. This never changes.
+  /// For each table, how many of its leading columns are covered by the base hash. These numbers
+  /// must never change.
   private static final Map<String, Integer> BASE_COLUMNS =
       Map.ofEntries(
           entry("meta", 5),
@@ -119,7 +122,7 @@ public final class ContentHash {
     return new ContentHash().content(session);
   }
 
-  /// Returns the digest of the rows of `query`, followed by the content.
+  /// Returns a digest that covers the rows of `query` first, and then the content of the store.
   public static String of(Session session, String query) {
     ContentHash hash = new ContentHash();
     session.forEachRow(query, values -> hash.row(values, 0, values.length));

@@ -15,7 +15,8 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The tables `purge_mark` and `new_cluster`, and the scan for successful history.
+/// The tables `purge_mark` and `new_cluster`, and the scan that finds successful executions to
+/// purge early.
 public final class EarlyPurgeTable {
   private static final String IS_NEW = "SELECT one FROM new_cluster";
   private static final String MARK_NEW = "INSERT OR IGNORE INTO new_cluster VALUES (1)";
@@ -35,7 +36,8 @@ public final class EarlyPurgeTable {
       """;
 
   /// Selects executions by age, with a flag for those that are completed (outcome 0) and belong to
-  /// the namespace. Rows of other namespaces are read from the index alone.
+  /// the namespace. For rows of other namespaces, SQLite needs only the index and doesn't read the
+  /// table.
   private static final String SCAN =
       """
       SELECT job, due, recorded_at, CASE WHEN job BETWEEN ?1 AND ?2 THEN outcome = 0 ELSE 0 END
@@ -44,8 +46,9 @@ public final class EarlyPurgeTable {
       ORDER BY recorded_at, job, due LIMIT ?7\
       """;
 
-  /// Selects the jobs with pending notifications, which aren't purged. The query is bounded, so
-  /// with a larger backlog a job may be purged, and its notification then lacks the job's details.
+  /// Selects the jobs with pending notifications, which early purging skips. The query returns at
+  /// most 10,000 rows. If more notifications are pending, one of their jobs may be purged, and its
+  /// notification then lacks the job's details.
   private static final String NOTIFYING = "SELECT job FROM notice LIMIT 10000";
 
   private static final Recorded START =

@@ -19,8 +19,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.ToIntFunction;
 
-/// The numeric codes of enum constants on disk. They are explicit and never change, because
-/// ordinals might. The most common constants get 0 and 1, which take no space in a SQLite row.
+/// The numeric codes of enum constants on disk. The codes are assigned explicitly and never change.
+/// Ordinals aren't used, because they can change. The most common constants get 0 and 1, which take
+/// no space in a SQLite row.
 final class EnumCodes<E extends Enum<E>> {
   /// Codes from this value up are final statuses. The index `job_finished` relies on this.
   static final int FIRST_FINAL_STATUS = 10;

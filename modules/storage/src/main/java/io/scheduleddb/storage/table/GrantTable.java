@@ -20,7 +20,8 @@ public final class GrantTable {
   private final Session session;
 
   /// The most recently read grant, cached because every recorded attempt looks up the grant of its
-  /// slot. Only the writer, which makes all changes, uses the cache.
+  /// slot. The cache can't become stale, because only the writer uses it, and the writer makes all
+  /// changes.
   private @Nullable Grant last;
 
   public GrantTable(Session session) {

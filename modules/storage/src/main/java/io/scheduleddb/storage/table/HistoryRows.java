@@ -8,7 +8,8 @@ import java.time.Instant;
 import java.util.List;
 
 /// Deletes outcomes and attempts. Every such deletion goes through this class, because it also
-/// subtracts the rows from the usage of their namespace. Each method returns how many it deleted.
+/// subtracts the rows from the storage usage of their namespace. Each method returns the number of
+/// deleted rows.
 public final class HistoryRows {
   /// [StoredSize#of(io.scheduleddb.api.delivery.Attempt)] in SQL.
   static final String ATTEMPT_BYTES =

@@ -6,7 +6,8 @@ import io.scheduleddb.storage.sqlite.Schema;
 import io.scheduleddb.storage.sqlite.Session;
 import java.util.List;
 
-/// Verifies a whole database, and adds the checksums that a migration has left to be computed.
+/// Verifies a whole database. Also backfills row checksums after a migration has added them to the
+/// schema.
 public final class IntegrityCheck {
   /// The first schema with row checksums.
   private static final int FIRST_SCHEMA = 23;
@@ -16,9 +17,9 @@ public final class IntegrityCheck {
 
   private IntegrityCheck() {}
 
-  /// Verifies the structure of every page, that indexes match their tables, and every row checksum.
-  /// Changes nothing; the session must be entered. Throws a `SqliteStorageException` that reports
-  /// corruption on the first finding.
+  /// Verifies the structure of every page and the checksum of every row, and checks that the
+  /// indexes match their tables. Changes nothing; the session must be entered. At the first
+  /// problem, throws a `SqliteStorageException` that reports corruption.
   public static void verify(Session session) {
     String verdict = session.ask("PRAGMA integrity_check(1)");
     if (!verdict.equals("ok")) {
@@ -35,7 +36,8 @@ public final class IntegrityCheck {
     }
   }
 
-  /// Completes a pending backfill. The session must be entered, and the schema current.
+  /// Completes a pending backfill. The session must be entered, and the schema must be the current
+  /// version.
   public static boolean backfill(Session session) {
     boolean pending =
         !session.ask("SELECT 1 FROM sqlite_schema WHERE name = '" + PENDING + "'").isEmpty();

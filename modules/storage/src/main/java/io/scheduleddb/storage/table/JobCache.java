@@ -44,8 +44,9 @@ public final class JobCache {
     }
   }
 
-  /// Caches a job's new state if reading it back would give an equal job, and otherwise evicts it.
-  /// An update doesn't store the spec, and truncates times to milliseconds.
+  /// Updates a cached job to `after` if reading the job back from the database would give an equal
+  /// job, and otherwise evicts it. The two can differ, because an update doesn't store the spec and
+  /// truncates times to milliseconds.
   public void updated(Job after) {
     Job known = jobs.get(after.number());
     if (known == null) {

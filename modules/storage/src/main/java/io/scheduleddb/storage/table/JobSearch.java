@@ -17,16 +17,17 @@ import org.jspecify.annotations.Nullable;
 
 /// Finds the jobs that match a filter, using a leapfrog join.
 ///
-/// Each condition is an index that yields job numbers in order. Each is queried in turn for its
-/// first number at or after the current candidate, so the other conditions skip the jobs that one
-/// rules out. A single selective condition therefore makes the whole search fast. The worst case is
-/// conditions that each match many jobs but rarely match together.
+/// Each condition is an index that yields job numbers in order. The conditions take turns, and each
+/// one moves the current candidate forward to the first job number that it matches. Jobs that one
+/// condition rules out are thus never examined by the others. A single selective condition
+/// therefore makes the whole search fast. The worst case is conditions that each match many jobs
+/// but rarely match together.
 ///
 /// A search runs in bounded steps, each in its own transaction, so that it never holds a reader for
 /// long.
 public final class JobSearch {
-  /// The number of index lookups per step, and the number of jobs that a step searches for text. A
-  /// step takes about 10 ms.
+  /// The limit per step, both for the number of index lookups and for the number of jobs that are
+  /// searched for text. A step takes about 10 ms.
   static final int STEP = 2_000;
 
   private static final long NONE = Long.MAX_VALUE;
@@ -69,8 +70,8 @@ public final class JobSearch {
           WHERE attempt > tried + 1 AND job >= ? ORDER BY job LIMIT 1\
           """);
 
-  /// Finds the next job that isn't retrying. The scan passes over only jobs that are retrying, so
-  /// it is usually short.
+  /// Finds the next job that isn't retrying. The scan has to skip only the jobs that are retrying,
+  /// so it is usually short.
   private static final Query NOT_RETRYING =
       Query.of(
           """
@@ -79,8 +80,9 @@ public final class JobSearch {
             WHERE e.job = number AND attempt > tried + 1) ORDER BY number LIMIT 1\
           """);
 
-  /// No index applies, so the jobs are scanned. The namespace prefix of an ID is not searched, nor
-  /// is the URL of a notification, which is a credential.
+  /// Finds the next job whose ID, name or URL contains a text. No index applies, so the jobs are
+  /// scanned. The namespace prefix of an ID isn't searched. Neither is the URL of a notification,
+  /// because that URL is a credential.
   private static final Query BY_TEXT =
       Query.of(
           """
@@ -94,7 +96,7 @@ public final class JobSearch {
             AND ?2 >= number AND number >= ?3 ORDER BY number LIMIT 1\
           """);
 
-  /// A query in ascending and descending order.
+  /// Two variants of a query, for ascending and for descending order.
   private record Query(String up, String down) {
     static Query of(String up) {
       return new Query(up, up.replace(">=", "<=").replace(" LIMIT 1", " DESC LIMIT 1"));
@@ -137,12 +139,12 @@ public final class JobSearch {
       this.countOnly = countOnly;
     }
 
-    /// Starts [io.scheduleddb.api.store.JobStore.Reader#jobs].
+    /// Returns the initial state of a search for [io.scheduleddb.api.store.JobStore.Reader#jobs].
     public static Progress ofPage(long after, int limit, long maxBytes) {
       return new Progress(after, limit, maxBytes, false);
     }
 
-    /// Starts [io.scheduleddb.api.store.JobStore.Reader#count].
+    /// Returns the initial state of a search for [io.scheduleddb.api.store.JobStore.Reader#count].
     public static Progress ofCount(int most) {
       return new Progress(0, most, 0, true);
     }
@@ -213,7 +215,8 @@ public final class JobSearch {
     }
   }
 
-  /// Searches the next [#STEP] jobs for text. If none has it, the step ends after them.
+  /// Searches the next [#STEP] jobs for the text. If none of them contains it, the current step
+  /// ends and the next one continues after those jobs.
   private long text(String pattern, long from) {
     if (textEnd == null) {
       textEnd = first(STEP_END, from, UnaryOperator.identity());
@@ -315,7 +318,8 @@ public final class JobSearch {
     long firstFrom(long from);
   }
 
-  /// Caches the last result, and queries again only after the search has passed it.
+  /// Caches a condition's last result, and queries again only after the search has moved past that
+  /// job number.
   private static final class Remembered implements Condition {
     private final Condition condition;
     private long last = Long.MIN_VALUE;

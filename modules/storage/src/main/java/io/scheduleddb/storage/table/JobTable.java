@@ -69,11 +69,13 @@ public final class JobTable {
   private static final String PAUSE =
       "UPDATE job SET pause_until = ?, pause_misfire = ? WHERE number = ?";
 
-  /// Separate from the other updates, because most occurrences leave the streak unchanged.
+  /// Separate from the other updates, because most occurrences leave the last outcome and the
+  /// failure streak unchanged.
   private static final String STREAK =
       "UPDATE job SET last_outcome = ?, failures = ?, told = ? WHERE number = ?";
 
-  /// The condition must match that of the partial index exactly.
+  /// The `WHERE` condition must match that of the partial index exactly, or SQLite won't use the
+  /// index.
   private static final String PAUSE_ENDS =
       """
       SELECT id, pause_until FROM job

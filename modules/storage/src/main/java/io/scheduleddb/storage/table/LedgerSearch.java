@@ -26,9 +26,10 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Every outcome except `completed` is indexed in that order, both overall and per job, and a
 /// search merges the index ranges of the requested outcomes. Completed occurrences are found only
-/// through the index by age, because an index of their own would add a write to every delivery.
-/// Labels, and the job of a completed occurrence, are checked row by row, so a search stops after
-/// examining [#MAX_EXAMINED] rows even if its page isn't full.
+/// through the index `ledger_by_age`, because an index of their own would add a write to every
+/// delivery. The label filter is checked row by row, and so is the job filter if completed
+/// occurrences are requested. To bound that work, a search stops after examining [#MAX_EXAMINED]
+/// rows even if its page isn't full.
 public final class LedgerSearch {
   /// The maximum number of occurrences that one search examines, which takes about 20 ms.
   static final int MAX_EXAMINED = 10_000;

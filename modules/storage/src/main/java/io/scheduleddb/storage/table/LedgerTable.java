@@ -25,8 +25,9 @@ public final class LedgerTable {
   private static final String OUTCOME = CheckedTables.LEDGER.select() + "WHERE job = ? AND due = ?";
   private static final String RECORD_ATTEMPT = "INSERT OR IGNORE " + CheckedTables.ATTEMPT.into();
 
-  /// Merges key-ordered ranges, so the cost of a page is proportional to its size. Backfills and
-  /// redeliveries appear before their first attempt. The history of a deleted job is hidden.
+  /// Selects a page of a job's executions. The query merges ranges that are already in key order,
+  /// so its cost is proportional to the page size. Backfills and redeliveries are listed even if
+  /// their first attempt hasn't been made yet. The history of a deleted job is hidden.
   private static final String EXECUTIONS =
       """
       SELECT o.due, outcome, recorded_at, ledger.reason, coalesce(ledger.origin, e.origin, 0)
@@ -80,7 +81,8 @@ public final class LedgerTable {
         .first(row -> EnumCodes.OUTCOME.word(row.verify(CheckedTables.LEDGER).skip(2).code()));
   }
 
-  /// Stores an attempt; returns false, and changes nothing, if its number is taken.
+  /// Stores an attempt. Returns false and changes nothing if the occurrence already has an attempt
+  /// with this number.
   public boolean record(long job, Instant due, Attempt attempt) {
     Attempt.Result result = attempt.result();
     SqlStatement insert =

@@ -48,8 +48,8 @@ public final class NamespaceTable implements NamespaceStore.Writer {
   private final StatusCountTable counts;
   private final UsageTable usage;
 
-  /// A null value means that the namespace has no row. That is cached too, since most jobs use the
-  /// default namespace.
+  /// The cached rows. A null value means that the namespace has no row. That result is cached too,
+  /// because most jobs use the default namespace, which may have no row.
   private final Map<NamespaceName, @Nullable Line> known = new HashMap<>();
 
   private final Set<NamespaceName> counted = new HashSet<>();

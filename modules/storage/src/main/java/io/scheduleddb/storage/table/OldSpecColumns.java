@@ -145,7 +145,8 @@ final class OldSpecColumns {
     }
   }
 
-  /// A target without its payload, which is the last column because it is the largest.
+  /// The columns of a target except for the payload. The payload is read separately, because as the
+  /// largest value it is the table's last column.
   private record TargetColumns(
       String url, String method, List<Target.Header> headers, Target.Body body, Duration timeout) {
 

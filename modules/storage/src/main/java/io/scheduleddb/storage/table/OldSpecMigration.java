@@ -8,8 +8,8 @@ import io.scheduleddb.storage.sqlite.Session;
 /// Moves specs from the old table, which has a column per field, into the current one.
 ///
 /// A large store takes minutes, so each page is its own transaction and an interrupted migration
-/// resumes at the next start. Each page deletes the rows that it copied. Their space is reused, so
-/// the file barely grows, which matters when the store fills more than half of its disk.
+/// resumes at the next start. Each page deletes the rows that it copied. The space of those rows is
+/// reused, so the file barely grows, which matters when the store fills more than half of its disk.
 public final class OldSpecMigration {
   private static final String PAGE =
       "SELECT number, id, fingerprint, trace, "
@@ -27,7 +27,8 @@ public final class OldSpecMigration {
   private long last;
 
   /// @param pageJobs the maximum number of jobs per transaction
-  /// @param pageLength the number of characters after which a transaction ends
+  /// @param pageLength the total length of the moved specs, in characters, at which a transaction
+  ///   ends
   OldSpecMigration(Session session, int pageJobs, long pageLength) {
     this.session = session;
     this.specs = new SpecTable(session);
@@ -48,7 +49,7 @@ public final class OldSpecMigration {
 
   private boolean commit() {
     session.commit();
-    // Checkpoint here, because nothing else does until the store is open.
+    // Checkpoint here, because no other checkpoint runs until the store is open.
     session.checkpoint();
     return true;
   }

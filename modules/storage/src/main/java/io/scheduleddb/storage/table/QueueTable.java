@@ -43,8 +43,8 @@ public final class QueueTable {
   private static final String RELEASE_HOLD = "DELETE FROM queue_hold WHERE queue = ?";
   private static final String FORGET_HOLDS = "DELETE FROM queue_hold WHERE until < ?";
 
-  /// Finds the next name among configured queues and the queues of jobs, with one index lookup
-  /// each.
+  /// Finds the next queue name, among both the configured queues and the queues that jobs refer to.
+  /// Each of the two takes one index lookup.
   private static final String NEXT_NAME =
       """
       SELECT min(name) FROM (
@@ -140,7 +140,8 @@ public final class QueueTable {
     session.sql(FORGET_HOLDS).instant(now).run();
   }
 
-  /// Updates the usage before a row is written, or removed with a size of 0.
+  /// Updates the namespace's storage usage. Call this before a row is written, or with `bytes` set
+  /// to 0 before it is removed.
   private void resize(String name, long bytes) {
     Queue stored = queue(name);
     long before = stored == null ? 0 : StoredSize.of(stored);

@@ -121,8 +121,9 @@ public final class QueueTicketTable {
     return count == null ? 0 : count.intValue();
   }
 
-  /// Returns the queues that have a ticket at this stage, skipping from one name to the next. The
-  /// first may be the empty name, which represents jobs without a queue.
+  /// Returns the queues that have a ticket at this stage. The query jumps from one queue name to
+  /// the next instead of reading every ticket. The first result may be the empty name, which
+  /// represents jobs without a queue.
   public List<String> in(Stage stage, int limit) {
     List<String> found = new ArrayList<>();
     String name = count("", stage, 1) > 0 ? "" : queueAfter("", stage);
@@ -141,8 +142,9 @@ public final class QueueTicketTable {
         .first(Row::textOrNull);
   }
 
-  /// Returns the earliest waiting time among the first `next` tickets that wait for the queue and
-  /// the first `next` that wait for a key.
+  /// Returns the earliest planned start among the waiting tickets, or null if none is waiting.
+  /// Considers only the first `next` tickets that wait for the queue and the first `next` tickets
+  /// that wait for a concurrency key.
   public @Nullable Instant oldest(String queue, int next) {
     Instant forKey = oldest(queue, Stage.KEY, next);
     Instant forQueue = oldest(queue, Stage.QUEUE, next);

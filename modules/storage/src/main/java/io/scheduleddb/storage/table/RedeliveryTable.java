@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// The slot entries of backfills and redeliveries, and the outcomes that they reopen.
 ///
 /// The condition `origin >= 2` must match that of the partial index exactly, or SQLite won't use
-/// it.
+/// the index.
 public final class RedeliveryTable implements RedeliveryStore {
   private static final String RECORDED_AT =
       "SELECT recorded_at FROM ledger WHERE job = ? AND due = ?";

@@ -68,7 +68,8 @@ public final class SecretTable implements SecretStore.Reader, SecretStore.Writer
     session.sql(REMOVE).text(name).run();
   }
 
-  /// Updates the usage before a row is written, or removed with a size of 0.
+  /// Updates the namespace's storage usage. Call this before a row is written, or with `bytes` set
+  /// to 0 before it is removed.
   private void resize(String name, long bytes) {
     long before = Objects.requireNonNullElse(session.sql(SIZE).text(name).first(Row::number), 0L);
     UsageTable.resized(session, NamespaceName.of(name), Usage.Kind.SECRETS, before, bytes);

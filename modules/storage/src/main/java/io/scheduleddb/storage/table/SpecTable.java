@@ -7,8 +7,9 @@ import io.scheduleddb.storage.sqlite.Session;
 import io.scheduleddb.storage.sqlite.SqlStatement;
 import org.jspecify.annotations.Nullable;
 
-/// Job specs as bytes, with the columns that SQL searches. The bytes always come from the current
-/// codec and are never copied from the log, so that equal replicas store equal bytes.
+/// Stores job specs as encoded bytes, plus separate columns for the fields that queries search. The
+/// bytes always come from the current codec and are never copied from the log, so that replicas
+/// with equal jobs store equal bytes.
 final class SpecTable {
   private static final String INSERT = "INSERT " + CheckedTables.SPEC.into();
 

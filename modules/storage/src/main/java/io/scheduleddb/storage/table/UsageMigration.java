@@ -10,11 +10,12 @@ import io.scheduleddb.storage.sqlite.Row;
 import io.scheduleddb.storage.sqlite.Session;
 import org.jspecify.annotations.Nullable;
 
-/// Counts the usage of every namespace from the stored rows, and assigns API keys to their
-/// namespaces. Usage depends on the content alone, so replicas that are upgraded at different log
-/// positions still agree afterwards. Runs in the caller's transaction, in constant memory.
+/// Computes the storage usage of every namespace from the stored rows, and assigns API keys to
+/// their namespaces. Usage depends on the content alone, so replicas that are upgraded at different
+/// log positions still agree afterwards. Runs in the caller's transaction, in constant memory.
 ///
-/// It has its own queries, because those of the table classes may name columns of later schemas.
+/// This class has its own queries, because the queries in the table classes may refer to columns
+/// that only later schemas have.
 public final class UsageMigration {
   private final Session session;
   private final UsageTable usage;
@@ -46,7 +47,8 @@ public final class UsageMigration {
     usage.store();
   }
 
-  /// Sums one namespace's range of job numbers at a time: `GROUP BY` would sort all rows in memory.
+  /// Sums the sizes of a table's rows per namespace, with one query for each namespace's range of
+  /// job numbers. A single query with `GROUP BY` would sort all rows in memory.
   private void byNumber(Usage.Kind kind, String table, String column, String bytes) {
     String next = "SELECT min(%2$s) FROM %1$s WHERE %2$s > ?".formatted(table, column);
     String sum =

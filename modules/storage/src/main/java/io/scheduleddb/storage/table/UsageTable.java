@@ -66,7 +66,7 @@ public final class UsageTable {
     add(JobNumbers.namespace(job), Usage.Kind.JOBS, -1, -StoredSize.JOB - body);
   }
 
-  /// Counts outcomes or attempts of a job; negative amounts for removed ones.
+  /// Adds outcomes or attempts of a job to the usage. The amounts are negative for removed rows.
   public void addHistory(long job, long items, long bytes) {
     add(JobNumbers.namespace(job), Usage.Kind.HISTORY, items, bytes);
   }

@@ -13,7 +13,8 @@ public final class ZoneDataTable {
   private static final String STORE = "UPDATE zone_data SET version = ?";
   private static final String OF_JOB = "SELECT zone_data FROM job WHERE number = ?";
 
-  /// Final statuses have codes of 10 and above.
+  /// Selects the unfinished jobs that have a time zone other than UTC. Final statuses have codes of
+  /// 10 and above.
   private static final String ZONED =
       "SELECT job.zone_data, "
           + JobTable.COLUMNS
