@@ -7,7 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The longest interval without an acknowledged write after each fault of a leader.
+/// For each fault that was injected into a leader, the longest interval afterward in which no write
+/// was acknowledged.
 ///
 /// @param gaps the intervals, in ascending order
 public record AvailabilityGaps(List<Duration> gaps) {

@@ -22,8 +22,8 @@ import java.util.TreeMap;
 /// - An acknowledged job exists at the end, and a rejected job never existed.
 /// - No call arrives before its due time or after a `cancelled` response.
 /// - Every due time has one outcome, and every completed occurrence arrived.
-/// - An occurrence is delivered again only after a failure, or under a later grant when one of the
-///   two calls was in flight during a fault of the leader.
+/// - An occurrence is delivered again only if the earlier call failed, or if the two calls were
+///   made under different grants and one of them was in flight during a fault of the leader.
 ///
 /// An operation with an unknown result (`INFO`) may or may not have taken effect. Any effect that
 /// it had must still be correct.

@@ -9,8 +9,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/// Derives strict JSON Schemas from the OpenAPI file. The file uses only plain types, which client
-/// generators understand, and states further constraints in prose or in extensions.
+/// Derives strict JSON Schemas from the OpenAPI file. The file itself uses only plain types, so
+/// that client generators understand it, and states further constraints in prose or in `x-`
+/// extensions.
 final class ExactSchemas {
   private ExactSchemas() {}
 

@@ -36,7 +36,7 @@ public record Fault(
   /// Returns whether a call may have been in flight during this fault, so that its outcome was
   /// never recorded.
   ///
-  /// @param unrecorded how long before the fault a call can end and still be unrecorded
+  /// @param unrecorded how long before the fault a call can end without its result being recorded
   /// @param fenceWindow how long a deposed leader can continue to start calls
   boolean mayHaveLost(Received delivery, Duration unrecorded, Duration fenceWindow) {
     if (!leader) {

@@ -15,9 +15,9 @@ import java.util.TreeMap;
 /// - A call doesn't arrive long after a call of the same slot with a higher fence.
 /// - A suspended or partitioned leader makes no call under its old grants after the fence window.
 ///
-/// Both rules apply only to first attempts, because a retry belongs to a later slot than its due
-/// time. The same is true of an entry that was stored after it became due, such as a job's next
-/// occurrence after an outage, so the first rule ignores those entries, too.
+/// Both rules apply only to first attempts, because a retry is stored in a later slot than the one
+/// that contains its due time. So is an entry that was already overdue when it was stored, such as
+/// a job's next occurrence after an outage. The first rule therefore ignores those entries, too.
 public final class FenceChecker {
   private final History history;
   private final Tolerance tolerance;

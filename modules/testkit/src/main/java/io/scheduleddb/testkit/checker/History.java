@@ -59,8 +59,8 @@ public record History(
 
   /// The final state of a job.
   ///
-  /// @param createdAt when the job was stored; a recurring job has no earlier occurrence, even if
-  ///   its anchor is older
+  /// @param createdAt when the job was stored; a recurring job has no occurrence before this time,
+  ///   even if its anchor is earlier
   /// @param rawResponses the node's complete responses for the job and its history
   public record FinalJob(
       String status, Instant createdAt, List<Occurrence> occurrences, String rawResponses) {

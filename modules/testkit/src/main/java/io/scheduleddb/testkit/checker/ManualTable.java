@@ -10,7 +10,8 @@ import java.util.List;
 public final class ManualTable {
   private ManualTable() {}
 
-  /// Returns the rows of a section's first table, without the first column, which states the rule.
+  /// Returns the rows of the first table in a section. The first column is omitted, because it only
+  /// states the rule that the row illustrates.
   public static List<List<String>> rows(Path page, String section) throws IOException {
     return Files.readString(page)
         .split("\n## " + section + "\n", -1)[1]

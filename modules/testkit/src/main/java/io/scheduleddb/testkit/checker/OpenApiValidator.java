@@ -31,10 +31,10 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 public final class OpenApiValidator {
   private static final String ID = "https://openapi.test/file";
 
-  /// The length at which a body is no longer validated, because validating it would take too long.
+  /// Bodies of this length or more aren't validated, because that would take too long.
   private static final int MAX_BODY_CHARS = 1 << 16;
 
-  /// Statuses that any request can get, although no operation lists them.
+  /// Status codes that any request can get as a response, although no operation lists them.
   private static final Set<Integer> UNLISTED_STATUSES = Set.of(414, 500);
 
   private static final Pattern NAMESPACE = Pattern.compile("^/namespaces/[^/]+(?=/)");
@@ -108,7 +108,8 @@ public final class OpenApiValidator {
   }
 
   /// Returns whether the response is one that any route under `/namespaces/` can give: 404 for an
-  /// unknown namespace, or 405 if a request for all namespaces is not a list request.
+  /// unknown namespace, or 405 for a request that addresses all namespaces but isn't a list
+  /// request.
   private static boolean isNamespaceError(HttpRequest request, HttpResponse<String> response) {
     return Set.of(404, 405).contains(response.statusCode())
         && !local(request).equals(request.uri().getPath());
@@ -144,7 +145,8 @@ public final class OpenApiValidator {
     }
   }
 
-  /// Creates a validator for an earlier release's file, which allows additions in responses.
+  /// Creates a validator for the OpenAPI file of an earlier release. It allows responses to contain
+  /// fields and values that the file doesn't list.
   public static OpenApiValidator released(String yaml) {
     return new OpenApiValidator(new YAMLMapper().readTree(yaml), false);
   }

@@ -5,7 +5,7 @@ import java.time.Duration;
 
 /// The timing margins of the checkers.
 ///
-/// @param unrecorded how long before a fault a call can end and still be unrecorded
+/// @param unrecorded how long before a fault a call can end without its result being recorded
 /// @param fenceWindow how long a leader without a majority can still start calls
 /// @param travel the maximum time between the start of a call and its arrival
 /// @param slotGap the length of a slot

@@ -25,9 +25,10 @@ public record Violation(Kind kind, String job, String what) {
     DOUBLED,
     /// A call arrived after a `cancelled` response.
     AFTER_CANCEL,
-    /// A call was made under a grant that had long since passed to another node.
+    /// A node made a call under a grant for a slot that another node had taken over long before.
     DEPOSED,
-    /// A linearizable read missed an earlier acknowledged write or read result.
+    /// A linearizable read didn't reflect an earlier acknowledged write, or the result of an
+    /// earlier read.
     STALE_READ,
     /// Nodes that applied the same log disagree.
     UNEQUAL,

@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
-/// Polls for a change in another process for which no event is available.
+/// Polls for a change in another process, for cases where there is no event to wait for.
 public final class Await {
   private static final long MILLIS_BETWEEN = 50;
 

@@ -16,10 +16,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /// A client that sends each request to a random node, and can retry it once on another.
 /// Thread-safe.
 public final class ClusterClient implements AutoCloseable {
-  /// The status of a request that certainly wasn't received.
+  /// The status that is reported for a request that certainly didn't reach the node.
   static final int UNSENT = 0;
 
-  /// The status of a request that may have been received.
+  /// The status that is reported for a request that got no response but may have reached the node.
   static final int UNKNOWN = 599;
 
   private final Options options;

@@ -32,7 +32,8 @@ public final class HostsFile implements AutoCloseable {
     return "-Djdk.net.hosts.file=" + file;
   }
 
-  /// Sets a name's address. Only its first address takes effect immediately.
+  /// Sets the address of a host name. A new name takes effect immediately, but a change to an
+  /// existing name takes effect only after the cache delay.
   public synchronized void set(String name, String address) {
     if (addresses.containsKey(name)) {
       // The result is ignored: a failure shows up as a node that can't be resolved.

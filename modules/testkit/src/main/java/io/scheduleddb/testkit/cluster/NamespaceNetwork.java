@@ -22,9 +22,10 @@ import org.jspecify.annotations.Nullable;
 /// reach. A node can thus be partitioned from its peers while it stays connected to clients and
 /// receivers. Requires root, `ip` and `nft`.
 ///
-/// Each instance has its own subnet, `10.99.<number>.0/24`, and all its names contain the number. A
-/// file lock reserves the number for the life of this process. The next owner first removes
-/// anything that a killed process left behind.
+/// Each instance has its own subnet, `10.99.<number>.0/24`, and the names of its bridge, links and
+/// namespaces contain the same number. A file lock reserves the number for the life of this
+/// process. The next instance that reserves the number first removes anything that a killed process
+/// left behind.
 public final class NamespaceNetwork implements Network {
   private static final int NUMBERS = 200;
   private static final int HERE = 254;
@@ -73,7 +74,8 @@ public final class NamespaceNetwork implements Network {
     throw new IllegalStateException("all subnet numbers are in use");
   }
 
-  /// Locks a number. Closing the channel or exiting the process releases the lock.
+  /// Reserves a subnet number with a file lock, or returns null if the number is in use. Closing
+  /// the channel or exiting the process releases the lock.
   private static @Nullable FileChannel tryHold(int number) {
     Path file = Path.of("/tmp", "scheduled-db-network-" + number + ".lock");
     try {
@@ -196,7 +198,7 @@ public final class NamespaceNetwork implements Network {
     CommandLine.run(nft, rules);
   }
 
-  /// Removes this number's namespaces and links, and kills the processes in them.
+  /// Removes the namespaces and links of this subnet number, and kills the processes in them.
   private void remove() {
     String prefix = namespace("");
     for (String line : CommandLine.run("ip", "netns", "list").lines().toList()) {

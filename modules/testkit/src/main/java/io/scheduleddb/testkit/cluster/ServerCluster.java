@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A cluster of nodes of the linked image, named `n1`, `n2` and so on. Start and stop nodes from
-/// one thread; any thread can send requests.
+/// A cluster of nodes that run the product's runtime image, named `n1`, `n2` and so on. Start and
+/// stop nodes from one thread; any thread can send requests.
 public final class ServerCluster implements AutoCloseable {
   /// The cluster token, which authenticates traffic between nodes.
   public static final String TOKEN = "the-token-of-the-tests";
@@ -115,8 +115,8 @@ public final class ServerCluster implements AutoCloseable {
     return awaitMembers(timeout, nodes);
   }
 
-  /// Waits until `members` are ready and agree on a leader that lists exactly them as members.
-  /// Returns that leader.
+  /// Waits until `members` are ready and agree on a leader, and until that leader's member list
+  /// contains exactly these nodes. Returns that leader.
   public ServerProcess awaitMembers(Duration timeout, List<ServerProcess> members)
       throws InterruptedException, TimeoutException {
     Set<String> names = members.stream().map(ServerProcess::node).collect(Collectors.toSet());

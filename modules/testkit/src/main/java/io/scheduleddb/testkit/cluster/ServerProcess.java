@@ -15,8 +15,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A node of the linked image that runs as a child process. Tests can inject faults and restart it
-/// with the same data. Start and stop it from one thread at a time; any thread can send requests.
+/// A node that runs the product's runtime image as a child process. Tests can inject faults and
+/// restart it with the same data. Start and stop it from one thread at a time; any thread can send
+/// requests.
 public final class ServerProcess implements AutoCloseable {
   /// The system property with the image's directory.
   public static final String IMAGE = "scheduled-db.image";

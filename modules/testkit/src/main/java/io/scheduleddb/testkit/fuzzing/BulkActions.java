@@ -12,8 +12,9 @@ import java.util.Random;
 import java.util.Set;
 
 /// Applies an action to the jobs that match a filter, as `POST /jobs/bulk` does. Time passes
-/// between the selection and the change to each job. A simulated request can submit only one
-/// command, so if a job has changed in the meantime, its command is rejected and not retried.
+/// between the selection and the change to each job. If a job has changed in the meantime, the
+/// command for that job is rejected. It isn't retried, because a simulated request can submit only
+/// one command.
 record BulkActions(RandomUsers users) {
   private static final int MAX_JOBS = 3;
 

@@ -9,7 +9,7 @@ import io.scheduleddb.testkit.simulation.SimulatedNode;
 import java.time.Duration;
 import java.util.List;
 
-/// Users who retry jobs now, and operators who pause all deliveries.
+/// Simulates users who request "retry now" for jobs, and operators who pause all deliveries.
 final class DeliveryActions {
   private static final int LONGEST_PAUSE_MS = 30_000;
 

@@ -33,8 +33,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A random history in which disk pressure comes and goes, nodes fail, and users repeat their
-/// requests after the history of their jobs was purged. It is separate from [RandomHistory], whose
-/// checkers rely on a complete history.
+/// requests after the execution history of their jobs was purged. It is separate from
+/// [RandomHistory], whose checkers need the complete execution history.
 final class DiskPressureHistory implements AutoCloseable {
   /// A disk pressure history runs for one in this many seeds.
   private static final int SEEDS_PER_HISTORY = 20;
@@ -68,7 +68,7 @@ final class DiskPressureHistory implements AutoCloseable {
     cluster.receiver = (_, call) -> receive(call);
   }
 
-  /// Runs the history of a seed, if it has one.
+  /// Runs a disk pressure history if `seed` is a multiple of [#SEEDS_PER_HISTORY].
   ///
   /// @param reader receives each line of the trace; null for no trace
   /// @throws FailedHistoryException if a promise is broken

@@ -27,9 +27,10 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A random history in which the calls of one namespace are held while nodes fail, either because
-/// the nodes lack the key for its secret or because it has a very low call rate. Another namespace
-/// calls the same hosts, and must not be affected.
+/// A random history in which the calls of one namespace are held back while nodes fail. They are
+/// held either because the nodes lack the key to decrypt the namespace's secret, or because the
+/// namespace has a very low call rate. Another namespace calls the same hosts, and must not be
+/// affected.
 final class HeldCallsHistory implements AutoCloseable {
   private static final int EVERY_NTH_SEED = 20;
   private static final int STEPS = 20;
@@ -39,8 +40,9 @@ final class HeldCallsHistory implements AutoCloseable {
   /// Long enough to deliver every job at the lowest catch-up rate, one call per second.
   private static final Duration DRAIN_TIME = Duration.ofSeconds(120);
 
-  /// A queue of waiting entries takes up to half of the free buffer, rounded up. The held namespace
-  /// has three such queues, which would leave nothing of a buffer of only a few entries.
+  /// The minimum size of the dispatcher's buffer. Each queue of waiting entries can take up to half
+  /// of the free buffer, rounded up. The held namespace has three such queues, so in a buffer of
+  /// only a few entries they would leave no room for other namespaces.
   private static final int MIN_BUFFERED_ENTRIES = 16;
 
   private final Random random;
@@ -90,7 +92,7 @@ final class HeldCallsHistory implements AutoCloseable {
             random);
   }
 
-  /// Runs the history of a seed, if it has one.
+  /// Runs this kind of history for one in [#EVERY_NTH_SEED] seeds, and does nothing for the others.
   ///
   /// @param reader receives each line of the trace; null for no trace
   static void runIfSelected(
@@ -132,7 +134,8 @@ final class HeldCallsHistory implements AutoCloseable {
     promise.checkAllNamespaces(leader().reader());
   }
 
-  /// Creates the namespace and its secret. Background faults can reject either command.
+  /// Creates the namespace and its secret. Repeats both commands until the secret exists, because
+  /// background faults can make either one fail.
   private void startHolding() {
     Queue.Rate hourly = new Queue.Rate(1, Duration.ofHours(1));
     Quota quota = heldByMissingKey ? Quota.NONE : new Quota(0, null, hourly, 0);

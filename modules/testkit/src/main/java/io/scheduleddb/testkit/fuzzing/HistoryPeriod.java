@@ -6,7 +6,8 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Random;
 
-/// The time and zone of a history, usually around a daylight saving time transition.
+/// The date and time zone in which a history runs, usually around a daylight saving time
+/// transition.
 ///
 /// @param change the instant around which the history runs
 record HistoryPeriod(ZoneId zone, Instant change) {

@@ -185,7 +185,8 @@ final class JobGenerator {
   }
 
   /// Returns a jitter that gives the job an offset in the first 300 ms of a second. A history ends
-  /// in the middle of a second, so none of the job's occurrences is then in flight.
+  /// in the middle of a second, so this ensures that none of the job's occurrences is in flight at
+  /// the end.
   private Duration jitter(JobId id, JobValues when) {
     Duration jitter;
     do {
@@ -194,8 +195,8 @@ final class JobGenerator {
     return jitter;
   }
 
-  /// Returns the exclusive upper bound for the job's jitter, which is the minimum interval between
-  /// two occurrences of its kind of schedule.
+  /// Returns the exclusive upper bound for the job's jitter, which is the shortest time between two
+  /// occurrences that is generated for the job's kind of schedule.
   private static Duration longestJitter(JobValues job) {
     return Duration.ofSeconds(job.get(JobSchema.CRON_EXPRESSION) == null ? 2 : 60);
   }
@@ -264,8 +265,8 @@ final class JobGenerator {
         .set(JobSchema.ANCHOR, second(now, random.nextInt(20) - 10));
   }
 
-  /// Returns an interval of whole days that is due once during the history, which may be on the day
-  /// of a DST transition.
+  /// Returns a schedule with an interval of whole days. It is due once during the history, possibly
+  /// on the day of a DST transition.
   private JobValues days(Instant now) {
     Period days = Period.ofDays(1 + random.nextInt(3));
     Instant anchor = second(now, 5 + random.nextInt(60));
@@ -299,7 +300,8 @@ final class JobGenerator {
         .set(JobSchema.DST_OVERLAP, any(DstRules.Overlap.ONCE, DstRules.Overlap.TWICE));
   }
 
-  /// Returns a non-empty random subset of `from` to `to`, modulo `modulus`.
+  /// Returns a non-empty random subset of the numbers from `from` to `to`, each taken modulo
+  /// `modulus`, as a comma-separated list.
   private String numbers(int from, int to, int modulus) {
     int sure = from + random.nextInt(to - from + 1);
     return IntStream.rangeClosed(from, to)

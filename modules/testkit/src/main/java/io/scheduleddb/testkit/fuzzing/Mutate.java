@@ -70,7 +70,8 @@ public final class Mutate {
         new ProcessBuilder(
                 java,
                 "-XX:+UseParallelGC",
-                // Most mutations are found in seconds, too soon for C2 to pay off.
+                // Most mutations are found in seconds, too soon for the optimizing JIT compiler
+                // (C2) to pay off.
                 "-XX:TieredStopAtLevel=1",
                 "-p",
                 classes + ":" + modulePath,

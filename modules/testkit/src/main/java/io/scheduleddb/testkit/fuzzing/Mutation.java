@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// A planted fault: a fragment of one source file and its replacement.
+/// A deliberately introduced bug, defined by a fragment of one source file and its replacement.
 ///
 /// A mutation is stored as a text file. The first line describes the fault and the second names the
 /// source file. The fragment and its replacement follow, each after a `---` line. The fragment must

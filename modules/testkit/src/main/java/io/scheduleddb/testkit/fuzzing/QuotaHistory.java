@@ -39,8 +39,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// One random history of a namespace that runs into its quotas while nodes fail. It has its own
-/// cluster, because [RandomHistory]'s promises assume that jobs aren't removed with their
-/// namespace.
+/// cluster, because deleting a namespace removes its jobs, which the promises of [RandomHistory]
+/// don't allow for.
 final class QuotaHistory implements AutoCloseable {
   private static final NamespaceName TEAM = new NamespaceName("limited");
   private static final int EVERY_NTH_SEED = 4;
@@ -85,7 +85,7 @@ final class QuotaHistory implements AutoCloseable {
         };
   }
 
-  /// Runs the history of a seed, if it has one.
+  /// Runs a quota history if `seed` is a multiple of [#EVERY_NTH_SEED].
   ///
   /// @param reader receives each line of the trace; null for no trace
   static void runIfSelected(

@@ -143,8 +143,8 @@ public final class RandomHistory implements AutoCloseable {
     }
   }
 
-  /// Waits for notifications that are pending a retry or a digest. If one never finishes,
-  /// [LeftoverCheck] reports it.
+  /// Waits for notifications that are still to be retried or to be sent in a digest. If one of them
+  /// never finishes, [LeftoverCheck] reports it.
   private void awaitNotifications(SimulatedNode leader) {
     JobStore.Reader reader = leader.reader();
     for (int waits = 0; waits < MAX_NOTIFICATION_WAITS; waits++) {

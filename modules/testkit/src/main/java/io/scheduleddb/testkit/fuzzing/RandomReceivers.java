@@ -12,8 +12,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
 
-/// Receivers that fail, respond slowly, send `Retry-After` or 410, or hang for one call or for a
-/// period.
+/// Simulates receivers that fail, respond slowly, send `Retry-After`, respond with 410, or hang. A
+/// receiver can hang for a single call or for a period of time.
 final class RandomReceivers {
   private final SimulatedCluster cluster;
   private final EventRecorder recorder;

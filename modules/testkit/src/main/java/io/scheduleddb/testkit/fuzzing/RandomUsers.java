@@ -34,8 +34,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Users who send requests to random nodes and record requests and responses in the
-/// [EventRecorder].
+/// Simulates users who send requests to random nodes. The requests and their responses are recorded
+/// in the [EventRecorder].
 final class RandomUsers {
   private static final int MAX_JOBS = 14;
 
@@ -156,8 +156,8 @@ final class RandomUsers {
   }
 
   /// Removes pauses and rate limits from queues and the namespace by submitting commands directly.
-  /// The namespace and the other queues keep their concurrency limits, so that a leaked permit is
-  /// detected at the end.
+  /// Queues that are paused or rate-limited are deleted. The namespace and the remaining queues
+  /// keep their concurrency limits, so that a leaked permit is detected at the end.
   void removePausesAndRates(SimulatedNode leader) {
     Namespace team = leader.reader().namespaces().namespace(TEAM);
     Quota quota = new Quota(0, null, null, team == null ? 0 : team.quota().concurrency());
@@ -274,9 +274,9 @@ final class RandomUsers {
     }
   }
 
-  /// Moves a job's next due time to the following one, as when the inputs of its schedule change.
-  /// Submits the command directly, because no API request does this. Skips jobs with calendars,
-  /// whose due times depend on the calendars' content at that point.
+  /// Reschedules a job from its next due time to the one after that, as happens when data that its
+  /// schedule depends on changes. Submits the command directly, because no API request does this.
+  /// Skips jobs with calendars, whose due times depend on the calendars' content at that point.
   void reschedule(JobHistory history) {
     SimulatedNode leader = cluster.leader();
     Job job = leader == null ? null : leader.reader().job(history.id());

@@ -6,8 +6,8 @@ import io.scheduleddb.testkit.simulation.SimulatedNode;
 import java.time.Duration;
 import java.util.List;
 
-/// Rotates and deletes the secret that jobs use. Each of the two namespaces has a secret with this
-/// name.
+/// Rotates and deletes the secret that jobs use. Each of the two namespaces has its own secret
+/// named [#NAME].
 final class SecretActions {
   static final String NAME = "token";
 

@@ -147,7 +147,8 @@ final class UserActions {
         history, jobs -> jobs.trigger(history.id(), overlap, "asked", null, Precondition.none()));
   }
 
-  /// Redelivers an occurrence that has ended, although it may have been reopened since.
+  /// Redelivers an occurrence that had ended when it was last observed. Another request may have
+  /// reopened it since.
   private void redeliver(JobHistory history) {
     List<Instant> over = history.attempts().over(users.random().nextInt(4));
     if (!over.isEmpty()) {

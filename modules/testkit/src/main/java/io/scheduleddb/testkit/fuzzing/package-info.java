@@ -2,5 +2,6 @@
 /// checks.
 ///
 /// A [io.scheduleddb.testkit.fuzzing.RandomHistory] is determined by its seed. `UserActions`
-/// generates requests, `JobGenerator` jobs, `NodeFaults` faults, and `RandomReceivers` responses.
+/// generates its requests, `JobGenerator` generates its jobs, `NodeFaults` injects its faults, and
+/// `RandomReceivers` responds to its calls.
 package io.scheduleddb.testkit.fuzzing;

@@ -2,9 +2,9 @@ package io.scheduleddb.testkit.model;
 
 import org.jspecify.annotations.Nullable;
 
-/// The number and revision of the job that a bulk action selected. They are encoded in the `reason`
-/// of the action's command, so that a checker can compare them with the job that the command
-/// changed.
+/// The job number and revision of a job that a bulk action selected. Both are encoded in the
+/// `reason` of the action's command, so that a checker can compare them with the job that the
+/// command changed.
 public record BulkSelection(long number, long revision) {
   private static final String PREFIX = "bulk ";
 

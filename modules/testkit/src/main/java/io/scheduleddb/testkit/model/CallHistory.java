@@ -46,7 +46,8 @@ public final class CallHistory {
     lost.add(Key.of(call));
   }
 
-  /// Returns whether the leader gave up on a call that another node may have made.
+  /// Returns whether the leader lost contact with the node that was to make this call. That node
+  /// may or may not have made it.
   public boolean isLost(SeenCall call) {
     return lost.contains(Key.of(call));
   }

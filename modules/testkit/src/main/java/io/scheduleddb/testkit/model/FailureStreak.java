@@ -10,8 +10,9 @@ import org.jspecify.annotations.Nullable;
 /// exact.
 ///
 /// Failed attempts are visible in the log, so they give the lower bound. Missed executions may
-/// count as failures, too, but that depends on timing, and an execution can expire in a queue
-/// without a command. A streak that may contain a missed execution is therefore inexact.
+/// count as failures, too, but the model can't count them: whether they count depends on timing,
+/// and an execution can expire in a queue without any command in the log. A streak that may contain
+/// a missed execution is therefore inexact.
 public final class FailureStreak {
   private int failures;
   private boolean inexact;

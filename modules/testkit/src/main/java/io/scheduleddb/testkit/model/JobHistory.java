@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Everything that users, receivers and the log have observed about one job.
 public final class JobHistory {
-  /// An occurrence that is due up to this long before a cancel request may be missing from the
-  /// ledger, because the clocks of the requesting node and of the leader can both be skewed.
+  /// An occurrence may be missing from the ledger if it was due at most this long before a cancel
+  /// request, because the clocks of the requesting node and of the leader can both be skewed.
   private static final Duration CANCEL_CLOCK_MARGIN = Duration.ofMillis(1_500);
 
   private final JobId id;
@@ -48,8 +48,9 @@ public final class JobHistory {
     return id;
   }
 
-  /// Returns the history for a new job with the same id, which a delayed request created after this
-  /// job was deleted. Earlier requests carry over, because they may be delayed, too.
+  /// Returns a history for a new job with the same id. It is needed when a delayed request creates
+  /// the job again after it was deleted. Earlier requests are copied to the new history, because
+  /// they may also be delayed and then affect the new job.
   public JobHistory recreated() {
     return new JobHistory(id, calendars, requests.recreated());
   }
@@ -61,7 +62,8 @@ public final class JobHistory {
     phases.add(SpecPhase.of(job, Instant.MIN, horizon));
   }
 
-  /// Records that `job` replaced the previous job, whose schedule applies up to `from`.
+  /// Records that `job` replaced the previous version of the job. The previous schedule applies up
+  /// to `from`.
   public void replace(Job job, Instant from, Instant horizon) {
     waits |= job.spec().placement().waits();
     uncalled |= !job.spec().target().isCalled();
@@ -127,7 +129,8 @@ public final class JobHistory {
     return waits;
   }
 
-  /// Returns whether the job has ever had no URL, so that occurrences complete without a call.
+  /// Returns whether any version of the job had no URL. The occurrences of such a job complete
+  /// without a call.
   public boolean mayBeUncalled() {
     return uncalled;
   }
@@ -235,7 +238,8 @@ public final class JobHistory {
     return due;
   }
 
-  /// Like [#dueAfter], but also skips the due times that the job was rescheduled past.
+  /// Like [#dueAfter], but also ignores the due times that were skipped when the job was
+  /// rescheduled.
   public @Nullable Instant nextAfter(Instant instant) {
     Instant due = dueAfter(instant);
     while (due != null && deviations.isPassed(due)) {
@@ -255,8 +259,9 @@ public final class JobHistory {
     return cancelled || mayBeExcluded(due) || deviations.isPassed(due) || pauses.covers(due);
   }
 
-  /// Returns whether a cancel may have been requested before the job was created. Such a request
-  /// lists none of the due times that pass before it takes effect.
+  /// Returns whether a cancel request may have been made before the job was created. The command
+  /// for such a request lists no overdue scheduled times, so those that pass before it takes effect
+  /// get no outcome.
   private boolean wasUnknown(Instant asked) {
     return !created().createdAt().plusMillis(SimulationSettings.CLOCK_OFF_MS).isBefore(asked);
   }

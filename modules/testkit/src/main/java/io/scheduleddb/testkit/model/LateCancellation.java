@@ -13,14 +13,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The cancellation of a job that had fallen behind during an outage. The cancellation records an
-/// outcome for each overdue due time that the job never reached. Due times that the misfire policy
-/// would have dropped are recorded as cancelled instead of missed, but they still don't count
-/// toward `max_occurrences`.
+/// outcome for each overdue scheduled time that the job hadn't processed yet. Due times that the
+/// misfire policy would have dropped are recorded as cancelled instead of missed, but they still
+/// don't count toward `max_occurrences`.
 ///
 /// @param job the job after the cancellation
-/// @param passed the due times that the job hadn't reached, oldest first
-/// @param earliest the earliest time that the requesting node's clock can have shown
-/// @param latest the latest time that the requesting node's clock can have shown
+/// @param passed the overdue scheduled times that the job hadn't processed, oldest first
+/// @param earliest a lower bound on the requesting node's clock when it handled the request
+/// @param latest an upper bound on the requesting node's clock when it handled the request
 public record LateCancellation(Job job, List<Instant> passed, Instant earliest, Instant latest) {
   /// The lateness beyond which an occurrence is a misfire.
   private static final Duration GRACE = Duration.ofSeconds(10);
@@ -52,8 +52,8 @@ public record LateCancellation(Job job, List<Instant> passed, Instant earliest, 
 
   /// Returns the `recorded` due times that count toward `max_occurrences`.
   ///
-  /// @param replaced whether the job may have continued with another schedule, in which case only
-  ///   the due times that it reached count
+  /// @param replaced whether the job may have continued with another schedule, in which case the
+  ///   due times in `passed` don't count
   /// @param now the requesting node's clock minus the job's jitter offset
   public List<Instant> counted(List<Instant> recorded, boolean replaced, Instant now) {
     if (replaced) {

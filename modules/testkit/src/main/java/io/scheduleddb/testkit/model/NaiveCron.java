@@ -16,8 +16,9 @@ import java.util.TreeSet;
 /// minute, hour and day-of-week fields.
 ///
 /// A local time in a DST gap is due at the transition, unless the job specifies that it is skipped.
-/// A repeated local time is due the first time. It is also due the second time if the job specifies
-/// that, or by default if the hour field starts with `*`.
+/// A local time that occurs twice is always due the first time. It is also due the second time if
+/// the job's `dst_overlap` is `twice`, or if that field is unset and the hour field starts with
+/// `*`.
 record NaiveCron(
     BitSet minutes, BitSet hours, BitSet days, boolean twice, boolean skipped, ZoneId zone) {
 

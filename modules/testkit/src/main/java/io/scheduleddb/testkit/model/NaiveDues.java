@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param all the due times within the job's dates, ignoring `max_occurrences`
 public record NaiveDues(NavigableSet<Instant> all, Instant horizon) {
-  /// The period to list, which covers all times that a history can refer to.
+  /// How far before the horizon due times are listed. This covers all times that a history can
+  /// refer to.
   private static final Duration SPAN = Duration.ofMinutes(20);
 
   private static final Pattern RULE =
@@ -42,7 +43,8 @@ public record NaiveDues(NavigableSet<Instant> all, Instant horizon) {
     };
   }
 
-  /// Converts a rule that has only a frequency in seconds or minutes to an interval.
+  /// Converts a recurrence rule to a fixed interval. The rule must consist only of `FREQ=SECONDLY`
+  /// or `FREQ=MINUTELY` and an optional `INTERVAL`.
   private static Schedule.Every exactly(Schedule.Recurrence rule) {
     Matcher matcher = RULE.matcher(rule.rule());
     if (!matcher.matches()) {

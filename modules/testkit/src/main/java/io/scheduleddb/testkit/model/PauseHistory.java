@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 final class PauseHistory {
   private final List<Pause> pauses = new ArrayList<>();
 
-  /// A period whose occurrences may be absent. `until` is null while the job is paused.
+  /// A pause, whose occurrences may be missing from the ledger. `until` is null while the job is
+  /// paused.
   private record Pause(Instant from, @Nullable Instant until) {
     boolean covers(Instant due) {
       return !due.isBefore(from) && (until == null || due.isBefore(until));
@@ -42,7 +43,7 @@ final class PauseHistory {
     }
   }
 
-  /// Records that the paused schedule was replaced by one that is due at `next`.
+  /// Records that the schedule of a paused job was replaced by one that is first due at `next`.
   void replace(Instant next) {
     if (isPausedAfter(next)) {
       pauses.add(new Pause(next, null));

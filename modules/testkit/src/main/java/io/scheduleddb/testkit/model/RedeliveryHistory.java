@@ -51,8 +51,8 @@ public final class RedeliveryHistory {
   }
 
   private List<Instant> ask(List<Instant> dues, boolean accepted) {
-    // A due time that is reopened had already ended once, so the later due times of its backfill
-    // don't wait for it again.
+    // A due time that is reopened has already ended once. If it was part of a backfill, the later
+    // due times of that backfill don't wait for it a second time.
     earlier.replaceAll((_, before) -> before.stream().filter(due -> !dues.contains(due)).toList());
     for (Instant due : dues) {
       asked.merge(due, 1, Integer::sum);

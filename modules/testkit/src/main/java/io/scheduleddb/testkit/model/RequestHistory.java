@@ -23,8 +23,9 @@ public final class RequestHistory {
   private boolean disturbed;
   private long revision;
 
-  /// Returns the history for a new job with the same id, which a delayed request created after this
-  /// job was deleted. Earlier requests carry over, because they may be delayed, too.
+  /// Returns a history for a new job with the same id. It is needed when a delayed request creates
+  /// the job again after it was deleted. Earlier requests are copied to the new history, because
+  /// they may also be delayed and then affect the new job.
   RequestHistory recreated() {
     RequestHistory recreated = new RequestHistory();
     recreated.createdBy.addAll(createdBy);
@@ -37,7 +38,7 @@ public final class RequestHistory {
     return recreated;
   }
 
-  /// Records a create request at a node whose time is `clock`.
+  /// Records a create request. `clock` is the time on the node that received it.
   public void askCreation(Instant clock) {
     createdBy.add(clock);
   }
@@ -108,7 +109,8 @@ public final class RequestHistory {
     return cancelAsked;
   }
 
-  /// Returns whether the job may have been replaced.
+  /// Returns whether the job may have been replaced. A trigger request also counts as a
+  /// replacement.
   public boolean replaced() {
     return replaced;
   }

@@ -24,8 +24,9 @@ public final class ScheduleDeviations {
   private final List<Gap> gaps = new ArrayList<>();
   private @Nullable Instant last;
 
-  /// A period without occurrences. It arises when a job has reached its last occurrence, at `from`,
-  /// and later gets one more, at `to`, to make up for one that was missed.
+  /// A period without occurrences, between `from` and `to`. It arises when a job has reached its
+  /// last occurrence at `from`, and later gets an extra occurrence at `to` to make up for one that
+  /// was missed.
   private record Gap(Instant from, Instant to) {
     boolean covers(Instant due) {
       return due.isAfter(from) && due.isBefore(to);
@@ -74,8 +75,8 @@ public final class ScheduleDeviations {
     last = last == null || due.isAfter(last) ? due : last;
   }
 
-  /// Records that the next due time moved from `from` to `to`. The due times that this passes over
-  /// are skipped, unless the job later moves back.
+  /// Records that the next due time moved from `from` to `to`. If it moved forward, the due times
+  /// that it passed are skipped, unless a later move goes back to them.
   private void move(@Nullable Instant from, @Nullable Instant to) {
     if (from != null) {
       passed.add(from);
@@ -102,7 +103,7 @@ public final class ScheduleDeviations {
     return deferred.contains(due);
   }
 
-  /// Returns whether the job was rescheduled past `due`.
+  /// Returns whether `due` was skipped because the job was rescheduled to a later time.
   public boolean isPassed(Instant due) {
     return passed.contains(due) || gaps.stream().anyMatch(gap -> gap.covers(due));
   }

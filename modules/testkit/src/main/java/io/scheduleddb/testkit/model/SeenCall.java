@@ -5,7 +5,7 @@ import java.time.Instant;
 
 /// A call at the moment when it starts or arrives.
 ///
-/// @param node the leader that granted its slot and started it
+/// @param node the leader that granted the call's slot and started the call
 /// @param maker the node that makes the call
 /// @param epoch the term of the leader that started it
 /// @param clock the clock of the node on which this event occurs

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 /// @param id stays the same across retries
 /// @param event `completed`, `failed`, `missed`, `paused`, `recovered` or `digest`
 /// @param job the id of the job; null for a digest
-/// @param time when the execution ended, by the log's time; for PagerDuty's `resolve`, which has no
-///   time, when the notification was created
+/// @param time when the execution ended, according to the log. PagerDuty's `resolve` event has no
+///   timestamp, so for that event this is when the notification was created
 /// @param destination the format, custom headers and routing key of the request
 public record SeenNotification(
     String id, String event, @Nullable String job, Instant time, NoticeDestination destination) {

@@ -4,7 +4,7 @@ import io.scheduleddb.api.job.Job;
 import io.scheduleddb.api.job.JobSpec;
 import java.time.Instant;
 
-/// One version of a job between two replacements, with its due times.
+/// One version of a job, which lasts until the job is replaced, and the due times of that version.
 ///
 /// @param from due times up to this instant belong to the previous version
 public record SpecPhase(Job job, Instant from, NaiveDues dues) {

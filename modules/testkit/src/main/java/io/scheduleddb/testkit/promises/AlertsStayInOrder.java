@@ -15,10 +15,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// An alerting service receives the notifications about a job in the order of the log, including
-/// their retries. A failure that arrived after its recovery would leave the alert open. Only a
-/// notification that a user redelivers is exempt.
+/// their retries. If a failure notification arrived after the matching recovery notification, the
+/// alert would stay open. Only a notification that a user redelivers is exempt.
 final class AlertsStayInOrder extends Promise {
-  /// Captures the log index of the event and the number of the job. Overflow jobs don't match.
+  /// Matches the id of a notification, and captures the log index of its event and the number of
+  /// its job. The ids of overflow notifications don't match.
   private static final Pattern ID = Pattern.compile("notice-(\\d+)-(\\d+)-\\d+");
 
   private final Map<Long, Long> newestIndexByJob = new HashMap<>();

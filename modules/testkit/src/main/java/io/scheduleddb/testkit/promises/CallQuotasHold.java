@@ -22,7 +22,7 @@ final class CallQuotasHold extends Promise {
     this.quota = quota;
   }
 
-  /// Checks a call that starts at `clock`, by the leader's clock.
+  /// Checks a call that starts when the leader's clock shows `clock`.
   void start(String leader, Instant clock) {
     Queue.Rate rate = quota.callRate();
     List<Instant> before = starts.computeIfAbsent(leader, _ -> new ArrayList<>());

@@ -22,13 +22,14 @@ import org.jspecify.annotations.Nullable;
 /// An execution that becomes due during the pause must not end as `unknown`, even if nodes fail
 /// during the pause. The exception is a failover that coincides with the start or end of the pause.
 final class DeliveryPauseHolds extends Promise {
-  /// How far past the start of a pause an earlier, deposed leader may still start calls.
+  /// How long after the start of a pause a deposed leader may still start calls.
   private static final Duration DEPOSED_REACH = Duration.ofMillis(6_250);
 
-  /// The epoch of each slot's current holder.
+  /// For each slot, the epoch of the leader that currently holds its grant.
   private final Map<Long, Long> holders = new HashMap<>();
 
-  /// Pauses that were ended by a leader that had completed its takeover.
+  /// The pauses that have ended. A pause is included only if the leader had already taken over all
+  /// grants from earlier leaders when it ended.
   private final List<Ended> ended = new ArrayList<>();
 
   private @Nullable LogEntry pause;

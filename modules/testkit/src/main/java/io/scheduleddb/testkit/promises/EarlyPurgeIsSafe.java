@@ -15,9 +15,11 @@ import java.util.Map;
 import java.util.Set;
 
 /// Purging under disk pressure removes old successes, keeps every failure, and never causes a
-/// repeated call. Users in these histories repeat requests, but never ask for a second call.
+/// repeated call. In the histories that this promise checks, users repeat their requests but never
+/// ask for an execution to be delivered again.
 public final class EarlyPurgeIsSafe extends Promise {
-  /// A deposed leader's call can arrive this long after its successor recorded the execution.
+  /// A call from a deposed leader can arrive up to this long after the new leader recorded the
+  /// execution as completed.
   private static final Duration LATE_ARRIVAL = Duration.ofSeconds(45);
 
   /// The maximum age of a successful execution in the ledger while disk pressure lasts.
@@ -58,7 +60,7 @@ public final class EarlyPurgeIsSafe extends Promise {
         completed);
   }
 
-  /// Checks the leader's store after a quiet period under pressure.
+  /// Checks the leader's store after a quiet period with disk pressure.
   public void ended(JobStore.Reader store, Instant now) {
     for (Key key : failed) {
       Job job = store.job(key.job);

@@ -52,7 +52,8 @@ public final class EventRecorder implements SimulationObserver {
   private final TreeMap<String, JobHistory> histories = new TreeMap<>();
   private final TreeMap<Long, JobHistory> numbers = new TreeMap<>();
 
-  /// For each id, the histories of all jobs that have had it, by the log index of their creation.
+  /// For each job id, the histories of all jobs that have had that id, keyed by the log index at
+  /// which each job was created.
   private final Map<JobId, NavigableMap<Long, JobHistory>> incarnations = new HashMap<>();
 
   private final NaiveCalendars calendars = new NaiveCalendars();
@@ -77,8 +78,9 @@ public final class EventRecorder implements SimulationObserver {
     return histories.computeIfAbsent(id.value(), _ -> new JobHistory(id, calendars));
   }
 
-  /// Returns the history of the job that a call is for, which may have been deleted since. A call's
-  /// fence is the log index at its start.
+  /// Returns the history of the job that a call belongs to, even if that job has since been deleted
+  /// and its id reused. The job is identified by the call's fence, which is the log index at the
+  /// time the call started.
   public JobHistory history(Delivery delivery) {
     var created = incarnations.getOrDefault(delivery.job(), Collections.emptyNavigableMap());
     var current = created.floorEntry(delivery.fence());
@@ -129,7 +131,7 @@ public final class EventRecorder implements SimulationObserver {
     history(delivery).calls().lose(call);
   }
 
-  /// Records the arrival of a call whose response, `status`, follows after a delay.
+  /// Records the arrival of a call. The receiver responds with `status` once `after` has elapsed.
   public void arrived(SimulatedNode node, Delivery delivery, int status, Duration after) {
     JobHistory history = history(delivery);
     SeenCall call = call(node, delivery);

@@ -25,11 +25,11 @@ import org.jspecify.annotations.Nullable;
 /// first, and each priority level counts as ten seconds of waiting. Among the occurrences with one
 /// concurrency key, the oldest starts first.
 ///
-/// The check ignores occurrences that were enqueued after the starting one was released, and jobs
-/// that moved to another queue. An occurrence that already holds a key keeps it for its retries,
-/// which doesn't count as overtaking.
+/// When an occurrence starts, the check ignores the occurrences that were enqueued after the queue
+/// had released it. It also ignores jobs that moved to another queue. An occurrence that already
+/// holds a key keeps it for its retries, which doesn't count as overtaking.
 final class EveryoneInTurn extends Promise {
-  /// The maximum time by which an occurrence is released before its start, plus a margin.
+  /// The maximum time between an occurrence's release from its queue and its start, plus a margin.
   private static final Duration AHEAD = Duration.ofMillis(510);
 
   private static final long MILLIS_PER_PRIORITY = 10_000;

@@ -11,7 +11,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// A job is paused by the failed attempt that reaches its `pause_after_failures`, and not earlier.
+/// A job is paused as soon as a failed attempt brings its consecutive failures to
+/// `pause_after_failures`, and not earlier.
 final class FailingJobsArePaused extends Promise {
   private static final String REASON = "in a row have failed";
 

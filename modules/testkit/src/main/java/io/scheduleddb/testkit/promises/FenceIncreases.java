@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /// `Scheduled-Fence` never decreases for a job or a concurrency key, in the order in which calls
 /// start. It is strictly higher for a repeated call, for a job's next scheduled execution, and for
-/// the next holder of a key. The history shows the value that the receiver saw.
+/// the next holder of a key. The execution history shows the same value that the receiver saw.
 final class FenceIncreases extends Promise {
   private final Map<Object, SeenCall> lastStarted = new HashMap<>();
   private final Map<Object, SeenCall> highestArrived = new HashMap<>();

@@ -10,8 +10,9 @@ import io.scheduleddb.api.job.JobStatus;
 import io.scheduleddb.api.store.JobStore;
 import java.util.List;
 
-/// Calls that are held for a missing key or for a call rate use up no attempts, are delivered once
-/// the hold ends, and don't block the calls of other namespaces.
+/// Calls can be held back because the key for their secret is missing, or by their namespace's call
+/// rate. Such calls use up no attempts, are delivered once the hold ends, and don't block the calls
+/// of other namespaces.
 public final class HeldCallsWait extends Promise {
   private final NamespaceName held;
 
@@ -26,7 +27,8 @@ public final class HeldCallsWait extends Promise {
     check(signed || !call.job().namespace().equals(held), "a call was not signed", call.job());
   }
 
-  /// Checks that the jobs of the other namespaces have completed while the hold lasts.
+  /// Checks that the jobs of the other namespaces have completed even though the hold is still in
+  /// effect.
   public void checkOtherNamespaces(JobStore.Reader store) {
     for (Job job : jobs(store)) {
       check(
@@ -36,8 +38,8 @@ public final class HeldCallsWait extends Promise {
     }
   }
 
-  /// Checks that every job has completed after the hold has ended, and that no attempt failed for a
-  /// missing key.
+  /// Checks that every job has completed after the hold has ended, and that no attempt failed
+  /// because of a missing key.
   public void checkAllNamespaces(JobStore.Reader store) {
     for (Job job : jobs(store)) {
       check(job.status() == JobStatus.COMPLETED, "a held job never completed", job.id());

@@ -22,14 +22,14 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// A recurring job has exactly one occurrence per due time, across failovers, restarts, DST
-/// transitions and clock jumps. The exceptions are due times after a cancel and during a pause that
-/// hasn't ended.
+/// transitions and clock jumps. The exceptions are due times after the job was cancelled, and due
+/// times within a pause that hasn't ended.
 final class NeitherSkippedNorDoubled extends Promise {
   private final Map<Long, LateCancellation> cancelled = new HashMap<>();
 
-  /// The last pause of each job, by job number. The checker keeps its own copy, because a job drops
-  /// its pause once it has advanced past it. That can happen after a cancel command is prepared and
-  /// before it is applied.
+  /// The last pause of each job, by job number. The checker keeps its own copy, because a job's
+  /// record of its pause is removed once the job has advanced past the end of the pause. That can
+  /// happen after a cancel command is prepared and before it is applied.
   private final Map<Long, Pause> pauses = new HashMap<>();
 
   @Override
@@ -96,7 +96,7 @@ final class NeitherSkippedNorDoubled extends Promise {
     }
     check(limit == 0 || recorded.size() <= limit, "more than max_occurrences", recorded, history);
     // An occurrence that was close to `misfire_max_age` when the job was cancelled may or may not
-    // have counted, so also compute the largest possible count.
+    // have counted toward `max_occurrences`, so also compute the largest possible count.
     List<Instant> atMost = counted(ending, history, LateCancellation::earliest);
     boolean used = limit > 0 && atMost.size() + missedSinceCancel(ending, history) >= limit;
     if (history.phases().size() == 1) {
@@ -174,7 +174,7 @@ final class NeitherSkippedNorDoubled extends Promise {
   }
 
   /// Checks that an active job is waiting for its next occurrence, with nothing in flight. A due
-  /// time that was cancelled under an earlier schedule doesn't recur.
+  /// time that was already recorded as cancelled under an earlier schedule isn't expected again.
   private void checkNext(FinalJobState ending, boolean used, JobHistory history) {
     Job job = ending.job();
     boolean waits = job.status() == JobStatus.PENDING || job.status() == JobStatus.IN_PROGRESS;

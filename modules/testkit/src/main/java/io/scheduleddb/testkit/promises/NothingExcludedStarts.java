@@ -11,8 +11,9 @@ import io.scheduleddb.testkit.model.SeenCall;
 import io.scheduleddb.testkit.simulation.SimulatedNode;
 import java.util.List;
 
-/// No call starts for a due time that a calendar in the calling node's store excludes, unless a
-/// user requested it or an earlier leader may already have made the call.
+/// No call starts for a due time that is excluded by a calendar, as stored on the calling node. The
+/// exceptions are calls that a user requested, and calls that an earlier leader may already have
+/// made.
 final class NothingExcludedStarts extends Promise {
   @Override
   void startedOn(SimulatedNode node, SeenCall call, JobHistory history) {

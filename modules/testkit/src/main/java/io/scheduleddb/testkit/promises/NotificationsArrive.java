@@ -14,14 +14,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Receivers are notified of every success, of every failure of a one-time job, and once per
-/// failure streak of a recurring job, with its recovery. They are notified of nothing else, and a
-/// notification that is sent again keeps its id.
+/// Receivers are notified of every success and of every failure of a one-time job. For a recurring
+/// job, they are notified once per failure streak, and again when the job recovers. They are
+/// notified of nothing else, and a notification that is sent again keeps its id.
 final class NotificationsArrive extends Promise {
   private final Map<String, SeenNotification> received = new HashMap<>();
   private final Map<JobHistory, Expected> expected = new HashMap<>();
 
-  /// What the log implies for one job. A one-time job's failure counts as a streak.
+  /// The notifications that the log leads the checker to expect for one job. A one-time job's
+  /// failure counts as a failure streak.
   private static final class Expected {
     private final List<Instant> successes = new ArrayList<>();
     private int leastAlarms;
@@ -74,7 +75,8 @@ final class NotificationsArrive extends Promise {
   @Override
   void drained(List<JobHistory> histories) {
     for (JobHistory history : histories) {
-      // Deleting a job drops its pending notifications, and its successor has the same id.
+      // Skip jobs that may have been deleted. Deleting a job drops its pending notifications, and a
+      // new job may have the same id.
       if (history.isStored() && !history.requests().mayBeDeleted()) {
         Expected job = expected.getOrDefault(history, new Expected());
         checkNoneInvented(job, history);
@@ -130,7 +132,8 @@ final class NotificationsArrive extends Promise {
     }
   }
 
-  /// The alerts of a recurring job are never part of a digest.
+  /// Returns whether every alert must arrive separately. That is the case for a recurring job that
+  /// notifies an alerting service, because such alerts are never merged into a digest.
   private static boolean needsEveryAlert(JobHistory history) {
     return history.recurring()
         && history.spec().notices().destinations().stream()

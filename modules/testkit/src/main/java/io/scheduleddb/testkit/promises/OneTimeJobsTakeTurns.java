@@ -22,7 +22,8 @@ import java.util.Set;
 /// The executions of a one-time job run one after another. Under the overlap policies `queue` and
 /// `replace`, a leader doesn't start a call until the job's previous call has ended, unless a
 /// trigger specified `allow`. Under every policy, an execution is skipped only if its trigger
-/// specified `skip`, and waiting for another execution doesn't make it a misfire.
+/// specified `skip`, and an execution never becomes a misfire just because it waited for another
+/// one.
 final class OneTimeJobsTakeTurns extends Promise {
   private final Set<Requested> requested = new HashSet<>();
 

@@ -8,8 +8,8 @@ import io.scheduleddb.testkit.model.SeenCall;
 /// `replace`, the earlier call is aborted.
 ///
 /// A trigger can override the policy for the occurrence that it starts, and retries of other
-/// occurrences can then run concurrently with that one. Redeliveries and backfills wait for
-/// scheduled occurrences, but scheduled occurrences don't wait for them.
+/// occurrences can then run concurrently with the triggered one. Redeliveries and backfills wait
+/// for scheduled occurrences, but scheduled occurrences don't wait for them.
 final class OverlapsByPolicyOnly extends Promise {
   @Override
   void arrived(SeenCall call, JobHistory history) {

@@ -20,7 +20,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Occurrences that fall within a pause are delivered or missed according to the requested misfire
-/// policy, and a pause with an end time ends.
+/// policy, and a job whose pause has an end time is resumed at that time.
 final class PausesAsWanted extends Promise {
   /// Text that appears in the reason of an occurrence that expired while waiting in its queue.
   private static final String WAITED = "after waiting for";
@@ -28,9 +28,9 @@ final class PausesAsWanted extends Promise {
   private final Map<Long, Misfire> requestedPolicies = new HashMap<>();
   private final Map<Long, Ended> ended = new HashMap<>();
 
-  /// A finished pause that covered the due times from `from` to `until`. A pause that ends while an
-  /// occurrence is in flight isn't recorded, because that occurrence determines how the job
-  /// continues.
+  /// A finished pause that covered the due times from `from` to `until`. The checker doesn't track
+  /// a pause that ends while an occurrence is in flight, because that occurrence then determines
+  /// how the job continues.
   private record Ended(Instant from, Instant until, Misfire misfire) {
     boolean covers(Instant due) {
       return !due.isBefore(from) && !due.isAfter(until);
@@ -40,7 +40,8 @@ final class PausesAsWanted extends Promise {
   @Override
   void logged(LoggedCommand logged, JobHistory history) {
     if (logged.command() instanceof Command.RecordAttempt record && history.mayPause(logged)) {
-      // This attempt may pause the job again while it is catching up on the previous pause.
+      // This attempt may pause the job again while the job is still delivering the occurrences from
+      // the previous pause.
       ended.remove(record.entry().job());
     }
     if (!(logged.reply() instanceof Reply.Changed(Job job))) {
@@ -110,7 +111,8 @@ final class PausesAsWanted extends Promise {
     }
     boolean last = history.dues().between(execution.due().plusMillis(1), pause.until).isEmpty();
     if (missed && last && history.recurring() && history.mayWait()) {
-      // The job has moved past this occurrence, which may then have expired in its queue.
+      // The job has already advanced past this occurrence, so the occurrence may have been missed
+      // because it expired in its queue.
       return pause.misfire == Misfire.SKIP || !Pause.REASON.equals(execution.reason());
     }
     return switch (pause.misfire) {

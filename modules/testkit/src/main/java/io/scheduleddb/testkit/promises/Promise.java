@@ -27,7 +27,8 @@ abstract class Promise {
   /// Called when a call arrives at its receiver.
   void arrived(SeenCall call, JobHistory history) {}
 
-  /// Called when a notification arrives. Its calls aren't passed to the other methods.
+  /// Called when a notification arrives. The HTTP calls that deliver notifications aren't passed to
+  /// the other methods.
   void notified(SeenNotification notification) {}
 
   /// Called when all jobs have been cancelled and no notification is pending.
@@ -39,7 +40,8 @@ abstract class Promise {
   /// Called when a job's command is applied for the first time.
   void logged(LoggedCommand logged, JobHistory history) {}
 
-  /// Called with a job's newest occurrences, from the first node that applied its commands.
+  /// Called with a job's newest occurrences, as read from the first node that applied the job's
+  /// latest commands.
   void recorded(Job job, List<Execution> newest, JobHistory history) {}
 
   /// Called when a user receives a response.

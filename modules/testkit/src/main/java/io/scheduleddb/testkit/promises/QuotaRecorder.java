@@ -98,8 +98,8 @@ public final class QuotaRecorder implements SimulationObserver {
     stored.checkDeleted(node.reader());
   }
 
-  /// Stops checking once the namespace is deleted, because its calls in flight no longer count
-  /// toward its quotas.
+  /// Checks a call that starts, unless the namespace has been deleted. After a deletion, the
+  /// namespace's calls in flight no longer count toward its quotas.
   @Override
   public void started(SimulatedNode node, Courier.Delivery delivery) {
     if (!deleted) {

@@ -19,10 +19,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/// Follows the log with its own model of one namespace. It checks that nothing is stored beyond
+/// Builds its own model of one namespace from the log, and checks that nothing is stored beyond
 /// `max_jobs`, `max_bytes` or `create_rate`, and that no job is rejected while the namespace is
-/// below `max_jobs`. The model doesn't count the bytes of execution history, so its size is a lower
-/// bound.
+/// below `max_jobs`. The model doesn't count the bytes of execution history, so the size that it
+/// computes is a lower bound.
 final class QuotasHold extends Promise {
   private final NamespaceName name;
   private final Map<String, Long> jobs = new HashMap<>();
@@ -94,7 +94,8 @@ final class QuotasHold extends Promise {
     checkBytes();
     Queue.Rate rate = quota.createRate();
     for (int i = 0; rate != null && i < created.size(); i++) {
-      // A whole batch is accepted if the rate allows one more job, so check for one job.
+      // The whole batch is accepted if the rate has room for at least one more job, so check the
+      // rate for one job only.
       Duration needed = rate.gap().multipliedBy(created.size() - i + 1L).minusMillis(1);
       Duration allowed = Duration.between(created.get(i), time).plus(rate.period());
       check(needed.compareTo(allowed) <= 0, "over create_rate", created, time, rate);

@@ -18,9 +18,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /// The planned start times of a queue's attempts are spaced according to its rate, even across
-/// failovers. A late attempt keeps its planned time. Receivers also see no more calls in any period
-/// than the rate allows, by the calling node's clock. Attempts that were released before the rate
-/// was set are ignored.
+/// failovers. A late attempt keeps its planned time. In addition, receivers see no more calls in
+/// any period than the rate allows, as measured by the calling node's clock. Attempts that were
+/// released before the rate was set are ignored.
 final class RatesHold extends Promise {
   /// How far in advance start times are assigned, plus a margin.
   private static final Duration AHEAD = Duration.ofMillis(510);
@@ -31,8 +31,8 @@ final class RatesHold extends Promise {
 
   private final Map<String, Rated> queues = new HashMap<>();
 
-  /// Arrival times by queue, node and epoch. A leader doesn't know exactly when another leader's
-  /// calls were made.
+  /// Arrival times by queue, node and epoch. Each leader is checked separately, because it doesn't
+  /// know exactly when another leader's calls were made.
   private final Map<String, List<Instant>> seen = new HashMap<>();
 
   /// The rate-limited queue of each call that has started but not arrived.

@@ -11,9 +11,9 @@ import io.scheduleddb.testkit.model.SeenCall;
 import java.time.Instant;
 import java.util.Set;
 
-/// A redelivery or backfill is delivered or exhausts its attempts; no policy drops it. Its attempt
-/// numbers continue from the earlier attempts, and a backfill runs from the oldest due time to the
-/// newest.
+/// Each redelivery or backfill either succeeds or uses up its attempts; no policy drops it. Its
+/// attempt numbers continue from the earlier attempts, and a backfill runs from the oldest due time
+/// to the newest.
 final class RedeliveriesAreMade extends Promise {
   /// The outcomes that are allowed if the job wasn't cancelled.
   private static final Set<Outcome> TRIED =

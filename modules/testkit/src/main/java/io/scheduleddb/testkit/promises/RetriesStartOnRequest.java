@@ -11,11 +11,11 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// After "retry now" was accepted, the next attempt of each execution that was waiting for a retry
-/// has the next number and doesn't wait for its backoff.
+/// After "retry now" is accepted, each execution that was waiting for a retry starts its next
+/// attempt without waiting for the backoff. That attempt has the next attempt number.
 final class RetriesStartOnRequest extends Promise {
-  /// During a failover, a retry that is due within this time isn't moved, because the deposed
-  /// leader may still start it.
+  /// During a failover, "retry now" doesn't move a retry that is due within this time, because the
+  /// deposed leader may still start that retry.
   private static final Duration DEPOSED_REACH = Duration.ofMillis(6_250);
 
   private final Map<Execution, Failure> waiting = new HashMap<>();

@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
 final class SecretsStayCurrent extends Promise {
   private static final SimulatedCipher CIPHER = new SimulatedCipher();
 
-  /// The values of each secret after each log index, newest first; empty after a deletion.
+  /// For each secret and log index, the secret's values after that entry was applied, newest first.
+  /// The list is empty after a deletion.
   private final Map<String, NavigableMap<Long, List<Value>>> secrets = new HashMap<>();
 
   private final Map<Start, Wanted> wanted = new HashMap<>();

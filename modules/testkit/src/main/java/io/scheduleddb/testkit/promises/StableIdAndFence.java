@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 /// Each occurrence has a unique id, regardless of which node sends it. The fence increases from one
-/// leader to the next, and no leader sends a call after a later leader has.
+/// leader to the next, and once a newer leader has sent a call, no earlier leader sends another.
 final class StableIdAndFence extends Promise {
   private final Map<String, Occurrence> ids = new HashMap<>();
   private long newestEpoch;

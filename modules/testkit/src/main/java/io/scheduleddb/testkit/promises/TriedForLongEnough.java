@@ -15,10 +15,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 
-/// An occurrence fails permanently only when its retry policy ends: by the number of attempts, by
-/// age, or by a non-retryable result. Under the default policy, a recurring job may also give up
-/// after [#QUICK] attempts or when its next occurrence is near, and its retries never delay the
-/// next occurrence.
+/// An occurrence fails permanently only when its retry policy allows no more attempts: it has
+/// reached the maximum number of attempts or the maximum age, or its result isn't retryable. Under
+/// the default policy, a recurring job may also give up after [#QUICK] attempts or when its next
+/// occurrence is near, and its retries never delay the next occurrence.
 final class TriedForLongEnough extends Promise {
   /// The number of initial attempts that are made in quick succession.
   private static final int QUICK = 5;
@@ -79,10 +79,10 @@ final class TriedForLongEnough extends Promise {
     return next != null && !next.plus(history.jitterOffset()).isAfter(result.endedAt().plus(delay));
   }
 
-  /// Returns whether a retry at `at` would delay the job's next occurrence. It doesn't count if
-  /// that occurrence is already deferred, or was already due at `reportedAt`, when the leader
-  /// received the result. `reportedAt` can be later than the end of the call if another node made
-  /// it.
+  /// Returns whether a retry at `at` would delay the job's next occurrence. Returns false if that
+  /// occurrence is already deferred, or was already due at `reportedAt`. `reportedAt` is when the
+  /// leader received the result, which can be later than the end of the call if another node made
+  /// the call.
   private static boolean delaysNextOccurrence(
       Instant at, Instant reportedAt, Command.RecordAttempt record, JobHistory history) {
     Instant due = history.nextAfter(record.entry().due());
