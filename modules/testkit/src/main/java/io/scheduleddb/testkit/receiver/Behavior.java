@@ -7,7 +7,8 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// How a [Receiver] responds on a path. It is called concurrently, on each connection's thread.
+/// Determines how a [Receiver] responds to calls to one path. Each connection calls the behavior on
+/// its own thread, so calls can be concurrent.
 public interface Behavior {
 
   /// Responds to one call. An exception closes the connection.

@@ -7,7 +7,7 @@ import java.util.Map;
 ///
 /// @param parent the parent's id, or empty for a root span
 /// @param attributes the attribute values as text, by name
-/// @param resource the attributes of its resource
+/// @param resource the attributes of the OpenTelemetry resource that produced the span
 public record CollectedSpan(
     String name,
     String trace,

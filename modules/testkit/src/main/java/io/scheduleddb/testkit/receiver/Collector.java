@@ -38,7 +38,8 @@ public final class Collector implements AutoCloseable {
     return "http://127.0.0.1:" + server.getAddress().getPort();
   }
 
-  /// Sets the response status. Unless it is 200, spans are discarded.
+  /// Sets the response status. With any status other than 200, the collector discards the spans
+  /// that it receives.
   public Collector responding(int status) {
     this.status = status;
     return this;

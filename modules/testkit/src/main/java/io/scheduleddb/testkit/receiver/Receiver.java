@@ -18,8 +18,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 
-/// An HTTP/1.1 server that records calls and responds as configured for each path, by default with
-/// 200. It uses one virtual thread per connection and handles bursts of 10,000 connections.
+/// An HTTP/1.1 server that records calls. Each path responds as configured, or with 200 by default.
+/// The server uses one virtual thread per connection and handles bursts of 10,000 connections.
 public final class Receiver implements AutoCloseable {
   private static final int BACKLOG = 4096;
 
@@ -103,7 +103,8 @@ public final class Receiver implements AutoCloseable {
     } finally {
       received.add(request.received(status));
     }
-    // Flush only after recording, so that a caller that has the response finds the call.
+    // Record the call before flushing, so that it is already in `received` when the caller gets the
+    // response.
     out.flush();
     return status != 0;
   }

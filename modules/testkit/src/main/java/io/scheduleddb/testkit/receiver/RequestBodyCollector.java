@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Flow;
 
-/// Collects the body that a request publishes.
+/// Collects the bytes from the body publisher of an [HttpRequest].
 public final class RequestBodyCollector implements Flow.Subscriber<ByteBuffer> {
   private static final int MAX_BYTES = 1 << 20;
 

@@ -10,8 +10,8 @@ import io.scheduleddb.api.telemetry.Tracing;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Uses the tracing hooks to report when the leader starts a call, no matter which node makes it,
-/// and when the leader loses contact with that node.
+/// Uses the tracing hooks to report two events: the leader starts a call, which any node may make,
+/// and the leader loses contact with the node that makes the call.
 record ObservedTracing(Consumer<Delivery> started, Consumer<Delivery> lost) implements Tracing {
   @Override
   public boolean isOn() {

@@ -14,8 +14,8 @@ import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 
-/// Creates the schedulers of simulated nodes. It lets the scheduler's tests use the simulation
-/// without this module depending on the scheduler.
+/// Creates the schedulers of simulated nodes. The scheduler's tests implement this interface, so
+/// this module doesn't have to depend on the scheduler.
 @FunctionalInterface
 public interface SchedulerFactory {
   /// Creates the scheduler of a process that has just started.
@@ -31,7 +31,7 @@ public interface SchedulerFactory {
   record Limits(
       String node, Duration slotGap, int calls, int callsPerHost, int buffered, int catchUpRate) {}
 
-  /// A scheduler that has no log yet.
+  /// A scheduler that isn't connected to a log yet.
   interface Starting {
     /// Returns the state machine to which the log is applied.
     StateMachine stateMachine();
@@ -56,13 +56,13 @@ public interface SchedulerFactory {
     /// Does the work that is due at `now` and returns when to call again.
     Instant step(Instant now);
 
-    /// Responds to a node that makes calls on behalf of this one.
+    /// Responds to a message from a node that makes calls on behalf of this node.
     CompletableFuture<byte[]> respondToDelegate(byte[] message);
 
     /// Stops starting calls. The result completes when all outcomes are recorded.
     CompletableFuture<Void> stop();
 
-    /// Releases the grants even if calls are in flight.
+    /// Releases this node's grants to deliver time slots, even if calls are in flight.
     CompletableFuture<Void> giveBack();
   }
 }

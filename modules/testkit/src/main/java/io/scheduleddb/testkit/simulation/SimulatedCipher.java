@@ -5,12 +5,12 @@ import io.scheduleddb.api.secret.SecretCipher;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
-/// A stand-in for encryption. It hides a value from a text search, and opens it only under its
-/// name.
+/// A stand-in for encryption. A sealed value can't be found by a text search, and can be opened
+/// only with the name under which it was sealed.
 public final class SimulatedCipher implements SecretCipher {
   private boolean hasKey = true;
 
-  /// Creates a cipher that has the key, which is the same for all instances.
+  /// Creates a cipher that has the key. All instances share the same key.
   public SimulatedCipher() {}
 
   /// Gives the cipher its key or takes it away. Without the key, it opens no value.

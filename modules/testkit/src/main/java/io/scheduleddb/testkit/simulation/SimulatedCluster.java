@@ -18,15 +18,15 @@ import org.jspecify.annotations.Nullable;
 /// An appended entry is committed shortly afterward. If an election comes first, a prefix of the
 /// uncommitted entries survives and the rest is lost.
 ///
-/// A deposed leader doesn't learn of the election immediately. Until it does, it appends entries
-/// that are never committed and applies nothing new. It may keep starting calls for one fence
-/// window after a majority last confirmed its leadership. That confirmation is never later than its
-/// successor's election.
+/// A deposed leader doesn't learn of the election immediately. Until then, it applies no new
+/// entries, and the entries that it appends are never committed. It may keep starting calls until
+/// [SimulationSettings#FENCE] has passed since a majority last confirmed its leadership. That
+/// confirmation never comes after the election of the next leader.
 public final class SimulatedCluster implements AutoCloseable {
   /// The default start time of a simulation.
   public static final Instant START = Instant.parse("2026-06-01T12:00:00Z");
 
-  /// The maximum number of rounds at one instant, which detects livelocks.
+  /// The maximum number of rounds of work at one instant. More rounds indicate a livelock.
   private static final int MAX_ROUNDS = 100_000;
 
   private final Random random;
@@ -47,7 +47,7 @@ public final class SimulatedCluster implements AutoCloseable {
   /// Whether a voter's disk is under pressure.
   public boolean diskPressure;
 
-  /// Like [SimulatedCourier.Receiver], with the calling node.
+  /// Like [SimulatedCourier.Receiver], but also gets the node that makes the call.
   @FunctionalInterface
   public interface Receiver {
     SimulatedCourier.@Nullable Response receive(SimulatedNode node, Courier.Delivery delivery);
@@ -132,8 +132,8 @@ public final class SimulatedCluster implements AutoCloseable {
     events.after(span, action);
   }
 
-  /// Appends an entry of a node that believes it leads. A deposed leader's entry is never
-  /// committed.
+  /// Appends an entry for a node that believes it is the leader. If the node has been deposed, the
+  /// entry is never committed.
   SharedLog.Appended append(
       SimulatedNode node, List<Command> commands, List<WaitingCommand> batch) {
     Instant at = now().plus(trouble.committing());
@@ -150,8 +150,8 @@ public final class SimulatedCluster implements AutoCloseable {
     return leader != null && hasMajority(leader);
   }
 
-  /// Starts a new term. A majority may have confirmed the previous leader until this moment, and
-  /// that leader learns of the election only later.
+  /// Starts a new term. The previous leader may have had its leadership confirmed by a majority as
+  /// late as this moment, and learns of the election only later.
   public void elect(SimulatedNode elected) {
     observer.happened(elected, "elected");
     SimulatedNode deposed = leader;

@@ -9,8 +9,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Connects a simulated node's scheduler to the leader's. Messages are delayed or lost, and go to a
-/// deposed leader until the node learns of its successor.
+/// Connects a simulated node's scheduler to the leader's scheduler. Messages can be delayed or
+/// lost. After an election, they still go to the deposed leader until this node learns of the new
+/// one.
 final class SimulatedExchange implements CallExchange {
   private final SimulatedCluster cluster;
   private final SimulatedNode node;

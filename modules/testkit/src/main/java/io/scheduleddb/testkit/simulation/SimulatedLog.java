@@ -43,7 +43,7 @@ public final class SimulatedLog implements Replicator {
   /// Creates a log.
   ///
   /// @param log accepts commands
-  /// @param confirmed whether the node may deliver
+  /// @param confirmed whether the node's leadership is confirmed, so that it may start calls
   public SimulatedLog(
       Function<Command, CompletableFuture<Reply>> log, Reading reading, BooleanSupplier confirmed) {
     this.log = log;
@@ -51,7 +51,7 @@ public final class SimulatedLog implements Replicator {
     this.confirmed = confirmed;
   }
 
-  /// Sets how this log learns that a voter's disk is under pressure, and returns it.
+  /// Sets the function that reports whether a voter's disk is under pressure, and returns this log.
   public SimulatedLog withDiskPressure(BooleanSupplier source) {
     diskPressure = source;
     return this;

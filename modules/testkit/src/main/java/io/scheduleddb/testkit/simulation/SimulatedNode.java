@@ -249,8 +249,8 @@ public final class SimulatedNode implements AutoCloseable {
     return any || replica.propose() || replica.apply() || courier.work();
   }
 
-  /// Returns the time by which [#work] must be called again. For a suspended node this is the end
-  /// of the suspension, because other nodes may be waiting for it.
+  /// Returns the time by which [#work] must be called again. For a suspended node, this is the end
+  /// of the suspension, because other nodes may be waiting for this node to resume.
   Instant next() {
     if (!up) {
       return Instant.MAX;
@@ -268,7 +268,8 @@ public final class SimulatedNode implements AutoCloseable {
     store.close();
   }
 
-  /// Returns the cipher with which this node decrypts secrets. It survives restarts.
+  /// Returns the cipher with which this node decrypts secrets. The node keeps the same cipher
+  /// across restarts.
   public SimulatedCipher cipher() {
     return cipher;
   }

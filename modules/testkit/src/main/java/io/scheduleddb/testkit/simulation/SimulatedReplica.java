@@ -14,8 +14,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The replication logic of a [SimulatedNode]. It forwards commands to the leader, appends them
-/// while it believes that it leads, applies committed entries, and completes their replies.
+/// The replication logic of a [SimulatedNode]. It forwards commands to the leader, or appends them
+/// to the log if the node believes it is the leader. It also applies committed entries and
+/// completes the replies to their commands.
 final class SimulatedReplica {
   private static final long NOT_LEADING = -1;
 
@@ -69,17 +70,20 @@ final class SimulatedReplica {
     return leadingTerm != NOT_LEADING;
   }
 
-  /// Returns whether this node has led after `term`, so that the leader of that term is obsolete.
+  /// Returns whether this node has been the leader in a term later than `term`. If so, the leader
+  /// of `term` is obsolete.
   boolean hasLedSince(long term) {
     return lastLedTerm > term;
   }
 
-  /// Returns until when this node may start calls without another confirmation by a majority.
+  /// Returns the time until which this node may start calls without another confirmation by a
+  /// majority.
   Instant confirmedUntil() {
     return mayDeliver() ? confirmedAt.plus(SimulationSettings.FENCE) : cluster.now();
   }
 
-  /// Records a majority's confirmation if this node leads and can reach one.
+  /// Records that a majority has confirmed this node's leadership, provided that the node is the
+  /// leader and can reach a majority.
   void confirm() {
     if (cluster.leads(node) && cluster.hasMajority(node)) {
       confirmedAt = cluster.now();
@@ -92,8 +96,8 @@ final class SimulatedReplica {
     return believesToLead() && cluster.now().isBefore(confirmedAt.plus(SimulationSettings.FENCE));
   }
 
-  /// Implements [io.scheduleddb.api.log.Replicator#readable]. A linearizable read requires a leader
-  /// and catches up with it.
+  /// Implements [io.scheduleddb.api.log.Replicator#readable]. A linearizable read fails without a
+  /// leader, and otherwise first applies all committed entries.
   long readable(Consistency consistency) {
     if (consistency == Consistency.LINEARIZABLE) {
       SimulatedNode leader = cluster.leader();

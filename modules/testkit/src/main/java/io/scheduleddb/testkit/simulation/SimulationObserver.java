@@ -10,10 +10,11 @@ public interface SimulationObserver {
   /// An observer that ignores all events.
   SimulationObserver NONE = new SimulationObserver() {};
 
-  /// Called when a leader starts a call, which it or another node makes.
+  /// Called when a leader starts a call. The leader may make the call itself or delegate it to
+  /// another node.
   default void started(SimulatedNode node, Delivery delivery) {}
 
-  /// Called when a leader loses contact with the node that was to make a call.
+  /// Called when a leader loses contact with the node to which it delegated a call.
   default void lost(SimulatedNode node, Delivery delivery) {}
 
   /// Called when a node applies an entry, including a replay after a power cut.

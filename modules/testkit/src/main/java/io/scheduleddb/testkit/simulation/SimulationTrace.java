@@ -10,7 +10,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// The events of a history. It keeps the last lines and formats them only when they are read.
+/// The events of one simulation run. Only the most recent lines are kept, and they are formatted
+/// only when they are read.
 public final class SimulationTrace {
   private static final int KEPT = 60;
 
@@ -24,7 +25,7 @@ public final class SimulationTrace {
     }
   }
 
-  /// Creates a trace that passes each line to `reader` immediately, unless it is null.
+  /// Creates a trace. If `reader` isn't null, it receives each line immediately.
   public SimulationTrace(@Nullable Consumer<String> reader) {
     this.reader = reader;
   }

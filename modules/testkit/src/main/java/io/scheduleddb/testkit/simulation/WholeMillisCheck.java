@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Rejects a command that contains an instant or duration with sub-millisecond precision at any
-/// depth, as the real log does. A leader exits if its own command is rejected.
+/// Rejects a command if any instant or duration in it, however deeply nested, has sub-millisecond
+/// precision. The real log does the same, and a leader exits if its own command is rejected.
 final class WholeMillisCheck {
   private static final int NANOS = 1_000_000;
 

@@ -3,7 +3,7 @@ package io.scheduleddb.testkit.store;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// A change to one key of a map that can be undone and redone.
+/// A reversible change to one key of a map.
 record MapChange<K, V>(Map<K, V> map, K key, @Nullable V before, @Nullable V after) {
 
   /// Puts a value, or removes the key if `after` is null, and returns the change.

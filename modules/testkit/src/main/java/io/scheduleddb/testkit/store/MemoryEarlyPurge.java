@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Early purging in one transaction. Unlike the SQLite store, it keys the record of what was purged
-/// by job id alone.
+/// Early purging in one transaction. The marks that record how far each job's history has been
+/// purged are keyed by job ID alone, unlike in the SQLite store.
 record MemoryEarlyPurge(Tables tables, MemoryWriter writer) implements EarlyPurgeStore.Writer {
   private static final Comparator<Recorded> OLDEST =
       Comparator.comparing(Recorded::at)

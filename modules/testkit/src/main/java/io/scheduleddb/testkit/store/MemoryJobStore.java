@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /// A store backed by sorted maps. Not thread-safe.
 ///
-/// It records every change, so that it can roll back a failed transaction and simulate the loss of
-/// committed ones. See [#cutPower].
+/// The store records every change, so that it can roll back a failed transaction and simulate the
+/// loss of committed transactions. See [#cutPower].
 public final class MemoryJobStore implements JobStore {
   private final Files files;
   private final MemoryReader reader = new MemoryReader(this);
@@ -27,7 +27,7 @@ public final class MemoryJobStore implements JobStore {
   private Tables tables = new Tables();
   private @Nullable List<MapChange<?, ?>> open;
 
-  /// A stand-in for the file system that holds copies of stores, by path.
+  /// A stand-in for the file system. It maps paths to copies of stores.
   public static final class Files {
     private final Map<Path, Tables> content = new HashMap<>();
 

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 record MemoryNamespaces(Tables tables, MemoryWriter writer) implements NamespaceStore.Writer {
   static final int BITS = 40;
 
-  /// The key of the next namespace number. It is not a valid namespace name.
+  /// The key under which `Tables.numbers` holds the next namespace number. It can't collide with a
+  /// namespace, because it isn't a valid name.
   private static final String NEXT = "next namespace";
 
   /// Reads the committed state.

@@ -80,7 +80,7 @@ final class MemoryPurge {
     take(tables.ledger, List.of(it));
   }
 
-  /// Removes as many keys as the remaining limit allows.
+  /// Removes `keys` from `table`, stopping when this purge has removed `limit` rows in total.
   private <K, V> void take(Map<K, V> table, Collection<K> keys) {
     for (K key : new ArrayList<>(keys)) {
       if (rows == limit) {

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 /// The content of an in-memory store. All values are immutable, so undoing a transaction's
 /// [MapChange]s rolls it back completely. Add every new map to [#all].
 final class Tables {
-  /// The key of the maps that hold a single value.
+  /// The only key in each map that holds a single value.
   static final String ONLY = "";
 
   final NavigableMap<String, LogPosition> applied = new TreeMap<>(Map.of(ONLY, LogPosition.START));
@@ -173,7 +173,7 @@ final class Tables {
     return new SlotEntry(slot, Instant.MIN, Long.MIN_VALUE, Instant.MIN, 0);
   }
 
-  /// Returns one job's rows of a table that is keyed by occurrence.
+  /// Returns the rows of `table` that belong to `job`.
   static <V> NavigableMap<Occurrence, V> of(long job, NavigableMap<Occurrence, V> table) {
     return table.subMap(
         new Occurrence(job, Instant.MIN), true, new Occurrence(job, Instant.MAX), true);
@@ -204,7 +204,8 @@ final class Tables {
     ((NavigableMap<K, V>) to).putAll(from);
   }
 
-  /// Returns a hash that is comparable only within one process. Serializing would be too slow.
+  /// Returns a hash that is comparable only within one process. Hashing the serialized content
+  /// would be too slow.
   String hash() {
     return Integer.toHexString(all().hashCode());
   }

@@ -31,7 +31,7 @@ final class FinalStates {
     this.api = api;
   }
 
-  /// Returns the jobs among `ids` that exist.
+  /// Returns the state of each job in `ids`, omitting jobs that don't exist.
   Map<String, FinalJob> of(Collection<String> ids) throws InterruptedException, ExecutionException {
     Map<String, FinalJob> jobs = new ConcurrentHashMap<>();
     try (ExecutorService readers = Executors.newFixedThreadPool(THREADS)) {

@@ -64,7 +64,7 @@ final class LeaderWatch {
     return new ApiClient(url, POLL_INTERVAL.multipliedBy(2));
   }
 
-  /// Returns the leader changes that no fault of the deposed leader explains.
+  /// Returns the leader changes that weren't caused by injecting a fault into the deposed leader.
   List<Fault> unprovoked(List<Fault> faults) {
     return changes.stream()
         .filter(change -> faults.stream().noneMatch(f -> led(f, change)))

@@ -14,12 +14,12 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /// Waits until a cluster is idle: nothing is due, no job is open, and every running node has
-/// applied the highest commit index that any node knows.
+/// applied the log up to the highest commit index that any node reports.
 ///
 /// @param lastDue when the last job is due
 record QuiescenceWait(ServerCluster cluster, Instant lastDue) {
 
-  /// Returns when the cluster is idle or `timeout` has elapsed. The checkers report any jobs that
+  /// Blocks until the cluster is idle or `timeout` has elapsed. The checkers report any jobs that
   /// are still open. Throws [TimeoutException] if a node doesn't catch up.
   void await(Duration timeout) throws InterruptedException, TimeoutException {
     Instant end = Instant.now().plus(timeout);

@@ -14,8 +14,9 @@ import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/// A client that makes linearizable reads of other clients' jobs on random nodes, mostly of the
-/// newest job. It runs on one thread, and any thread can add jobs.
+/// A client that reads the jobs that other clients create, usually the newest job. Each read is
+/// linearizable and goes to a random node. The client runs on one thread, but any thread can add
+/// jobs.
 final class ReadWorkload {
   private final ClusterClient clusterClient;
   private final Random random;

@@ -85,9 +85,9 @@ public final class Trial implements AutoCloseable {
           seed);
     }
 
-    /// Returns these options for clients that never avoid a node. Their request timeout is longer
-    /// than the node's timeout for a write, so a client retries only after a node has rejected its
-    /// request.
+    /// Returns a copy in which clients keep using a node that has failed. Their request timeout is
+    /// longer than the node's timeout for a write, so a client retries only after a node has
+    /// rejected its request.
     public Options withoutAvoiding() {
       return new Options(
           clients,
@@ -158,8 +158,9 @@ public final class Trial implements AutoCloseable {
     harm(kind, node, NodeStatus.of(node.api()), harm);
   }
 
-  /// Injects a fault into the leader, records it, and returns that node. All nodes must agree on
-  /// the leader, and the leader confirms its role immediately beforehand.
+  /// Injects a fault into the leader, records it, and returns that node. First waits until all
+  /// running nodes agree on the leader, and checks that this node still reports itself as the
+  /// leader.
   public ServerProcess harmLeader(Fault.Kind kind, Function<ServerProcess, Harm> harm)
       throws Exception {
     while (true) {

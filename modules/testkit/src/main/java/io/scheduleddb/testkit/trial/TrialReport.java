@@ -21,13 +21,13 @@ public record TrialReport(History history, List<Violation> violations, ClientFai
     violations = List.copyOf(violations);
   }
 
-  /// Returns the intervals without acknowledgements after faults of the leader.
+  /// Returns the intervals after each fault of the leader during which no request was acknowledged.
   public AvailabilityGaps gaps() {
     return AvailabilityGaps.of(history);
   }
 
-  /// Returns the maximum lateness of a call, measured from its due time or from the create
-  /// response, whichever is later.
+  /// Returns the maximum lateness of any call. Lateness is measured from the call's due time, or
+  /// from the response to the request that created the job if that came later.
   public Duration latest() {
     Map<String, Create> creates = new HashMap<>();
     history.creates().forEach(create -> creates.put(create.job(), create));

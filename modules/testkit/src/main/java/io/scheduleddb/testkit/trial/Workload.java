@@ -28,7 +28,8 @@ final class Workload {
   /// The maximum number of active recurring jobs. Without a limit, the load would keep growing.
   private static final int MAX_RECURRING = 8;
 
-  /// How long after its due time a job may still be in flight, which makes it worth cancelling.
+  /// How long after its due time a one-time job may still be chosen for cancellation, because its
+  /// call may still be in flight.
   private static final Duration CANCEL_WINDOW = Duration.ofSeconds(1);
 
   private final String name;
@@ -42,7 +43,7 @@ final class Workload {
   private int count;
   final ClientFailures failures = new ClientFailures();
 
-  /// Creates a client that reports to `created` each job that may have been created.
+  /// Creates a client. It passes the ID of each job that was or may have been created to `created`.
   Workload(
       String name,
       ClusterClient clusterClient,
