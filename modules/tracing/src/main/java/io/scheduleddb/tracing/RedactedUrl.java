@@ -6,7 +6,8 @@ import java.net.URISyntaxException;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// A call's URL without user information and query values, which may be secrets.
+/// A call's URL with the user information and the query values removed, because they may contain
+/// secrets.
 ///
 /// @param url the URL with each query value replaced by `REDACTED`
 record RedactedUrl(String url, String host, int port) {

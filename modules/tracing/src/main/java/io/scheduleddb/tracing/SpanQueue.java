@@ -26,12 +26,12 @@ import org.jspecify.annotations.Nullable;
 /// OpenTelemetry's batch processor is similar, but reports dropped spans only as a metric, and
 /// delays shutdown even when the collector is down.
 final class SpanQueue implements SpanProcessor {
-  /// Holds the spans of half a second at about 8,000 spans per second, which take at most 4 MB.
+  /// Enough for half a second at about 8,000 spans per second. A full queue takes at most 4 MB.
   static final int CAPACITY = 4_096;
 
   static final int BATCH = 512;
 
-  /// How long a batch waits to fill.
+  /// How long the export thread waits for more spans before it sends an incomplete batch.
   private static final Duration LINGER = Duration.ofSeconds(1);
 
   /// How long shutdown waits for the remaining spans.
@@ -148,7 +148,8 @@ final class SpanQueue implements SpanProcessor {
     return "the collector can't be reached" + (cause == null ? "" : ": " + cause);
   }
 
-  /// Flushes the queue for at most two seconds, unless the last export failed.
+  /// Waits up to two seconds for the remaining spans to be exported. Doesn't wait if the last
+  /// export failed.
   @Override
   public void close() {
     closing = true;

@@ -13,12 +13,13 @@ import org.jspecify.annotations.Nullable;
 final class TraceContexts {
   private TraceContexts() {}
 
-  /// Returns the parent context for a remote caller, or the root context if it sent none.
+  /// Returns a context with the remote caller's span as the parent, or the root context if the
+  /// caller sent no trace context.
   static Context caller(@Nullable TraceContext caller) {
     return caller == null ? Context.root() : Context.root().with(Span.wrap(remote(caller)));
   }
 
-  /// Returns the parent context for a span of this process.
+  /// Returns a context with `own`, a span of this process, as the parent.
   static Context parent(TraceContext own) {
     TraceFlags flags = TraceFlags.fromByte(own.flags());
     return Context.root()

@@ -34,7 +34,7 @@ public record TracingOptions(
     return new TracingOptions(endpoint, headers, timeout, sampling, attributes);
   }
 
-  /// Omits the headers.
+  /// Describes the options without the headers, which may contain secrets.
   @Override
   public String toString() {
     return "traces to " + endpoint + ", " + sampling;
@@ -51,8 +51,8 @@ public record TracingOptions(
     }
   }
 
-  /// OpenTelemetry's samplers. A parent-based sampler follows the caller's `traceparent`, and falls
-  /// back to the sampler in the rest of its name.
+  /// OpenTelemetry's samplers. A parent-based sampler follows the sampling decision in the caller's
+  /// `traceparent`. Without that header, `PARENTBASED_ALWAYS_ON` acts like `ALWAYS_ON`, and so on.
   public enum Kind {
     ALWAYS_ON,
     ALWAYS_OFF,
